@@ -49,6 +49,7 @@ from generator.pages.village_data import VillageData, load_village
 from generator.privacy.jpeg_metadata import is_bare_jpeg
 from generator.privacy.leaks import Leak
 from generator.privacy.privacy_gate import PrivacyGate, finding_of
+from generator.readers.find_files import list_files
 from generator.readers.package_reader import PackageReader
 from generator.reports.finding_json import finding_as_dict
 from generator.system.gc_pause import gc_paused
@@ -72,12 +73,13 @@ class VillageBuilder:
         Nor is it before the records and the finished pages were looked through for personal data.
         """
         order = self._order
-        leaks = self._guard.leaks_of_records(task.village)
+        listing = list_files(task.village, order.config)
+        leaks = self._guard.leaks_of_records(task.village, listing)
         if any(leak.is_error for leak in leaks):
             return self._withhold(task.village, leaks)
         # Judged once; what was said is told again in each further language.
         with lazy_messages() if order.config.languages else nullcontext():
-            records = read_with_receipts(self._intake, task.village, order.config)
+            records = read_with_receipts(self._intake, task.village, order.config, listing)
             book = load_village(records, order.config, order.as_of, task.past.part())
         sites = village_sites(book, self._renderer, tuple(kin.line() for kin in task.villages))
         files = print_sites(self._shell, sites)

@@ -16,6 +16,7 @@ from generator.model.receipt import ROLE, Receipt, Stored, read_receipts
 from generator.model.resource import Package, Publication, Resource
 from generator.model.table import Table
 from generator.model.village import Village
+from generator.readers.find_files import VillageFiles
 from generator.readers.package_reader import PackageReader
 from generator.readers.receipt_store import look_up, store_of
 
@@ -69,11 +70,11 @@ def _why_not(line: Publication, config: CountyConfig) -> str:
 
 
 def read_with_receipts(
-    package_reader: PackageReader, village: Village, config: CountyConfig
+    package_reader: PackageReader, village: Village, config: CountyConfig, listing: VillageFiles | None = None
 ) -> tuple[Package, Mapping[str, Stored]]:
     """Return all that ``village`` discloses, and what the county's store holds of its receipts."""
     store = store_of(config.settings)
-    return check_receipts(package_reader.read_package(village), config, partial(look_up, store))
+    return check_receipts(package_reader.read_package(village, listing), config, partial(look_up, store))
 
 
 def check_receipts(

@@ -30,7 +30,7 @@ from generator.model.finding import Finding
 from generator.model.period import read_stem
 from generator.readers.find_files import walk_county
 from generator.readers.header_names import ColumnMapping
-from generator.readers.package_reader import read_bytes
+from generator.readers.source_file import read_bytes
 from generator.reports.report_formats import REPORTS
 from generator.system.atomic_write import write_atomic
 

@@ -24,8 +24,9 @@ from generator.diff.text_table import (
 from generator.messages import N_, WORDING, _
 from generator.model.finding import Finding
 from generator.model.item import TableSchema
-from generator.readers.commitment_file import SEAL_SUFFIX, read_commitment
+from generator.readers.commitment_file import read_commitment
 from generator.readers.record_path import RecordPath
+from generator.readers.source_file import SEAL_SUFFIX
 from generator.readers.text_file import TextProblem, detect_and_decode
 
 # The tables of one version by part.

@@ -28,8 +28,8 @@ from generator.history.timeline import Timeline
 from generator.model.publication_log import NAME as LOG
 from generator.model.publication_log import read_log
 from generator.model.resource import Resource
-from generator.readers.commitment_file import SEAL_SUFFIX
 from generator.readers.record_path import parse_record_path
+from generator.readers.source_file import SEAL_SUFFIX
 
 # By record ("finance/2026-03.csv") the versions that publications showed.
 _Public = dict[str, tuple[PublicVersion, ...]]

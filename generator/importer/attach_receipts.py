@@ -30,8 +30,8 @@ from generator.privacy.extractors.text_piece import NO_TEXT, Extracted, Notice, 
 from generator.privacy.leak_scanner import LeakScanner
 from generator.privacy.privacy_gate import finding_of
 from generator.readers.find_files import County, walk_county
-from generator.readers.package_reader import read_bytes
 from generator.readers.receipt_store import ReceiptStore, store_of, stored_of
+from generator.readers.source_file import read_bytes
 
 FILE_LIMIT = 32_000_000
 _SHORT = 8

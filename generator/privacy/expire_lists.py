@@ -13,9 +13,10 @@ from generator.config.county_config import CountyConfig
 from generator.model.list_commitment import commitment_of
 from generator.model.resource import Package, Resource
 from generator.model.village import Village
-from generator.readers.commitment_file import SALT_SUFFIX, SEAL_SUFFIX, commitment_text
+from generator.readers.commitment_file import commitment_text
 from generator.readers.find_files import County
 from generator.readers.package_reader import PackageReader
+from generator.readers.source_file import SALT_SUFFIX, SEAL_SUFFIX
 
 
 @dataclass(frozen=True, slots=True)

@@ -24,7 +24,7 @@ from generator.privacy.leak_scanner import LeakScanner
 from generator.privacy.leaks import Leak
 from generator.privacy.scan_folder import scan_entries
 from generator.privacy.scan_pictures import Picture, scan_pictures
-from generator.readers.find_files import County
+from generator.readers.find_files import County, VillageFiles
 from generator.readers.receipt_store import ReceiptFolder
 
 _SETUP = ("site_config", "schemas")
@@ -53,10 +53,12 @@ class PrivacyGate:
         self._day = day
         self._contacts = {township.folder: township.contacts for township in townships}
 
-    def leaks_of_records(self, village: Village) -> list[Leak]:
+    def leaks_of_records(self, village: Village, listing: VillageFiles | None = None) -> list[Leak]:
         """Return what stands in the village's own files, in both roots, that must not get out."""
         folders = [root / village.folder for root in self._roots()]
-        return self._scanned([folder for folder in folders if folder.is_dir()], self._offices(village))
+        return self._scanned(
+            [folder for folder in folders if folder.is_dir()], self._offices(village), listing
+        )
 
     def leaks_of_setup(self) -> list[Leak]:
         """Return what stands in the county's settings, theme and schemas that must not get out."""
@@ -121,9 +123,11 @@ class PrivacyGate:
         settings = self._promises.settings
         return [root for root in (settings.content, settings.private_content) if root is not None]
 
-    def _scanned(self, paths: Iterable[Path], offices: frozenset[str]) -> list[Leak]:
+    def _scanned(
+        self, paths: Iterable[Path], offices: frozenset[str], listing: VillageFiles | None = None
+    ) -> list[Leak]:
         named = [(path, self._promises.shown(path)) for path in paths]
-        return self._kept(scan_entries(named, offices=offices))
+        return self._kept(scan_entries(named, offices=offices, listing=listing))
 
     def _kept(self, leaks: Iterable[Leak]) -> list[Leak]:
         return list(self._allowances.keep(leaks, self._day))

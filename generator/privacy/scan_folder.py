@@ -25,11 +25,12 @@ from generator.privacy.extractors.text_piece import (
     LINK,
     Extracted,
     Limits,
-    Notice,
     unreadable,
 )
 from generator.privacy.leak_scanner import LeakScanner
 from generator.privacy.leaks import UNREADABLE, Leak
+from generator.readers.find_files import FolderEntries, VillageFiles, sorted_entries
+from generator.readers.source_file import SourceFile
 
 # Git's own store is read by its history, object by object; nothing else is skipped unasked:
 # a file that git ignores is published all the same when it lies in the wrong folder.
@@ -117,19 +118,25 @@ def _scanned_pictures(
 
 
 def scan_entries(
-    named: Iterable[tuple[Path, str]], *, offices: frozenset[str] = frozenset(), tally: Tally | None = None
+    named: Iterable[tuple[Path, str]],
+    *,
+    offices: frozenset[str] = frozenset(),
+    tally: Tally | None = None,
+    listing: VillageFiles | None = None,
 ) -> list[Leak]:
     """Return what must not get out of a county's own folders and files, each with the name it is shown by.
 
-    They are records: what cannot be checked in them is an error.
+    They are records: what cannot be checked in them is an error. The folders and files of a village's
+    ``listing`` are not opened a second time; whatever else lies among them is read from the disk.
     """
     entries: list[_Entry] = []
     for path, shown in named:
         if path.is_dir() and not path.is_symlink():
-            entries += _below(os.fspath(path), f"{shown}/", ())
+            entries += _below(os.fspath(path), f"{shown}/", (), listing.folders if listing else {})
         else:
             entries.append(replace(_entry(path), shown=shown))
-    return list(_scan(entries, CountyContext(offices, ("",)), tally or Tally(), Limits()))
+    sources = {file.path: file for file in listing.all_files} if listing else {}
+    return list(_scan(entries, CountyContext(offices, ("",)), tally or Tally(), Limits(), sources=sources))
 
 
 def scan_output(
@@ -157,6 +164,7 @@ def _scan(
     limits: Limits,
     familiar: CleanTextCache | None = None,
     seen: Mapping[str, Sequence[Leak]] = MappingProxyType({}),
+    sources: Mapping[str, SourceFile] = MappingProxyType({}),
 ) -> Iterator[Leak]:
     judge = LeakScanner(surroundings.offices)
     for entry in entries:
@@ -164,9 +172,8 @@ def _scan(
         if entry.path in seen:
             leaks += (replace(leak, file=judge.shown(entry.shown)) for leak in seen[entry.path])
         else:
-            leaks += judge.judge(
-                entry.shown, _lifted(entry, limits, familiar), is_content=surroundings.holds(entry.shown)
-            )
+            pieces = _extract(entry, sources.get(entry.path), limits, familiar)
+            leaks += judge.judge(entry.shown, pieces, is_content=surroundings.holds(entry.shown))
         tally.count(leaks)
         if familiar is not None:
             familiar.settle(is_clean=not leaks)
@@ -175,32 +182,34 @@ def _scan(
     yield from judge.judge_styles()
 
 
-def _lifted(entry: _Entry, limits: Limits, familiar: CleanTextCache | None) -> Iterator[Extracted]:
+def _extract(
+    entry: _Entry, source: SourceFile | None, limits: Limits, familiar: CleanTextCache | None
+) -> Iterable[Extracted]:
     if entry.problem:
-        yield unreadable(entry.problem)
-        return
+        return [unreadable(entry.problem)]
+    # A file too large to be a record is still scanned, up to the scan's own limit.
+    if source is not None and isinstance(content := source.read(), bytes):
+        return read_file(source.name, content, limits, parse_yaml=source.parse_yaml)
     try:
         with FileIO(entry.path) as file:
             # Asked for more than there is, Python would set that much memory aside for each file.
             is_huge = os.fstat(file.fileno()).st_size > limits.file_bytes
             content = file.read(limits.file_bytes + 1) if is_huge else file.read()
     except OSError:
-        yield Notice(UNREADABLE, DAMAGED)
-        return
-    yield from read_file(_name(entry.path), content, limits, familiar=familiar)
+        return [unreadable(DAMAGED)]
+    return read_file(_name(entry.path), content, limits, familiar=familiar)
 
 
 def _entries(path: Path, exclude: Sequence[str]) -> Iterator[_Entry]:
     if path.is_dir() and not path.is_symlink():
-        yield from _below(os.fspath(path), "", exclude)
+        yield from _below(os.fspath(path), "", exclude, {})
     else:
         yield _entry(path)
 
 
-def _below(folder: str, prefix: str, exclude: Sequence[str]) -> Iterator[_Entry]:
+def _below(folder: str, prefix: str, exclude: Sequence[str], listed: FolderEntries) -> Iterator[_Entry]:
     try:
-        with os.scandir(folder) as listing:
-            entries = sorted(listing, key=lambda entry: entry.name)
+        entries = listed[folder] if folder in listed else sorted_entries(folder)
     except OSError:
         yield _Entry(folder, prefix.rstrip("/"), DAMAGED)
         return
@@ -208,7 +217,7 @@ def _below(folder: str, prefix: str, exclude: Sequence[str]) -> Iterator[_Entry]
         shown = prefix + printable(entry.name)
         if entry.is_dir(follow_symlinks=False):
             if entry.name != _STORE and not any(fnmatchcase(entry.name, name) for name in exclude):
-                yield from _below(entry.path, f"{shown}/", exclude)
+                yield from _below(entry.path, f"{shown}/", exclude, listed)
         elif entry.is_file(follow_symlinks=False):
             yield _Entry(entry.path, shown)
         else:

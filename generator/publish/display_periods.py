@@ -18,7 +18,8 @@ from generator.publish.village_trees import DisplayedList, VillageTree
 from generator.publish.web_server import PASSING_ROBOTS
 from generator.readers.commitment_file import read_commitment, seal_bytes
 from generator.readers.find_files import list_files, walk_county
-from generator.readers.package_reader import PackageReader, read_bytes
+from generator.readers.package_reader import PackageReader
+from generator.readers.source_file import read_bytes
 
 _PAGE, _REGISTER = "index.html", "publications.csv"
 

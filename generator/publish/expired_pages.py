@@ -25,8 +25,9 @@ from generator.pages.village.expired_list import over_sentence, own_entry_senten
 from generator.pages.village.receipt_list import hidden_columns
 from generator.publish.display_periods import PublicationRegisters
 from generator.publish.village_trees import DisplayedList
-from generator.readers.commitment_file import SEAL_SUFFIX, seal_bytes
+from generator.readers.commitment_file import seal_bytes
 from generator.readers.csv_file import read_csv
+from generator.readers.source_file import SEAL_SUFFIX
 from generator.readers.table_reader import TableReader
 
 _ARTICLE = re.compile(r"(<article[^>]*>\s*(?:<h1[^>]*>.*?</h1>)?)(.*)(</article>)", re.DOTALL)

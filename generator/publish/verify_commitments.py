@@ -15,8 +15,9 @@ from generator.model.publication_log import LogEntry
 from generator.model.site import file_name
 from generator.model.village import Village
 from generator.pages.village.expired_list import commitment_values
-from generator.readers.commitment_file import SEAL_SUFFIX, read_commitment
+from generator.readers.commitment_file import read_commitment
 from generator.readers.package_reader import PackageReader
+from generator.readers.source_file import SEAL_SUFFIX
 
 Read = Callable[[str], bytes | None]
 _PAGE = "/index.html"

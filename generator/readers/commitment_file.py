@@ -4,16 +4,15 @@ from __future__ import annotations
 
 import json
 import re
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from decimal import Decimal, InvalidOperation
 
-from generator.config.yaml_document import read_yaml
+from generator.config.yaml_document import YamlText, read_yaml
 from generator.messages import N_
 from generator.model.finding import Finding, Place
 from generator.model.list_commitment import ListCommitment
 from generator.readers.csv_file import decode_csv
 
-SEAL_SUFFIX, SALT_SUFFIX = ".sealed.yaml", ".salt"
 _HEX = re.compile(r"[0-9a-f]{64}")
 _COUNT = re.compile(r"0|[1-9][0-9]{0,6}")
 _KEYS = {"rows", "totals", "root"}
@@ -21,12 +20,14 @@ _KEYS = {"rows", "totals", "root"}
 _MORE = {"standard", "groups"}
 
 
-def read_commitment(content: bytes, file: str) -> ListCommitment | Finding:
+def read_commitment(
+    content: bytes, file: str, parse_yaml: Callable[[str], YamlText] = read_yaml
+) -> ListCommitment | Finding:
     """Return the seal in a ``.sealed.yaml`` file, or the finding that it is none."""
     text = decode_csv(content, file)
     if isinstance(text, Finding):
         return text
-    document = read_yaml(text)
+    document = parse_yaml(text)
     value = document.value
     if document.problems or not isinstance(value, dict) or not _KEYS <= set(value) <= _KEYS | _MORE:
         return Finding.of("seal-form", Place(file))

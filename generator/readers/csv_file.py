@@ -10,11 +10,11 @@ from itertools import islice
 from generator.config.forbidden_columns import personal_heading
 from generator.model.finding import Finding, Place
 from generator.model.table import Table
+from generator.readers.source_file import SIZE_LIMIT
 from generator.readers.table_reader import TableReader
 
 # What git leaves in a file where two people changed the same lines.
 _UNMERGED = ("<<<<<<<", "=======", ">>>>>>>", "|||||||")
-SIZE_LIMIT = 32 * 1024 * 1024
 ROW_LIMIT = 100_000
 _UTF8_BOM = b"\xef\xbb\xbf"
 _UTF16_BOMS = (b"\xff\xfe", b"\xfe\xff")

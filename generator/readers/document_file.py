@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Container, Iterator, Mapping, Sequence
+from collections.abc import Callable, Container, Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
@@ -20,7 +20,11 @@ _OWN_FACTS = ("what", "count", "character")
 
 
 def read_document(
-    content: bytes, file: str, head: TableReader, parts: Mapping[str, TableReader]
+    content: bytes,
+    file: str,
+    head: TableReader,
+    parts: Mapping[str, TableReader],
+    parse_yaml: Callable[[str, Container[str]], YamlText] = read_yaml,
 ) -> tuple[Table, dict[str, Table], list[Finding]]:
     """Return the head (one row), the parts and what is wrong in the YAML document ``content``."""
     text = decode_csv(content, file)
@@ -28,7 +32,7 @@ def read_document(
         return Table.empty(head.schema), {}, [text]
     names = [field.name for field in head.schema.fields]
     known = {*names, *parts, *(field.name for part in parts.values() for field in part.schema.fields)}
-    document = read_yaml(text, known)
+    document = parse_yaml(text, known)
     findings = [
         _told(problem, file, head, known)
         for problem in (*document.problems, *document.doubts)

@@ -5,13 +5,13 @@ from __future__ import annotations
 import os
 import re
 from collections.abc import Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from pathlib import Path
 
 from generator.config.county_config import CountyConfig, mask_digits, printable
 from generator.model.finding import Finding, Place
 from generator.model.village import Township, Village
-from generator.readers.commitment_file import SALT_SUFFIX, SEAL_SUFFIX
+from generator.readers.source_file import SEAL_SUFFIX, SourceFile
 from generator.readers.village_cache import VillageCache
 from generator.readers.village_file import neighbour_findings, read_township, read_village
 
@@ -24,35 +24,8 @@ RESERVED_SLUGS = frozenset(
     }
 )
 _FOLDER = re.compile(r"[a-z0-9][a-z0-9-]{0,39}")
-
-
-@dataclass(frozen=True, slots=True)
-class SourceFile:
-    """One content file: where it is, how findings name it, and what its path says."""
-
-    path: str
-    shown: str
-    item: str
-    name: str
-    is_private: bool
-
-    @property
-    def stem(self) -> str:
-        """Return the file name up to its suffix."""
-        for suffix in (SEAL_SUFFIX, SALT_SUFFIX):
-            if self.name.endswith(suffix):
-                return self.name.removesuffix(suffix)
-        return self.name.rpartition(".")[0] or self.name
-
-    @property
-    def is_seal(self) -> bool:
-        """Return whether this file binds a private list: its seal, or the salt of that."""
-        return self.name.endswith((SEAL_SUFFIX, SALT_SUFFIX))
-
-    @property
-    def suffix(self) -> str:
-        """Return "csv", "yaml" or whatever follows the last dot."""
-        return self.name.rpartition(".")[2] if "." in self.name else ""
+# Every entry of some folders, hidden ones too, in order of name; by the path of the folder.
+FolderEntries = dict[str, list[os.DirEntry[str]]]
 
 
 @dataclass(frozen=True, slots=True)
@@ -60,6 +33,7 @@ class VillageFiles:
     """The files of one village; ``findings`` are about its folders, not about what the files hold.
 
     ``seals`` are the seals of its private lists and their salts; ``village_file`` is its village.yaml.
+    ``folders`` spares the privacy scan, which also reads files that are no records, a second listing.
     """
 
     files: tuple[SourceFile, ...]
@@ -67,6 +41,12 @@ class VillageFiles:
     findings: tuple[Finding, ...] = ()
     seals: tuple[SourceFile, ...] = ()
     village_file: SourceFile | None = None
+    folders: FolderEntries = field(default_factory=dict, compare=False, repr=False)
+
+    @property
+    def all_files(self) -> list[SourceFile]:
+        """Return the records, list commitments and salts, then publications.csv and village.yaml."""
+        return [*self.files, *self.seals, *filter(None, (self.publications, self.village_file))]
 
 
 @dataclass(frozen=True, slots=True)
@@ -186,6 +166,7 @@ def list_files(village: Village, config: CountyConfig) -> VillageFiles:
     """Return the village's files from both content roots, in order of name."""
     findings: list[Finding] = []
     files: list[SourceFile] = []
+    folders: FolderEntries = {}
     publications: SourceFile | None = None
     village_file: SourceFile | None = None
     roots = [(config.settings.content / village.folder, False)]
@@ -194,9 +175,9 @@ def list_files(village: Village, config: CountyConfig) -> VillageFiles:
     for base, is_private in roots:
         if not base.is_dir():
             continue
-        for entry in _entries(base, config, findings):
+        for entry in _entries(base, config, findings, folders):
             if entry.is_dir(follow_symlinks=False):
-                files.extend(_item_files(Path(entry.path), config, is_private, findings))
+                files.extend(_item_files(Path(entry.path), config, is_private, findings, folders))
             elif entry.name == "publications.csv" and not is_private:
                 publications = SourceFile(entry.path, config.shown(Path(entry.path)), "", entry.name, False)
             elif entry.name == "village.yaml" and not is_private:
@@ -205,11 +186,11 @@ def list_files(village: Village, config: CountyConfig) -> VillageFiles:
                 findings.append(_unexpected(entry.path, config))
     seals = tuple(file for file in files if file.is_seal)
     kept = tuple(file for file in files if not file.is_seal)
-    return VillageFiles(kept, publications, tuple(findings), seals, village_file)
+    return VillageFiles(kept, publications, tuple(findings), seals, village_file, folders)
 
 
 def _item_files(
-    folder: Path, config: CountyConfig, is_private: bool, findings: list[Finding]
+    folder: Path, config: CountyConfig, is_private: bool, findings: list[Finding], folders: FolderEntries
 ) -> Iterator[SourceFile]:
     item = folder.name
     versions = config.catalogue.versions.get(item)
@@ -217,7 +198,7 @@ def _item_files(
         findings.append(Finding.of("item-unknown", Place(config.shown(folder)), item=item))
         return
     shown = config.shown(folder)
-    entries = _entries(folder, config, findings)
+    entries = _entries(folder, config, findings, folders)
     if versions[-1].is_private != is_private:
         if versions[-1].is_private:
             for entry in (e for e in entries if e.name.endswith(SEAL_SUFFIX)):
@@ -234,14 +215,23 @@ def _item_files(
             yield SourceFile(entry.path, f"{shown}/{printable(entry.name)}", item, entry.name, is_private)
 
 
-def _entries(folder: Path, config: CountyConfig, findings: list[Finding]) -> list[os.DirEntry[str]]:
+def sorted_entries(folder: Path | str) -> list[os.DirEntry[str]]:
+    """Return all entries of a folder in order of name; raises OSError."""
+    with os.scandir(folder) as listing:
+        return sorted(listing, key=lambda entry: entry.name)
+
+
+def _entries(
+    folder: Path, config: CountyConfig, findings: list[Finding], folders: FolderEntries | None = None
+) -> list[os.DirEntry[str]]:
     """Return the visible entries in order of name; links are refused, since they can lead out of the tree."""
     try:
-        with os.scandir(folder) as listing:
-            entries = sorted(listing, key=lambda entry: entry.name)
+        entries = sorted_entries(folder)
     except OSError:
         findings.append(Finding.of("file-unreadable", Place(config.shown(folder))))
         return []
+    if folders is not None:
+        folders[os.fspath(folder)] = entries
     kept = []
     for entry in entries:
         if entry.name.startswith("."):

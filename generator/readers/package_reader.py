@@ -3,10 +3,8 @@
 from __future__ import annotations
 
 import hashlib
-import os
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
-from io import FileIO
 
 from generator.config.county_config import CountyConfig, mask_digits
 from generator.model.finding import Finding, Place
@@ -17,11 +15,12 @@ from generator.model.resource import Package, Publication, Resource
 from generator.model.table import Table
 from generator.model.village import Village
 from generator.readers.commitment_file import read_commitment, read_salt
-from generator.readers.csv_file import SIZE_LIMIT, read_csv
+from generator.readers.csv_file import read_csv
 from generator.readers.document_file import read_document
-from generator.readers.find_files import SourceFile, VillageFiles, list_files
+from generator.readers.find_files import VillageFiles, list_files
 from generator.readers.publications_file import read_register
 from generator.readers.resaved_values import read_saved_again
+from generator.readers.source_file import SourceFile
 from generator.readers.table_reader import TableReader
 
 # So many errors at least are one, where a spreadsheet that saved a table explains them.
@@ -39,9 +38,9 @@ class PackageReader:
         self._register = TableReader(config.catalogue.register.schema)
         self._readers: dict[int, tuple[TableReader, dict[str, TableReader]]] = {}
 
-    def read_package(self, village: Village) -> Package:
+    def read_package(self, village: Village, listing: VillageFiles | None = None) -> Package:
         """Return all that ``village`` discloses; nothing that is wrong in it stops the reading."""
-        listing = list_files(village, self._promises)
+        listing = listing or list_files(village, self._promises)
         findings = list(listing.findings)
         resources: list[Resource] = []
         seen: dict[tuple[str, str], str] = {}
@@ -77,7 +76,7 @@ class PackageReader:
     def _read_register(self, listing: VillageFiles) -> tuple[tuple[Publication, ...], list[Finding]]:
         if listing.publications is None:
             return (), []
-        content = read_bytes(listing.publications.path, listing.publications.shown)
+        content = listing.publications.read()
         if isinstance(content, Finding):
             return (), [content]
         return read_register(content, listing.publications.shown, self._register, self._promises.catalogue)
@@ -103,14 +102,14 @@ class PackageReader:
     def _read_sealed(
         self, village: Village, file: SourceFile, resource: Resource | None
     ) -> Resource | Finding | None:
-        content = read_bytes(file.path, file.shown)
+        content = file.read()
         if isinstance(content, Finding):
             return content
         if file.is_private:
             salt = read_salt(content, file.shown)
             # The salt of a list that is gone says nothing; expiring removes both.
             return salt if isinstance(salt, Finding) else resource and replace(resource, salt=salt)
-        seal = read_commitment(content, file.shown)
+        seal = read_commitment(content, file.shown, file.parse_yaml)
         if isinstance(seal, Finding):
             return seal
         return replace(resource, seal=seal) if resource else self._forgotten(village, file, content, seal)
@@ -146,13 +145,13 @@ class PackageReader:
         if isinstance(found, Finding):
             return found
         item = found.item
-        content = read_bytes(file.path, file.shown)
+        content = file.read()
         if isinstance(content, Finding):
             # The file is there: it is held back, not missing.
             table, parts, findings = self._unread(item, content)
             content = b""
         else:
-            table, parts, findings = self._read_tables(item, content, file.shown)
+            table, parts, findings = self._read_tables(item, content, file)
             if not item.is_document and any(finding.is_error for finding in findings):
                 table, findings = self._read_again(village, item, file, content, table, findings)
         return replace(
@@ -202,14 +201,14 @@ class PackageReader:
         return Table.empty(item.schema), {}, [finding]
 
     def _read_tables(
-        self, item: DisclosureItem, content: bytes, shown: str
+        self, item: DisclosureItem, content: bytes, file: SourceFile
     ) -> tuple[Table, dict[str, Table], list[Finding]]:
         if not self._reads_tables:
             return Table.empty(item.schema), {}, []
         head, parts = self._readers_of(item)
         if item.is_document:
-            return read_document(content, shown, head, parts)
-        table, findings = read_csv(content, shown, head)
+            return read_document(content, file.shown, head, parts, file.parse_yaml)
+        table, findings = read_csv(content, file.shown, head)
         return table, {}, findings
 
     def _readers_of(self, item: DisclosureItem) -> tuple[TableReader, dict[str, TableReader]]:
@@ -220,21 +219,6 @@ class PackageReader:
             parts = {name: TableReader(part, hides_values=hides) for name, part in item.parts.items()}
             readers = self._readers[id(item)] = (head, parts)
         return readers
-
-
-def read_bytes(path: str, shown: str) -> bytes | Finding:
-    """Return the bytes of a content file, or the finding that it cannot be read."""
-    try:
-        # Paths stay text here: a county has tens of thousands of files.
-        with FileIO(path) as file:
-            size = os.fstat(file.fileno()).st_size
-            if size > SIZE_LIMIT:
-                return Finding.of("file-too-large", Place(shown), size=size >> 20, limit=SIZE_LIMIT >> 20)
-            content = file.read(size)
-            # A file that is read whole at once is not asked for more.
-            return content if len(content) == size else content + file.readall()
-    except OSError:
-        return Finding.of("file-unreadable", Place(shown))
 
 
 def suffix_of(item: DisclosureItem) -> str:

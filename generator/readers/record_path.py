@@ -8,8 +8,8 @@ from generator.config.county_config import CountyConfig
 from generator.messages import _
 from generator.model.item import DisclosureItem, TableSchema
 from generator.model.period import Period, read_stem
-from generator.readers.commitment_file import SEAL_SUFFIX
 from generator.readers.find_files import COUNTY
+from generator.readers.source_file import SEAL_SUFFIX
 
 _NO_SCHEMA = TableSchema(())
 _REGISTER = "publications.csv"

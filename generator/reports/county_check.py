@@ -26,7 +26,7 @@ from generator.model.village import Township, Village
 from generator.privacy.privacy_gate import PrivacyGate, finding_of
 from generator.privacy.require_private_root import require_private_root
 from generator.privacy.require_receipt_store import require_receipt_store
-from generator.readers.find_files import County, walk_county
+from generator.readers.find_files import County, list_files, walk_county
 from generator.readers.package_reader import PackageReader
 from generator.reports.finding_json import finding_as_dict
 from generator.reports.village_summaries import pack_text, unpack_text
@@ -149,14 +149,15 @@ def _package(village: Village, desk: CheckWorker) -> Package:
 
 def _look_through(desk: CheckWorker, village: Village) -> tuple[list[dict[str, Any]], int]:
     with use_language(desk.language):
-        package, _stored = read_with_receipts(desk.package_reader, village, desk.config)
+        listing = list_files(village, desk.config)
+        package, _stored = read_with_receipts(desk.package_reader, village, desk.config, listing)
         checked_village = check_village(package, desk.config, desk.as_of)
         rows = sum(
             len(resource.table) + sum(map(len, resource.parts.values()))
             for resource in checked_village.package.resources
         )
         clear_balance_cache()
-        leaks = map(finding_of, desk.guard.leaks_of_records(village))
+        leaks = map(finding_of, desk.guard.leaks_of_records(village, listing))
         return [finding_as_dict(finding) for finding in (*checked_village.findings, *leaks)], rows
 
 

@@ -14,9 +14,10 @@ from generator.importer.register_entry import CORRECTION, FIRST, with_line
 from generator.messages import _
 from generator.model.finding import Finding
 from generator.model.list_commitment import commitment_of
-from generator.readers.commitment_file import SALT_SUFFIX, SEAL_SUFFIX, commitment_text, read_salt
+from generator.readers.commitment_file import commitment_text, read_salt
 from generator.readers.csv_file import read_csv
 from generator.readers.publications_file import kept_register
+from generator.readers.source_file import SALT_SUFFIX, SEAL_SUFFIX
 from generator.readers.table_reader import TableReader
 from generator.submissions.record_roots import RecordRoots
 from generator.submissions.submission_contents import SubmittedVersions

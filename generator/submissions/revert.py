@@ -9,7 +9,7 @@ from pathlib import Path
 from generator.git.locked_keys import UnlockedKey
 from generator.git.repository import CommitAuthor, GitRefusedError
 from generator.messages import _
-from generator.readers.commitment_file import SALT_SUFFIX
+from generator.readers.source_file import SALT_SUFFIX
 from generator.submissions.approve import Approval, ApprovalSignature, require_second_person
 from generator.submissions.privacy_check import reason_of, reject_personal_data, validate_role
 from generator.submissions.publication_lines import without_lines

@@ -7,7 +7,8 @@ from pathlib import Path
 import pytest
 
 from generator.config.county_config import load_config
-from generator.readers.find_files import SourceFile, walk_county
+from generator.readers.find_files import walk_county
+from generator.readers.source_file import SourceFile
 from tests.counties import changed, county_at, verdict_on, written
 
 XI = "content/dong/xi"

@@ -14,8 +14,9 @@ from generator.model.site import File, file_name
 from generator.model.table import Table
 from generator.pages.public_table import UTF8_BOM, csv_bytes, csv_for_spreadsheets
 from generator.pages.village_data import VillageData
-from generator.readers.commitment_file import SEAL_SUFFIX, seal_bytes
+from generator.readers.commitment_file import seal_bytes
 from generator.readers.frictionless_adapter import table_schema_descriptor
+from generator.readers.source_file import SEAL_SUFFIX
 
 COPY_SUFFIX = "-excel.csv"
 _TEXTS: dict[tuple[int, tuple[str, ...]], tuple[TableSchema, str]] = {}

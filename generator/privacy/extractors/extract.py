@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 
+from generator.config.yaml_document import YamlText, read_yaml
 from generator.privacy.extractors.clean_text_cache import CleanTextCache
 from generator.privacy.extractors.csv_text import read_csv_cells, read_masks
 from generator.privacy.extractors.decode_text import decode_or_none, mended, raw_runs
@@ -41,21 +42,29 @@ _DIGEST = re.compile(r"^(?:root: )?(?=(?:[0-9]*[a-f]){4})[0-9a-f]{64}$", re.MULT
 
 
 def read_file(
-    name: str, content: bytes, limits: Limits | None = None, *, familiar: CleanTextCache | None = None
+    name: str,
+    content: bytes,
+    limits: Limits | None = None,
+    *,
+    familiar: CleanTextCache | None = None,
+    parse_yaml: Callable[[str], YamlText] = read_yaml,
 ) -> Iterator[Extracted]:
     """Yield the pieces of a file that may hold something, and notices of what could not be checked.
 
     Of markup, what is ``familiar`` is left out.
     """
-    yield from _Reading(limits or Limits(), familiar).read(name, content, 0)
+    yield from _Reading(limits or Limits(), familiar, parse_yaml).read(name, content, 0)
 
 
 class _Reading:
     """Reads a file and the files inside it; how deep it may go is limited."""
 
-    def __init__(self, limits: Limits, familiar: CleanTextCache | None) -> None:
+    def __init__(
+        self, limits: Limits, familiar: CleanTextCache | None, parse_yaml: Callable[[str], YamlText]
+    ) -> None:
         self._limits = limits
         self._familiar = familiar
+        self._parse_yaml = parse_yaml
 
     def read(self, name: str, content: bytes, depth: int) -> Iterator[Extracted]:
         limits = self._limits
@@ -110,10 +119,12 @@ class _Reading:
                 text = self._familiar.strange(text)
             elif not self._familiar.may_hold(text, _suffix(name)):
                 return
-        yield from extract_text(name, text)
+        yield from extract_text(name, text, self._parse_yaml)
 
 
-def extract_text(name: str, text: str) -> Iterator[Extracted]:
+def extract_text(
+    name: str, text: str, parse_yaml: Callable[[str], YamlText] = read_yaml
+) -> Iterator[Extracted]:
     """Yield the pieces of a text that may hold something, read as its name says."""
     suffix = _suffix(name)
     if suffix in _JSON:
@@ -131,7 +142,7 @@ def extract_text(name: str, text: str) -> Iterator[Extracted]:
     hits = may_match(text if is_table else _without_digests(text))
     if suffix in ("yaml", "yml"):
         if hits or "\\" in text:
-            yield from read_yaml_text(text)
+            yield from read_yaml_text(text, parse_yaml)
         elif "*" in text:
             yield from read_yaml_masks(text)
     elif is_table:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from itertools import takewhile
 from typing import Any
 
@@ -17,10 +17,10 @@ _BLOCK = re.compile(r"[|>][+-]?\d?[+-]?\s*(?:#.*)?$")
 _KEY = re.compile(r"\s*+(?:- ++)*+([^\s:#\[{][^:#\[{]*+):(?:\s|$)")
 
 
-def read_yaml_text(text: str) -> Iterator[Extracted]:
+def read_yaml_text(text: str, parse_yaml: Callable[[str], YamlText] = read_yaml) -> Iterator[Extracted]:
     """Yield the pieces of a YAML file; a value's column is its key."""
     lines = text.split("\n")
-    document = read_yaml(text)
+    document = parse_yaml(text)
     blocks: set[int] = set()
     if document.problems:
         for number, line in enumerate(lines, start=1):
