@@ -127,19 +127,22 @@ def _marks_of(name: str, argument: Any, alphabet: frozenset[str]) -> Iterator[st
         yield from alphabet - {chr(argument)}
     else:
         is_other = str(argument[0][0]) == "NEGATE"
-        held = {mark for mark in alphabet if any(_holds(mark, *part) for part in argument[is_other:])}
-        yield from alphabet - held if is_other else held
+        parts = argument[is_other:]
+        matched = {mark for code, value in parts for mark in _class_members(code, value, alphabet)}
+        yield from alphabet - matched if is_other else matched
 
 
-def _holds(mark: str, code: Any, argument: Any) -> bool:
+def _class_members(code: Any, argument: Any, alphabet: frozenset[str]) -> frozenset[str]:
+    """Return the characters of ``alphabet`` that one part of a character class matches."""
     name = str(code)
     if name == "LITERAL":
-        return bool(ord(mark) == argument)
+        return alphabet & {chr(argument)}
     if name == "RANGE":
-        return bool(argument[0] <= ord(mark) <= argument[1])
+        first, last = map(chr, argument)
+        return frozenset(mark for mark in alphabet if first <= mark <= last)
     kind = str(argument).removeprefix("CATEGORY_")
     short = {"DIGIT": r"\d", "SPACE": r"\s", "WORD": r"\w"}.get(kind.removeprefix("NOT_"))
     if short is None:
         raise _UnknownPatternError
-    is_of_kind: bool = re.match(short, mark) is not None
-    return is_of_kind != kind.startswith("NOT_")
+    matched = frozenset(re.findall(short, "".join(alphabet)))
+    return alphabet - matched if kind.startswith("NOT_") else matched
