@@ -1,4 +1,4 @@
-"""cunwu attach: photographs and papers become receipts beside a payment, or are told why not."""
+"""cunwu attach: stores photographs and PDF files as receipts of a payment, or reports why it cannot."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ from generator.reports.finding_text import line_with_file
 from generator.system.atomic_write import write_atomic
 
 _READ_LIMIT = 64_000_000
-_SHORT = 8
+_DIGEST_PREFIX = 8
 
 
 @click.command()
@@ -81,27 +81,29 @@ def attach(
     lists: bool,
     unused: bool,
 ) -> None:
-    """Attach ``files`` and say what became of them; exit 1 when anything keeps one from being public."""
+    """Attach ``files`` and print the outcome; exit 1 when a file must not be published."""
     require_owner(root)
     config = load_config(root)
     require_receipt_store(config, is_needed=bool(files))
     county = walk_county(config)
-    place = resolve_village(county, village) if village else None
+    given_village = resolve_village(county, village) if village else None
     if unused:
-        _tell_unused(config, county)
+        _print_unused(config, county)
         return
     if lists:
-        _tell_named(config, county, place, item, period)
+        _print_receipts(config, county, given_village, item, period)
         return
     if not detach and not files:
         raise click.UsageError(_("请写明要附的照片或 PDF"))
-    if place is None or not item or not period:
+    if given_village is None or not item or not period:
         raise click.UsageError(_("请用 --village、--item、--period 写明附在哪里"))
-    spot = ReceiptTarget(place, _item(config, item, period), period, tuple(row.split(",")) if row else ())
+    target = ReceiptTarget(
+        given_village, _item(config, item, period), period, tuple(row.split(",")) if row else ()
+    )
     if detach:
-        _write(config, detach_receipt(config, spot, detach.lower()), is_detached=True)
+        _write(config, detach_receipt(config, target, detach.lower()), is_detached=True)
         return
-    offers = [
+    uploads = [
         UploadedFile(path.name, _content(path), caption)
         for path, caption in zip(files, _captions(files, captions), strict=True)
     ]
@@ -110,7 +112,7 @@ def attach(
     if covers and why_not():
         raise click.UsageError(_("这台电脑不会认图上的字，不能自动涂黑：{why}").format(why=_(why_not())))
     outcome = attach_files(
-        config, spot, offers, has_looked=has_looked, as_of=day, covers=covers, county=county
+        config, target, uploads, has_looked=has_looked, as_of=day, covers=covers, county=county
     )
     _write(config, outcome, is_detached=False)
 
@@ -135,7 +137,7 @@ def _content(path: Path) -> bytes:
     if not path.is_file():
         raise click.UsageError(_("找不到 {path}").format(path=path))
     with path.open("rb") as file:
-        # One byte more than may be taken is enough to refuse it.
+        # A bounded read is enough to see that the file is over the size limit.
         return file.read(_READ_LIMIT)
 
 
@@ -151,10 +153,10 @@ def _write(config: CountyConfig, outcome: AttachResult, *, is_detached: bool) ->
         write_atomic(outcome.path, outcome.content)
     for receipt in outcome.added:
         sign = "-" if is_detached else "+"
-        click.echo(f"  {sign} {receipt.caption} {receipt.sha256[:_SHORT]}")
+        click.echo(f"  {sign} {receipt.caption} {receipt.sha256[:_DIGEST_PREFIX]}")
     if outcome.covered:
-        told = _("图上涂黑了 {count} 处，请打开票据库里的图再看一眼")
-        click.echo(told.format(count=outcome.covered))
+        message = _("图上涂黑了 {count} 处，请打开票据库里的图再看一眼")
+        click.echo(message.format(count=outcome.covered))
     if not outcome.added:
         click.echo(_("这些票据已经附过，没有变化"))
     else:
@@ -162,32 +164,34 @@ def _write(config: CountyConfig, outcome: AttachResult, *, is_detached: bool) ->
         click.echo(text.format(path=outcome.shown, count=len(outcome.receipts)))
 
 
-def _tell_named(config: CountyConfig, county: County, place: Village | None, item: str, period: str) -> None:
-    villages = county.villages if place is None else (place,)
+def _print_receipts(
+    config: CountyConfig, county: County, given_village: Village | None, item: str, period: str
+) -> None:
+    villages = county.villages if given_village is None else (given_village,)
     name = _item(config, item, period).name if item and period else item
     count = 0
-    for named in named_receipts(config, villages):
-        titles = {version.title for version in config.catalogue.versions[named.item]}
-        if (name and name != named.item and name not in titles) or (period and period != named.stem):
+    for reference in named_receipts(config, villages):
+        titles = {version.title for version in config.catalogue.versions[reference.item]}
+        if (name and name != reference.item and name not in titles) or (period and period != reference.stem):
             continue
         count += 1
-        click.echo(_named_line(config, named))
+        click.echo(_receipt_line(config, reference))
     click.echo(_("共 {count} 张").format(count=count))
 
 
-def _named_line(config: CountyConfig, named: ReceiptReference) -> str:
-    title = config.catalogue.versions[named.item][-1].title
-    where = _("第 {key} 号").format(key=",".join(named.key)) if named.key else _("整期")
+def _receipt_line(config: CountyConfig, reference: ReceiptReference) -> str:
+    title = config.catalogue.versions[reference.item][-1].title
+    where = _("第 {key} 号").format(key=",".join(reference.key)) if reference.key else _("整期")
     state = ""
-    if named.stored.is_changed:
+    if reference.stored.is_changed:
         state = _("（与登记的指纹不符）")
-    elif not named.stored.kind:
+    elif not reference.stored.kind:
         state = _("（图像不在票据库里）")
-    caption, digest = named.receipt.caption, named.receipt.sha256
-    return f"{named.village.name} {title} {named.stem} {where} {caption} {digest}{state}"
+    caption, digest = reference.receipt.caption, reference.receipt.sha256
+    return f"{reference.village.name} {title} {reference.stem} {where} {caption} {digest}{state}"
 
 
-def _tell_unused(config: CountyConfig, county: County) -> None:
+def _print_unused(config: CountyConfig, county: County) -> None:
     store = store_of(config.settings)
     names = list(unused_receipts(config, county, store)) if store is not None else []
     for name in names:

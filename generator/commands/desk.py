@@ -39,14 +39,14 @@ def desk(root: Path, port: int, lan: bool, home: Path | None, no_browser: bool) 
     home = home or _user_folder()
     if home.is_relative_to(root):
         raise click.UsageError(_("--home 不能放在县的文件夹里：没交的表和钥匙不能进记录。"))
-    other = lan_address() if lan else ""
-    if lan and not other:
+    lan_host = lan_address() if lan else ""
+    if lan and not lan_host:
         raise click.UsageError(_("这台电脑没有连上网络，不能用 --lan。"))
-    hosts = ["127.0.0.1", *([other] if other else [])]
+    hosts = ["127.0.0.1", *([lan_host] if lan_host else [])]
     port = free_port(port, hosts)
-    gate = AccessControl(port, other)
-    app = create_app(AppContext.open(root, home, lambda: datetime.now().astimezone(), gate))
-    # It listens before it says so: a browser that is sent there at once must be answered.
+    access = AccessControl(port, lan_host)
+    app = create_app(AppContext.open(root, home, lambda: datetime.now().astimezone(), access))
+    # Listen before printing the address: a browser that opens it at once must get an answer.
     server = create_server(
         app,
         listen=" ".join(f"{host}:{port}" for host in hosts),
@@ -57,9 +57,9 @@ def desk(root: Path, port: int, lan: bool, home: Path | None, no_browser: bool) 
     )
     address = f"http://127.0.0.1:{port}/"
     click.echo(_("填报台已经打开，请用浏览器打开 {address}").format(address=address))
-    if other:
-        told = _("手机连上同一个网络，扫首页上的二维码，或打开（只能用一次）：{address}")
-        click.echo(told.format(address=gate.invitation))
+    if lan_host:
+        message = _("手机连上同一个网络，扫首页上的二维码，或打开（只能用一次）：{address}")
+        click.echo(message.format(address=access.invitation))
         click.echo(_("注意：这条线路没有加密，请只在自己单位的网络里用。"))
     click.echo(_("用完按 Ctrl+C，或直接关掉这个窗口。"))
     sys.stdout.flush()

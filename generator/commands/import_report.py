@@ -1,4 +1,4 @@
-"""The report of an import: for a program as facts, for a clerk as lines."""
+"""The report of an import, as JSON for a program and as lines for a clerk."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ _DRY_STATES = {
 def report_facts(report: ImportReport) -> dict[str, Any]:
     """Return what ``--format json`` prints."""
     return {
-        "rows": [row for placed in report.placed for row in placed.rows()],
+        "rows": [row for imported in report.placed for row in imported.rows()],
         "findings": [_finding_facts(file, remark) for file, remark in report.all_remarks()],
         "skipped": [
             {
@@ -44,18 +44,18 @@ def report_facts(report: ImportReport) -> dict[str, Any]:
             for file, skipped in report.skipped
         ],
         "files": [{"file": file, "form": form} for file, form in report.forms.items()],
-        "tables": [_table_facts(placed) for placed in report.placed],
+        "tables": [_table_facts(imported) for imported in report.placed],
         "nothing": [
             {
-                "file": one.file,
-                "sheet": one.draft.sheet,
-                "village": one.draft.village.slug,
-                "item": one.draft.item.name,
-                "period": one.draft.period.text,
-                "register": one.register,
-                "registered": one.is_registered,
+                "file": empty.file,
+                "sheet": empty.draft.sheet,
+                "village": empty.draft.village.slug,
+                "item": empty.draft.item.name,
+                "period": empty.draft.period.text,
+                "register": empty.register,
+                "registered": empty.is_registered,
             }
-            for one in report.nothing
+            for empty in report.nothing
         ],
     }
 
@@ -69,29 +69,29 @@ def _finding_facts(file: str, remark: CellFinding) -> dict[str, Any]:
     }
 
 
-def _table_facts(placed: ImportedTable) -> dict[str, Any]:
-    draft = placed.draft
-    changes = placed.target.difference
+def _table_facts(imported: ImportedTable) -> dict[str, Any]:
+    draft = imported.draft
+    changes = imported.target.difference
     return {
-        "file": placed.file,
+        "file": imported.file,
         "sheet": draft.sheet,
         "village": draft.village.slug,
         "item": draft.item.name,
         "period": draft.period.text,
         "slug": draft.slug,
-        "path": placed.target.shown,
-        "state": placed.state,
+        "path": imported.target.shown,
+        "state": imported.state,
         "rows": len(draft.records),
         "added": len(changes.added),
         "removed": len(changes.removed),
         "changed": len(changes.changed),
-        "register": placed.register,
-        "registered": placed.is_registered,
+        "register": imported.register,
+        "registered": imported.is_registered,
     }
 
 
 def report_lines(report: ImportReport, *, is_dry: bool) -> Iterator[str]:
-    """Yield what was found file by file, what was left out, and what became of each table."""
+    """Yield the findings and skipped rows of each file, then the outcome of each table."""
     remarks = report.all_remarks()
     rest = _("同类的还有 {count} 处没有列出 [{code}]，用 --format json 全部列出")
     files = dict.fromkeys([file for file, _remark in remarks] + [file for file, _skip in report.skipped])
@@ -99,23 +99,23 @@ def report_lines(report: ImportReport, *, is_dry: bool) -> Iterator[str]:
         form = report.forms.get(file, "")
         yield _("{file}（按 {form} 读）").format(file=file, form=_(_FORMS.get(form, form))) if form else file
         yield from finding_lines(
-            (_with_cell(remark) for own, remark in remarks if own == file), rest, SHOWN_ALIKE
+            (_with_cell(remark) for source, remark in remarks if source == file), rest, SHOWN_ALIKE
         )
         yield from _skipped_lines(report, file)
-    for placed in report.placed:
-        words = _DRY_STATES if is_dry and placed.state in _DRY_STATES else _STATES
-        draft = placed.draft
+    for imported in report.placed:
+        words = _DRY_STATES if is_dry and imported.state in _DRY_STATES else _STATES
+        draft = imported.draft
         title = f"{draft.village.name} {draft.item.title} {draft.period.title}"
-        text = words[placed.state].format(path=placed.target.shown, rows=len(draft.records))
+        text = words[imported.state].format(path=imported.target.shown, rows=len(draft.records))
         yield _("{title}：{text}").format(title=title, text=text)
-        if placed.state in ("different", "replaced"):
-            yield from _difference_lines(placed)
-        if placed.is_registered:
-            yield "  " + _("公开登记簿：{line}").format(line=placed.register)
-    for one in report.nothing:
-        title = f"{one.draft.village.name} {one.draft.item.title} {one.draft.period.title}"
+        if imported.state in ("different", "replaced"):
+            yield from _difference_lines(imported)
+        if imported.is_registered:
+            yield "  " + _("公开登记簿：{line}").format(line=imported.register)
+    for empty in report.nothing:
+        title = f"{empty.draft.village.name} {empty.draft.item.title} {empty.draft.period.title}"
         yield _("{title}：{text}").format(title=title, text=_("本期无"))
-        yield "  " + _("公开登记簿：{line}").format(line=one.register)
+        yield "  " + _("公开登记簿：{line}").format(line=empty.register)
     errors = sum(1 for _file, remark in remarks if remark.finding.is_error)
     if not remarks:
         yield _("没有发现问题")
@@ -124,21 +124,21 @@ def report_lines(report: ImportReport, *, is_dry: bool) -> Iterator[str]:
 
 
 def _with_cell(remark: CellFinding) -> dict[str, Any]:
-    """Return a finding with the cell of the clerk's sheet in which it is; a text has lines instead."""
+    """Return a finding with its cell in the clerk's sheet, or its line in a text file."""
     cell = _("第 {line} 行").format(line=remark.cell) if remark.cell.isdigit() else remark.cell
     return finding_as_dict(remark.finding) | {"line": None, "sheet": remark.sheet, "cell": cell}
 
 
 def _skipped_lines(report: ImportReport, file: str) -> Iterator[str]:
-    alike: dict[tuple[str, str], list[str]] = {}
-    for own, skipped in report.skipped:
-        if own == file:
+    places_by_reason: dict[tuple[str, str], list[str]] = {}
+    for source, skipped in report.skipped:
+        if source == file:
             if skipped.row is not None:
                 where = str(skipped.row)
             else:
                 where = _("{column} 列").format(column=skipped.column) if skipped.column else ""
-            alike.setdefault((skipped.sheet, skipped.why), []).append(where)
-    for (sheet, why), places in alike.items():
+            places_by_reason.setdefault((skipped.sheet, skipped.why), []).append(where)
+    for (sheet, why), places in places_by_reason.items():
         if places[0].isdigit():
             listed = _("第 {rows} 行").format(rows=_ranges(sorted(set(map(int, places)))))
         else:
@@ -157,15 +157,15 @@ def _ranges(rows: Sequence[int]) -> str:
     return "、".join("–".join(map(str, part)) for part in parts)
 
 
-def _difference_lines(placed: ImportedTable) -> Iterator[str]:
-    """Yield the rows that differ; of a list of persons only which, not what stands there."""
-    changes = placed.target.difference
-    schema = placed.draft.item.schema
+def _difference_lines(imported: ImportedTable) -> Iterator[str]:
+    """Yield the rows that differ; for a list of persons only their keys, never their contents."""
+    changes = imported.target.difference
+    schema = imported.draft.item.schema
     names = [column.name for column in schema.fields]
 
     def told(row: Row) -> str:
         keys = schema.primary_key or (names[0],)
-        if placed.draft.item.is_private:
+        if imported.draft.item.is_private:
             return "，".join(row[names.index(key)] for key in keys)
         return ",".join(row)
 
@@ -175,7 +175,7 @@ def _difference_lines(placed: ImportedTable) -> Iterator[str]:
             yield "  " + _("{sign} 还有 {count} 行").format(sign=sign, count=len(rows) - _SHOWN_ROWS)
     for before, after in changes.changed[:_SHOWN_ROWS]:
         columns = [name for name, old, new in zip(names, before, after, strict=True) if old != new]
-        if placed.draft.item.is_private:
+        if imported.draft.item.is_private:
             yield "  ~ " + told(after) + "：" + "、".join(columns)
         else:
             pairs = zip(names, before, after, strict=True)

@@ -1,4 +1,4 @@
-"""cunwu import: the sheets that clerks really have become canonical files, or are told what to mend."""
+"""cunwu import: converts clerks' sheets into record files, or reports what to correct."""
 
 from __future__ import annotations
 
@@ -96,10 +96,10 @@ def import_sheets(
     """Import ``files`` and print what became of them; exit 1 when anything is an error."""
     require_owner(root)
     config = load_config(root)
-    asked = _asked(config, item, village, period, slug, sheet)
-    wishes = ImportOptions(
-        asked,
-        _confirmed(mappings, constants),
+    identity = _given_identity(config, item, village, period, slug, sheet)
+    options = ImportOptions(
+        identity,
+        _given_mapping(mappings, constants),
         has_compared=has_compared,
         replaces=replaces,
         writes=not dry_run,
@@ -110,8 +110,8 @@ def import_sheets(
     if mark is not None:
         require_outside(mark, config)
     sources = ((path.name, read_bytes(str(path), path.name)) for path in files)
-    report = import_files(sources, config, wishes, effective_date(as_of, config.settings.as_of))
-    write_report(_told(report, form, is_dry=dry_run), output)
+    report = import_files(sources, config, options, effective_date(as_of, config.settings.as_of))
+    write_report(_render_report(report, form, is_dry=dry_run), output)
     if mark is not None:
         for written in write_annotated(files, report, mark):
             click.echo(_("要改的地方标在 {path}").format(path=written), err=form != "text")
@@ -119,8 +119,8 @@ def import_sheets(
         raise SystemExit(1)
 
 
-def _told(report: ImportReport, form: str, *, is_dry: bool) -> str:
-    """Return the report in the format that is asked for."""
+def _render_report(report: ImportReport, form: str, *, is_dry: bool) -> str:
+    """Return the report in the requested format."""
     facts = report_facts(report)
     if form == "json":
         return json.dumps(facts, ensure_ascii=False, indent=1) + "\n"
@@ -130,14 +130,14 @@ def _told(report: ImportReport, form: str, *, is_dry: bool) -> str:
     return "".join(f"{line}\n" for line in lines)
 
 
-def _asked(
+def _given_identity(
     config: CountyConfig, item: str, village: str, period: str, slug: str, sheet: str
 ) -> GivenIdentity:
-    """Return what the options say; raises UsageError for what the county does not have."""
+    """Return the table identity that the options give; raises UsageError for an unknown item or village."""
     name = resolve_item(config.catalogue, item).name if item else ""
-    place = resolve_village(walk_county(config), village) if village else None
-    covered, own = resolve_stem(period) if period else (None, "")
-    slug = slug or own
+    given_village = resolve_village(walk_county(config), village) if village else None
+    given_period, period_slug = resolve_stem(period) if period else (None, "")
+    slug = slug or period_slug
     if slug:
         try:
             read_stem(f"2026--{slug}")
@@ -145,11 +145,11 @@ def _asked(
             raise click.UsageError(
                 _("「{slug}」不能用作文件名，只用小写字母、数字和短横，最多 40 个").format(slug=slug)
             ) from None
-    return GivenIdentity(name, place, covered, slug, sheet)
+    return GivenIdentity(name, given_village, given_period, slug, sheet)
 
 
-def _confirmed(mappings: Sequence[str], constants: Sequence[str]) -> ColumnMapping:
-    """Return what the options confirm; raises UsageError for one without "="."""
+def _given_mapping(mappings: Sequence[str], constants: Sequence[str]) -> ColumnMapping:
+    """Return the column mapping of --map and --set; raises UsageError for a value without "="."""
     columns: dict[str, str] = {}
     values: dict[tuple[str, str], str] = {}
     for mapping in mappings:
@@ -181,18 +181,18 @@ def require_outside(folder: Path, config: CountyConfig) -> None:
 
 
 def write_annotated(files: Sequence[Path], report: ImportReport, folder: Path) -> Iterator[Path]:
-    """Write a copy of each file that has findings, and yield where; no earlier copy is overwritten."""
+    """Write an annotated copy of each file that has findings and yield its path; overwrites nothing."""
     remarks = report.all_remarks()
     for path in files:
         name = printable(path.name)
-        own = [remark for file, remark in remarks if file == name]
+        file_findings = [remark for file, remark in remarks if file == name]
         content = read_bytes(str(path), path.name)
-        if not own or isinstance(content, Finding):
+        if not file_findings or isinstance(content, Finding):
             continue
         book = report.books.get(name)
         if book is None or not book.grids:
             continue
-        copy = marked_copy(content, book, own)
+        copy = marked_copy(content, book, file_findings)
         target = _free_name(folder, path.stem.removeprefix(_("待修改-")), copy)
         folder.mkdir(parents=True, exist_ok=True)
         write_atomic(target, copy)
@@ -200,7 +200,7 @@ def write_annotated(files: Sequence[Path], report: ImportReport, folder: Path) -
 
 
 def _free_name(folder: Path, stem: str, content: bytes) -> Path:
-    """Return a name that is free, or that of the same copy: a clerk may be at work in an earlier one."""
+    """Return an unused path, or that of an identical copy: a clerk may be editing an earlier copy."""
     target = folder / _("待修改-{name}.xlsx").format(name=stem)
     number = 1
     while target.exists() and target.read_bytes() != content:

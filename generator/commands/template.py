@@ -33,21 +33,21 @@ _UNSAFE = re.compile(r'[<>:"/\\|?*\x00-\x1f]')
 def template(items: tuple[str, ...], root: Path, village: str, period: str, out: Path) -> None:
     """Write a workbook for each of ``items``; nothing that a clerk may have filled in is overwritten."""
     config = load_config(root)
-    place = resolve_village(walk_county(config), village) if village else None
-    covered = resolve_period(period) if period else None
-    wanted = []
+    given_village = resolve_village(walk_county(config), village) if village else None
+    given_period = resolve_period(period) if period else None
+    workbooks = []
     for name in dict.fromkeys(items):
-        item = resolve_item(config.catalogue, name, covered)
+        item = resolve_item(config.catalogue, name, given_period)
         _require_table(item)
-        require_applicable(item, place, covered)
-        owner, when = place.name if place else "", covered.title if covered else ""
+        require_applicable(item, given_village, given_period)
+        owner, when = given_village.name if given_village else "", given_period.title if given_period else ""
         path = out / (_UNSAFE.sub("", f"{owner}{when}{item.title}") + ".xlsx")
         content = template_bytes(item, village=owner, period=when)
         if path.exists() and path.read_bytes() != content:
             raise click.UsageError(_("{path} 已经存在").format(path=path))
-        wanted.append((path, content))
+        workbooks.append((path, content))
     out.mkdir(parents=True, exist_ok=True)
-    for path, content in wanted:
+    for path, content in workbooks:
         write_atomic(path, content)
         click.echo(_("已写 {path}，填好后运行 cunwu import").format(path=path))
 

@@ -1,4 +1,4 @@
-"""Added columns: what a sheet lacks stands right of it, so that each of its cells has a place of its own."""
+"""Appends the columns that a sheet lacks on its right, so that every cell of a record has an address."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from generator.readers.grid import BLANK, Cell, Grid, Workbook, text_cell
 
 @dataclass(frozen=True, slots=True)
 class AddedColumns:
-    """The columns that one table lacks: the row of its heading and the columns by their places, from 0."""
+    """The columns that one table lacks, by index, and the row of its heading; both count from 0."""
 
     file: str
     sheet: str
@@ -21,14 +21,14 @@ class AddedColumns:
 
 
 def widened(grid: Grid, added: Mapping[int, Field]) -> Grid:
-    """Return ``grid`` with room for the ``added`` columns, in which stands what was typed there."""
+    """Return ``grid`` with the ``added`` columns, holding the texts that the clerk typed into them."""
     if not added:
         return grid
     width = max(added) + 1
     rows: list[list[Cell]] = []
     for number, row in enumerate(grid.rows):
-        more = [BLANK] * (width - grid.width)
-        rows.append([*row, *more])
+        padding = [BLANK] * (width - grid.width)
+        rows.append([*row, *padding])
         if any(place[0] == number for place in grid.beyond):
             for column in range(grid.width, width):
                 rows[-1][column] = text_cell(grid.beyond.get((number, column), ""))
@@ -36,15 +36,19 @@ def widened(grid: Grid, added: Mapping[int, Field]) -> Grid:
 
 
 def completed(book: Workbook, added: Iterable[AddedColumns], records: Iterable[Record]) -> Workbook:
-    """Return ``book`` with the columns that its sheets lack, and in them what was understood of each row."""
+    """Return ``book`` with the columns that its sheets lack, filled with the values of ``records``."""
     texts: dict[str, dict[tuple[int, int], str]] = {}
     words: dict[str, dict[int, tuple[str, ...]]] = {}
-    for one in added:
-        if one.file == book.file:
-            own = texts.setdefault(one.sheet, {})
-            own |= {(one.heading, place): column.name for place, column in one.columns.items()}
-            allowed = {place: column.constraints.get("enum", ()) for place, column in one.columns.items()}
-            words.setdefault(one.sheet, {}).update({place: tuple(enum) for place, enum in allowed.items()})
+    for lacking in added:
+        if lacking.file == book.file:
+            sheet_texts = texts.setdefault(lacking.sheet, {})
+            sheet_texts |= {
+                (lacking.heading, place): column.name for place, column in lacking.columns.items()
+            }
+            allowed = {place: column.constraints.get("enum", ()) for place, column in lacking.columns.items()}
+            words.setdefault(lacking.sheet, {}).update(
+                {place: tuple(enum) for place, enum in allowed.items()}
+            )
     for record in records:
         if record.file == book.file and record.sheet in texts:
             for place, name in record.added.items():

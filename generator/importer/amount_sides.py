@@ -1,4 +1,4 @@
-"""Amount sides: whether a column that only says 金额 holds income or expense, told by the words around it."""
+"""Decides from nearby texts whether a column headed only 金额 holds income or expense."""
 
 from __future__ import annotations
 
@@ -11,9 +11,9 @@ from generator.readers.header_names import Vocabulary, side_in
 def amounts_of_both(
     labels: Sequence[HeadingLabel], vocabulary: Vocabulary, *, has_sides: bool
 ) -> dict[int, str]:
-    """Return {place: "both"} for the one column that holds income and expense, told apart row by row.
+    """Return {index: "both"} for the one column that holds both income and expense.
 
-    That is by a column of sides, or by signs where the heading says 收支金额.
+    A column of sides tells the two apart, or the sign does where the heading is 收支金额.
     """
     if not vocabulary.sides or any(
         vocabulary.field_of(label.upper, label.lower) in vocabulary.sides.values() for label in labels
@@ -30,18 +30,18 @@ def amounts_of_both(
 def amount_sides(
     labels: Sequence[HeadingLabel], vocabulary: Vocabulary, around: Iterable[str]
 ) -> dict[int, str]:
-    """Return the side of the one column of a block that says 金额, by its place; {} where nothing tells it.
+    """Return {index: side} for a block's only column headed 金额; {} where no text names a side.
 
     ``around`` are the texts outside the heading, the nearest first.
     """
     fields = [vocabulary.field_of(label.upper, label.lower) for label in labels]
     amounts = [
         label
-        for label, known in zip(labels, fields, strict=True)
-        if known is None and vocabulary.is_amount(label.lower)
+        for label, field in zip(labels, fields, strict=True)
+        if field is None and vocabulary.is_amount(label.lower)
     ]
-    taken = [known for known in fields if known is not None and known in vocabulary.sides.values()]
-    if len(amounts) != 1 or taken:
+    side_fields = [field for field in fields if field is not None and field in vocabulary.sides.values()]
+    if len(amounts) != 1 or side_fields:
         return {}
     headings = "".join(label.text for label in labels)
     side = next((found for text in (amounts[0].upper, headings, *around) if (found := side_in(text))), "")

@@ -1,6 +1,4 @@
-"""Attach receipts: photographs and papers become receipts of a payment, cleaned, looked through and
-stored.
-"""
+"""Cleans photographs and PDF files, scans them for leaks and stores them as receipts of a payment."""
 
 from __future__ import annotations
 
@@ -34,15 +32,15 @@ from generator.readers.receipt_store import ReceiptStore, store_of, stored_of
 from generator.readers.source_file import read_bytes
 
 FILE_LIMIT = 32_000_000
-_SHORT = 8
+_DIGEST_PREFIX = 8
 
 
 @dataclass(frozen=True, slots=True)
 class ReceiptTarget:
-    """What receipts belong to: the row of a table whose key is ``key``, or with none its whole period.
+    """The owner of receipts: the table row with ``key``, or the whole period when ``key`` is empty.
 
-    Those of a row stand in its own 票据; those of a period stand in the register, whose line already says
-    what there is to say of it: so no file of another kind is needed, and a document can have receipts too.
+    A row names its receipts in its 票据 cell, a period in its line of the register. So no further kind of
+    file is needed, and a document can have receipts too.
     """
 
     village: Village
@@ -53,9 +51,9 @@ class ReceiptTarget:
 
 @dataclass(frozen=True, slots=True)
 class UploadedFile:
-    """A file that is to become a receipt, under the name it had, with what it shows in a few words.
+    """A file that is to become a receipt, with its original name and a short caption.
 
-    What lies below its ``bars`` is not kept.
+    The areas under ``bars`` are blacked out before the file is stored.
     """
 
     name: str
@@ -66,11 +64,11 @@ class UploadedFile:
 
 @dataclass(frozen=True, slots=True)
 class AttachResult:
-    """What came of it: the table at ``path`` with its bytes ``before`` and as it is to be, ``content``.
+    """The table at ``path``, with its bytes ``before`` the change and its new ``content``.
 
-    ``receipts`` are all that the spot names now, ``added`` (or taken away) those that are new; ``covered``
-    tells how many numbers were made black on them. With an error among ``findings``, nothing was stored and
-    the bytes are the same.
+    ``receipts`` are all that the target names now, ``added`` those just attached or detached;
+    ``covered`` counts the numbers blacked out. With an error among ``findings``, nothing was stored
+    and the bytes are unchanged.
     """
 
     path: Path
@@ -84,13 +82,13 @@ class AttachResult:
 
     @property
     def has_errors(self) -> bool:
-        """Return whether nothing was done."""
+        """Return whether an error prevented the change."""
         return any(finding.is_error for finding in self.findings)
 
 
 @dataclass(frozen=True, slots=True)
 class _Cell:
-    """The cell of a spot, found: its table and its row."""
+    """The receipts cell of a target: its table and its row."""
 
     rows: EditableCsv
     index: int
@@ -117,83 +115,83 @@ def attach_files(
     county: County | None = None,
     before: bytes | None = None,
 ) -> AttachResult:
-    """Return what comes of attaching ``offers``; this writes to the store alone, and only if all is well.
+    """Store ``offers`` unless there is an error, and return the changed table without writing it.
 
-    ``has_looked`` says that a person has looked at every picture; with ``covers``, personal numbers that are
-    found there are made black. ``before`` is the table as the caller has it, when that is not what lies on
-    disk. Raises SetupError when the county has no store.
+    ``has_looked`` confirms that a person has looked at every picture; ``covers`` blacks out the
+    personal numbers found in pictures. ``before`` replaces the table on disk. Raises SetupError
+    when the county has no store.
     """
     store = store_of(config.settings)
     if store is None:
         problem = _("没有写票据图像放在哪里，请写一个仓库外面的文件夹，例如 receipts: ../receipts")
         raise SetupError(problem, file="site_config/county.yaml", key="receipts")
-    outcome, cell = _found(config, spot, before)
+    outcome, cell = _find_cell(config, spot, before)
     if cell is None:
         return outcome
     place = Place(outcome.shown, cell.index + 2, cell.rows.column)
     findings: list[Finding] = [] if has_looked else [Finding.of("attach-unlooked", place)]
     county = walk_county(config) if county is None else county
     offices = public_phone_numbers(spot.village, county.townships, config)
-    judge = LeakScanner(offices)
+    scanner = LeakScanner(offices)
     use_models(config.settings.ocr_models)
     covered = 0
     allowances = load_allowances(config.root)
-    made: dict[Receipt, tuple[str, bytes]] = {}
-    for offer in offers:
-        name = mask_digits(printable(offer.name.replace("\\", "/").rpartition("/")[2]))
-        findings += _caption_findings(offer.caption, place)
-        caption = [Piece(offer.caption, place.line, place.column)]
-        leaks = judge.judge(outcome.shown, caption, is_content=True)
+    cleaned_files: dict[Receipt, tuple[str, bytes]] = {}
+    for upload in offers:
+        name = mask_digits(printable(upload.name.replace("\\", "/").rpartition("/")[2]))
+        findings += _caption_findings(upload.caption, place)
+        caption = [Piece(upload.caption, place.line, place.column)]
+        leaks = scanner.judge(outcome.shown, caption, is_content=True)
         try:
-            kind, content = _cleaned(offer)
+            kind, content = _cleaned(upload)
             bars = proposed_bars(content, offices) if covers and kind == PICTURE else []
             if bars:
                 covered += len(bars)
-                kind, content = _cleaned(replace(offer, bars=tuple(bar for _kind, bar in bars)))
+                kind, content = _cleaned(replace(upload, bars=tuple(bar for _kind, bar in bars)))
         except ReceiptRejectedError as problem:
             findings.append(Finding.of(problem.code, Place(name), **problem.facts))
         else:
-            findings += _oddities(offer, name)
-            leaks += judge.judge(name, _readable(content), is_content=True)
+            findings += _suffix_findings(upload, name)
+            leaks += scanner.judge(name, _extract_text(content), is_content=True)
             digest = hashlib.sha256(content).hexdigest()
-            made[Receipt(offer.caption, digest)] = (kind, content)
+            cleaned_files[Receipt(upload.caption, digest)] = (kind, content)
         findings += map(finding_of, allowances.keep(leaks, as_of))
     outcome = replace(outcome, findings=tuple(dict.fromkeys(findings)), covered=covered)
     if outcome.has_errors:
         return outcome
-    known = {receipt.sha256 for receipt in cell.receipts}
+    attached = {receipt.sha256 for receipt in cell.receipts}
     added: list[Receipt] = []
-    for receipt, (kind, content) in made.items():
-        _keep(store, receipt.sha256, kind, content)
-        if receipt.sha256 not in known:
-            known.add(receipt.sha256)
+    for receipt, (kind, content) in cleaned_files.items():
+        _store_receipt(store, receipt.sha256, kind, content)
+        if receipt.sha256 not in attached:
+            attached.add(receipt.sha256)
             added.append(receipt)
-    return _changed(outcome, cell, (*cell.receipts, *added), added)
+    return _with_receipts(outcome, cell, (*cell.receipts, *added), added)
 
 
 def detach_receipt(
     config: CountyConfig, spot: ReceiptTarget, digest: str, before: bytes | None = None
 ) -> AttachResult:
-    """Return what comes of taking a receipt, told by the beginning of its SHA-256, from ``spot``.
+    """Return the table of ``spot`` without the receipt whose SHA-256 starts with ``digest``.
 
-    The picture stays in the store: other rows, and what was published, may name it.
+    The picture stays in the store: other rows and published versions may name it.
     """
-    outcome, cell = _found(config, spot, before)
+    outcome, cell = _find_cell(config, spot, before)
     if cell is None:
         return outcome
-    gone = [receipt for receipt in cell.receipts if receipt.sha256.startswith(digest)]
-    if len(gone) != 1 or len(digest) < _SHORT:
+    removed = [receipt for receipt in cell.receipts if receipt.sha256.startswith(digest)]
+    if len(removed) != 1 or len(digest) < _DIGEST_PREFIX:
         place = Place(outcome.shown, cell.index + 2, cell.rows.column)
-        finding = Finding.of("attach-detached", place, digest=digest[:_SHORT])
+        finding = Finding.of("attach-detached", place, digest=digest[:_DIGEST_PREFIX])
         return replace(outcome, findings=(finding,))
-    kept = tuple(receipt for receipt in cell.receipts if receipt not in gone)
-    return _changed(outcome, cell, kept, gone)
+    remaining = tuple(receipt for receipt in cell.receipts if receipt not in removed)
+    return _with_receipts(outcome, cell, remaining, removed)
 
 
-def _found(
+def _find_cell(
     config: CountyConfig, spot: ReceiptTarget, before: bytes | None
 ) -> tuple[AttachResult, _Cell | None]:
-    """Return the outcome before anything was done, and the cell; without a cell it says why."""
+    """Return the unchanged result and the receipts cell; without a cell the result has a finding."""
     path = table_path(spot, config)
     shown = config.shown(path)
     outcome = AttachResult(path, shown, before or b"", before or b"")
@@ -217,7 +215,7 @@ def _found(
     if rows is None:
         return refused("attach-broken-table")
     if not spot.key:
-        index = _line_of(rows, spot, config)
+        index = _register_row(rows, spot, config)
         if index is None:
             return refused("attach-unregistered")
         if rows.cell(index, "类型") == NIL:
@@ -232,15 +230,15 @@ def _found(
     return outcome, _Cell(rows, index)
 
 
-def _line_of(rows: EditableCsv, spot: ReceiptTarget, config: CountyConfig) -> int | None:
+def _register_row(rows: EditableCsv, spot: ReceiptTarget, config: CountyConfig) -> int | None:
     """Return the newest line of the register about a period, or None."""
     names = {spot.item.name, *(v.title for v in config.catalogue.versions[spot.item.name])}
-    own = [
+    matching = [
         index
         for index in range(len(rows.rows))
         if rows.cell(index, "项目") in names and rows.cell(index, "期间") == spot.stem
     ]
-    return own[-1] if own else None
+    return matching[-1] if matching else None
 
 
 def _caption_findings(caption: str, place: Place) -> Iterator[Finding]:
@@ -248,35 +246,35 @@ def _caption_findings(caption: str, place: Place) -> Iterator[Finding]:
         yield Finding.of("attach-caption", place, limit=CAPTION_LIMIT)
 
 
-def _cleaned(offer: UploadedFile) -> tuple[str, bytes]:
-    if len(offer.content) > FILE_LIMIT:
+def _cleaned(upload: UploadedFile) -> tuple[str, bytes]:
+    if len(upload.content) > FILE_LIMIT:
         raise ReceiptRejectedError("attach-too-large", limit=FILE_LIMIT // 1_000_000)
-    return cleaned(offer.content, offer.bars)
+    return cleaned(upload.content, upload.bars)
 
 
-def _oddities(offer: UploadedFile, name: str) -> Iterator[Finding]:
-    oddity = wrong_suffix(offer.name, offer.content)
-    if oddity is not None:
-        suffix, really = oddity
+def _suffix_findings(upload: UploadedFile, name: str) -> Iterator[Finding]:
+    mismatch = wrong_suffix(upload.name, upload.content)
+    if mismatch is not None:
+        suffix, really = mismatch
         yield Finding.of("attach-suffix", Place(name), suffix=suffix, really=really)
 
 
-def _readable(content: bytes) -> Iterator[Extracted]:
-    """Yield what can be read of a cleaned file: that a picture has no text is what a person looked for."""
-    for lifted in read_file("", content):
-        if not (isinstance(lifted, Notice) and lifted.where.endswith(NO_TEXT)):
-            yield lifted
+def _extract_text(content: bytes) -> Iterator[Extracted]:
+    """Yield the text of a cleaned file, less the notice that a picture has none: a person has checked it."""
+    for extracted in read_file("", content):
+        if not (isinstance(extracted, Notice) and extracted.where.endswith(NO_TEXT)):
+            yield extracted
 
 
-def _keep(store: ReceiptStore, digest: str, kind: str, content: bytes) -> None:
+def _store_receipt(store: ReceiptStore, digest: str, kind: str, content: bytes) -> None:
     """Put a receipt into the store, unless it is there; one whose bytes were changed is restored."""
     name = stored_name(digest, kind)
-    there = store.get(name)
-    if there is None or not stored_of(digest, kind, there).is_sound:
+    stored = store.get(name)
+    if stored is None or not stored_of(digest, kind, stored).is_sound:
         store.put(name, content)
 
 
-def _changed(
+def _with_receipts(
     outcome: AttachResult, cell: _Cell, receipts: Sequence[Receipt], changed: Sequence[Receipt]
 ) -> AttachResult:
     if not changed:

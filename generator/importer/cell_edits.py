@@ -1,4 +1,4 @@
-"""Cell edits: texts that a person put into cells of a workbook, as if they had been typed there."""
+"""Applies a clerk's corrections to the cells of a workbook, as if they had been typed there."""
 
 from __future__ import annotations
 
@@ -11,20 +11,20 @@ from generator.readers.grid import Grid, Workbook, parse_cell_name, text_cell
 def with_edits(book: Workbook, mends: Mapping[tuple[str, str], str]) -> Workbook:
     """Return ``book`` with the texts in ``mends``, by sheet and cell.
 
-    What lies right of a sheet waits for the columns that are added there; what lies below is passed over.
+    Edits right of a sheet are kept for the columns added there; edits below a sheet are ignored.
     """
     grids = []
     for grid in book.grids:
-        own = {cell: text for (sheet, cell), text in mends.items() if sheet == grid.name}
-        grids.append(_mended(grid, own) if own else grid)
+        sheet_edits = {cell: text for (sheet, cell), text in mends.items() if sheet == grid.name}
+        grids.append(_edit_grid(grid, sheet_edits) if sheet_edits else grid)
     return replace(book, grids=tuple(grids))
 
 
-def _mended(grid: Grid, mends: Mapping[str, str]) -> Grid:
+def _edit_grid(grid: Grid, edits: Mapping[str, str]) -> Grid:
     rows = list(grid.rows)
     widths = list(grid.widths)
     beyond = dict(grid.beyond)
-    for name, text in mends.items():
+    for name, text in edits.items():
         place = parse_cell_name(name)
         if place is None or place[0] >= len(rows):
             continue
@@ -35,9 +35,9 @@ def _mended(grid: Grid, mends: Mapping[str, str]) -> Grid:
         cells = list(rows[row])
         cells[column] = text_cell(text)
         rows[row] = cells
-        # Whoever fills in a cell that a line of text lacked has seen where that line ends.
+        # A clerk who fills a missing cell of a short CSV line has checked that line: count it as complete.
         if widths and column >= widths[row]:
             widths[row] = grid.width
-    typed = set(map(parse_cell_name, mends))
+    typed = set(map(parse_cell_name, edits))
     seen = {place: cell for place, cell in grid.seen.items() if place not in typed}
     return replace(grid, rows=rows, widths=tuple(widths), beyond=beyond, seen=seen)

@@ -1,4 +1,4 @@
-"""Cell findings: findings and left-out rows in the clerk's own coordinates."""
+"""Findings and skipped rows, located by the sheets and cells of the clerk's workbook."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from generator.readers.grid import cell_name
 from generator.readers.quoting import is_heading, is_long_number, quoted, quoted_heading
 
 HIDDEN = N_("（内容不显示）")
-# The sheet that a marked copy begins with; it comes back with the copy and is no table.
+# The first sheet of an annotated copy. Clerks import the copy again, and this sheet is no table.
 TO_CORRECT = N_("要改的地方")
 
 
@@ -20,7 +20,7 @@ TO_CORRECT = N_("要改的地方")
 class CellFinding:
     """A finding, and where in the clerk's workbook: ``cell`` is C14, 14 (a row), C (a column) or "".
 
-    ``file`` is told only where one table comes from several files.
+    ``file`` is set only where one table comes from several files.
     """
 
     finding: Finding
@@ -33,7 +33,7 @@ class CellFinding:
 class SkippedCells:
     """A row or column that was left out, and why; ``amounts`` are a checked total's, by column.
 
-    What stood there is not repeated.
+    The skipped contents are never stored here.
     """
 
     sheet: str
@@ -45,9 +45,9 @@ class SkippedCells:
 
 @dataclass(frozen=True, slots=True)
 class FindingFactory:
-    """Speaks of one sheet: makes remarks at its cells and shows no more of a text than it may.
+    """Creates the findings of one sheet and keeps personal data out of their messages.
 
-    ``hides`` says of a text that it is personal; with ``hides_all`` no cell is repeated.
+    ``hides`` returns whether a text is personal; with ``hides_all`` no cell is quoted.
     """
 
     file: str
@@ -65,7 +65,7 @@ class FindingFactory:
         under: str | None = None,
         **facts: object,
     ) -> CellFinding:
-        """Return the remark ``code`` at a cell, row or column (counted from 0), or on the whole sheet.
+        """Return the finding ``code`` at a cell, row or column (counted from 0), or on the whole sheet.
 
         ``under`` is the schema's column, ``facts`` fill the wording.
         """
@@ -73,13 +73,13 @@ class FindingFactory:
         return CellFinding(Finding.of(code, place, **facts), self.sheet, cell_name(row, column))
 
     def shown(self, text: str) -> str:
-        """Return ``text`` as a remark may repeat it."""
+        """Return ``text`` as a finding may quote it."""
         if self.hides_all or is_long_number(text) or self.hides(text):
             return HIDDEN
         return quoted(text)
 
     def heading(self, text: str, schema: TableSchema) -> str:
-        """Return a heading above columns of ``schema``; in a list of persons it may be a name."""
+        """Return a heading as a finding may quote it; in a list of persons it may be a person's name."""
         may_be_name = self.hides_all and not is_heading(text, schema)
         if may_be_name or is_long_number(text) or self.hides(text):
             return HIDDEN

@@ -1,4 +1,4 @@
-"""Check document: what was filled in of a document is put to the ordinary check, and told at its fields."""
+"""Runs the ordinary checks on a document draft and locates each finding at a form field."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ from generator.readers.find_files import County
 
 @dataclass(frozen=True, slots=True)
 class DocumentDraft:
-    """A document that is being filled in: whose, what, of when, and its fields as a form names them."""
+    """A document that is being filled in; ``fields`` are keyed by their names in the form."""
 
     village: Village
     item: DisclosureItem
@@ -39,70 +39,70 @@ class DocumentDraft:
 
 
 def check_document(draft: DocumentDraft, config: CountyConfig, as_of: date, county: County) -> ImportReport:
-    """Return what becomes of a draft; the ``cell`` of each remark is the field that it is about."""
-    written = document_text(draft.item, draft.fields)
+    """Return the import report of a draft; the ``cell`` of each finding names a form field."""
+    document = document_text(draft.item, draft.fields)
     table = ParsedTable("", draft.item, draft.village, draft.period, draft.slug, (), ())
-    target = _target(table, written, config)
+    target = _target(table, document, config)
     offices = public_phone_numbers(draft.village, county.townships, config)
     remarks = [
-        *_personal(draft.item, written, target, offices, config, as_of),
-        *_checked(table, written, target, config, as_of),
+        *_leak_findings(draft.item, document, target, offices, config, as_of),
+        *_check_findings(table, document, target, config, as_of),
     ]
-    placed = ImportedTable("", table, target, target.state, remarks)
+    imported = ImportedTable("", table, target, target.state, remarks)
     if any(remark.finding.is_error for remark in remarks):
-        # A document with an error would be kept off the pages: handing it in would help nobody.
-        placed.state = HELD
+        # The build would hold back a document with an error, so it must not be submitted.
+        imported.state = HELD
     elif target.state == DIFFERENT:
-        placed.state = REPLACED
-    if placed.is_sound:
+        imported.state = REPLACED
+    if imported.is_sound:
         lines = package_with(draft.village, (), (), config).publications
-        placed.entry = entry_for(
+        imported.entry = entry_for(
             table,
             lines,
-            is_correction=placed.state == REPLACED,
+            is_correction=imported.state == REPLACED,
             config=config,
             hides=lambda text: bool(detect(text, offices=offices)),
         )
-    return ImportReport(placed=[placed])
+    return ImportReport(placed=[imported])
 
 
-def _target(table: ParsedTable, written: DocumentText, config: CountyConfig) -> TargetFile:
+def _target(table: ParsedTable, document: DocumentText, config: CountyConfig) -> TargetFile:
     base = config.settings.content
     path = base / table.village.folder / table.item.name / f"{table.stem}.yaml"
-    there = path.read_bytes() if path.is_file() and not is_outside(path, base) else None
-    state = NEW if there is None else DIFFERENT
-    if there is not None and fields_of(table.item, there) == fields_of(table.item, written.content):
+    existing = path.read_bytes() if path.is_file() and not is_outside(path, base) else None
+    state = NEW if existing is None else DIFFERENT
+    if existing is not None and fields_of(table.item, existing) == fields_of(table.item, document.content):
         state = SAME
-    return TargetFile(path, config.shown(path), written.content, state)
+    return TargetFile(path, config.shown(path), document.content, state)
 
 
-def _personal(
+def _leak_findings(
     item: DisclosureItem,
-    written: DocumentText,
+    document: DocumentText,
     target: TargetFile,
     offices: frozenset[str],
     config: CountyConfig,
     day: date,
 ) -> Iterator[CellFinding]:
-    found = LeakScanner(offices).judge(
-        target.shown, read_file(target.shown, written.content), is_content=True
+    leaks = LeakScanner(offices).judge(
+        target.shown, read_file(target.shown, document.content), is_content=True
     )
-    for leak in load_allowances(config.root).keep(found, day):
+    for leak in load_allowances(config.root).keep(leaks, day):
         wording = WORDING[f"private-{leak.kind}"]
         place = Place(target.shown, leak.line, leak.column)
         finding = Finding(
             f"private-{leak.kind}", place, _(wording.message), _(wording.hint), Severity(leak.severity)
         )
-        yield CellFinding(finding, cell=written.field_at(leak.line, leak.column, item))
+        yield CellFinding(finding, cell=document.field_at(leak.line, leak.column, item))
 
 
-def _checked(
-    table: ParsedTable, written: DocumentText, target: TargetFile, config: CountyConfig, as_of: date
+def _check_findings(
+    table: ParsedTable, document: DocumentText, target: TargetFile, config: CountyConfig, as_of: date
 ) -> Iterator[CellFinding]:
-    staged = StagedTable(table.item, table.period, table.slug, target.shown, written.content)
+    staged = StagedTable(table.item, table.period, table.slug, target.shown, document.content)
     package = package_with(table.village, (staged,), (), config)
     for resource in check_village(package, config, as_of).package.resources:
         if resource.path == target.shown:
             for finding in sorted(resource.findings, key=lambda finding: finding.place.sort_key):
                 place = finding.place
-                yield CellFinding(finding, cell=written.field_at(place.line, place.column, table.item))
+                yield CellFinding(finding, cell=document.field_at(place.line, place.column, table.item))

@@ -1,4 +1,4 @@
-"""Column contents: what the cells below a heading tell of what the column is."""
+"""Tests on the cells below a heading that help to identify the column."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from generator.readers.normalise_label import normalise_label
 def has_both_signs(
     grid: Grid, rows: Sequence[int], labels: Sequence[HeadingLabel], vocabulary: Vocabulary
 ) -> bool:
-    """Return whether the column that says 金额 holds amounts above and below nought."""
+    """Return whether the column headed 金额 holds both positive and negative amounts."""
     for label in labels:
         if vocabulary.is_amount(label.lower):
             amounts = [read_amount(grid.rows[row][label.column].text) for row in rows]
@@ -35,7 +35,7 @@ def is_foot_row(grid: Grid, row: int) -> bool:
 
 
 def holds_figures_alone(grid: Grid, rows: Sequence[int], column: int) -> bool:
-    """Return whether a column holds figures alone: what is called 编号 may be more than a running number."""
+    """Return whether a column holds only digits: a column headed 编号 may be more than a running number."""
     texts = [
         normalise_label(grid.rows[row][column].text) for row in rows if not grid.rows[row][column].is_blank
     ]

@@ -1,4 +1,4 @@
-"""Ditto marks: 〃 and 同上 stand for what the row above says."""
+"""Replaces the ditto marks 〃 and 同上 by the value in the row above."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ _MARKS = frozenset({"〃", "″", '"', "”", "“", "''", "同上", "々"})
 
 
 def without_ditto_marks(grid: Grid, rows: Sequence[int], blocks: Sequence[TableBlock]) -> Grid:
-    """Return ``grid`` with what each ditto mark stands for; one below an amount stays as it is."""
+    """Return ``grid`` with ditto marks resolved, except in columns of money."""
     places = [c.index for block in blocks for c in block.columns if c.field.unit != "元"]
     changed: dict[tuple[int, int], Cell] = {}
     for place in places:

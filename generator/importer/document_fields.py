@@ -1,4 +1,4 @@
-"""Document fields: what a person typed or pasted, in the form in which a document's file keeps it."""
+"""Normalises typed or pasted field values into the form that a document's file stores."""
 
 from __future__ import annotations
 
@@ -11,20 +11,20 @@ from generator.readers.amounts import is_plain_decimal, read_amount, written
 from generator.readers.date_parser import read_day
 from generator.readers.normalise_label import normalise_label
 
-# Texts of so many characters at most stand on one line.
-_SHORT = 200
+# A field that allows at most this many characters is a single line.
+_ONE_LINE_LENGTH = 200
 
 
 def tidy_fields(item: DisclosureItem, typed: Mapping[str, str]) -> dict[str, str]:
-    """Return the fields of a document as they are kept: rows close up, and what is empty is left out.
+    """Return the normalised fields of a document, without empty fields and empty rows.
 
-    A text that is no date, number or word of its list stays as it was typed, for the check to speak of.
+    An invalid date, number or enum value stays as it was typed, so that the check reports it.
     """
-    found = {}
+    fields = {}
     for field in item.schema.fields:
         text = tidy_cell(field, typed.get(field.name, ""))
         if text:
-            found[field.name] = text
+            fields[field.name] = text
     for part, schema in item.parts.items():
         numbered = next((column.name for column in schema.fields if column.role == "number"), None)
         last = 0
@@ -33,23 +33,23 @@ def tidy_fields(item: DisclosureItem, typed: Mapping[str, str]) -> dict[str, str
             if numbered and not cells[numbered] and any(cells.values()):
                 cells[numbered] = str(last + 1)
             last = int(cells[numbered]) if numbered and cells[numbered].isdecimal() else last + 1
-            found |= {field_name(part, number, name): text for name, text in cells.items() if text}
-    return found
+            fields |= {field_name(part, number, name): text for name, text in cells.items() if text}
+    return fields
 
 
 def with_fields(item: DisclosureItem, typed: Mapping[str, str], found: Mapping[str, str]) -> dict[str, str]:
-    """Return what was typed, and what was found where nothing was; new rows go behind the others."""
+    """Return the ``typed`` fields with gaps filled from ``found``; new rows are appended."""
     fields = {**{field.name: found.get(field.name, "") for field in item.schema.fields}, **typed}
     for part in item.parts:
-        own = rows_of(typed, part)
-        new = [row for row in rows_of(found, part) if row not in own]
-        for number, row in enumerate(new, start=len(own)):
+        typed_rows = rows_of(typed, part)
+        new = [row for row in rows_of(found, part) if row not in typed_rows]
+        for number, row in enumerate(new, start=len(typed_rows)):
             fields |= {field_name(part, number, name): text for name, text in row.items()}
     return {name: text for name, text in fields.items() if text}
 
 
 def tidy_cell(field: Field, text: str) -> str:
-    """Return a text as a field of this type holds it, or as it is where it cannot be read so."""
+    """Return ``text`` normalised for the field's type, or unchanged where it does not parse."""
     text = tidy_text(text)
     if not is_long(field):
         text = " ".join(text.split("\n"))
@@ -71,7 +71,7 @@ def is_long(field: Field) -> bool:
     """Return whether a field holds a text of several lines."""
     if field.type != "string" or "enum" in field.constraints:
         return False
-    return field.role == "text" or int(field.constraints.get("maxLength", 0)) > _SHORT
+    return field.role == "text" or int(field.constraints.get("maxLength", 0)) > _ONE_LINE_LENGTH
 
 
 def day_of(item: DisclosureItem, fields: Mapping[str, str]) -> date | None:

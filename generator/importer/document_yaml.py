@@ -1,4 +1,4 @@
-"""Document YAML: what was filled in of a document, as its file holds it and as a form names it."""
+"""Converts between a document's form fields and its YAML file."""
 
 from __future__ import annotations
 
@@ -12,14 +12,14 @@ from generator.config.yaml_document import read_yaml
 from generator.model.item import DisclosureItem
 
 _TITLE = re.compile(r"\w{1,100}")
-# Other readers of YAML than ours take nothing that begins like this for a date, a number or a mark.
-_WORDS = re.compile(r"[\u4e00-\u9fff（《“][^\n]*")
+# No YAML parser takes a text that starts like this for a date, a number or syntax.
+_PLAIN_SCALAR = re.compile(r"[\u4e00-\u9fff（《“][^\n]*")
 _UNPRINTED = re.compile(r"[\x00-\x08\x0b-\x1f\x7f-\x9f\u2028\u2029\ufeff]")
 
 
 @dataclass(frozen=True, slots=True)
 class DocumentText:
-    """A document as bytes; ``fields`` are the names of its fields by the line on which each stands."""
+    """A document as bytes, with the names of its ``fields`` and the ``lines`` on which they start."""
 
     content: bytes
     lines: tuple[int, ...]
@@ -33,12 +33,12 @@ class DocumentText:
             row = f"{part}.{rest.partition('.')[0]}"
             names = [field.name for field in item.parts[part].fields]
             return f"{row}.{column}" if column in names else row
-        known = {*(field.name for field in item.schema.fields), *item.parts}
-        return column if column in known else ""
+        top_names = {*(field.name for field in item.schema.fields), *item.parts}
+        return column if column in top_names else ""
 
 
 def field_name(part: str, row: int, column: str) -> str:
-    """Return how a form calls a cell of one of a document's lists; a field of its head has its own name."""
+    """Return the form name of a cell in a document's list; top-level fields keep their own names."""
     return f"{part}.{row}.{column}"
 
 
@@ -46,15 +46,15 @@ def rows_of(fields: Mapping[str, str], part: str) -> list[dict[str, str]]:
     """Return the rows of a list that hold anything, in their order."""
     rows: dict[int, dict[str, str]] = {}
     for name, text in fields.items():
-        own, _dot, rest = name.partition(".")
+        prefix, _dot, rest = name.partition(".")
         number, dot, column = rest.partition(".")
-        if own == part and dot and number.isdecimal() and text:
+        if prefix == part and dot and number.isdecimal() and text:
             rows.setdefault(int(number), {})[column] = text
     return [rows[number] for number in sorted(rows)]
 
 
 def document_text(item: DisclosureItem, fields: Mapping[str, str]) -> DocumentText:
-    """Return the file of a document in the order of its schema; what is empty is left out."""
+    """Return the file of a document in the order of its schema, without empty fields."""
     lines: list[str] = []
     starts: list[int] = []
     names: list[str] = []
@@ -86,12 +86,14 @@ def _entry(key: str, text: str, indent: str) -> list[str]:
     name = key if _TITLE.fullmatch(key) else json.dumps(key, ensure_ascii=False)
     if "\n" in text and not _UNPRINTED.search(text):
         return [f"{indent}{name}: |-", *(f"{indent}  {line}" if line else "" for line in text.split("\n"))]
-    is_plain = _WORDS.fullmatch(text) and ": " not in text and " #" not in text and text[-1] not in ": "
+    is_plain = (
+        _PLAIN_SCALAR.fullmatch(text) and ": " not in text and " #" not in text and text[-1] not in ": "
+    )
     return [f"{indent}{name}: {text if is_plain else json.dumps(text, ensure_ascii=False)}"]
 
 
 def tidy_text(text: str) -> str:
-    """Return what was typed without spaces around its lines and without empty lines at its ends."""
+    """Return ``text`` without spaces around its lines and without empty lines at its ends."""
     lines = [line.strip() for line in text.replace("\r\n", "\n").replace("\r", "\n").split("\n")]
     return re.sub(r"\n{3,}", "\n\n", "\n".join(lines)).strip("\n")
 

@@ -1,4 +1,4 @@
-"""Edit CSV: some cells of a table written anew, all others left as they are."""
+"""Rewrites some cells of a CSV table and leaves all others unchanged."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ _BOM = "\ufeff"
 
 @dataclass(frozen=True, slots=True)
 class EditableCsv:
-    """A table as text, and how its bytes are written: with a mark at the beginning, with which line ends."""
+    """A table as text, with the line ending of its file and whether that has a byte order mark."""
 
     schema: TableSchema
     header: tuple[str, ...]
@@ -29,11 +29,11 @@ class EditableCsv:
         return self.schema.name_of(ROLE) or ""
 
     def cell(self, index: int, name: str) -> str:
-        """Return a cell; in a column that the table does not have it is empty."""
+        """Return a cell, or "" for a column that the table does not have."""
         return self.rows[index][self.header.index(name)] if name in self.header else ""
 
     def index_of(self, cells: Mapping[str, str]) -> int | None:
-        """Return the row that holds just ``cells``, by column, or None when there is none or several."""
+        """Return the index of the only row that matches ``cells``, or None for none or several."""
         found = [
             index
             for index in range(len(self.rows))
@@ -43,7 +43,7 @@ class EditableCsv:
 
 
 def read_rows(content: bytes, schema: TableSchema) -> EditableCsv | None:
-    """Return the table that ``content`` holds, or None when it is none of ``schema`` in its order."""
+    """Return the table in ``content``, or None unless it has the columns of ``schema`` in order."""
     try:
         text = content.decode("utf-8")
         found = list(csv.reader(io.StringIO(text.removeprefix(_BOM), newline=""), strict=True))
@@ -59,9 +59,9 @@ def read_rows(content: bytes, schema: TableSchema) -> EditableCsv | None:
 
 
 def set_receipts(rows: EditableCsv, cells: Mapping[int, str]) -> bytes:
-    """Return the bytes of a table with other receipts in the rows ``cells``.
+    """Return the bytes of a table with new receipts ``cells``, given by row index.
 
-    The column is there as long as any row names a receipt.
+    The receipts column is written only if some row names a receipt.
     """
     column = rows.column
     named = [cells.get(index, rows.cell(index, column)) for index in range(len(rows.rows))]
@@ -77,7 +77,7 @@ def set_receipts(rows: EditableCsv, cells: Mapping[int, str]) -> bytes:
 
 
 def written_rows(rows: EditableCsv, lines: Iterable[Iterable[str]]) -> bytes:
-    """Return ``lines``, the header first, as bytes that are written as those of ``rows`` were."""
+    """Return ``lines``, header first, with the line ending and byte order mark of ``rows``."""
     buffer = io.StringIO(newline="")
     csv.writer(buffer, lineterminator=rows.end).writerows(lines)
     return f"{_BOM if rows.has_mark else ''}{buffer.getvalue()}".encode()

@@ -1,4 +1,4 @@
-"""Fill gaps: what a sheet leaves open follows from its titles, its summaries or the month before."""
+"""Fills the cells that a sheet leaves empty from its titles, its summaries or the previous period."""
 
 from __future__ import annotations
 
@@ -22,11 +22,11 @@ Spellings = Mapping[tuple[str, str], str]
 
 @dataclass(frozen=True, slots=True)
 class Surroundings:
-    """What is known of a table besides its rows.
+    """The sources from which a table's empty cells can be filled.
 
-    ``texts`` are its titles and the names of its sheet and file, the nearest first; ``closings`` what each
-    account had at the end of the period before; ``opening`` is the balance brought forward in a title;
-    ``earlier`` are the rows of this item that there are already.
+    ``texts`` are its titles and the names of its sheet and file, nearest first; ``closings`` are the previous
+    period's closing balances; ``opening`` is the balance brought forward in a title; ``earlier`` are the
+    item's existing rows.
     """
 
     texts: tuple[str, ...] = ()
@@ -36,11 +36,11 @@ class Surroundings:
 
 
 def told_by_titles(column: Field, texts: Iterable[str], spellings: Spellings) -> str:
-    """Return the one word of a closed list that the nearest telling text says, or ""."""
-    meant = {normalise_label(str(word)): str(word) for word in column.constraints.get("enum", ())}
-    meant |= {spelling: word for (name, spelling), word in spellings.items() if name == column.name}
+    """Return the enum value in the first text that names any; "" for none or several."""
+    by_spelling = {normalise_label(str(word)): str(word) for word in column.constraints.get("enum", ())}
+    by_spelling |= {spelling: word for (name, spelling), word in spellings.items() if name == column.name}
     for text in texts:
-        found = {meant[name] for name in longest_names(text, meant)}
+        found = {by_spelling[name] for name in longest_names(text, by_spelling)}
         if found:
             return found.pop() if len(found) == 1 else ""
     return ""
@@ -55,7 +55,7 @@ def fill_gaps(
     heading: int,
     speaker: FindingFactory,
 ) -> None:
-    """Fill in what the records of one table leave open and can be known; ask once for each column else."""
+    """Fill the empty cells that can be inferred; report each column that stays empty once."""
     if not reading.records:
         return
     lacking = {column.name: column for column in plan.added.values()}
@@ -67,16 +67,16 @@ def fill_gaps(
         _fill_series(records, lacking, item, around, spellings, speaker, reading)
         for column in lacking.values():
             if column.role in ("entity", "category") and "running_balance" not in item.laws:
-                _fill_told(records, column, around, spellings, speaker, reading)
+                _fill_constant(records, column, around, spellings, speaker, reading)
         _fill_categories(records, item, speaker, reading, lacking)
         on_sheet = {column.field.name for block in plan.blocks for column in block.columns} - set(lacking)
         reading.remarks += [
             speaker.remark("sheet-amount-reckoned", None, places.get(name), under=name, column=name)
             for name in reckon_amounts(records, item, on_sheet)
         ]
-    reckoned = item.schema.name_of("balance") if "running_balance" in item.laws else None
+    computed = item.schema.name_of("balance") if "running_balance" in item.laws else None
     for name in lacking:
-        if name != reckoned and not any(record.cells[name] for record in records):
+        if name != computed and not any(record.cells[name] for record in records):
             facts = {"column": name}
             reading.remarks.append(
                 speaker.remark("sheet-column-missing", heading, places[name], under=name, **facts)
@@ -92,19 +92,19 @@ def _fill_series(
     speaker: FindingFactory,
     reading: TableRows,
 ) -> None:
-    """Fill in whose money it is and where it lies: by the balance brought forward, or by the titles."""
+    """Fill in the entity and the account, from the balance brought forward or from the titles."""
     names = series_columns(item)
     empty = [name for name in names if name in lacking and not any(r.cells[name] for r in records)]
     if not empty:
         return
-    known = {name: {r.cells[name] for r in records} for name in names if name not in empty}
+    stated = {name: {r.cells[name] for r in records} for name in names if name not in empty}
     fitting = [
         series
         for series in around.closings
-        if all(known.get(name, {word}) == {word} for name, word in zip(names, series, strict=True))
+        if all(stated.get(name, {word}) == {word} for name, word in zip(names, series, strict=True))
     ]
-    if _openings(records, item) > 1:
-        return  # several accounts in one table: which is which only a column can tell
+    if _count_openings(records, item) > 1:
+        return  # several accounts in one table: only a column can tell them apart
     opening = _opening_amount(records, item)
     opening = around.opening if opening is None else opening
     exact = [series for series in fitting if opening and around.closings[series] == opening]
@@ -119,7 +119,7 @@ def _fill_series(
             _fill(records, name, word, _("标题"), speaker, reading)
 
 
-def _fill_told(
+def _fill_constant(
     records: Sequence[Record],
     column: Field,
     around: Surroundings,
@@ -127,7 +127,7 @@ def _fill_told(
     speaker: FindingFactory,
     reading: TableRows,
 ) -> None:
-    """Fill in what a whole list is of and no column says: by its titles, or as in the list before."""
+    """Fill a missing column with one value, taken from the titles or from the earlier tables."""
     name = column.name
     if any(record.cells[name] for record in records):
         return
@@ -155,17 +155,17 @@ def _fill(
 
 
 def _added_place(record: Record, name: str) -> int | None:
-    """Return where the column ``name`` stands that a record's sheet lacks, None for one that it has."""
+    """Return the index of the added column ``name``, or None if the sheet has that column itself."""
     return next((place for place, added in record.added.items() if added == name), None)
 
 
-def _openings(records: Sequence[Record], item: DisclosureItem) -> int:
+def _count_openings(records: Sequence[Record], item: DisclosureItem) -> int:
     kind = item.schema.name_of("category")
     return sum(bool(kind) and record.cells[kind or ""] in opening_words(item) for record in records)
 
 
 def _opening_amount(records: Sequence[Record], item: DisclosureItem) -> Decimal | None:
-    """Return what the account of a table began with, None where the table does not say."""
+    """Return the opening balance of a table, or None where the table states none."""
     schema = item.schema
     balance, kind = schema.name_of("balance"), schema.name_of("category")
     income, expense = schema.name_of("income"), schema.name_of("expense")
@@ -215,9 +215,9 @@ def _fill_categories(
             )
     if filled:
         code = "sheet-categories" if kind in lacking else "sheet-categories-blank"
-        facts_ = {"column": kind, "count": filled}
+        totals = {"column": kind, "count": filled}
         place = _added_place(records[0], kind)
-        reading.remarks.append(speaker.remark(code, None, place, under=kind, **facts_))
+        reading.remarks.append(speaker.remark(code, None, place, under=kind, **totals))
 
 
 def _side(record: Record, item: DisclosureItem) -> str:
@@ -227,9 +227,9 @@ def _side(record: Record, item: DisclosureItem) -> str:
 
 
 def category_for(summary: str, suggested: Mapping[str, Sequence[str]]) -> tuple[str, bool]:
-    """Return the category whose longest word stands in a summary, and whether one does.
+    """Return the category with the longest keyword in ``summary``, and whether any keyword matched.
 
-    Of two that are as long the later tells: 村办公室电费. Where none does it is the category without words.
+    Of equally long keywords the later wins: 村办公室电费. The fallback is the category without keywords.
     """
     text = normalise_label(summary)
     found = [
@@ -239,5 +239,5 @@ def category_for(summary: str, suggested: Mapping[str, Sequence[str]]) -> tuple[
         if word in text
     ]
     if found:
-        return max(found, key=lambda one: one[:2])[2], True
+        return max(found, key=lambda hit: hit[:2])[2], True
     return next((kind for kind, words in suggested.items() if not words), ""), False

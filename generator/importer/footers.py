@@ -1,4 +1,4 @@
-"""Feet: what stands below a table about who made it, who reviewed it and where it was put up."""
+"""Reads the footer of a table: who prepared and reviewed it, and when and where it was posted."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ _LABEL = re.compile(
     rf"|(?P<reviewed>{_REVIEWED})|(?P<prepared>{_PREPARED})"
 )
 _LABELLED = re.compile(rf"(?:{_LABEL.pattern})(?:\([^()]*\))?:")
-# Offices that sign: a word is kept only when it is one of these and nothing else, for the rest is a name.
+# Offices that sign. Only a full match is kept, because any other text may be a person's name.
 _OFFICE = re.compile(
     r"(?:[\u4e00-\u9fff]{1,6}(?:村|社区|镇|乡|街道))?(?:村|社区|镇|乡|街道|驻村)?"
     r"(?:报账员|会计|出纳|文书|文书员|民政专干|民政员|专干|农经员|农经站|财政所|经管站|代理记账中心|三资(?:管理|代理|服务)中心"
@@ -39,7 +39,7 @@ _TO = re.compile(r"[-—–~至到]+")
 
 @dataclass(frozen=True, slots=True)
 class Footer:
-    """What a foot says for the register of publications; nobody's name is kept, only the office."""
+    """A footer's values for the register of publications; it keeps offices, never personal names."""
 
     prepared_by: str = ""
     reviewed_by: str = ""
@@ -49,7 +49,7 @@ class Footer:
     location: str = ""
 
     def over(self, other: Footer) -> Footer:
-        """Return this foot, what it leaves open taken from ``other``."""
+        """Return this footer with its empty values taken from ``other``."""
         return Footer(
             self.prepared_by or other.prepared_by,
             self.reviewed_by or other.reviewed_by,
@@ -61,22 +61,22 @@ class Footer:
 
 
 def is_footer(text: str) -> bool:
-    """Return whether a cell begins with a word of the foot and a colon."""
+    """Return whether a cell begins with a footer label and a colon."""
     return _LABELLED.match(normalise_label(text)) is not None
 
 
 def read_footer(texts: Sequence[str], year: int | None) -> Footer:
-    """Return what the cells of one row say; a date without a year is of ``year``."""
+    """Return the footer in the cells of one row; ``year`` completes dates without a year."""
     words = normalise_label(" ".join(texts))
     matches = list(_LABELLED.finditer(words))
     footer = Footer()
     for number, match in enumerate(matches):
         end = matches[number + 1].start() if number + 1 < len(matches) else len(words)
-        footer = _with(footer, match, words[match.end() : end].strip(",，;；。"), year)
+        footer = _with_value(footer, match, words[match.end() : end].strip(",，;；。"), year)
     return footer
 
 
-def _with(footer: Footer, match: re.Match[str], value: str, year: int | None) -> Footer:
+def _with_value(footer: Footer, match: re.Match[str], value: str, year: int | None) -> Footer:
     label = re.split(r"[(:]", match[0])[0]
     if match["prepared"]:
         return replace(footer, prepared_by=footer.prepared_by or _office(label, value))
@@ -98,7 +98,7 @@ def _with(footer: Footer, match: re.Match[str], value: str, year: int | None) ->
 
 
 def _office(label: str, value: str) -> str:
-    """Return the office that signed: what is written when it is one, else the word before the name."""
+    """Return the office that signed: ``value`` if it is an office, else the label before the name."""
     if _OFFICE.fullmatch(value):
         return value
     return label if value else ""

@@ -1,4 +1,4 @@
-"""Group names: a list writes a group's name once, above its rows or in the first of them."""
+"""Fills in the group where a list names it only once, above the group's rows or in the first of them."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ class GroupNames:
     """Fills in the group of rows that do not repeat it; made anew for each table."""
 
     def __init__(self, schema: TableSchema, speaker: FindingFactory) -> None:
-        # Elsewhere a group is what a row is about, and not whom it belongs to.
+        # Only in lists of persons: in other tables the group is the subject of a row and never repeats.
         self._column = schema.name_of("group") if schema.name_of("person") else None
         self._speaker = speaker
         self._name, self._is_caption, self._filled = "", False, 0
@@ -30,7 +30,7 @@ class GroupNames:
         return self._name
 
     def opens(self, cells: Sequence[Cell]) -> bool:
-        """Return whether a row says the name of a group alone; the rows below it are then of that group."""
+        """Return whether a row holds only a group's name, and if so use that group for the next rows."""
         words = [normalise_label(cell.text).rstrip(":") for cell in cells if not cell.is_blank]
         if self._column is None or len(set(words)) != 1 or not _NAME.fullmatch(words[0]):
             return False
@@ -38,7 +38,7 @@ class GroupNames:
         return True
 
     def fill(self, cells: dict[str, str]) -> None:
-        """Fill in the group of a record that leaves it open."""
+        """Fill in the group of a record that has none."""
         if self._column is None:
             return
         if cells[self._column]:
@@ -48,7 +48,7 @@ class GroupNames:
             self._filled += not self._is_caption
 
     def remarks(self) -> Iterator[CellFinding]:
-        """Yield one remark on all rows whose group was filled in."""
+        """Yield one finding for all rows whose group was filled in."""
         if self._filled and self._column is not None:
             facts = {"column": self._column, "count": self._filled}
             yield self._speaker.remark("sheet-group-continued", None, under=self._column, **facts)

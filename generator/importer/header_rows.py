@@ -1,4 +1,4 @@
-"""Header rows: where the heading of a sheet stands, how deep it is, and which of its columns are whose."""
+"""Finds the headings of a sheet, one or two rows deep, and splits tables that stand side by side."""
 
 from __future__ import annotations
 
@@ -13,8 +13,8 @@ from generator.readers.normalise_label import normalise_label, without_brackets
 
 BY_SIGN, BY_CAPTION = -1, -2
 _LEAST_MATCHES = 2
-_LIKENESS = 0.6
-_LOOKED_AT = 60
+_MIN_SIMILARITY = 0.6
+_SEARCHED_ROWS = 60
 
 
 @dataclass(frozen=True, slots=True)
@@ -41,15 +41,15 @@ class Heading:
 
     @property
     def texts(self) -> tuple[str, ...]:
-        """Return the labels as they are compared with a heading that comes again."""
+        """Return the normalised labels, by which a repeated heading is recognised."""
         return tuple(label.text for label in self.labels)
 
 
 @dataclass(frozen=True, slots=True)
 class MappedColumn:
-    """A column that is taken: its place, its heading, its field, the factor of its unit if it states one.
+    """A sheet column that is imported: index, heading, field, and the factor of its unit if it has one.
 
-    ``shared`` is set where several fields take their part of each cell: 承包期限 tells two days.
+    ``shared`` is set where several fields each take a part of the cell: 承包期限 holds two dates.
     """
 
     index: int
@@ -87,7 +87,7 @@ class TableBlock:
     sides: int | None = None
 
     def column_of(self, name: str) -> MappedColumn | None:
-        """Return where the schema's column ``name`` stands, or None."""
+        """Return the sheet column that is mapped to the field ``name``, or None."""
         return next((column for column in self.columns if column.field.name == name), None)
 
 
@@ -102,55 +102,55 @@ def spread_texts(grid: Grid, row: int) -> dict[tuple[int, int], str]:
 
 
 def best_heading(
-    grid: Grid, vocabulary: Vocabulary, *, within: int = _LOOKED_AT
+    grid: Grid, vocabulary: Vocabulary, *, within: int = _SEARCHED_ROWS
 ) -> tuple[Heading | None, int]:
     """Return the best heading among the first rows and how many columns it names; None for none."""
     best: Heading | None = None
     best_score = 0
-    # A heading of two rows is believed only where it says more than one row alone.
+    # A two-row heading wins only where it matches more fields than a single row.
     for depth in (1, 2):
         for row in range(min(len(grid.rows), within)):
             heading = heading_at(grid, row, depth)
             score = _score(heading, vocabulary)
-            # Of 承包期限 over 起 and 止 the second row may say less than the first, and is no record.
+            # With 承包期限 over 起 and 止, two rows may score less than one, yet the second row is no record.
             if score > best_score or (score >= best_score - 1 > 0 and _is_deeper(grid, heading, best)):
                 best, best_score = heading, score
     return (best, best_score) if best_score >= _LEAST_MATCHES else (None, 0)
 
 
 def find_headings(grid: Grid, vocabulary: Vocabulary) -> list[Heading]:
-    """Return the best heading among the first rows, then every later row that is one like it."""
+    """Return the best heading among the first rows, then every later heading that resembles it."""
     best, best_score = best_heading(grid, vocabulary)
     if best is None:
         return []
     found = [best]
     row = best.row + best.depth
     while row < len(grid.rows):
-        again = _again(grid, row, best, best_score, vocabulary)
-        if again is not None:
-            found.append(again)
-            row += again.depth
+        repeated = _repeated_heading(grid, row, best, best_score, vocabulary)
+        if repeated is not None:
+            found.append(repeated)
+            row += repeated.depth
         else:
             row += 1
     return found
 
 
 def _is_deeper(grid: Grid, heading: Heading | None, best: Heading | None) -> bool:
-    """Return whether a heading of two rows begins where the best does, whose cells are merged downwards."""
+    """Return whether ``heading`` extends ``best`` by a second row into which cells are merged."""
     if heading is None or best is None or heading.depth == 1 or heading.row != best.row:
         return False
     return any(merge.top == best.row and merge.bottom == best.row + 1 for merge in grid.merges)
 
 
 def heading_at(grid: Grid, row: int, depth: int) -> Heading | None:
-    """Return what would be the heading if it began at ``row``, or None where none can be."""
+    """Return the candidate heading that starts at ``row``, or None where the rows cannot be one."""
     if row + depth > len(grid.rows):
         return None
     spread = spread_texts(grid, row) if depth > 1 else {}
     labels = []
     for column in range(grid.width):
         cells = [grid.rows[row + offset][column] for offset in range(depth)]
-        # The upper row may hold a year as a number; anything else that is counted is data.
+        # The upper row may hold a year as a number; any other number or date marks a data row.
         if cells[-1].kind not in (Kind.TEXT, Kind.BLANK):
             return None
         if depth == 1:
@@ -162,16 +162,18 @@ def heading_at(grid: Grid, row: int, depth: int) -> Heading | None:
             labels.append(HeadingLabel(column, upper if lower else "", lower or upper))
     if depth > 1 and not any(label.upper for label in labels):
         return None
-    # What is merged over columns without a second row is one heading, not several.
-    kept: list[HeadingLabel] = []
+    # A cell merged across columns, with no labels below it, is one heading and not several.
+    distinct: list[HeadingLabel] = []
     for label in labels:
-        is_echo = kept and depth > 1 and not label.upper and _is_inside(grid, row, label.column)
-        if not is_echo:
-            kept.append(label)
-    return Heading(row, depth, tuple(kept)) if kept else None
+        is_duplicate = (
+            distinct and depth > 1 and not label.upper and _is_inside_merge(grid, row, label.column)
+        )
+        if not is_duplicate:
+            distinct.append(label)
+    return Heading(row, depth, tuple(distinct)) if distinct else None
 
 
-def _is_inside(grid: Grid, row: int, column: int) -> bool:
+def _is_inside_merge(grid: Grid, row: int, column: int) -> bool:
     return any(
         merge.top <= row <= merge.bottom and merge.left < column <= merge.right for merge in grid.merges
     )
@@ -181,29 +183,33 @@ def _score(heading: Heading | None, vocabulary: Vocabulary) -> int:
     if heading is None:
         return 0
     found = [vocabulary.field_of(label.upper, label.lower) for label in heading.labels]
-    known = len({field.name for field in found if field is not None})
+    matches = len({field.name for field in found if field is not None})
     named = [label for label in heading.labels if not is_village(label) and not is_serial_heading(label)]
     # A table of income alone says 金额 where the schema has a column of its own.
     sides = {column.name for column in vocabulary.sides.values()}
-    if known >= _LEAST_MATCHES and sides and not any(field and field.name in sides for field in found):
-        known += any(
+    if matches >= _LEAST_MATCHES and sides and not any(field and field.name in sides for field in found):
+        matches += any(
             vocabulary.is_amount(label.lower) or vocabulary.is_signed_amount(label.text)
             for label in heading.labels
         )
     # Two words that happen to be headings make no heading of a table with many columns.
-    is_part = known < len(named) and 4 * known < len(vocabulary.schema.columns_of(()))
-    if known <= _LEAST_MATCHES and is_part:
+    is_part = matches < len(named) and 4 * matches < len(vocabulary.schema.columns_of(()))
+    if matches <= _LEAST_MATCHES and is_part:
         return 0
-    return known + ({"月", "日"} <= {normalise_label(label.lower) for label in heading.labels})
+    return matches + ({"月", "日"} <= {normalise_label(label.lower) for label in heading.labels})
 
 
-def _again(grid: Grid, row: int, first: Heading, best_score: int, vocabulary: Vocabulary) -> Heading | None:
+def _repeated_heading(
+    grid: Grid, row: int, first: Heading, best_score: int, vocabulary: Vocabulary
+) -> Heading | None:
     heading = heading_at(grid, row, first.depth)
     if heading is None:
         return None
     if heading.texts == first.texts:
         return heading
-    return heading if _score(heading, vocabulary) >= max(_LEAST_MATCHES, _LIKENESS * best_score) else None
+    return (
+        heading if _score(heading, vocabulary) >= max(_LEAST_MATCHES, _MIN_SIMILARITY * best_score) else None
+    )
 
 
 def split_blocks(
@@ -219,7 +225,7 @@ def split_blocks(
     for index, label in enumerate(labels[1:], start=1):
         found = vocabulary.field_of(label.upper, label.lower)
         is_same = normalise_label(label.lower) == normalise_label(labels[0].lower)
-        # 收入项目、金额、支出项目、金额: the second table begins where what a row is about is said again.
+        # 收入项目、金额、支出项目、金额: the second table begins where the first field repeats.
         is_side = found is opening and found is not None and side_in(label.text) != side_in(labels[0].text)
         if found is not None and (is_same or (is_side and side_in(label.text))):
             starts.append(index)

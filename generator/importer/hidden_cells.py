@@ -1,4 +1,4 @@
-"""Hidden cells: what a sheet hides or strikes out is read all the same, and that is said."""
+"""Warns of cells that a sheet hides or strikes out; they are imported all the same."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ _NUMBERS_SHOWN = 6
 
 
 def hidden_parts(grid: Grid, speaker: FindingFactory) -> Iterator[CellFinding]:
-    """Yield remarks on rows and columns that are hidden, and on what is struck out or unseen."""
+    """Yield findings for hidden rows and columns, and for cells that are struck out or invisible."""
     rows = [row for row in sorted(grid.hidden_rows) if row < len(grid.rows)]
     rows = [row for row in rows if row_texts(grid, row)]
     if rows:
@@ -27,31 +27,31 @@ def hidden_parts(grid: Grid, speaker: FindingFactory) -> Iterator[CellFinding]:
 
 
 def _struck_parts(grid: Grid, speaker: FindingFactory) -> Iterator[CellFinding]:
-    """Yield remarks on the rows that are struck out, and on single cells that are, or that nobody sees."""
-    struck = _written(grid, grid.struck)
+    """Yield findings for struck-out rows, struck-out single cells and invisible cells."""
+    struck = _filled_cells(grid, grid.struck)
     rows = {row for row, _column in struck}
-    whole = {row for row in rows if _is_struck(grid, row)}
-    if whole:
-        yield speaker.remark("sheet-struck-rows", rows=_listed([str(row + 1) for row in sorted(whole)]))
-    cells = [cell_name(*place) for place in struck if place[0] not in whole]
+    struck_rows = {row for row in rows if _is_struck(grid, row)}
+    if struck_rows:
+        yield speaker.remark("sheet-struck-rows", rows=_listed([str(row + 1) for row in sorted(struck_rows)]))
+    cells = [cell_name(*place) for place in struck if place[0] not in struck_rows]
     if cells:
         yield speaker.remark("sheet-struck-cells", cells=_listed(cells))
     if grid.struck_by_rule:
         yield speaker.remark("sheet-struck-by-rule", cells=_listed(grid.struck_by_rule))
-    unseen = [cell_name(*place) for place in _written(grid, grid.unseen)]
+    unseen = [cell_name(*place) for place in _filled_cells(grid, grid.unseen)]
     if unseen:
         yield speaker.remark("sheet-unseen-cells", cells=_listed(unseen))
 
 
-def _written(grid: Grid, places: Collection[tuple[int, int]]) -> list[tuple[int, int]]:
+def _filled_cells(grid: Grid, places: Collection[tuple[int, int]]) -> list[tuple[int, int]]:
     """Return those of ``places`` that hold anything, in reading order."""
     return [(row, column) for row, column in sorted(places) if not grid.rows[row][column].is_blank]
 
 
 def _is_struck(grid: Grid, row: int) -> bool:
-    """Return whether a line goes through a row: through more than half of what it holds."""
-    written = [column for column, cell in enumerate(grid.rows[row]) if not cell.is_blank]
-    return 2 * sum((row, column) in grid.struck for column in written) > len(written)
+    """Return whether more than half of a row's filled cells are struck out."""
+    filled = [column for column, cell in enumerate(grid.rows[row]) if not cell.is_blank]
+    return 2 * sum((row, column) in grid.struck for column in filled) > len(filled)
 
 
 def _listed(words: Sequence[str]) -> str:

@@ -1,4 +1,4 @@
-"""Identify document: which item a text is and of which village, told from its first lines and its name."""
+"""Identifies the item and village of a document from its first lines and its file name."""
 
 from __future__ import annotations
 
@@ -9,8 +9,8 @@ from generator.importer.table_identity import CountyIndex, UnidentifiedTableErro
 from generator.importer.text_source import Block, Paragraph
 from generator.model.village import Village
 
-# Words in titles by which documents are known beside their item's own title, the telling ones first.
-_CALLED: Mapping[str, tuple[str, ...]] = {
+# Title words that identify a document besides its item's title, the most specific first.
+_TITLE_WORDS: Mapping[str, tuple[str, ...]] = {
     "village_rules": ("村规民约", "居民公约", "村民公约"),
     "election": ("选举结果", "当选", "补选", "罢免", "换届"),
     "meeting": ("会议记录", "会议纪要", "会议决议", "会议决定"),
@@ -22,10 +22,10 @@ _FIRST_LINES = 6
 def identify_document(
     name: str, blocks: Sequence[Block], directory: CountyIndex
 ) -> tuple[str, Village | None]:
-    """Return the name of a text's item ("" where it cannot be told) and its village, or None."""
+    """Return the name of a text's item ("" if unknown) and its village, or None."""
     lines = [block.text for block in blocks if isinstance(block, Paragraph)]
     texts = [*lines[:_FIRST_LINES], PurePath(name).stem]
-    villages = {one.slug: one for text in [*texts, *lines[-3:]] for one in villages_in(directory, text)}
+    villages = {named.slug: named for text in [*texts, *lines[-3:]] for named in villages_in(directory, text)}
     village = next(iter(villages.values())) if len(villages) == 1 else None
     return _item(texts, directory), village
 
@@ -33,7 +33,7 @@ def identify_document(
 def _item(texts: Sequence[str], directory: CountyIndex) -> str:
     documents = {name: versions for name, versions in directory.items.items() if versions[-1].is_document}
     for text in texts:
-        for item, words in _CALLED.items():
+        for item, words in _TITLE_WORDS.items():
             if item in documents and any(word in text for word in words):
                 return item
         try:

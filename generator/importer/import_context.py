@@ -1,4 +1,4 @@
-"""Import context: what is known besides the sheet while its tables are recognised."""
+"""The county's data that the importer consults while it recognises the tables of a sheet."""
 
 from __future__ import annotations
 
@@ -17,10 +17,10 @@ from generator.readers.header_names import ColumnMapping
 
 @dataclass(frozen=True, slots=True)
 class ImportContext:
-    """What is known besides the sheet: the county, what clerks confirmed, old names, and what is personal.
+    """The county's index, confirmed mappings, former account names and the test for personal data.
 
-    ``closings`` tells what the accounts of a village had at the end of the period before, ``earlier`` the
-    rows of a table and of those before it.
+    ``closings`` returns a village's closing balances of the previous period, ``earlier`` the existing rows of
+    an item up to a period.
     """
 
     directory: CountyIndex
@@ -37,7 +37,7 @@ class ImportContext:
 
 @dataclass(frozen=True, slots=True)
 class SheetContext:
-    """What stays the same while the tables of one sheet are understood."""
+    """The values shared by all tables of one sheet."""
 
     file: str
     asked: GivenIdentity
@@ -51,5 +51,5 @@ class SheetContext:
 
     @property
     def name(self) -> TableFileName:
-        """Return what the file's name says when it is that of a table of ours."""
+        """Return the item, period and slug in the file's name, if cunwu named the file."""
         return read_file_name(self.stem, self.knowledge.directory)

@@ -1,4 +1,4 @@
-"""Import results: what became of the tables in clerks' files, and what was said of them."""
+"""The outcome of an import: the state of each table, and the findings."""
 
 from __future__ import annotations
 
@@ -44,7 +44,7 @@ class ImportedTable:
         return self.state in (NEW, SAME, REPLACED)
 
     def rows(self) -> list[dict[str, str]]:
-        """Return the records by column that the file has, less what must not be shown."""
+        """Return the records with the target file's columns; hidden cells hold a placeholder."""
         names = header_of(self.target.content)
         return [
             {name: HIDDEN if (index, name) in self.hidden else record.cells[name] for name in names}
@@ -69,11 +69,11 @@ class EmptyPeriod:
 
 @dataclass(slots=True)
 class ImportReport:
-    """All that became of some files: drafts in their places, and what was said of files and sheets.
+    """The imported tables, and the findings on files and sheets.
 
-    ``nothing`` are the periods of which a sheet says 本期无. ``forms`` tells as what each file was read:
-    xlsx, xls or the encoding of a text. ``books`` are the sheets as they were handed over, without what was
-    mended, and beside them the columns that they lack; ``confirmed`` are the files of mappings that change.
+    ``nothing`` lists the periods that a sheet declares 本期无. ``forms`` gives each file's format: xlsx, xls
+    or the encoding of a text. ``books`` are the uploaded sheets without the clerk's edits, plus the columns
+    that they lack; ``confirmed`` are the mapping files that change.
     """
 
     placed: list[ImportedTable] = field(default_factory=list)
@@ -85,11 +85,11 @@ class ImportReport:
     confirmed: dict[Path, bytes] = field(default_factory=dict)
 
     def all_remarks(self) -> list[tuple[str, CellFinding]]:
-        """Return every remark with the file that it is about, each said once."""
-        own = [(remark.file or placed.file, remark) for placed in self.placed for remark in placed.remarks]
-        return list(dict.fromkeys([*self.remarks, *own]))
+        """Return every finding once, with the file that it is about."""
+        of_tables = [(remark.file or table.file, remark) for table in self.placed for remark in table.remarks]
+        return list(dict.fromkeys([*self.remarks, *of_tables]))
 
     @property
     def has_errors(self) -> bool:
-        """Return whether anything that was found is an error."""
+        """Return whether any finding is an error."""
         return any(remark.finding.is_error for _file, remark in self.all_remarks())

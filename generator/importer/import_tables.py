@@ -1,4 +1,4 @@
-"""Import tables: clerks' sheets are read, checked and put in their places; nothing is overwritten unasked."""
+"""Reads clerks' sheets, checks them and writes them as record files; overwrites only on request."""
 
 from __future__ import annotations
 
@@ -50,11 +50,11 @@ from generator.system.atomic_write import write_atomic
 
 @dataclass(frozen=True, slots=True)
 class ImportOptions:
-    """What the caller asks for: what the sheets do not say, new confirmations, and how far to go.
+    """The caller's choices for one import.
 
-    ``sheets`` says of single sheets, by file and name, what ``asked`` says of all others; ``mends`` are
-    texts that were put into cells, by file, sheet and cell; ``receipts`` go beside rows;
-    ``has_compared`` tells that a person has compared what was read in pictures with them.
+    ``asked`` is the identity of all sheets but those in ``sheets``, keyed by file and sheet name; ``mends``
+    are cell edits by file, sheet and cell; ``receipts`` are attached to rows; ``has_compared`` confirms that
+    a person has compared the OCR result with the pictures.
     """
 
     asked: GivenIdentity = field(default_factory=GivenIdentity)
@@ -74,67 +74,67 @@ def import_tables(
     as_of: date,
     county: County | None = None,
 ) -> ImportReport:
-    """Import files, each a name and its bytes (or why there are none), and return what became of them.
+    """Import ``sources``, each a file name with its bytes or a read error, and return the report.
 
     ``county`` is that of ``config`` when the caller has walked it already. Raises SetupError for a broken
     file of mappings.
     """
     use_models(config.settings.ocr_models)
     county = walk_county(config) if county is None else county
-    remembered = SavedMappings(config, wishes.confirmed)
+    mappings = SavedMappings(config, wishes.confirmed)
     hides = _hider(public_phone_numbers(None, county.townships, config))
     packages = packages_in(config)
-    knowledge = ImportContext(
+    context = ImportContext(
         CountyIndex(config.catalogue.versions, county.villages),
-        remembered.of,
-        _renamed(config),
+        mappings.of,
+        _renamed_accounts(config),
         hides,
         closings_in(packages),
         rows_in(packages),
     )
     report = ImportReport()
-    found: list[tuple[str, ParsedTable]] = []
+    parsed: list[tuple[str, ParsedTable]] = []
     pictures: dict[tuple[str, str], Grid] = {}
     for name, content in sources:
         file = printable(name.replace("\\", "/").rpartition("/")[2])
         if isinstance(content, Finding):
             report.remarks.append((file, CellFinding(content)))
             continue
-        book, said = open_workbook(content, file)
+        book, file_findings = open_workbook(content, file)
         if book.form:
             report.forms[file] = book.form
         report.books[file] = book
-        report.remarks += [(file, remark) for remark in said]
-        for part, asked in _parts(book, wishes):
+        report.remarks += [(file, remark) for remark in file_findings]
+        for part, asked in _edited_books(book, wishes):
             if not wishes.has_compared:
                 pictures |= {(file, grid.name): grid for grid in part.grids if grid.seen}
             # The next page of a print-out begins where the one before it ended.
-            goes_on = any(grid.seen for grid in part.grids)
-            balances = closings_after(found, knowledge.closings) if goes_on else knowledge.closings
-            understanding = recognise_tables(part, asked, replace(knowledge, closings=balances))
-            report.remarks += [(file, remark) for remark in understanding.remarks]
-            report.skipped += [(file, skipped) for skipped in understanding.skipped]
-            for draft in understanding.drafts:
+            is_picture = any(grid.seen for grid in part.grids)
+            balances = closings_after(parsed, context.closings) if is_picture else context.closings
+            recognised = recognise_tables(part, asked, replace(context, closings=balances))
+            report.remarks += [(file, remark) for remark in recognised.remarks]
+            report.skipped += [(file, skipped) for skipped in recognised.skipped]
+            for draft in recognised.drafts:
                 report.skipped += [(file, skipped) for skipped in draft.skipped]
-                found.append((file, draft))
-    for file, draft in joined_tables(found, knowledge.closings):
+                parsed.append((file, draft))
+    for file, draft in joined_tables(parsed, context.closings):
         if draft.says_nothing:
-            _note_nothing(file, draft, config, report, hides)
+            _add_empty_period(file, draft, config, report, hides)
             continue
-        _place(file, with_doubts(draft, pictures, report.skipped), config, wishes, report)
+        _add_table(file, with_doubts(draft, pictures, report.skipped), config, wishes, report)
     drafts = [placed.draft for placed in report.placed]
-    added = [one for draft in drafts for one in draft.added]
+    added = [columns for draft in drafts for columns in draft.added]
     records = [record for draft in drafts for record in draft.records]
     report.books = {file: completed(book, added, records) for file, book in report.books.items()}
     _check(report, county, config, as_of, hides)
-    report.confirmed = _confirmed_files(report, config, remembered)
+    report.confirmed = _confirmed_files(report, config, mappings)
     if wishes.writes:
         _write(report, config)
     return report
 
 
-def _parts(book: Workbook, wishes: ImportOptions) -> Iterator[tuple[Workbook, GivenIdentity]]:
-    """Yield the mended workbook, or sheet by sheet when something is asked of single sheets."""
+def _edited_books(book: Workbook, wishes: ImportOptions) -> Iterator[tuple[Workbook, GivenIdentity]]:
+    """Yield the edited workbook, or each sheet separately when single sheets have a given identity."""
     mends = {(sheet, cell): text for (file, sheet, cell), text in wishes.mends.items() if file == book.file}
     book = with_edits(book, mends) if mends else book
     if not any(file == book.file for file, _sheet in wishes.sheets):
@@ -151,34 +151,34 @@ def _hider(offices: frozenset[str]) -> Callable[[str], bool]:
     return hides
 
 
-def _renamed(config: CountyConfig) -> dict[str, str]:
-    """Return the accounts of today by the names they once had."""
+def _renamed_accounts(config: CountyConfig) -> dict[str, str]:
+    """Return the current name of each account by its former names."""
     return {former: account.name for account in config.codes.accounts for former in account.formerly}
 
 
-def _place(
+def _add_table(
     file: str, draft: ParsedTable, config: CountyConfig, wishes: ImportOptions, report: ImportReport
 ) -> None:
-    draft, kept = with_kept_receipts(draft, config)
-    draft, told = with_new_receipts(draft, wishes.receipts, config)
+    draft, kept_findings = with_kept_receipts(draft, config)
+    draft, new_findings = with_new_receipts(draft, wishes.receipts, config)
     target = target_of(draft, config)
     if target is None:
         finding = Finding.of("sheet-no-private-root", Place(file), item=draft.item.title)
         report.remarks.append((file, CellFinding(finding, draft.sheet)))
         return
-    placed = ImportedTable(file, draft, target, target.state, [*draft.remarks, *kept, *told])
-    report.placed.append(placed)
+    table = ImportedTable(file, draft, target, target.state, [*draft.remarks, *kept_findings, *new_findings])
+    report.placed.append(table)
     earlier = next((p for p in report.placed[:-1] if p.target.path == target.path), None)
     base = config.settings.private_content if draft.item.is_private else config.settings.content
     if earlier is not None:
         facts = {"period": draft.period.title, "other": f"{earlier.file} {earlier.draft.sheet}".strip()}
-        _hold(placed, Finding.of("sheet-twice", Place(file), **facts))
+        _hold(table, Finding.of("sheet-twice", Place(file), **facts))
     elif base is not None and is_outside(target.path, base):
-        _hold(placed, Finding.of("file-link", Place(target.shown)))
-    elif not draft.is_sound or any(remark.finding.is_error for remark in kept):
-        placed.state = HELD
+        _hold(table, Finding.of("file-link", Place(target.shown)))
+    elif not draft.is_sound or any(remark.finding.is_error for remark in kept_findings):
+        table.state = HELD
     elif target.state == DIFFERENT and wishes.replaces:
-        placed.state = REPLACED
+        table.state = REPLACED
     elif target.state == DIFFERENT:
         changes = target.difference
         counts = {
@@ -187,16 +187,16 @@ def _place(
             "changed": len(changes.changed),
         }
         finding = Finding.of("sheet-differs", Place(target.shown), path=target.shown, **counts)
-        placed.remarks.append(CellFinding(finding, draft.sheet))
+        table.remarks.append(CellFinding(finding, draft.sheet))
 
 
-def _note_nothing(
+def _add_empty_period(
     file: str, draft: ParsedTable, config: CountyConfig, report: ImportReport, hides: Callable[[str], bool]
 ) -> None:
-    """Propose the line that says 本期无, unless there are records of that period or it is known."""
+    """Propose the register line 本期无, unless the period has records or is registered already."""
     report.remarks += [(file, remark) for remark in draft.remarks]
-    told = Finding.of("sheet-nothing", Place(file), period=draft.period.title)
-    report.remarks.append((file, CellFinding(told, draft.sheet)))
+    notice = Finding.of("sheet-nothing", Place(file), period=draft.period.title)
+    report.remarks.append((file, CellFinding(notice, draft.sheet)))
     target = target_of(draft, config)
     if target is not None and target.state != NEW:
         finding = Finding.of("register-contradiction", Place(file), file=target.shown)
@@ -213,74 +213,74 @@ def _note_nothing(
         report.remarks.append((file, CellFinding(open_finding(entry, shown), draft.sheet)))
 
 
-def _hold(placed: ImportedTable, finding: Finding) -> None:
-    placed.remarks.append(CellFinding(finding, placed.draft.sheet))
-    placed.state = HELD
+def _hold(table: ImportedTable, finding: Finding) -> None:
+    table.remarks.append(CellFinding(finding, table.draft.sheet))
+    table.state = HELD
 
 
 def _check(
     report: ImportReport, county: County, config: CountyConfig, as_of: date, hides: Callable[[str], bool]
 ) -> None:
-    """Look for personal data in what would be kept, and put what is sound to the ordinary check."""
+    """Scan the drafts for personal data, then run the ordinary checks on the sound ones."""
     allowances = load_allowances(config.root)
-    for placed in report.placed:
-        offices = public_phone_numbers(placed.draft.village, county.townships, config)
-        for remark, index, column in private_remarks(placed.draft, placed.target, offices, allowances, as_of):
-            placed.remarks.append(remark)
+    for table in report.placed:
+        offices = public_phone_numbers(table.draft.village, county.townships, config)
+        for remark, index, column in private_remarks(table.draft, table.target, offices, allowances, as_of):
+            table.remarks.append(remark)
             if remark.finding.is_error:
-                placed.hidden.add((index, column))
-                placed.state = HELD
+                table.hidden.add((index, column))
+                table.state = HELD
     by_village: dict[str, list[ImportedTable]] = {}
-    for placed in report.placed:
-        if placed.is_sound:
-            by_village.setdefault(placed.draft.village.slug, []).append(placed)
+    for table in report.placed:
+        if table.is_sound:
+            by_village.setdefault(table.draft.village.slug, []).append(table)
     for group in by_village.values():
-        pairs = [(placed.draft, placed.target) for placed in group]
-        package, found, told_twice = check_drafts(group[0].draft.village, pairs, config, as_of)
-        for placed, remarks in zip(group, found, strict=True):
-            placed.remarks += remarks
-            if not any(remark.finding.is_error for remark in placed.remarks):
-                cells = told_twice.get(placed.target.shown, ())
-                content = shorten_table(placed.target.content, placed.draft.item.schema, cells)
-                placed.target = replace(placed.target, content=content)
-            if placed.state != SAME and any(map(_is_unreadable, remarks)):
-                # What cannot be read does not help anybody, and would have to be replaced.
-                placed.state = HELD
+        pairs = [(table.draft, table.target) for table in group]
+        package, findings, redundant = check_drafts(group[0].draft.village, pairs, config, as_of)
+        for table, remarks in zip(group, findings, strict=True):
+            table.remarks += remarks
+            if not any(remark.finding.is_error for remark in table.remarks):
+                cells = redundant.get(table.target.shown, ())
+                content = shorten_table(table.target.content, table.draft.item.schema, cells)
+                table.target = replace(table.target, content=content)
+            if table.state != SAME and any(map(_is_unreadable, remarks)):
+                # A file with unreadable cells would only have to be replaced again.
+                table.state = HELD
                 continue
-            is_correction = placed.state == REPLACED
+            is_correction = table.state == REPLACED
             lines = package.publications
-            entry = entry_for(placed.draft, lines, is_correction=is_correction, config=config, hides=hides)
+            entry = entry_for(table.draft, lines, is_correction=is_correction, config=config, hides=hides)
             if entry is not None:
-                _register(placed, entry, config)
+                _register(table, entry, config)
 
 
 def _is_unreadable(remark: CellFinding) -> bool:
-    """Return whether a cell cannot be read at all; sums that do not come out are written and told of."""
+    """Return whether a finding is about an unreadable cell; tables with wrong sums are still written."""
     return remark.finding.is_error and remark.finding.code.startswith(("cell-", "key-"))
 
 
-def _register(placed: ImportedTable, entry: DraftRegisterLine, config: CountyConfig) -> None:
-    placed.entry = entry
-    placed.register = register_line_text(entry)
-    placed.is_registered = entry.is_complete
+def _register(table: ImportedTable, entry: DraftRegisterLine, config: CountyConfig) -> None:
+    table.entry = entry
+    table.register = register_line_text(entry)
+    table.is_registered = entry.is_complete
     if not entry.is_complete:
-        shown = config.shown(register_path(placed.draft, config))
-        placed.remarks.append(CellFinding(open_finding(entry, shown), placed.draft.sheet))
+        shown = config.shown(register_path(table.draft, config))
+        table.remarks.append(CellFinding(open_finding(entry, shown), table.draft.sheet))
 
 
 def _write(report: ImportReport, config: CountyConfig) -> None:
-    sound = [placed for placed in report.placed if placed.is_sound]
-    for placed in sound:
-        if placed.state != SAME:
-            write_atomic(placed.target.path, placed.target.content)
+    sound = [table for table in report.placed if table.is_sound]
+    for table in sound:
+        if table.state != SAME:
+            write_atomic(table.target.path, table.target.content)
     registered: list[ImportedTable | EmptyPeriod] = [*sound, *report.nothing]
-    for one in registered:
-        if one.is_registered:
-            path = register_path(one.draft, config)
+    for imported in registered:
+        if imported.is_registered:
+            path = register_path(imported.draft, config)
             before = kept_register(path.read_bytes(), config.catalogue) if path.is_file() else None
-            text = with_line(before, one.register, config.catalogue.register.schema)
+            text = with_line(before, imported.register, config.catalogue.register.schema)
             if text is None:
-                one.is_registered = False
+                imported.is_registered = False
             else:
                 write_atomic(path, text)
     for path, content in report.confirmed.items():
@@ -288,20 +288,20 @@ def _write(report: ImportReport, config: CountyConfig) -> None:
 
 
 def _confirmed_files(
-    report: ImportReport, config: CountyConfig, remembered: SavedMappings
+    report: ImportReport, config: CountyConfig, mappings: SavedMappings
 ) -> dict[Path, bytes]:
-    found = {}
-    for village, items in _items_by_village([placed for placed in report.placed if placed.is_sound]):
-        text_of = remembered.file_with_new(village, items)
-        if text_of is not None:
-            found[confirmed_path(config.root, village.folder)] = text_of.encode()
-    return found
+    files = {}
+    for village, items in _items_by_village([table for table in report.placed if table.is_sound]):
+        text = mappings.file_with_new(village, items)
+        if text is not None:
+            files[confirmed_path(config.root, village.folder)] = text.encode()
+    return files
 
 
-def _items_by_village(placed: Sequence[ImportedTable]) -> list[tuple[Village, list[str]]]:
-    found: dict[str, tuple[Village, list[str]]] = {}
-    for one in placed:
-        _village, items = found.setdefault(one.draft.village.slug, (one.draft.village, []))
-        if one.draft.item.name not in items:
-            items.append(one.draft.item.name)
-    return list(found.values())
+def _items_by_village(tables: Sequence[ImportedTable]) -> list[tuple[Village, list[str]]]:
+    by_slug: dict[str, tuple[Village, list[str]]] = {}
+    for table in tables:
+        _village, items = by_slug.setdefault(table.draft.village.slug, (table.draft.village, []))
+        if table.draft.item.name not in items:
+            items.append(table.draft.item.name)
+    return list(by_slug.values())

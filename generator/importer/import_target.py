@@ -1,4 +1,4 @@
-"""Import target: where a draft belongs, and how it differs from what is there."""
+"""Finds the file that a draft belongs in, and compares the draft with the existing file."""
 
 from __future__ import annotations
 
@@ -45,13 +45,13 @@ def target_of(draft: ParsedTable, config: CountyConfig) -> TargetFile | None:
     path = path_of(draft, config)
     if path is None:
         return None
-    there = path.read_bytes() if path.is_file() else None
-    header = {name for places in draft.columns for name in places} | set(header_of(there or b""))
+    existing = path.read_bytes() if path.is_file() else None
+    header = {name for places in draft.columns for name in places} | set(header_of(existing or b""))
     content = csv_content(draft.item.schema, draft.rows, header)
     shown = config.shown(path)
-    if there is None:
+    if existing is None:
         return TargetFile(path, shown, content, NEW)
-    before = parse_table_rows(there, draft.item.schema)
+    before = parse_table_rows(existing, draft.item.schema)
     changes = difference(draft.item.schema, before or [], draft.rows)
     if before is not None and not changes:
         return TargetFile(path, shown, content, SAME)

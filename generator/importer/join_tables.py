@@ -1,4 +1,4 @@
-"""Join tables: the cash book and the bank book of one month are one period, as are its income and expense."""
+"""Joins the tables that make up one period: cash book and bank book, or income and expense."""
 
 from __future__ import annotations
 
@@ -33,23 +33,23 @@ def opening_in(titles: Iterable[str]) -> Decimal | None:
 def joined_tables(
     found: Sequence[tuple[str, ParsedTable]], closings: Closings
 ) -> list[tuple[str, ParsedTable]]:
-    """Return the tables with their files, those of one period joined that complete each other.
+    """Return the tables with their files, after joining those that are parts of one period.
 
-    Then balances that no sheet states are reckoned, from the balance brought forward.
+    Balances that no sheet states are then computed from the balance brought forward.
     """
     result: list[tuple[str, ParsedTable]] = []
     for file, draft in found:
         for place, (first_file, first) in enumerate(result):
-            if _is_same_place(first, draft) and completes(first, draft):
+            if _is_same_target(first, draft) and completes(first, draft):
                 result[place] = (first_file, _joined(first_file, first, file, draft))
                 break
         else:
             result.append((file, draft))
-    return [(file, _reckoned(file, draft, closings)) for file, draft in result]
+    return [(file, _with_balances(file, draft, closings)) for file, draft in result]
 
 
-def _is_same_place(one: ParsedTable, other: ParsedTable) -> bool:
-    places = [(draft.village.slug, draft.item.name, draft.stem) for draft in (one, other)]
+def _is_same_target(first: ParsedTable, second: ParsedTable) -> bool:
+    places = [(draft.village.slug, draft.item.name, draft.stem) for draft in (first, second)]
     return places[0] == places[1]
 
 
@@ -63,7 +63,7 @@ def completes(one: ParsedTable, other: ParsedTable) -> bool:
         if accounts[0].isdisjoint(accounts[1]):
             return True
         sides = [_sides(draft) for draft in (one, other)]
-        return sides[0].isdisjoint(sides[1]) or _follow(one, other)
+        return sides[0].isdisjoint(sides[1]) or _are_consecutive(one, other)
     person, group = item.schema.name_of("person"), item.schema.name_of("group")
     if person is None or group is None:
         return False
@@ -76,7 +76,7 @@ def _cells(draft: ParsedTable, names: Sequence[str]) -> set[tuple[str, ...]]:
 
 
 def _contents(draft: ParsedTable) -> set[tuple[str, ...]]:
-    """Return what the records say, without their running numbers."""
+    """Return the cells of the records, without their running numbers."""
     names = [column.name for column in draft.item.schema.fields if not is_serial(column)]
     return _cells(draft, names)
 
@@ -87,12 +87,12 @@ def _sides(draft: ParsedTable) -> set[str]:
     return {name for name in names for record in draft.records if Decimal(record.cells[name] or 0)}
 
 
-def _follow(one: ParsedTable, other: ParsedTable) -> bool:
+def _are_consecutive(first: ParsedTable, second: ParsedTable) -> bool:
     """Return whether all days of one table lie before those of the other."""
-    column = date_field(one.item)
+    column = date_field(first.item)
     if column is None:
         return False
-    days = [sorted(record.cells[column.name] for record in draft.records) for draft in (one, other)]
+    days = [sorted(record.cells[column.name] for record in draft.records) for draft in (first, second)]
     return days[0][-1] < days[1][0] or days[1][-1] < days[0][0]
 
 
@@ -125,8 +125,8 @@ def _joined(first_file: str, first: ParsedTable, file: str, draft: ParsedTable) 
     )
 
 
-def _reckoned(file: str, draft: ParsedTable, closings: Closings) -> ParsedTable:
-    """Return ``draft`` with the balances that its sheets leave open."""
+def _with_balances(file: str, draft: ParsedTable, closings: Closings) -> ParsedTable:
+    """Return ``draft`` with its missing balances computed."""
     item, schema = draft.item, draft.item.schema
     names = [schema.name_of(role) for role in ("income", "expense", "balance")]
     if "running_balance" not in item.laws or None in names or not draft.records:
@@ -142,10 +142,10 @@ def _reckoned(file: str, draft: ParsedTable, closings: Closings) -> ParsedTable:
         key = tuple(record.cells[name] for name in series_columns(item))
         accounts.setdefault(key, []).append(record)
     if any(not name for series in accounts for name in series):
-        return draft  # whose money it is has been asked, and may tell what there was
+        return draft  # the clerk is asked for the account, which may give the opening balance
     for series, records in accounts.items():
         opening = draft.opening if draft.opening is not None and len(accounts) == 1 else last.get(series)
-        if not _reckon(records, item, (income, expense, balance), opening):
+        if not _fill_balances(records, item, (income, expense, balance), opening):
             place = Place(file, None, balance.name)
             finding = Finding.of("sheet-opening-unknown", place, column=balance.name)
             heading = str(draft.added[0].heading + 1) if draft.added else ""
@@ -155,7 +155,7 @@ def _reckoned(file: str, draft: ParsedTable, closings: Closings) -> ParsedTable:
 
 
 def _in_order_of_days(draft: ParsedTable, balance: Field) -> ParsedTable:
-    """Return ``draft`` with the rows of tables side by side in one order, where no balance tells theirs."""
+    """Return ``draft`` with the rows of side-by-side blocks sorted by date, if no row has a balance."""
     column = date_field(draft.item)
     if column is None or len(draft.columns) < 2 or any(r.cells[balance.name] for r in draft.records):
         return draft
@@ -164,22 +164,22 @@ def _in_order_of_days(draft: ParsedTable, balance: Field) -> ParsedTable:
     return replace(draft, records=tuple(renumbered(records, serial) if serial else records))
 
 
-def _reckon(
+def _fill_balances(
     records: Sequence[Record],
     item: DisclosureItem,
     columns: tuple[Field, Field, Field],
     before: Decimal | None,
 ) -> bool:
-    """Fill in the balances of one account; return whether it is known what it began with."""
+    """Fill in the balances of one account; return False if its opening balance is unknown."""
     income, expense, balance = columns
     kind = item.schema.name_of("category") or ""
     first = records[0].cells
     if first.get(kind) in opening_words(item) and not first[balance.name] and before is not None:
         first[balance.name] = written(before, balance) or ""
     flows = [Decimal(r.cells[income.name] or 0) - Decimal(r.cells[expense.name] or 0) for r in records]
-    known = next((place for place, record in enumerate(records) if record.cells[balance.name]), None)
-    if known is not None:
-        before = Decimal(records[known].cells[balance.name]) - sum(flows[: known + 1], _ZERO)
+    first_stated = next((place for place, record in enumerate(records) if record.cells[balance.name]), None)
+    if first_stated is not None:
+        before = Decimal(records[first_stated].cells[balance.name]) - sum(flows[: first_stated + 1], _ZERO)
     if before is None:
         return False
     for record, flow in zip(records, flows, strict=True):

@@ -1,4 +1,4 @@
-"""Keep receipts: a sheet that is imported again says nothing of them, so its rows keep what they had."""
+"""Carries the receipts of a table over when its sheet, which names none, is imported again."""
 
 from __future__ import annotations
 
@@ -17,15 +17,15 @@ from generator.model.item import TableSchema
 from generator.readers.amounts import is_plain_decimal
 from generator.readers.grid import cell_name
 
-# By these a person knows a payment again: with another of them, a receipt may belong to another row.
-_TELLING = ("date", "lead", "income", "expense", "amount", "voucher")
-_MARK = b" sha256:"
+# The roles by which a person recognises a payment: if one changes, the receipt may belong to another row.
+_IDENTIFYING_ROLES = ("date", "lead", "income", "expense", "amount", "voucher")
+_DIGEST_PREFIX = b" sha256:"
 
 
 def with_kept_receipts(draft: ParsedTable, config: CountyConfig) -> tuple[ParsedTable, list[CellFinding]]:
-    """Return ``draft`` with the cells of the optional columns that its sheet lacks, row by row of one key.
+    """Return ``draft`` with the optional columns that its sheet lacks, copied by key from the old file.
 
-    What could not be kept, or may have come to the wrong row, is said.
+    Findings report the receipts that were lost or may now be on the wrong row.
     """
     schema = draft.item.schema
     on_sheet = {name for places in draft.columns for name in places}
@@ -36,10 +36,10 @@ def with_kept_receipts(draft: ParsedTable, config: CountyConfig) -> tuple[Parsed
     content = path.read_bytes()
     rows = parse_table_rows(content, schema)
     if rows is None:
-        found = [_finding(draft, config, "sheet-receipts-unread")] if _MARK in content else []
+        found = [_finding(draft, config, "sheet-receipts-unread")] if _DIGEST_PREFIX in content else []
         return draft, found
     names = [field.name for field in schema.fields]
-    old = dict(_named_rows(rows, schema, columns))
+    old = dict(_filled_rows(rows, schema, columns))
     if not old:
         return draft, []
     records, moved = [], []
@@ -49,14 +49,14 @@ def with_kept_receipts(draft: ParsedTable, config: CountyConfig) -> tuple[Parsed
             records.append(record)
             continue
         cells = dict(zip(names, before, strict=True))
-        kept = {name: cells[name] for name in columns if not record.cells.get(name)}
-        records.append(replace(record, cells={**record.cells, **kept}))
-        moved += list(_moved(draft, record, cells, columns[0]))
+        carried = {name: cells[name] for name in columns if not record.cells.get(name)}
+        records.append(replace(record, cells={**record.cells, **carried}))
+        moved += list(_moved_findings(draft, record, cells, columns[0]))
     gone = [_finding(draft, config, "sheet-receipts-gone", key="、".join(key)) for key in old]
     return replace(draft, records=tuple(records)), [*moved, *gone]
 
 
-def _named_rows(
+def _filled_rows(
     rows: Sequence[Row], schema: TableSchema, columns: Sequence[str]
 ) -> Iterator[tuple[tuple[str, ...], Row]]:
     """Yield each row that has anything in ``columns``, with its key."""
@@ -71,22 +71,22 @@ def _key_of(cells: Mapping[str, str], schema: TableSchema) -> tuple[str, ...]:
     return tuple(cells.get(name, "") for name in schema.primary_key)
 
 
-def _moved(
+def _moved_findings(
     draft: ParsedTable, record: Record, before: Mapping[str, str], column: str
 ) -> Iterator[CellFinding]:
-    """Yield a remark when a row that keeps its receipts is, by its words or sums, not the row it was."""
+    """Yield a finding when a row keeps its receipts although its identifying cells have changed."""
     schema = draft.item.schema
-    told = [name for role in _TELLING if (name := schema.name_of(role)) is not None]
-    other = [name for name in told if not _is_same(before[name], record.cells.get(name, ""))]
-    if other:
+    identifying = [name for role in _IDENTIFYING_ROLES if (name := schema.name_of(role)) is not None]
+    changed = [name for name in identifying if not _is_same(before[name], record.cells.get(name, ""))]
+    if changed:
         place = Place("", record.row + 1, column)
-        facts = {"key": "、".join(_key_of(before, schema)), "columns": "、".join(other)}
+        facts = {"key": "、".join(_key_of(before, schema)), "columns": "、".join(changed)}
         finding = Finding.of("sheet-receipts-moved", place, **facts)
         yield CellFinding(finding, draft.sheet, cell_name(record.row, None))
 
 
 def _is_same(text: str, other: str) -> bool:
-    """Return whether two cells say the same: 8 and 8.00 do."""
+    """Return whether two cells are equal; 8 equals 8.00."""
     return text == other or (
         is_plain_decimal(text) and is_plain_decimal(other) and Decimal(text) == Decimal(other)
     )

@@ -1,4 +1,4 @@
-"""Last balances: what each account of a village closed with in the period before, and what else it had."""
+"""Looks up a village's closing balances and rows of earlier periods."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from generator.model.village import Village
 from generator.readers.package_reader import PackageReader
 
 Series = tuple[str, ...]
-# By village, ledger and period what each account had before it.
+# Returns each account's balance before a period, given village, ledger and period.
 Closings = Callable[[Village, DisclosureItem, Period], Mapping[Series, Decimal]]
 
 
@@ -28,10 +28,10 @@ def series_columns(item: DisclosureItem) -> tuple[str, ...]:
 
 
 def closings_after(found: Sequence[tuple[str, ParsedTable]], closings: Closings) -> Closings:
-    """Return what tells the balances as they are after the tables ``found`` before of the same period."""
+    """Return a lookup like ``closings`` that includes the tables ``found`` so far for the same period."""
 
     def after(village: Village, item: DisclosureItem, period: Period) -> Mapping[Series, Decimal]:
-        known = dict(closings(village, item, period))
+        balances = dict(closings(village, item, period))
         balance = item.schema.name_of("balance")
         for _file, draft in found:
             place = (draft.village, draft.item.name, draft.period)
@@ -40,28 +40,32 @@ def closings_after(found: Sequence[tuple[str, ParsedTable]], closings: Closings)
             for record in draft.records:
                 if record.cells[balance]:
                     series = tuple(record.cells[name] for name in series_columns(item))
-                    known[series] = Decimal(record.cells[balance])
-        return known
+                    balances[series] = Decimal(record.cells[balance])
+        return balances
 
     return after
 
 
 def packages_in(config: CountyConfig) -> Callable[[Village], Package]:
-    """Return what tells the records of a village, which is read once, and only when it is asked for."""
+    """Return a lookup of a village's package, which reads each village once and only on demand."""
     reader = PackageReader(config)
     return cache(lambda village: complete_package(reader.read_package(village)))
 
 
 def rows_in(read: Callable[[Village], Package]) -> EarlierRows:
-    """Return what tells the rows of a table that there is, and of those of the periods before it.
+    """Return a lookup of an item's existing rows up to and including a period.
 
-    Of ledgers and of lists of persons nothing is taken over but balances.
+    Ledgers and lists of persons have no such rows: only balances are carried over.
     """
 
     def rows(village: Village, item: DisclosureItem, period: Period) -> list[Mapping[str, str]]:
         if item.is_private or "running_balance" in item.laws:
             return []
-        tables = [one.table for one in read(village).of_item(item.name) if one.period.end <= period.end]
+        tables = [
+            existing.table
+            for existing in read(village).of_item(item.name)
+            if existing.period.end <= period.end
+        ]
         return [
             {name: str(texts[row]) for name, texts in table.texts.items()}
             for table in tables
@@ -72,17 +76,19 @@ def rows_in(read: Callable[[Village], Package]) -> EarlierRows:
 
 
 def closings_in(read: Callable[[Village], Package]) -> Closings:
-    """Return what tells the balances at the end of the last period before another that there is."""
+    """Return a lookup of the closing balances of the latest existing period before a given one."""
 
     def closings(village: Village, item: DisclosureItem, period: Period) -> Mapping[Series, Decimal]:
-        found: dict[Series, Decimal] = {}
+        balances: dict[Series, Decimal] = {}
         if not series_columns(item) or item.is_private:
-            return found
-        earlier = [one for one in read(village).of_item(item.name) if one.period.end < period.start]
+            return balances
+        earlier = [
+            existing for existing in read(village).of_item(item.name) if existing.period.end < period.start
+        ]
         last = max((resource.period.end for resource in earlier), default=None)
         for resource in earlier:
             if resource.period.end == last and "running_balance" in resource.item.laws:
-                found |= closing_amounts(resource)
-        return found
+                balances |= closing_amounts(resource)
+        return balances
 
     return closings

@@ -1,4 +1,4 @@
-"""List receipts: what the records name, how each stands in the store, and what nobody names any more."""
+"""Lists the receipts that records name, and the stored files that no record names."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ _DIGEST = re.compile(rb" sha256:([0-9a-f]{64})")
 
 @dataclass(frozen=True, slots=True)
 class ReceiptReference:
-    """One receipt as a record names it: of a row (its ``key``), or with no key of its whole period."""
+    """One receipt of the row with ``key``, or of the whole period when ``key`` is empty."""
 
     village: Village
     item: str
@@ -48,9 +48,9 @@ def named_receipts(config: CountyConfig, villages: Iterable[Village]) -> Iterato
 
 
 def unused_receipts(config: CountyConfig, county: County, store: ReceiptStore) -> Iterator[str]:
-    """Yield the names of what lies in the store and stands in no record of today; nothing is removed.
+    """Yield the names of the stored files that no current record names; nothing is removed.
 
-    An older version of a record may still name it.
+    An older version of a record may still name such a file.
     """
     used = {digest for village in county.villages for digest in _digests(village, config)}
     for name in store.names():

@@ -1,4 +1,4 @@
-"""List tables: which of a document's lists a table among its text fills, and with which rows."""
+"""Matches a table inside a document's text to one of the document's lists, and reads its rows."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ _WHETHER = "是否"
 def read_list_table(item: DisclosureItem, table: TextTable) -> tuple[str, Mapping[int, dict[str, str]], int]:
     """Return the list that a table fills, its records by row, and the row of the heading.
 
-    The list is "" where the table fills none. Totals and what stands below a table are no records.
+    The list is "" where the table fills none. Totals and footers are not records.
     """
     best: tuple[int, str, int, list[Field | None]] = (1, "", 0, [])
     for number, row in enumerate(table.rows[:10]):
@@ -34,12 +34,12 @@ def read_list_table(item: DisclosureItem, table: TextTable) -> tuple[str, Mappin
     spellings = spellings_for(schema, ColumnMapping(), {})
     rows: dict[int, dict[str, str]] = {}
     for number, row in enumerate(table.rows[start + 1 :], start + 1):
-        if _is_below(row, sum(column is not None for column in columns)):
+        if _is_total_or_footer(row, sum(column is not None for column in columns)):
             continue
         cells: dict[str, str] = {}
         for heading, column, text in zip(table.rows[start], columns, row, strict=False):
             if column is not None and text:
-                word = _whether(heading, column, text)
+                word = _yes_no_value(heading, column, text)
                 cells[column.name] = spellings.get((column.name, normalise_label(word)), word)
         if cells:
             rows[number] = cells
@@ -54,16 +54,16 @@ def read_list_table(item: DisclosureItem, table: TextTable) -> tuple[str, Mappin
     return part, rows, start
 
 
-def _is_below(row: Sequence[str], headed: int) -> bool:
-    """Return whether a row is a total, a foot or a note: words alone where a record has several cells."""
-    written = [text for text in row if text]
-    return bool(written) and (
-        is_total(written[0]) or (len(written) == 1 and (headed > 2 or is_footer(written[0])))
+def _is_total_or_footer(row: Sequence[str], headed: int) -> bool:
+    """Return whether a row is a total, a footer or a note of a single cell."""
+    filled = [text for text in row if text]
+    return bool(filled) and (
+        is_total(filled[0]) or (len(filled) == 1 and (headed > 2 or is_footer(filled[0])))
     )
 
 
 def _columns(schema: TableSchema, headings: Sequence[str]) -> list[Field | None]:
-    """Return the column that each heading means; of two headings for one column the first is meant."""
+    """Return the field of each heading; of two headings for one field the first wins."""
     vocabulary = Vocabulary(schema)
     found: list[Field | None] = []
     for heading in headings:
@@ -72,10 +72,10 @@ def _columns(schema: TableSchema, headings: Sequence[str]) -> list[Field | None]
     return found
 
 
-def _whether(heading: str, column: Field, text: str) -> str:
+def _yes_no_value(heading: str, column: Field, text: str) -> str:
     """Return the word that 是 or 否 means under a heading such as 是否当选."""
-    asked = normalise_label(heading).partition(_WHETHER)[2]
+    subject = normalise_label(heading).partition(_WHETHER)[2]
     words = [str(word) for word in column.constraints.get("enum", ())]
-    if asked in words and text in ("是", "√", "✓"):
-        return asked
-    return f"未{asked}" if text in ("否", "×") and f"未{asked}" in words else text
+    if subject in words and text in ("是", "√", "✓"):
+        return subject
+    return f"未{subject}" if text in ("否", "×") and f"未{subject}" in words else text

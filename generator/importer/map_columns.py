@@ -1,4 +1,4 @@
-"""Map columns: what becomes of each column of a table, and what is to be said of those that are not taken."""
+"""Maps the columns of a sheet's table to the fields of a schema, and reports those left out."""
 
 from __future__ import annotations
 
@@ -44,10 +44,10 @@ _YEAR = re.compile(r"([12]\d{3})年?")
 
 @dataclass(slots=True)
 class ColumnPlan:
-    """How a table is read: its blocks, and what was found on the way.
+    """The blocks of a table with their mapped columns, and the findings of the mapping.
 
-    ``stated`` is what a heading says of all rows: 面积（亩） states the unit. ``added`` are the columns that
-    the sheet lacks, by their places right of it.
+    ``stated`` holds values that a heading gives all rows: 面积（亩） states the unit. ``added`` are the
+    columns that the sheet lacks, by their index right of the sheet.
     """
 
     blocks: list[TableBlock] = field(default_factory=list)
@@ -124,7 +124,9 @@ def _plan_block(
             plan.remarks.append(speaker.remark("sheet-personal-column", None, label.column, **facts))
         elif field_ is not None and (days := vocabulary.days_of(label.text)):
             parts = [(days[0], FIRST), (days[1], LAST), *([] if field_ in days else [(field_, WORDS)])]
-            columns += [MappedColumn(label.column, label.text, one, None, part) for one, part in parts]
+            columns += [
+                MappedColumn(label.column, label.text, candidate, None, part) for candidate, part in parts
+            ]
         elif field_ is not None:
             columns.append(_column(label, field_, table, speaker, plan))
             if field_.role == "quantity":
@@ -151,19 +153,19 @@ def _plan_block(
             )
         else:
             unknown.append(label)
-    own = {column.field.name for column in columns if not column.shared}
-    columns = [column for column in columns if not column.shared or column.field.name not in own]
+    unshared = {column.field.name for column in columns if not column.shared}
+    columns = [column for column in columns if not column.shared or column.field.name not in unshared]
     unknown = _take_likely(unknown, columns, table, vocabulary, speaker, plan)
     for label in unknown:
-        known = {column.field.name for column in columns}
-        plan.remarks.append(unplaced_heading(grid, label, table, vocabulary, speaker, known))
-    for name, twice in same_field_twice(columns).items():
-        if twice[0].field.role == "lead" and take_turns(grid, table.rows, twice):
+        mapped = {column.field.name for column in columns}
+        plan.remarks.append(unplaced_heading(grid, label, table, vocabulary, speaker, mapped))
+    for name, duplicates in same_field_twice(columns).items():
+        if duplicates[0].field.role == "lead" and take_turns(grid, table.rows, duplicates):
             continue
-        if not twice[0].field.is_numeric:
-            # Of 摘要 and 项目 the column's own name goes first, of 交易日期 and 入账日期 the first.
-            taken = next((one for one in twice if one.heading == name), twice[0])
-            for other in twice:
+        if not duplicates[0].field.is_numeric:
+            # The field's own name wins (摘要 over 项目), else the first heading (交易日期, 入账日期).
+            taken = next((candidate for candidate in duplicates if candidate.heading == name), duplicates[0])
+            for other in duplicates:
                 if other is taken:
                     continue
                 columns.remove(other)
@@ -173,11 +175,13 @@ def _plan_block(
             continue
         headings = "、".join(
             f"{column_name(column.index)} {speaker.heading(column.heading, vocabulary.schema)}"
-            for column in twice
+            for column in duplicates
         )
         facts = {"column": name, "headings": headings}
-        plan.remarks.append(speaker.remark("sheet-heading-twice", table.heading.row, twice[1].index, **facts))
-    _outside(grid, table, (first, last), {label.column for label in labels}, speaker, plan)
+        plan.remarks.append(
+            speaker.remark("sheet-heading-twice", table.heading.row, duplicates[1].index, **facts)
+        )
+    _report_unheaded(grid, table, (first, last), {label.column for label in labels}, speaker, plan)
     serials = tuple(label.column for label in labels if is_serial_heading(label))
     sides = None if mixed is None else BY_SIGN if side_column is None else side_column
     return TableBlock(first, last, tuple(columns), village_column, split_date, serials, sides)
@@ -191,14 +195,14 @@ def _take_likely(
     speaker: FindingFactory,
     plan: ColumnPlan,
 ) -> list[HeadingLabel]:
-    """Take headings that hold the name of one column that is still lacking, say so, and return the others."""
+    """Map and report each heading that contains the name of one unmapped field; return the others."""
     free = {column.name for column in vocabulary.schema.fields} - {column.field.name for column in columns}
-    meant = {label.column: vocabulary.likely(label.text, free) for label in unknown}
-    left = []
+    likely = {label.column: vocabulary.likely(label.text, free) for label in unknown}
+    unmatched = []
     for label in unknown:
-        column = meant[label.column]
-        if column is None or sum(other is column for other in meant.values()) > 1:
-            left.append(label)
+        column = likely[label.column]
+        if column is None or sum(other is column for other in likely.values()) > 1:
+            unmatched.append(label)
             continue
         columns.append(_column(label, column, table, speaker, plan))
         heading = speaker.heading(label.text, vocabulary.schema)
@@ -206,7 +210,7 @@ def _take_likely(
         facts = {"heading": heading, "column": column.name}
         remark = speaker.remark("sheet-heading-likely", row, label.column, under=column.name, **facts)
         plan.remarks.append(remark)
-    return left
+    return unmatched
 
 
 def _texts(grid: Grid, row: int, first: int, last: int) -> list[str]:
@@ -249,7 +253,7 @@ def _month_and_day(labels: Sequence[HeadingLabel], vocabulary: Vocabulary) -> Sp
     return None
 
 
-def _outside(
+def _report_unheaded(
     grid: Grid,
     table: SheetTable,
     bounds: tuple[int, int],
@@ -257,12 +261,12 @@ def _outside(
     speaker: FindingFactory,
     plan: ColumnPlan,
 ) -> None:
-    """Remark on columns that have cells below and no heading above."""
+    """Report columns that have cells but no heading."""
     for column in range(bounds[0], bounds[1] + 1):
         if column in headed:
             continue
         rows = [row for row in table.rows if not grid.rows[row][column].is_blank]
-        # What is alone in its row is a title or a note, and is told of as such.
+        # A cell alone in its row is a title or a note, and is reported as such.
         rows = [row for row in rows if sum(not cell.is_blank for cell in grid.rows[row]) > 1]
         rows = [row for row in rows if not is_foot_row(grid, row)]
         if rows:
@@ -270,7 +274,7 @@ def _outside(
 
 
 def _add_columns(grid: Grid, vocabulary: Vocabulary, confirmed: ColumnMapping, plan: ColumnPlan) -> None:
-    """Give each column that a block must have and lacks a place right of the sheet."""
+    """Add each required column that a block lacks on the right of the sheet."""
     place = grid.width
     for number, block in enumerate(plan.blocks):
         present = {column.field.name for column in block.columns} | set(plan.stated)

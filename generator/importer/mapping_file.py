@@ -1,6 +1,6 @@
-"""Mapping file: mappings/<township>/<village>.yaml, what clerks said of the layout of their sheets.
+"""Reads and writes mappings/<township>/<village>.yaml, the column mappings that clerks confirmed.
 
-Those of the township's office (_township.yaml) and of the county (_county.yaml) hold for all their villages.
+The mappings of a township (_township.yaml) and of the county (_county.yaml) apply to all their villages.
 """
 
 from __future__ import annotations
@@ -19,10 +19,10 @@ FOLDER = MAPPINGS
 
 
 def confirmed_path(root: Path, folder: str) -> Path:
-    """Return where the mappings lie that were confirmed for the sheets of the village in ``folder``.
+    """Return the mapping file of the village in ``folder``.
 
-    They lie beside site_config, not in it: a heading that is remembered changes no page, and must not
-    have every village built anew.
+    Mappings are stored outside site_config: a saved heading changes no page, and must not cause a
+    rebuild of every village.
     """
     return root / FOLDER / f"{folder}.yaml"
 
@@ -30,7 +30,7 @@ def confirmed_path(root: Path, folder: str) -> Path:
 def load_confirmed(
     root: Path, folder: str, items: Mapping[str, tuple[DisclosureItem, ...]]
 ) -> dict[str, ColumnMapping]:
-    """Return what was confirmed for the sheets of a village, item by item; raises SetupError."""
+    """Return the saved mappings of a village by item; raises SetupError."""
     path = confirmed_path(root, folder)
     if not path.is_file():
         return {}
@@ -45,26 +45,26 @@ def load_confirmed(
 
 
 def _read(section: Section, versions: tuple[DisclosureItem, ...]) -> ColumnMapping:
-    known = {column.name for version in versions for column in version.schema.fields}
+    field_names = {column.name for version in versions for column in version.schema.fields}
     columns, values, constants = (section.section(key) for key in ("columns", "values", "constants"))
     section.close()
     targets = {heading: columns.text(heading, "") for heading in columns.names()}
     for heading, name in targets.items():
-        if name and name not in known:
+        if name and name not in field_names:
             columns.fail(_("没有「{key}」这一列").format(key=name), heading)
     spelt: dict[tuple[str, str], str] = {}
     for name, spellings in values.entries():
-        if name not in known:
+        if name not in field_names:
             values.fail(_("没有「{key}」这一列").format(key=name), name)
         spelt |= {(name, spelling): spellings.text(spelling) for spelling in spellings.names()}
     for name in constants.names():
-        if name not in known:
+        if name not in field_names:
             constants.fail(_("没有「{key}」这一列").format(key=name), name)
     return ColumnMapping(targets, spelt, {name: constants.text(name) for name in constants.names()})
 
 
 def merged(earlier: ColumnMapping, later: ColumnMapping) -> ColumnMapping:
-    """Return both, the later word standing where they differ."""
+    """Return the union of two mappings; ``later`` wins where they differ."""
     return ColumnMapping(
         {**earlier.columns, **later.columns},
         {**earlier.values, **later.values},
@@ -73,7 +73,7 @@ def merged(earlier: ColumnMapping, later: ColumnMapping) -> ColumnMapping:
 
 
 def confirmed_text(confirmed: Mapping[str, ColumnMapping]) -> str:
-    """Return the file that says it, to the byte the same for the same mappings."""
+    """Return the text of a mapping file; equal mappings give the same bytes."""
     lines = [
         _("# 导入表格时确认过的对应：表头是哪一列、写法怎样改、缺的列填什么。由 cunwu import 写，可以手改。")
     ]

@@ -1,4 +1,4 @@
-"""Mixed tables: sheets whose columns hold two accounts or two subsidies, which are tables of their own."""
+"""Detects sheets that put two accounts or two subsidies, each a table of its own, under one heading."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ _MONEY = ("income", "expense", "balance")
 def mixed_columns(
     grid: Grid, headings: Sequence[Heading], vocabulary: Vocabulary, speaker: FindingFactory
 ) -> list[CellFinding]:
-    """Return a remark at each heading of an account or a subsidy that shares its table with another."""
+    """Return a finding at each heading of an account or a subsidy that shares its table with another."""
     remarks = []
     for heading in headings:
         for account, label in _accounts(grid, heading, vocabulary).items():
@@ -35,7 +35,7 @@ def mixed_columns(
 
 
 def _accounts(grid: Grid, heading: Heading, vocabulary: Vocabulary) -> dict[str, HeadingLabel]:
-    """Return the first column of each account that has amounts of its own, {} where it is not two."""
+    """Return the first column of each account that has its own amounts; {} for fewer than two accounts."""
     account = vocabulary.schema.name_of("account")
     if account is None or vocabulary.schema.name_of("balance") is None:
         return {}
@@ -57,7 +57,7 @@ def _accounts(grid: Grid, heading: Heading, vocabulary: Vocabulary) -> dict[str,
 
 
 def _subsidies(grid: Grid, heading: Heading | None, vocabulary: Vocabulary) -> list[HeadingLabel]:
-    """Return the columns of amounts that are called by a subsidy each, [] where it is not several."""
+    """Return the amount columns that are each named after a subsidy; [] for fewer than two."""
     schema = vocabulary.schema
     if heading is None or schema.name_of("person") is None or schema.name_of("amount") is None:
         return []

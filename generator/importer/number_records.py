@@ -1,4 +1,4 @@
-"""Number records: rows that a sheet does not number keep the number they had, or get the next one."""
+"""Numbers the rows that a sheet leaves unnumbered: each keeps its earlier number or gets the next."""
 
 from __future__ import annotations
 
@@ -27,13 +27,12 @@ def numbered_records(
 ) -> Iterator[Record]:
     """Yield the records, each with a number; ``earlier`` are the rows of this period and those before it.
 
-    A contract goes by its number for good: the row that says the same in the words that every row must have
-    is the same contract.
+    A contract keeps its number for good. A row with the same required text cells is the same contract.
     """
     if digits_asked(column):
         yield from renumbered(records, column)
         return
-    words = [
+    identifying = [
         field.name
         for field in schema.fields
         if field.type == "string"
@@ -41,9 +40,11 @@ def numbered_records(
         and field is not column
         and "enum" not in field.constraints
     ]
-    kept = {tuple(row.get(name, "") for name in words): row[column.name] for row in earlier}
+    earlier_numbers = {tuple(row.get(name, "") for name in identifying): row[column.name] for row in earlier}
     used = {row[column.name] for row in earlier} | {record.cells[column.name] for record in records}
     free = (text for n in count(1) if (text := serial_text(column, n, period.start.year)) not in used)
     for record in records:
-        number = record.cells[column.name] or kept.pop(tuple(record.cells[name] for name in words), "")
+        number = record.cells[column.name] or earlier_numbers.pop(
+            tuple(record.cells[name] for name in identifying), ""
+        )
         yield replace(record, cells={**record.cells, column.name: number or next(free)})

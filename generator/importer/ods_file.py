@@ -28,11 +28,11 @@ from generator.readers.number_format import ShownNumber, shown_in
 
 _NUMBERS = ("float", "currency", "percentage")
 _HIDDEN_ROWS = ("collapse", "filter")
-# What may stand in a cell besides its own text.
-_BESIDE = ("annotation", "frame", "shapes", "custom-shape", "detective")
-# LibreOffice says some things twice, the second time in a namespace of its own; errors only there.
-_OWN = "calcext:"
-_OWN_TYPE = f"{_OWN}value-type"
+# Elements inside a cell that are not part of the cell's text.
+_EMBEDDED = ("annotation", "frame", "shapes", "custom-shape", "detective")
+# LibreOffice repeats some attributes in its own namespace, and marks errors only there.
+_EXTENSION = "calcext:"
+_EXTENSION_TYPE = f"{_EXTENSION}value-type"
 _SHEET_NAME = re.compile(r"('[^']*'|[^.: ]*)\.")
 _DAY = re.compile(r"(-?[0-9]{4,})-([0-9]{2})-([0-9]{2})")
 _NO_LINE = ("none", "")
@@ -41,7 +41,7 @@ _WHITE = "#ffffff"
 
 @dataclass(slots=True)
 class OdsStyle:
-    """One style, as far as it speaks; what it leaves open its parent says."""
+    """One style; a property that is None is inherited from the parent style."""
 
     parent: str = ""
     is_struck: bool | None = None
@@ -55,45 +55,47 @@ class OdsStyles:
 
     def __init__(self) -> None:
         self._styles: dict[tuple[str, str], OdsStyle] = {}
-        self._now = OdsStyle()
+        self._current = OdsStyle()
 
     def start(self, name: str, attributes: dict[str, str]) -> None:
-        """Take in an element; attributes are known by their local names."""
+        """Handle an opening tag whose attributes have no namespace prefix."""
         if name in ("style", "default-style"):
-            self._now = OdsStyle(attributes.get("parent-style-name", ""))
-            called = attributes.get("name", "")
+            self._current = OdsStyle(attributes.get("parent-style-name", ""))
+            style_name = attributes.get("name", "")
             # Conditional formats know a style by the name that its author sees.
-            for own in (called, attributes.get("display-name", called)):
-                self._styles[attributes.get("family", ""), own] = self._now
+            for alias in (style_name, attributes.get("display-name", style_name)):
+                self._styles[attributes.get("family", ""), alias] = self._current
         elif name == "text-properties":
             if "text-line-through-style" in attributes or "text-line-through-type" in attributes:
                 line = attributes.get("text-line-through-style", attributes.get("text-line-through-type", ""))
-                self._now.is_struck = line not in _NO_LINE
+                self._current.is_struck = line not in _NO_LINE
             if "color" in attributes:
-                self._now.is_white = attributes["color"].lower() == _WHITE
+                self._current.is_white = attributes["color"].lower() == _WHITE
         elif name == "table-cell-properties" and "background-color" in attributes:
-            self._now.is_filled = attributes["background-color"].lower() not in ("transparent", _WHITE)
+            self._current.is_filled = attributes["background-color"].lower() not in ("transparent", _WHITE)
         elif name == "table-properties":
-            self._now.is_hidden = attributes.get("display") == "false"
+            self._current.is_hidden = attributes.get("display") == "false"
 
     def is_struck(self, name: str, family: str = "table-cell") -> bool:
-        """Return whether a line goes through what is written in a style."""
-        return self._said(name, family, "is_struck")
+        """Return whether a style strikes its text out."""
+        return self._inherited(name, family, "is_struck")
 
     def is_unseen(self, name: str) -> bool:
         """Return whether cells of a style are white on white."""
-        return self._said(name, "table-cell", "is_white") and not self._said(name, "table-cell", "is_filled")
+        return self._inherited(name, "table-cell", "is_white") and not self._inherited(
+            name, "table-cell", "is_filled"
+        )
 
     def is_hidden(self, name: str) -> bool:
         """Return whether a sheet of this style is hidden."""
         style = self._styles.get(("table", name))
         return style is not None and style.is_hidden
 
-    def _said(self, name: str, family: str, what: str) -> bool:
+    def _inherited(self, name: str, family: str, attribute: str) -> bool:
         seen = set()
         while (style := self._styles.get((family, name))) is not None and name not in seen:
-            if getattr(style, what) is not None:
-                return bool(getattr(style, what))
+            if getattr(style, attribute) is not None:
+                return bool(getattr(style, attribute))
             seen.add(name)
             name = style.parent
         return False
@@ -101,9 +103,9 @@ class OdsStyles:
 
 @dataclass(slots=True)
 class _Sheet(SheetDetails):
-    """One sheet while it is read; rows are as long as what is written in them.
+    """One sheet while it is read; each row ends at its last filled cell.
 
-    ``silent`` are the cells of numbers beside which no text stands.
+    ``silent`` lists the number cells that have no display text.
     """
 
     rows: list[list[Cell]] = field(default_factory=list)
@@ -124,8 +126,8 @@ def read_ods_grids(parts: Iterable[bytes]) -> tuple[Grid, ...]:
 
 @lru_cache(maxsize=512)
 def _local(name: str) -> str:
-    """Return the name of an attribute without its namespace, "" for what LibreOffice says once more."""
-    return "" if name.startswith(_OWN) else local(name)
+    """Return an attribute's name without its namespace, "" for LibreOffice's repeated attributes."""
+    return "" if name.startswith(_EXTENSION) else local(name)
 
 
 class _OdsReader:
@@ -135,7 +137,7 @@ class _OdsReader:
         self._styles = OdsStyles()
         self._sheets: list[_Sheet] = []
         self._counts_from_1904 = self._shows_numbers = False
-        self._column = self._blank_rows = self._row_repeat = self._beside = 0
+        self._column = self._blank_rows = self._row_repeat = self._embedded_depth = 0
         self._row: list[Cell] = []
         self._columns: list[str] = []
         self._row_style = self._range = ""
@@ -144,13 +146,15 @@ class _OdsReader:
         self._texts: list[str] = []
 
     def start(self, name: str, qualified: dict[str, str]) -> None:
-        """Take in an element."""
-        attributes = {called: value for key, value in qualified.items() if (called := _local(key))}
-        if self._beside or name in _BESIDE:
-            self._beside += 1
+        """Handle an opening tag."""
+        attributes = {local_name: value for key, value in qualified.items() if (local_name := _local(key))}
+        if self._embedded_depth or name in _EMBEDDED:
+            self._embedded_depth += 1
             self._has_note |= name == "annotation"
         elif name in ("table-cell", "covered-table-cell"):
-            self._cell = attributes | ({"value-type": "error"} if qualified.get(_OWN_TYPE) == "error" else {})
+            self._cell = attributes | (
+                {"value-type": "error"} if qualified.get(_EXTENSION_TYPE) == "error" else {}
+            )
             self._texts, self._is_struck = [], False
         elif self._cell is not None:
             self._in_text(name, attributes)
@@ -168,18 +172,18 @@ class _OdsReader:
             )
             self._columns, self._blank_rows = [], 0
         elif name == "filter" and self._sheets:
-            self._filtered()
+            self._mark_filtered()
         elif name == "conditional-format":
-            self._range = qualified.get(f"{_OWN}target-range-address", "")
+            self._range = qualified.get(f"{_EXTENSION}target-range-address", "")
         elif name == "condition":
-            if self._styles.is_struck(qualified.get(f"{_OWN}apply-style-name", "")):
+            if self._styles.is_struck(qualified.get(f"{_EXTENSION}apply-style-name", "")):
                 self._sheets[-1].struck_by_rule.append(_SHEET_NAME.sub("", self._range))
         elif name == "null-date":
             self._counts_from_1904 = attributes.get("date-value", "").startswith("1904")
         else:
             self._styles.start(name, attributes)
 
-    def _filtered(self) -> None:
+    def _mark_filtered(self) -> None:
         for sheet in self._sheets:
             sheet.is_filtered |= bool(sheet.hidden_rows)
 
@@ -201,14 +205,14 @@ class _OdsReader:
             self._is_struck |= self._styles.is_struck(attributes.get("style-name", ""), "text")
 
     def text(self, text: str) -> None:
-        """Take in text: only that of a paragraph counts."""
-        if self._cell is not None and not self._beside and self._texts:
+        """Collect the text of a paragraph inside a cell."""
+        if self._cell is not None and not self._embedded_depth and self._texts:
             self._texts[-1] += text
 
     def end(self, name: str) -> None:
-        """Leave an element."""
-        if self._beside:
-            self._beside -= 1
+        """Handle a closing tag."""
+        if self._embedded_depth:
+            self._embedded_depth -= 1
         elif name in ("table-cell", "covered-table-cell") and self._cell is not None:
             self._end_cell(self._cell, is_covered=name != "table-cell")
             self._cell = None
@@ -245,7 +249,8 @@ class _OdsReader:
     def _end_row(self) -> None:
         sheet, first = self._sheets[-1], self._row_number
         if not self._row:
-            # A sheet ends with a million blank rows in one: they are made when something follows.
+            # A sheet ends with a blank row repeated a million times: create blank rows only
+            # before a filled row.
             self._blank_rows += self._row_repeat
             return
         sheet.rows += [[] for _blank in range(self._blank_rows)]
@@ -263,7 +268,7 @@ class _OdsReader:
     def _grid(self, sheet: _Sheet, noted: frozenset[int]) -> Grid:
         width = max(map(len, sheet.rows), default=0)
         for row, column in sheet.silent if self._shows_numbers else ():
-            # A program that says what its numbers show says nothing of one that is hidden by its format.
+            # The file has display texts for its other numbers, so a format hides this one.
             number = sheet.rows[row][column].number
             if number is not None:
                 sheet.rows[row][column] = shown_cell(number, ShownNumber("", "", ""))
@@ -272,7 +277,7 @@ class _OdsReader:
 
 
 def _cell_of(attributes: dict[str, str], text: str) -> Cell:
-    """Return the cell that an element is: its value, with the text that it shows of it."""
+    """Return the cell for an element's value and display text."""
     kind = attributes.get("value-type", "")
     if kind == "error" or (attributes.get("formula") and text.startswith(("#", "Err:"))):
         return Cell(Kind.ERROR, text)

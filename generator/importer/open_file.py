@@ -1,6 +1,4 @@
-"""Open file: what a file really is, whatever its name says, and its sheets; or the remark that says why
-not.
-"""
+"""Detects a file's format from its content and reads its sheets, or reports why it cannot."""
 
 from __future__ import annotations
 
@@ -22,7 +20,7 @@ from generator.readers.text_file import TextProblem, is_plausible, read_text_gri
 
 SIZE_LIMIT = 32 * 1024 * 1024
 SHEET_LIMIT = 60
-_LOOKED_AT = 4096
+_SNIFFED_BYTES = 4096
 _OLE = b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1"
 _ZIP = b"PK\x03\x04"
 _FLAT_DOCUMENT = b'office:mimetype="application/vnd.oasis.opendocument.spreadsheet"'
@@ -33,15 +31,15 @@ _FORMS = {
     FORM: (".jpg", ".jpeg", ".png", ".webp", ".gif", ".pdf"),
 }
 _TEXT_SUFFIXES = (".csv", ".txt", ".tsv")
-# What is said of a file that cannot be unpacked, by the reason.
-_SAID: dict[str, tuple[str, dict[str, object]]] = {
+# The finding for each reason why a file cannot be unpacked.
+_UNPACK_FINDINGS: dict[str, tuple[str, dict[str, object]]] = {
     DAMAGED: ("sheet-damaged", {}),
     ENCRYPTED: ("sheet-password", {}),
     TOO_LARGE: ("sheet-bomb", {"limit": XML_LIMIT >> 20}),
 }
 _ENCODINGS = ("utf-8", "gb18030")
-# What other files begin with.
-_STARTS: tuple[tuple[bytes, str], ...] = (
+# The first bytes of files that are no workbooks.
+_MAGIC_BYTES: tuple[tuple[bytes, str], ...] = (
     (b"%PDF", N_("PDF 文件")),
     (b"\x89PNG", N_("图片")),
     (b"\xff\xd8\xff", N_("图片")),
@@ -58,15 +56,15 @@ _STARTS: tuple[tuple[bytes, str], ...] = (
     (b"L\0\0\0\x01\x14\x02\0", N_("快捷方式，不是文件本身")),
     (b"\0\x05\x16\x07", N_("苹果电脑留下的附属文件")),
 )
-# What the beginning of a text holds, in lower case.
-_TEXTS: tuple[tuple[bytes, str], ...] = (
+# Markers near the start of text files that are no CSV, in lower case.
+_TEXT_MARKERS: tuple[tuple[bytes, str], ...] = (
     (b"urn:schemas-microsoft-com:office:spreadsheet", N_("Excel 2003 的 XML 表格")),
     (b"multipart/related", N_("单个网页（MHTML）")),
     (b"<html", N_("网页（HTML）")),
     (b"<table", N_("网页（HTML）")),
     (b"<!doctype html", N_("网页（HTML）")),
 )
-# Parts by which a zip file is known.
+# The members that identify the format of a zip file.
 _PARTS: tuple[tuple[str, str], ...] = (
     ("word/document.xml", N_("Word 文档")),
     ("ppt/presentation.xml", N_("演示文稿")),
@@ -79,7 +77,7 @@ _HEAD_OF_TEXT = 2048
 
 
 def open_workbook(content: bytes, file: str) -> tuple[Workbook, list[CellFinding]]:
-    """Return the sheets in ``content`` and what is to be said of the file; a refused file has no sheets."""
+    """Return the sheets in ``content`` and the findings on the file; a refused file has no sheets."""
     book = Workbook(file, "")
     place = Place(file)
     if is_open_mark(file):
@@ -91,17 +89,17 @@ def open_workbook(content: bytes, file: str) -> tuple[Workbook, list[CellFinding
         return book, [CellFinding(Finding.of("sheet-empty", place))]
     try:
         if content.startswith(_OLE):
-            book = _old(content, file)
+            book = _open_xls(content, file)
         elif content.startswith(_ZIP):
-            book = _zipped(content, file)
+            book = _open_zip(content, file)
         elif is_picture(content):
-            book = _bounded(Workbook(file, FORM, read_picture_grids(content, PurePath(file).stem)))
+            book = _require_sheets(Workbook(file, FORM, read_picture_grids(content, PurePath(file).stem)))
         else:
-            book = _text(content, file)
+            book = _open_text(content, file)
     except FindingError as refused:
         return book, [CellFinding(Finding.of(refused.code, place, **refused.facts))]
     except UnpackError as problem:
-        code, facts = _SAID[problem.reason]
+        code, facts = _UNPACK_FINDINGS[problem.reason]
         return book, [CellFinding(Finding.of(code, place, **facts))]
     except WorkbookTooLargeError as error:
         facts = {"sheet": error.sheet, "limit": error.limit}
@@ -109,21 +107,21 @@ def open_workbook(content: bytes, file: str) -> tuple[Workbook, list[CellFinding
     except TextProblem as problem:
         finding = Finding.of(problem.code, Place(file, problem.line), **problem.facts)
         return book, [CellFinding(finding, cell=str(problem.line or ""))]
-    meant = unscrambled(book.grids)
-    notes = [CellFinding(finding) for finding in _notes(book, place)]
-    if meant is None:
+    repaired = unscrambled(book.grids)
+    notes = [CellFinding(finding) for finding in _file_warnings(book, place)]
+    if repaired is None:
         return book, notes
-    return replace(book, grids=meant), [*notes, CellFinding(Finding.of("sheet-unscrambled", place))]
+    return replace(book, grids=repaired), [*notes, CellFinding(Finding.of("sheet-unscrambled", place))]
 
 
-def _old(content: bytes, file: str) -> Workbook:
-    for stream, code, what in (
+def _open_xls(content: bytes, file: str) -> Workbook:
+    for stream, code, kind in (
         ("EncryptedPackage", "sheet-password", ""),
         ("WordDocument", "sheet-other", _("Word 文档")),
         ("PowerPoint Document", "sheet-other", _("演示文稿")),
     ):
         if stream.encode("utf-16-le") in content:
-            raise FindingError(code, what=what)
+            raise FindingError(code, what=kind)
     names = ("Workbook", "Book", "WORKBOOK", "BOOK")
     if not any(name.encode("utf-16-le") in content for name in names):
         raise FindingError("sheet-et" if _suffix(file) == ".et" else "sheet-damaged")
@@ -131,16 +129,16 @@ def _old(content: bytes, file: str) -> Workbook:
 
     grids = read_old_grids(content)
     has_macros = "_VBA_PROJECT".encode("utf-16-le") in content
-    return _bounded(Workbook(file, "xls", grids, has_macros))
+    return _require_sheets(Workbook(file, "xls", grids, has_macros))
 
 
-def _zipped(content: bytes, file: str) -> Workbook:
+def _open_zip(content: bytes, file: str) -> Workbook:
     package = ZipMembers(content, Limits(unpacked_bytes=XML_LIMIT))
     names = package.names
     if _is_ods(package):
         if b"encryption-data" in (package.get("META-INF/manifest.xml") or b""):
             raise FindingError("sheet-password")
-        return _open_document(filter(None, map(package.get, ("styles.xml", "content.xml"))), file, names)
+        return _open_ods(filter(None, map(package.get, ("styles.xml", "content.xml"))), file, names)
     parts = usual_parts({name: package.read(name) for name in names if name.endswith((".xml", ".rels"))})
     if MAIN not in parts:
         raise FindingError("sheet-other", what=_(kind_of_zip(names)))
@@ -151,25 +149,25 @@ def _zipped(content: bytes, file: str) -> Workbook:
 
     has_macros = any(name.endswith("vbaProject.bin") for name in names)
     has_pictures = any("/media/" in name for name in names)
-    return _bounded(Workbook(file, "xlsx", read_grids(parts, structure), has_macros, has_pictures))
+    return _require_sheets(Workbook(file, "xlsx", read_grids(parts, structure), has_macros, has_pictures))
 
 
 def _is_ods(package: ZipMembers) -> bool:
-    """Return whether a zip file is an OpenDocument workbook, by what it says of itself."""
-    told = package.get("mimetype") or package.get("META-INF/manifest.xml") or b""
-    return "content.xml" in package and b"opendocument.spreadsheet" in told[:_LOOKED_AT]
+    """Return whether a zip file declares itself an OpenDocument workbook."""
+    declared = package.get("mimetype") or package.get("META-INF/manifest.xml") or b""
+    return "content.xml" in package and b"opendocument.spreadsheet" in declared[:_SNIFFED_BYTES]
 
 
-def _open_document(parts: Iterable[bytes], file: str, names: Iterable[str] = ()) -> Workbook:
+def _open_ods(parts: Iterable[bytes], file: str, names: Iterable[str] = ()) -> Workbook:
     from generator.importer.ods_file import read_ods_grids
 
     grids = read_ods_grids(parts)
     has_macros = any(name.startswith("Basic/") for name in names)
     has_pictures = any(name.startswith("Pictures/") for name in names)
-    return _bounded(Workbook(file, "ods", grids, has_macros, has_pictures))
+    return _require_sheets(Workbook(file, "ods", grids, has_macros, has_pictures))
 
 
-def _bounded(book: Workbook) -> Workbook:
+def _require_sheets(book: Workbook) -> Workbook:
     if len(book.grids) > SHEET_LIMIT:
         raise FindingError("sheets-too-many", count=len(book.grids), limit=SHEET_LIMIT)
     if not any(map(holds_anything, book.grids)):
@@ -182,17 +180,17 @@ def holds_anything(grid: Grid) -> bool:
     return any(not cell.is_blank for row in grid.rows for cell in row)
 
 
-def _text(content: bytes, file: str) -> Workbook:
-    if _FLAT_DOCUMENT in content[:_LOOKED_AT]:
-        return _open_document((content,), file)
-    what = kind_of_text(content)
-    if what:
-        raise FindingError("sheet-other", what=_(what))
+def _open_text(content: bytes, file: str) -> Workbook:
+    if _FLAT_DOCUMENT in content[:_SNIFFED_BYTES]:
+        return _open_ods((content,), file)
+    kind = kind_of_text(content)
+    if kind:
+        raise FindingError("sheet-other", what=_(kind))
     encoding, grid = read_text_grid(content, PurePath(file).stem)
-    return _bounded(Workbook(file, encoding, (grid,)))
+    return _require_sheets(Workbook(file, encoding, (grid,)))
 
 
-def _notes(book: Workbook, place: Place) -> Iterator[Finding]:
+def _file_warnings(book: Workbook, place: Place) -> Iterator[Finding]:
     if book.has_macros:
         yield Finding.of("sheet-macro", place)
     if book.has_pictures:
@@ -208,23 +206,25 @@ def _suffix(file: str) -> str:
 
 
 def unscrambled(grids: tuple[Grid, ...]) -> tuple[Grid, ...] | None:
-    """Return the sheets with their texts as they were meant, or None where most are right as they are."""
+    """Return the sheets with wrongly decoded texts repaired, or None where most texts need no repair."""
     texts = {cell.text for grid in grids for row in grid.rows for cell in row if cell.kind is Kind.TEXT}
-    foreign = [text for text in texts if not text.isascii()]
-    meant = {text: found for text in foreign if (found := _meant(text))}
-    if 2 * len(meant) <= len(foreign):
+    non_ascii = [text for text in texts if not text.isascii()]
+    repaired = {text: found for text in non_ascii if (found := _repair_text(text))}
+    if 2 * len(repaired) <= len(non_ascii):
         return None
-    return tuple(_put_right(grid, meant) for grid in grids)
+    return tuple(_repair_grid(grid, repaired) for grid in grids)
 
 
-def _put_right(grid: Grid, meant: dict[str, str]) -> Grid:
+def _repair_grid(grid: Grid, repaired: dict[str, str]) -> Grid:
     def right(cell: Cell) -> Cell:
-        return replace(cell, text=meant[cell.text]) if cell.text in meant else cell
+        return replace(cell, text=repaired[cell.text]) if cell.text in repaired else cell
 
-    return replace(grid, name=_meant(grid.name) or grid.name, rows=[list(map(right, r)) for r in grid.rows])
+    return replace(
+        grid, name=_repair_text(grid.name) or grid.name, rows=[list(map(right, r)) for r in grid.rows]
+    )
 
 
-def _meant(text: str) -> str:
+def _repair_text(text: str) -> str:
     """Return the Chinese text whose bytes were read as Western letters, or ""."""
     if text.isascii() or any(character >= "\u2e80" for character in text):
         return ""
@@ -251,22 +251,22 @@ def _byte(character: str) -> bytes:
 
 
 def kind_of_text(content: bytes) -> str:
-    """Return what a file is that is no zip and no old workbook, or "" where it may be a text."""
-    found = next((word for start, word in _STARTS if content.startswith(start)), "")
+    """Return the format of a file that is neither zip nor OLE, or "" where it may be plain text."""
+    found = next((word for start, word in _MAGIC_BYTES if content.startswith(start)), "")
     if found:
         return found
     head = content[:_HEAD_OF_TEXT].replace(b"\0", b"").lower()
-    found = next((word for mark, word in _TEXTS if mark in head), "")
+    found = next((word for marker, word in _TEXT_MARKERS if marker in head), "")
     if found:
         return found
     return N_("XML 文件") if head.lstrip(b"\xef\xbb\xbf\xff\xfe \r\n\t").startswith(b"<?xml") else ""
 
 
 def kind_of_zip(names: Collection[str]) -> str:
-    """Return what a zip file with parts of these ``names`` is."""
+    """Return the format of a zip file whose members have these ``names``."""
     return next((word for part, word in _PARTS if part in names), N_("压缩包"))
 
 
 def is_open_mark(file: str) -> bool:
-    """Return whether a file is the mark that an office program leaves beside a workbook that is open."""
+    """Return whether ``file`` names the lock file that an office program keeps beside an open workbook."""
     return file.startswith(("~$", ".~lock."))

@@ -1,4 +1,4 @@
-"""Parsed table: the records of one village, item and period, ready to be put in their place."""
+"""Splits the records of a sheet's table into drafts, one for each village and period."""
 
 from __future__ import annotations
 
@@ -21,18 +21,17 @@ from generator.model.village import Village
 from generator.readers.header_names import digits_asked, is_serial
 from generator.readers.normalise_label import normalise_label
 
-# By village, item and period the rows of that period and of those before it, the oldest first.
+# Returns the rows up to a period, oldest first, given village, item and period.
 EarlierRows = Callable[[Village, DisclosureItem, Period], Sequence[Mapping[str, str]]]
 
 
 @dataclass(frozen=True, slots=True)
 class ParsedTable:
-    """What one file of records will hold; a draft with an error among its remarks is not written.
+    """The draft of one record file; it is not written while ``remarks`` holds an error.
 
-    ``columns`` are the places of the columns on the sheet, from 0, one mapping for each block; ``added``
-    those that it lacks. ``opening`` is the balance brought forward that a title states. ``parts`` are the
-    file and sheet of each table that was joined to this one. One that ``says_nothing`` has no records and
-    is no file, but a line of the register.
+    ``columns`` gives each field's sheet column, from 0, for each block; ``added`` are the columns that the
+    sheet lacks. ``opening`` is the balance brought forward that a title states. ``parts`` are the file and
+    sheet of each joined table. A draft that ``says_nothing`` has no records and becomes only a register line.
     """
 
     sheet: str
@@ -57,7 +56,7 @@ class ParsedTable:
 
     @property
     def is_sound(self) -> bool:
-        """Return whether nothing that was found keeps the draft from being written."""
+        """Return whether the draft has no errors and may be written."""
         return not any(remark.finding.is_error for remark in self.remarks)
 
     @property
@@ -69,7 +68,7 @@ class ParsedTable:
 
 @dataclass(frozen=True, slots=True)
 class TableContext:
-    """Where the records of a table come from, and what its titles say of them."""
+    """The identity of a table, the row of its heading, and the opening balance in its titles."""
 
     item: DisclosureItem
     village: Village | None
@@ -88,7 +87,7 @@ def drafts_of(
     speaker: FindingFactory,
     earlier: EarlierRows,
 ) -> Iterator[ParsedTable]:
-    """Yield a draft for each village and period that the records of one table are of."""
+    """Yield a draft for each village and period among the records of one table."""
     places = tuple(
         {column.field.name: column.index for column in block.columns if column.shared != WORDS}
         for block in plan.blocks
@@ -151,7 +150,7 @@ def _added(plan: ColumnPlan, origin: TableContext, speaker: FindingFactory) -> t
 
 
 class NoDraftError(Exception):
-    """A table gave no draft at all; what was found is carried along."""
+    """A table gave no draft; carries its findings and skipped rows."""
 
     def __init__(self, remarks: Sequence[CellFinding], skipped: Sequence[SkippedCells]) -> None:
         super().__init__()
@@ -188,7 +187,7 @@ def _village(
 
 
 def date_field(item: DisclosureItem) -> Field | None:
-    """Return the column whose dates tell when a record is of, or None; a day when money is due does not."""
+    """Return the column that dates a record, or None; a due date does not count."""
     due = {rule["due"] for rule in item.laws.get("ageing", {}).get("rules", ())}
     days = [column for column in item.schema.fields if column.type == "date" and column.name not in due]
     return next((c for c in days if c.role == "date"), days[0] if len(days) == 1 else None)
@@ -220,12 +219,12 @@ def _period(
 
 
 def _column_to_number(plan: ColumnPlan, records: Sequence[Record], schema: TableSchema) -> Field | None:
-    """Return the column of running numbers when the sheet has none, or leaves it open in some of its rows."""
+    """Return the column of running numbers if the sheet lacks it or leaves some of its cells empty."""
     if plan.numbered is not None and records:
         return plan.numbered
     key = next((column for column in schema.fields if schema.primary_key == (column.name,)), None)
     serial = key if key is not None and is_serial(key) else plan.serial
     if serial is None or not records:
         return None
-    is_open = any(not record.cells[serial.name] for record in records)
-    return serial if is_open else None
+    has_gaps = any(not record.cells[serial.name] for record in records)
+    return serial if has_gaps else None

@@ -1,4 +1,4 @@
-"""Passed sheets: which sheets of a workbook are not read, and why."""
+"""Decides which sheets of a workbook are skipped, and why."""
 
 from __future__ import annotations
 
@@ -13,9 +13,9 @@ from generator.readers.grid import Grid, Workbook
 
 
 def reason_to_pass(book: Workbook, grid: Grid, asked: GivenIdentity) -> str:
-    """Return why a sheet is not read, "" for one that is; one of words alone only explains the others."""
-    if why := _own_reason(grid, asked):
-        return why
+    """Return why a sheet is skipped, or ""; a sheet of plain text beside others only explains them."""
+    if reason := _own_reason(grid, asked):
+        return reason
     is_table = any(len(row_texts(grid, row)) > 1 for row in range(len(grid.rows)))
     if is_table or row_of_nothing(grid) is not None:
         return ""

@@ -1,4 +1,4 @@
-"""Picture sheets: photographs of printed tables become sheets, each cell with its place in the picture."""
+"""Turns photographs of printed tables into sheets, each cell with its position in the picture."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ class PictureRefusedError(FindingError):
 
 
 def is_picture(content: bytes) -> bool:
-    """Return whether a file is a photograph or a paper, and this machine can read the text in it."""
+    """Return whether a file is a photograph or a PDF, and this machine has OCR."""
     try:
         return bool(form_of(content)) and not why_not()
     except ReceiptRejectedError:
@@ -28,7 +28,7 @@ def is_picture(content: bytes) -> bool:
 
 
 def read_picture_grids(content: bytes, name: str) -> tuple[Grid, ...]:
-    """Return what is printed in a photograph, or on each page of a scanned paper, as a sheet.
+    """Return a sheet for a photograph, or for each page of a scanned PDF.
 
     Raises PictureRefusedError.
     """
@@ -52,7 +52,7 @@ def _pages(content: bytes) -> list[bytes]:
 
 
 def piece_of(content: bytes, number: int, cell: SeenCell) -> bytes:
-    """Return the piece of a photograph, or of page ``number`` of a scanned paper, that shows a cell.
+    """Return the crop of a photograph, or of page ``number`` of a scanned PDF, that shows a cell.
 
     Raises PictureUnreadableError.
     """

@@ -1,4 +1,4 @@
-"""Preview checks: the ordinary check, asked beforehand, in the clerk's own rows and cells."""
+"""Runs the ordinary checks on drafts before they are written, with findings at the clerk's own cells."""
 
 from __future__ import annotations
 
@@ -31,13 +31,13 @@ from generator.readers.package_reader import PackageReader
 from generator.readers.table_reader import TableReader
 
 _NO_SALT = "0" * 64
-# Errors in a new table, where they cost a clerk one word; published tables are not held back for them.
+# Errors only in a draft, where one word fixes them; published tables are not held back for them.
 _ERRORS_IN_DRAFTS = frozenset({"category-side"})
 
 
 @dataclass(frozen=True, slots=True)
 class StagedTable:
-    """A table as it would lie in its place: what it is, ``shown`` as findings name it, and its bytes."""
+    """A record file that is not written yet: its identity, its path as findings show it, and its bytes."""
 
     item: DisclosureItem
     period: Period
@@ -49,7 +49,7 @@ class StagedTable:
 def public_phone_numbers(
     village: Village | None, townships: Sequence[Township], config: CountyConfig
 ) -> frozenset[str]:
-    """Return the telephones that are public where ``village`` is."""
+    """Return the office telephone numbers that are public for ``village``."""
     contacts = [*config.settings.contacts]
     contacts += [c for t in townships for c in t.contacts if village is None or t.folder == village.township]
     contacts += village.contacts if village is not None else ()
@@ -59,7 +59,7 @@ def public_phone_numbers(
 def private_remarks(
     draft: ParsedTable, target: TargetFile, offices: frozenset[str], allowances: Allowlist, day: date
 ) -> Iterator[tuple[CellFinding, int, str]]:
-    """Yield what is personal in the cells that would be kept: the remark, the record, the column."""
+    """Yield each leak in the cells of a draft: the finding, the record's index and the column."""
     names = [column.name for column in draft.item.schema.fields]
     for index, record in enumerate(draft.records):
         cells = [(name, record.cells[name]) for name in names]
@@ -72,36 +72,36 @@ def private_remarks(
             finding = Finding(
                 f"private-{hit.kind}", place, _(wording.message), _(wording.hint), Severity(hit.severity)
             )
-            yield _remark(finding, draft, index, names[position]), index, names[position]
+            yield _cell_finding(finding, draft, index, names[position]), index, names[position]
 
 
 def check_drafts(
     village: Village, drafts: Sequence[tuple[ParsedTable, TargetFile]], config: CountyConfig, as_of: date
 ) -> tuple[Package, list[list[CellFinding]], Mapping[str, frozenset[tuple[str, int]]]]:
-    """Return the village as it is, and what the check finds in each draft once all of them are in place.
+    """Return the village's current package, each draft's findings, and the redundant cells by path.
 
-    A finding names the rows of the clerk's sheet, in its place and in its words. Last come, by path, the
-    cells to be left empty, since they say what follows anyway.
+    All drafts are checked together. A finding's place and message name the rows of the clerk's sheet.
+    Redundant cells can be derived from others and are to be left empty.
     """
     package = PackageReader(config).read_package(village)
     paths = {target.shown for _draft, target in drafts}
-    kept = [resource for resource in package.resources if resource.path not in paths]
+    untouched = [resource for resource in package.resources if resource.path not in paths]
     old = {resource.path: resource for resource in package.resources}
-    new = [_resource(draft, target, old.get(target.shown)) for draft, target in drafts]
+    new = [_draft_resource(draft, target, old.get(target.shown)) for draft, target in drafts]
     resources = sorted(
-        [*kept, *new], key=lambda resource: (resource.item.name, resource.period, resource.slug)
+        [*untouched, *new], key=lambda resource: (resource.item.name, resource.period, resource.slug)
     )
-    whole = replace(package, resources=tuple(resources))
-    judged = {r.path: r for r in check_village(whole, config, as_of).package.resources}
+    with_drafts = replace(package, resources=tuple(resources))
+    checked = {r.path: r for r in check_village(with_drafts, config, as_of).package.resources}
     found = []
     for draft, target in drafts:
-        findings = sorted(map(_strict, judged[target.shown].findings), key=lambda f: f.place.sort_key)
+        findings = sorted(map(_strict, checked[target.shown].findings), key=lambda f: f.place.sort_key)
         lines = {line: index for index, line in enumerate(_lines(draft))}
-        found.append([_placed(finding, draft, lines) for finding in findings])
-    # New tables are written as those that are there: with balances and totals, or without what follows.
-    short = shortened_items(package)
-    cells = redundant_cells(whole) if short else {}
-    return package, found, {t.shown: cells[t.shown] for d, t in drafts if d.item.name in short}
+        found.append([_locate(finding, draft, lines) for finding in findings])
+    # A new table follows the existing tables of its item: with or without the redundant cells.
+    shortened = shortened_items(package)
+    cells = redundant_cells(with_drafts) if shortened else {}
+    return package, found, {t.shown: cells[t.shown] for d, t in drafts if d.item.name in shortened}
 
 
 def _strict(finding: Finding) -> Finding:
@@ -113,36 +113,36 @@ def package_with(
 ) -> Package:
     """Return the village as it will be read once ``tables`` and ``lines`` of its register are in place.
 
-    A list of persons is sealed here as it will be when it lands.
+    A list of persons gets its list commitment here, as it will on approval.
     """
     package = PackageReader(config).read_package(village)
     resources = {resource.path: resource for resource in package.resources}
     for table in tables:
-        resources[table.shown] = _laid(village, table, resources.get(table.shown))
+        resources[table.shown] = _staged_resource(village, table, resources.get(table.shown))
     ordered = sorted(resources.values(), key=lambda r: (r.item.name, r.period, r.slug))
     return replace(package, resources=tuple(ordered), publications=(*package.publications, *lines))
 
 
-def _laid(village: Village, laid: StagedTable, old: Resource | None) -> Resource:
-    item = laid.item
+def _staged_resource(village: Village, staged: StagedTable, old: Resource | None) -> Resource:
+    item = staged.item
     reader = TableReader(item.schema, hides_values=item.is_private)
     parts: dict[str, Table] = {}
     if item.is_document:
         readers = {name: TableReader(part) for name, part in item.parts.items()}
-        table, parts, findings = read_document(laid.content, laid.shown, reader, readers)
+        table, parts, findings = read_document(staged.content, staged.shown, reader, readers)
     else:
-        table, findings = read_csv(laid.content, laid.shown, reader)
+        table, findings = read_csv(staged.content, staged.shown, reader)
     resource = Resource(
         village=village,
         item=item,
-        period=laid.period,
-        slug=laid.slug,
-        path=laid.shown,
-        sha256=hashlib.sha256(laid.content).hexdigest(),
+        period=staged.period,
+        slug=staged.slug,
+        path=staged.shown,
+        sha256=hashlib.sha256(staged.content).hexdigest(),
         table=table,
         parts=parts,
         findings=tuple(findings),
-        committed=None if item.is_private else laid.content,
+        committed=None if item.is_private else staged.content,
     )
     if not item.is_private or resource.is_held_back:
         return resource
@@ -150,7 +150,7 @@ def _laid(village: Village, laid: StagedTable, old: Resource | None) -> Resource
     return replace(resource, seal=commitment_of(table, salt), salt=salt)
 
 
-def _resource(draft: ParsedTable, target: TargetFile, old: Resource | None) -> Resource:
+def _draft_resource(draft: ParsedTable, target: TargetFile, old: Resource | None) -> Resource:
     reader = TableReader(draft.item.schema, hides_values=draft.item.is_private)
     lines = _lines(draft)
     width = len(draft.item.schema.fields)
@@ -172,20 +172,20 @@ def _resource(draft: ParsedTable, target: TargetFile, old: Resource | None) -> R
 
 
 def _lines(draft: ParsedTable) -> list[int]:
-    """Return the row of the clerk's sheet of each record; of tables that were joined, their order."""
+    """Return each record's row in the clerk's sheet; joined tables are numbered in order instead."""
     if draft.parts:
         return list(range(2, len(draft.records) + 2))
     return [record.row + 1 for record in draft.records]
 
 
-def _placed(finding: Finding, draft: ParsedTable, lines: Mapping[int, int]) -> CellFinding:
+def _locate(finding: Finding, draft: ParsedTable, lines: Mapping[int, int]) -> CellFinding:
     index = lines.get(finding.place.line or 0)
     if index is None:
         return CellFinding(finding, draft.sheet)
-    return _remark(finding, draft, index, finding.place.column)
+    return _cell_finding(finding, draft, index, finding.place.column)
 
 
-def _remark(finding: Finding, draft: ParsedTable, index: int, column: str | None) -> CellFinding:
+def _cell_finding(finding: Finding, draft: ParsedTable, index: int, column: str | None) -> CellFinding:
     record = draft.records[index]
     place = draft.columns[record.block].get(column or "")
     return CellFinding(finding, record.sheet or draft.sheet, cell_name(record.row, place), record.file)

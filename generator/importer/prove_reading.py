@@ -1,6 +1,6 @@
-"""Prove reading: what was read in a picture is borne out by its own sums, or a person is asked.
+"""Verifies the OCR result of a table against its own balances and totals; a person checks the rest.
 
-Nothing is put right here: a figure that the balances contradict is told with the value that would fit.
+Nothing is corrected here: a figure that the balances contradict is reported with the value that would fit.
 """
 
 from __future__ import annotations
@@ -18,28 +18,28 @@ from generator.readers.header_names import is_serial
 
 Sheets = Mapping[tuple[str, str], Grid]
 _ZERO = Decimal(0)
-# Below it, a date or a number of a voucher, and a word, may be another than it seems to be.
+# The least confidence accepted for cells with digits (dates, voucher numbers) and for words.
 _SURE_FIGURES, _SURE_WORDS = 0.8, 0.5
 
 
 def with_doubts(
     draft: ParsedTable, sheets: Sheets, left_out: Iterable[tuple[str, SkippedCells]]
 ) -> ParsedTable:
-    """Return ``draft`` with a remark wherever a person must compare it with the picture before it is taken.
+    """Return ``draft`` with a finding at each cell that a person must compare with the picture.
 
     ``sheets`` are those that were read in pictures, by file and name; ``left_out`` holds their totals.
     """
-    reading = _Reading(draft, sheets)
-    if not reading.seen:
+    proof = _OcrProof(draft, sheets)
+    if not proof.seen:
         return draft
-    found = list(reading.follow_balances())
+    found = list(proof.follow_balances())
     for file, total in left_out:
-        reading.add_up(file, total)
-    return replace(draft, remarks=(*draft.remarks, *found, *reading.unproved()))
+        proof.add_up(file, total)
+    return replace(draft, remarks=(*draft.remarks, *found, *proof.unproved()))
 
 
 @dataclass(frozen=True, slots=True)
-class _Wrong:
+class _Suspect:
     """A figure that may have been misread: its record and column, and the value that would fit."""
 
     index: int
@@ -47,7 +47,7 @@ class _Wrong:
     fits: Decimal
 
 
-class _Reading:
+class _OcrProof:
     """The figures of one table, and which of them are proved."""
 
     def __init__(self, draft: ParsedTable, sheets: Sheets) -> None:
@@ -85,9 +85,9 @@ class _Reading:
         flows = [(self._amount(row, income) or _ZERO) - (self._amount(row, expense) or _ZERO) for row in rows]
         stated = [self._amount(row, balance) or _ZERO for row in rows]
         for place in range(1, len(rows)):
-            before, now = rows[place - 1], rows[place]
+            before, current = rows[place - 1], rows[place]
             if stated[place - 1] + flows[place] == stated[place]:
-                self._proved |= {(before, balance), (now, income), (now, expense), (now, balance)}
+                self._proved |= {(before, balance), (current, income), (current, expense), (current, balance)}
                 continue
             fits = stated[place - 1] + flows[place]
             follows = [
@@ -95,25 +95,31 @@ class _Reading:
                 for value in (fits, stated[place])
             ]
             change = stated[place] - stated[place - 1]
-            possible = [_Wrong(now, balance, fits)] if not follows[1] else []
+            suspects = [_Suspect(current, balance, fits)] if not follows[1] else []
             if not follows[0]:
-                side = income if self._amount(now, income) else expense if self._amount(now, expense) else ""
+                side = (
+                    income
+                    if self._amount(current, income)
+                    else expense
+                    if self._amount(current, expense)
+                    else ""
+                )
                 side = side or (income if change > 0 else expense)
-                possible.append(_Wrong(now, side, change if side == income else -change))
+                suspects.append(_Suspect(current, side, change if side == income else -change))
                 if place == 1:
-                    possible.append(_Wrong(before, balance, stated[place] - flows[place]))
-            wrong = min(possible, key=self._distance)
-            if wrong.name == balance and wrong.index == now:
+                    suspects.append(_Suspect(before, balance, stated[place] - flows[place]))
+            suspect = min(suspects, key=self._distance)
+            if suspect.name == balance and suspect.index == current:
                 stated[place] = fits
-            self._proved.add((wrong.index, wrong.name))
-            yield self._remark("picture-figure", wrong.index, wrong.name, fits=f"{wrong.fits:.2f}")
+            self._proved.add((suspect.index, suspect.name))
+            yield self._remark("picture-figure", suspect.index, suspect.name, fits=f"{suspect.fits:.2f}")
 
-    def _distance(self, wrong: _Wrong) -> tuple[bool, int]:
-        """Return how far a figure is from what would fit, by its marks; a misread one is near."""
-        read = f"{self._amount(wrong.index, wrong.name) or _ZERO:.2f}"
-        fits = f"{wrong.fits:.2f}"
-        differing = sum(one != other for one, other in zip(read.rjust(20), fits.rjust(20), strict=True))
-        return wrong.fits < 0, differing
+    def _distance(self, suspect: _Suspect) -> tuple[bool, int]:
+        """Return how many characters differ from the value that would fit; a misread figure has few."""
+        read = f"{self._amount(suspect.index, suspect.name) or _ZERO:.2f}"
+        fits = f"{suspect.fits:.2f}"
+        differing = sum(digit != other for digit, other in zip(read.rjust(20), fits.rjust(20), strict=True))
+        return suspect.fits < 0, differing
 
     def add_up(self, file: str, total: SkippedCells) -> None:
         """Prove the columns that add up to what a row of totals states."""
@@ -129,23 +135,23 @@ class _Reading:
     def unproved(self) -> Iterator[CellFinding]:
         """Yield the figures that nothing proves, column by column, and each other cell that is faint."""
         numbers = {c.name for c in self._schema.fields if c.is_numeric and not is_serial(c)}
-        open_: dict[str, list[int]] = {}
+        unproved: dict[str, list[int]] = {}
         for (index, name), place in self.seen.items():
             text = self._draft.records[index].cells[name]
             if name in numbers:
                 if text and (index, name) not in self._proved:
-                    open_.setdefault(name, []).append(index)
+                    unproved.setdefault(name, []).append(index)
             elif place.sureness < (_SURE_FIGURES if any(map(str.isdigit, text)) else _SURE_WORDS):
                 yield self._remark("picture-faint", index, name)
-        # What is blank in a table means the same as above; in a picture it may only be too faint to be seen.
+        # A blank cell means "as above", but in a picture its text may only be too faint to detect.
         for index, name in self._filled:
             if name not in numbers:
                 yield self._remark("picture-faint", index, name)
-        for name, rows in open_.items():
+        for name, rows in unproved.items():
             yield self._remark("picture-unproved", rows[0], name, count=len(rows))
 
     def _amount(self, index: int, name: str) -> Decimal | None:
-        """Return the number that stands in the sheet itself, not one that was reckoned."""
+        """Return the number in the sheet itself, never a computed one."""
         record = self._draft.records[index]
         if name not in self._draft.columns[record.block] or not record.cells[name]:
             return None
@@ -155,6 +161,6 @@ class _Reading:
         record = self._draft.records[index]
         place = Place(record.file, record.row + 1, name)
         column = self._draft.columns[record.block].get(name)
-        told = {"column": name, "read": record.cells[name] or "—", **facts}
-        finding = Finding.of(code, place, **told)
+        all_facts = {"column": name, "read": record.cells[name] or "—", **facts}
+        finding = Finding.of(code, place, **all_facts)
         return CellFinding(finding, record.sheet, cell_name(record.row, column), record.file)

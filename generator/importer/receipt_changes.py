@@ -1,4 +1,4 @@
-"""Receipt changes: what a clerk puts beside the rows of a draft, or takes away, before it is handed in."""
+"""Attaches receipts to the rows of a draft, or removes them, before the draft is submitted."""
 
 from __future__ import annotations
 
@@ -16,15 +16,16 @@ from generator.model.item import TableSchema
 from generator.model.receipt import ROLE, Receipt, receipts_text
 from generator.readers.grid import cell_name
 
-# By these a person knows a payment: when it was, what for, how much.
-_TELLING = ("date", "lead", "income", "expense", "amount")
+# The roles by which a person recognises a payment: when, what for and how much.
+_IDENTIFYING_ROLES = ("date", "lead", "income", "expense", "amount")
 
 
 @dataclass(frozen=True, slots=True)
 class ReceiptChange:
-    """One receipt that is put beside a row, or taken away from it: the row of ``key`` in the file ``shown``.
+    """One receipt attached to, or removed from (``is_taken``), the row with ``key`` in the file ``shown``.
 
-    ``words`` is what the row said then; a row that says something else now may be another payment.
+    ``words`` are the row's identifying cells at that time; if they differ now, the row may
+    be another payment.
     """
 
     shown: str
@@ -35,8 +36,8 @@ class ReceiptChange:
 
 
 def row_words(schema: TableSchema, cells: Mapping[str, str]) -> tuple[str, ...]:
-    """Return by what a person knows a row: its date, what it was for, its sums; its key where it has none."""
-    names = [name for role in _TELLING if (name := schema.name_of(role)) is not None]
+    """Return a row's identifying cells: date, purpose and amounts, or else its key."""
+    names = [name for role in _IDENTIFYING_ROLES if (name := schema.name_of(role)) is not None]
     return tuple(cells.get(name, "") for name in names or schema.primary_key)
 
 
@@ -48,9 +49,9 @@ def key_of(schema: TableSchema, cells: Mapping[str, str]) -> tuple[str, ...]:
 def with_new_receipts(
     draft: ParsedTable, changes: Sequence[ReceiptChange], config: CountyConfig
 ) -> tuple[ParsedTable, list[CellFinding]]:
-    """Return ``draft`` with ``changes`` made to the rows of their keys, and what is to be said of them.
+    """Return ``draft`` with ``changes`` applied to the rows of their keys, and the findings.
 
-    A receipt whose row is gone goes with it, and that is said; so is one whose row says something else now.
+    A receipt whose row is gone is dropped and reported. A receipt whose row has changed is reported.
     """
     path = path_of(draft, config)
     schema = draft.item.schema
@@ -58,39 +59,39 @@ def with_new_receipts(
     if not changes or path is None or column is None:
         return draft, []
     shown = config.shown(path)
-    own: dict[tuple[str, ...], list[ReceiptChange]] = {}
+    by_key: dict[tuple[str, ...], list[ReceiptChange]] = {}
     for change in changes:
         if change.shown == shown:
-            own.setdefault(change.key, []).append(change)
-    if not own:
+            by_key.setdefault(change.key, []).append(change)
+    if not by_key:
         return draft, []
     records, remarks = [], []
     for record in draft.records:
         key = key_of(schema, record.cells)
-        met = own.pop(key, [])
-        cell = receipts_text(_applied(record.cells.get(column, ""), met)) if met else ""
-        records.append(replace(record, cells={**record.cells, column: cell}) if met else record)
-        if any(not one.is_taken and one.words != row_words(schema, record.cells) for one in met):
-            remarks.append(_moved(draft, record, key, column))
-    for key, met in own.items():
-        if not all(one.is_taken for one in met):
+        row_changes = by_key.pop(key, [])
+        cell = receipts_text(_applied(record.cells.get(column, ""), row_changes)) if row_changes else ""
+        records.append(replace(record, cells={**record.cells, column: cell}) if row_changes else record)
+        if any(not edit.is_taken and edit.words != row_words(schema, record.cells) for edit in row_changes):
+            remarks.append(_moved_finding(draft, record, key, column))
+    for key, row_changes in by_key.items():
+        if not all(edit.is_taken for edit in row_changes):
             gone = Finding.of("sheet-receipts-gone", Place(shown), key="、".join(key))
             remarks.append(CellFinding(gone, draft.sheet))
     return replace(draft, records=tuple(records)), remarks
 
 
 def _applied(cell: str, changes: Sequence[ReceiptChange]) -> list[Receipt]:
-    found = list(receipts_in(cell))
+    receipts = list(receipts_in(cell))
     for change in changes:
-        found = [receipt for receipt in found if receipt.sha256 != change.receipt.sha256]
+        receipts = [receipt for receipt in receipts if receipt.sha256 != change.receipt.sha256]
         if not change.is_taken:
-            found.append(change.receipt)
-    return found
+            receipts.append(change.receipt)
+    return receipts
 
 
-def _moved(draft: ParsedTable, record: Record, key: Sequence[str], column: str) -> CellFinding:
+def _moved_finding(draft: ParsedTable, record: Record, key: Sequence[str], column: str) -> CellFinding:
     schema = draft.item.schema
-    names = [name for role in _TELLING if (name := schema.name_of(role)) is not None]
+    names = [name for role in _IDENTIFYING_ROLES if (name := schema.name_of(role)) is not None]
     facts = {"key": "、".join(key), "columns": "、".join(names or schema.primary_key)}
     finding = Finding.of("sheet-receipts-moved", Place("", record.row + 1, column), **facts)
     return CellFinding(finding, draft.sheet, cell_name(record.row, None))

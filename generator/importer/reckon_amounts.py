@@ -1,4 +1,4 @@
-"""Reckon amounts: what a row lacks of a sum or a product follows from its other cells, by the item's laws."""
+"""Computes the missing term of a sum or product from a row's other cells, by the item's checks."""
 
 from __future__ import annotations
 
@@ -15,19 +15,19 @@ _ZERO = Decimal(0)
 
 
 def reckon_amounts(records: Sequence[Record], item: DisclosureItem, on_sheet: Container[str]) -> list[str]:
-    """Fill in the amounts that follow, and return the names of their columns.
+    """Fill in the amounts that can be computed, and return the names of their columns.
 
-    A cell left empty below a heading of the sheet counts as nought; a column that the sheet lacks is unknown.
+    An empty cell in a column of the sheet counts as zero; a column that the sheet lacks is unknown.
     """
-    found: dict[str, None] = {}
+    filled: dict[str, None] = {}
     product = item.laws.get("product")
     rules = [rule for rule in item.laws.get("sums", {}).get("rules", ()) if "part" not in rule]
     for record in records:
         if product and not record.cells[product["is"]]:
-            found |= dict.fromkeys(_fill_product(record.cells, product, item))
+            filled |= dict.fromkeys(_fill_product(record.cells, product, item))
         for rule in rules:
-            found |= dict.fromkeys(_fill_sum(record.cells, rule, item, on_sheet))
-    return list(found)
+            filled |= dict.fromkeys(_fill_sum(record.cells, rule, item, on_sheet))
+    return list(filled)
 
 
 def _fill_product(cells: dict[str, str], rule: Mapping[str, Any], item: DisclosureItem) -> Iterator[str]:
@@ -49,7 +49,7 @@ def _fill_sum(
 
 
 def _fill(cells: dict[str, str], column: Field, amount: Decimal) -> Iterator[str]:
-    """Fill in an amount unless its column would not take it."""
+    """Fill in an amount unless it is below its column's minimum."""
     if column.step is not None:
         amount = amount.quantize(column.step, ROUND_HALF_UP)
     if amount >= Decimal(column.constraints.get("minimum", amount)):

@@ -1,4 +1,4 @@
-"""Recognise document: which field of a document each paragraph and table of a text fills."""
+"""Assigns the paragraphs and tables of a text to the fields of a document."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from generator.model.item import DisclosureItem, Field
 from generator.readers.normalise_label import without_brackets
 
 _NUMBER = "[0-9〇零一二三四五六七八九十百]{1,5}"
-# Articles as rules number them; a text uses one way throughout, the first that it uses at all.
+# Numbering styles of articles. The first style that matches any line is used for the whole text.
 _ARTICLES = (
     re.compile(rf"第\s*{_NUMBER}\s*条[\s　:：、.．]*(.*)", re.DOTALL),
     re.compile(r"[一二三四五六七八九十]{1,3}\s*[、.．]\s*(.*)", re.DOTALL),
@@ -28,7 +28,7 @@ _HEADED = re.compile(r"(?:【([^】]{1,30})】|([^，。；：:！？\s]{1,12})[
 _DAY = re.compile(
     r"[12][0-9〇零○一二三四五六七八九]{3}\s*[年./-]\s*[0-9一二三四五六七八九十]{1,3}\s*[月./-]\s*[0-9一二三四五六七八九十]{1,3}\s*[日号]?"
 )
-_HEADING = 15
+_HEADING_LENGTH = 15
 _HALF_DAY = re.compile("[自于在从]?[0-9年月日]+$")
 _CLAUSE = re.compile(r"[，。；,;()（）\n]")
 _ENDING = re.compile("(?:日期|时间|名称|单位|地点|日|人|数)$")
@@ -39,7 +39,7 @@ _ORGANISATION = re.compile(
 
 @dataclass(frozen=True, slots=True)
 class SourceLine:
-    """A paragraph or a row of a table, and the fields that it went to, none where it was left."""
+    """A paragraph or table row, and the fields that it filled; none if it was not used."""
 
     text: str
     fields: tuple[str, ...]
@@ -47,7 +47,7 @@ class SourceLine:
 
 @dataclass(frozen=True, slots=True)
 class RecognisedDocument:
-    """What a text says of a document's fields, where each of its lines went, and what is to be checked."""
+    """The fields found in a text, the use of each line, and warnings for the clerk."""
 
     fields: Mapping[str, str]
     lines: tuple[SourceLine, ...]
@@ -55,21 +55,21 @@ class RecognisedDocument:
 
 
 def recognise_document(item: DisclosureItem, blocks: Sequence[Block]) -> RecognisedDocument:
-    """Return what ``blocks`` say of the fields of ``item``; nothing is guessed that no text states."""
+    """Return the fields of ``item`` that ``blocks`` state; nothing is guessed."""
     reading = DocumentReading(item, blocks)
     tables = {
         place: read_list_table(item, block)
         for place, block in enumerate(blocks)
         if isinstance(block, TextTable)
     }
-    _labels(reading, tables)
-    _title(reading)
-    _articles(reading)
-    _foot(reading)
-    _days(reading)
-    _words(reading)
+    _take_labels(reading, tables)
+    _take_title(reading)
+    _take_articles(reading)
+    _take_footer(reading)
+    _take_dates(reading)
+    _take_enum_values(reading)
     take_votes(reading)
-    _rest(reading)
+    _take_remaining_text(reading)
     for part, rows, _start in tables.values():
         taken = len(rows_of(reading.fields, part)) if part else 0
         for number, cells in enumerate(rows.values()):
@@ -82,18 +82,18 @@ def recognise_document(item: DisclosureItem, blocks: Sequence[Block]) -> Recogni
             continue
         part, rows, start = tables[place]
         for number, row in enumerate(block.rows):
-            went = (part,) if part and number in (start, *rows) else reading.rows.get((place, number), ())
-            lines.append(SourceLine(" ｜ ".join(row), tuple(went)))
+            filled = (part,) if part and number in (start, *rows) else reading.rows.get((place, number), ())
+            lines.append(SourceLine(" ｜ ".join(row), tuple(filled)))
     return RecognisedDocument(tidy_fields(item, reading.fields), tuple(lines), tuple(reading.remarks))
 
 
 def _stem(text: str) -> str:
-    """Return a name without what clerks put behind it or leave out: 主持人 and 主持 are one."""
+    """Return a label without its optional suffix: 主持人 equals 主持."""
     plain, _remarks = without_brackets(text)
     return _ENDING.sub("", plain) or plain
 
 
-def _labels(
+def _take_labels(
     reading: DocumentReading, tables: Mapping[int, tuple[str, Mapping[int, dict[str, str]], int]]
 ) -> None:
     """Take lines such as 主持人：村主任, also from tables that are forms of two columns."""
@@ -108,13 +108,13 @@ def _labels(
             for number, row in enumerate(block.rows):
                 pairs += [(number, row[n], row[n + 1]) for n in range(0, len(row) - 1, 2)]
         for number, label, text in pairs:
-            meant = names.get(_stem(label)) or _ending_so(_stem(label), names)
-            if meant is not None and reading.put(place, meant.name, text):
-                reading.rows.setdefault((place, number), []).append(meant.name)
+            field = names.get(_stem(label)) or _field_by_suffix(_stem(label), names)
+            if field is not None and reading.put(place, field.name, text):
+                reading.rows.setdefault((place, number), []).append(field.name)
 
 
 def _labelled(text: str) -> list[re.Match[str]]:
-    """Return the labels of a line with what they say: one, or several with wide gaps between them."""
+    """Return the label and value pairs of a line: one, or several with wide gaps between them."""
     parts = [_LABELLED.fullmatch(part) for part in _GAP.split(text)]
     several = [match for match in parts if match is not None]
     if len(several) == len(parts) > 1:
@@ -123,16 +123,16 @@ def _labelled(text: str) -> list[re.Match[str]]:
     return [whole] if whole else []
 
 
-def _ending_so(label: str, names: Mapping[str, Field]) -> Field | None:
+def _field_by_suffix(label: str, names: Mapping[str, Field]) -> Field | None:
     """Return the column that a longer name ends with: 会议通知 is 通知."""
     return next((column for name, column in names.items() if len(name) > 1 and label.endswith(name)), None)
 
 
-def _title(reading: DocumentReading) -> None:
+def _take_title(reading: DocumentReading) -> None:
     lead = reading.item.schema.name_of("lead")
     for place, line in reading.open_lines():
         if lead and reading.fields.get(lead) and line.text.endswith(reading.item.title):
-            # Above a blank form of ours stands what it is.
+            # The first line of cunwu's blank form is the item's title.
             reading.went[place] = [lead]
             return
         is_title = (
@@ -143,8 +143,8 @@ def _title(reading: DocumentReading) -> None:
         return
 
 
-def _articles(reading: DocumentReading) -> None:
-    """Take numbered articles into the list that numbers its rows, each with what follows unnumbered."""
+def _take_articles(reading: DocumentReading) -> None:
+    """Take numbered articles into the numbered list, each with the unnumbered lines that follow it."""
     found = next(
         ((part, schema) for part, schema in reading.item.parts.items() if schema.name_of("number")), None
     )
@@ -153,18 +153,18 @@ def _articles(reading: DocumentReading) -> None:
     part, schema = found
     lines = list(reading.open_lines())
     pattern = next(
-        (one for one in _ARTICLES if any(one.fullmatch(line.text) for _place, line in lines)), None
+        (style for style in _ARTICLES if any(style.fullmatch(line.text) for _place, line in lines)), None
     )
     texts: list[tuple[int, list[str]]] = []
     for place, line in lines:
         match = pattern.fullmatch(line.text) if pattern else None
         if match or (pattern is None and line.is_numbered):
             texts.append((place, [match[1] if match else line.text]))
-        elif texts and not _CHAPTER.match(line.text) and not _is_foot(line.text):
+        elif texts and not _CHAPTER.match(line.text) and not _is_footer(line.text):
             texts[-1][1].append(line.text)
             reading.went[place] = [part]
     for number, (place, parts) in enumerate(texts):
-        title, text = _headed("\n".join(filter(None, parts)))
+        title, text = _split_heading("\n".join(filter(None, parts)))
         cells = {"number": str(number + 1), "lead": title, "text": text}
         for role, cell in cells.items():
             name = schema.name_of(role)
@@ -173,25 +173,25 @@ def _articles(reading: DocumentReading) -> None:
         reading.went[place] = [part]
 
 
-def _headed(text: str) -> tuple[str, str]:
-    """Return the heading of an article and its text; one without a heading is called by its first words."""
+def _split_heading(text: str) -> tuple[str, str]:
+    """Return the heading and text of an article; its first words stand in for a missing heading."""
     match = _HEADED.fullmatch(text)
     if match:
         return match[1] or match[2], match[3]
     first, *rest = text.split("\n", 1)
     if rest and len(first) <= 15 and not first.endswith(("。", "；", "，")):
         return first, rest[0]
-    first = _CLAUSE.split(text)[0][:_HEADING]
-    # 本村规民约自2026年12月10日起施行 is called by what stands before the day.
-    return (_HALF_DAY.sub("", first) if len(first) == _HEADING else first) or first, text
+    first = _CLAUSE.split(text)[0][:_HEADING_LENGTH]
+    # Drop a date that was cut in half: 本村规民约自2026年12月10日起施行.
+    return (_HALF_DAY.sub("", first) if len(first) == _HEADING_LENGTH else first) or first, text
 
 
-def _is_foot(text: str) -> bool:
+def _is_footer(text: str) -> bool:
     return bool(_DAY.fullmatch(text) or (len(text) <= 30 and _ORGANISATION.search(text)))
 
 
-def _foot(reading: DocumentReading) -> None:
-    """Take the day at the foot of a text, and who signs above or beside it."""
+def _take_footer(reading: DocumentReading) -> None:
+    """Take the date at the end of a text, and the signing body above or beside the date."""
     name, open_lines = reading.item.schema.name_of("date"), list(reading.open_lines())
     signed = next((column.name for column in reading.item.schema.fields if column.name == "发布"), None)
     for place, line in reversed(open_lines[-3:]):
@@ -200,12 +200,12 @@ def _foot(reading: DocumentReading) -> None:
             reading.put(place, name, day[0])
             if signed:
                 reading.put(place, signed, line.text[: day.start()])
-        elif signed and _is_foot(line.text):
+        elif signed and _is_footer(line.text):
             reading.put(place, signed, line.text)
 
 
-def _days(reading: DocumentReading) -> None:
-    """Take a day from a clause that says of what it is: 自 2026 年 12 月 10 日起施行."""
+def _take_dates(reading: DocumentReading) -> None:
+    """Take a date from a clause that names its field: 自 2026 年 12 月 10 日起施行."""
     columns = [column for column in reading.item.schema.fields if column.type == "date"]
     for place, block in enumerate(reading.blocks):
         for clause in _CLAUSE.split(block.text) if isinstance(block, Paragraph) else ():
@@ -225,8 +225,8 @@ def _all_days(blocks: Iterable[Block]) -> list[str]:
     return [day for block in blocks if isinstance(block, Paragraph) for day in _DAY.findall(block.text)]
 
 
-def _words(reading: DocumentReading) -> None:
-    """Take a word of a closed list from the title, where it names exactly one."""
+def _take_enum_values(reading: DocumentReading) -> None:
+    """Take an enum value from the title, where the title names exactly one."""
     title = reading.fields.get(reading.item.schema.name_of("lead") or "", "")
     for column in reading.item.schema.fields:
         named = [
@@ -236,13 +236,13 @@ def _words(reading: DocumentReading) -> None:
             reading.fields.setdefault(column.name, named[0])
 
 
-def _rest(reading: DocumentReading) -> None:
-    """Put what is left into the text of the document, where it has one."""
+def _take_remaining_text(reading: DocumentReading) -> None:
+    """Append the unused paragraphs to the document's text field, if there is one."""
     name = reading.item.schema.name_of("text")
-    left = list(reading.open_lines())
-    if name is None or not left or not is_long(reading.item.schema.field_named(name)):
+    unused = list(reading.open_lines())
+    if name is None or not unused or not is_long(reading.item.schema.field_named(name)):
         return
     texts = [reading.fields[name]] if reading.fields.get(name) else []
-    reading.fields[name] = "\n".join([*texts, *(line.text for _place, line in left)])
-    for place, _line in left:
+    reading.fields[name] = "\n".join([*texts, *(line.text for _place, line in unused)])
+    for place, _line in unused:
         reading.went[place] = [name]

@@ -1,4 +1,4 @@
-"""Recognise items: which item a sheet is of, by its titles, the names of such forms, or its headings."""
+"""Recognises a sheet's item from its titles, the usual names of forms, or its headings."""
 
 from __future__ import annotations
 
@@ -14,8 +14,8 @@ from generator.readers.normalise_label import normalise_label
 
 # Rows among which the heading of a form is looked for.
 TITLE_ROWS = 12
-# So many columns must be known before headings alone tell what a form is.
-_LEAST = 4
+# This many columns must match before headings alone identify an item.
+_MIN_MATCHES = 4
 
 
 def recognise_item(
@@ -27,26 +27,26 @@ def recognise_item(
         found = _overlapping(directory, texts, found[0]) or found
         if directory.items[found[0]][-1].is_document or _fitting(directory, grid, village, found[:1]):
             return found
-        # 集体资源发包台账 speaks of resources and is a list of contracts.
+        # 集体资源发包台账 names resources but is a list of contracts.
         return _by_headings(directory, _fitting(directory, grid, village, directory.items)) or found
     except UnidentifiedTableError as error:
-        named = _called_in(directory, texts)
+        named = _items_by_form_name(directory, texts)
         if len(named) == 1 and directory.items[named[0]][-1].is_document:
             return named[0], ""
         fitting = _fitting(directory, grid, village, named or directory.items)
         if len(fitting) == 1 and named:
             return fitting[0][2], ""
-        if told := _by_headings(directory, fitting):
-            return told
+        if by_headings := _by_headings(directory, fitting):
+            return by_headings
         raise error
 
 
 def _by_headings(
     directory: CountyIndex, fitting: Sequence[tuple[int, Heading, str]]
 ) -> tuple[str, str] | None:
-    """Return the one item that headings alone tell, or None."""
+    """Return the item that the headings alone identify, or None."""
     is_sole = bool(fitting) and (len(fitting) == 1 or fitting[0][0] > fitting[1][0])
-    if is_sole and fitting[0][0] >= _LEAST and _is_mostly_known(directory, fitting[0]):
+    if is_sole and fitting[0][0] >= _MIN_MATCHES and _is_mostly_known(directory, fitting[0]):
         return fitting[0][2], ""
     return None
 
@@ -54,14 +54,14 @@ def _by_headings(
 def likely_items(directory: CountyIndex, grid: Grid, village: Village | None) -> list[str]:
     """Return the titles of the items whose columns the sheet's headings fit best."""
     scored = []
-    for known, _heading, name in _fitting(directory, grid, village, directory.items):
+    for matches, _heading, name in _fitting(directory, grid, village, directory.items):
         latest = directory.items[name][-1]
-        scored.append((known / len(latest.schema.columns_of(())), latest.title))
+        scored.append((matches / len(latest.schema.columns_of(())), latest.title))
     return [title for _score, title in sorted(scored, reverse=True)[:3]]
 
 
 def _overlapping(directory: CountyIndex, texts: Iterable[str], name: str) -> tuple[str, str] | None:
-    """Return the item whose usual name runs into a title or goes on: 误工补贴发放 is no 补贴发放."""
+    """Return the item whose form name overlaps or extends a title: 误工补贴发放 is not 补贴发放."""
     title = directory.items[name][-1].title
     for text in map(normalise_label, texts):
         start = text.find(title)
@@ -73,8 +73,8 @@ def _overlapping(directory: CountyIndex, texts: Iterable[str], name: str) -> tup
     return None
 
 
-def _called_in(directory: CountyIndex, texts: Iterable[str]) -> list[str]:
-    """Return the items whose forms are called as the first telling text says."""
+def _items_by_form_name(directory: CountyIndex, texts: Iterable[str]) -> list[str]:
+    """Return the items whose form names occur in the first text that holds any."""
     called: dict[str, set[str]] = {}
     for name, versions in directory.items.items():
         for title in versions[-1].called:
@@ -89,21 +89,21 @@ def _called_in(directory: CountyIndex, texts: Iterable[str]) -> list[str]:
 def _fitting(
     directory: CountyIndex, grid: Grid, village: Village | None, names: Iterable[str]
 ) -> list[tuple[int, Heading, str]]:
-    """Return the items that have columns as a sheet has, with how many and its heading, the best first."""
+    """Return score, heading and name of each item whose columns match the sheet's, best first."""
     found = []
     for name in names:
         latest = directory.items[name][-1]
         if latest.is_document or (village is not None and village.kind not in latest.applies_to):
             continue
         vocabulary = Vocabulary(latest.schema)
-        heading, known = best_heading(grid, vocabulary, within=TITLE_ROWS)
-        if heading is not None and _tells_series(heading, vocabulary):
-            found.append((known, heading, name))
-    return sorted(found, key=lambda one: -one[0])
+        heading, matches = best_heading(grid, vocabulary, within=TITLE_ROWS)
+        if heading is not None and _has_series_column(heading, vocabulary):
+            found.append((matches, heading, name))
+    return sorted(found, key=lambda fit: -fit[0])
 
 
-def _tells_series(heading: Heading, vocabulary: Vocabulary) -> bool:
-    """Return whether a heading has the column of whom each row is, where an item has one: 志愿者, 户号."""
+def _has_series_column(heading: Heading, vocabulary: Vocabulary) -> bool:
+    """Return whether a heading has the item's series column (志愿者, 户号), if the item needs one."""
     name = vocabulary.schema.name_of("series")
     if name is None or is_serial(vocabulary.schema.field_named(name)):
         return True
@@ -112,12 +112,12 @@ def _tells_series(heading: Heading, vocabulary: Vocabulary) -> bool:
 
 
 def _is_mostly_known(directory: CountyIndex, fit: tuple[int, Heading, str]) -> bool:
-    """Return whether an item has a place for most of what a heading names."""
-    _known, heading, name = fit
+    """Return whether an item has fields for at least two thirds of a heading's labels."""
+    _matches, heading, name = fit
     vocabulary = Vocabulary(directory.items[name][-1].schema)
     labels = [label for label in heading.labels if not vocabulary.is_unshown(label.upper, label.lower)]
-    known = sum(
+    matches = sum(
         vocabulary.field_of(label.upper, label.lower) is not None or vocabulary.is_amount(label.lower)
         for label in labels
     )
-    return 3 * known >= 2 * len(labels)
+    return 3 * matches >= 2 * len(labels)

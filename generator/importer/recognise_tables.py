@@ -1,4 +1,4 @@
-"""Recognise tables: a clerk's workbook becomes drafts of tables, and remarks on all that is not clear."""
+"""Turns a clerk's workbook into draft tables, with a finding for everything that is unclear."""
 
 from __future__ import annotations
 
@@ -51,7 +51,7 @@ _HEADING_CELLS = 4
 
 @dataclass(slots=True)
 class RecognisedWorkbook:
-    """What a workbook gave; remarks and skipped rows of a draft stand with that draft."""
+    """The drafts of a workbook, and the findings and skipped rows that belong to no draft."""
 
     drafts: list[ParsedTable] = field(default_factory=list)
     remarks: list[CellFinding] = field(default_factory=list)
@@ -75,11 +75,11 @@ def recognise_tables(book: Workbook, asked: GivenIdentity, knowledge: ImportCont
                 result.remarks.append(speaker.remark("sheet-hidden"))
             continue
         result.remarks.extend(hidden_parts(grid, speaker))
-        _understand_grid(grid, SheetContext(book.file, asked, knowledge, speaker), result)
+        _recognise_sheet(grid, SheetContext(book.file, asked, knowledge, speaker), result)
     return result
 
 
-def _understand_grid(grid: Grid, sheet: SheetContext, result: RecognisedWorkbook) -> None:
+def _recognise_sheet(grid: Grid, sheet: SheetContext, result: RecognisedWorkbook) -> None:
     directory = sheet.knowledge.directory
     opening = _opening_texts(grid)
     village = _village_so_far(sheet, opening, grid)
@@ -102,7 +102,7 @@ def _understand_grid(grid: Grid, sheet: SheetContext, result: RecognisedWorkbook
         return
     if not headings and (row := row_of_nothing(grid)) is not None:
         try:
-            result.drafts.append(_nothing_told(grid, row, (name, slug), village, sheet))
+            result.drafts.append(_empty_period(grid, row, (name, slug), village, sheet))
         except UnidentifiedTableError as error:
             missing: dict[str, Any] = error.facts
             result.remarks.append(sheet.speaker.remark(error.code, row, **missing))
@@ -111,26 +111,26 @@ def _understand_grid(grid: Grid, sheet: SheetContext, result: RecognisedWorkbook
         names = "、".join(column.name for column in latest.schema.filled_in)
         result.remarks.append(sheet.speaker.remark("sheet-header-absent", item=latest.title, columns=names))
         return
-    tables = cut_tables(grid, headings, lambda before, now: _says_new(directory, before, now))
+    tables = cut_tables(grid, headings, lambda before, now: _starts_table(directory, before, now))
     if any(row in grid.noted_rows for table in tables for row in table.rows):
         result.remarks.append(sheet.speaker.remark("sheet-notes"))
     for table in tables:
         try:
-            _understand_table(grid, table, tables[0], (name, slug), sheet, result)
+            _recognise_table(grid, table, tables[0], (name, slug), sheet, result)
         except UnidentifiedTableError as error:
             row = table.heading.row if len(tables) > 1 else None
             unplaced: dict[str, Any] = error.facts
             result.remarks.append(sheet.speaker.remark(error.code, row, **unplaced))
 
 
-def _nothing_told(
+def _empty_period(
     grid: Grid, row: int, place: tuple[str, str], village: Village | None, sheet: SheetContext
 ) -> ParsedTable:
-    """Return what a sheet without a table says: that there was nothing in its period."""
+    """Return the empty draft of a sheet that has no table and declares 本期无."""
     item = sheet.knowledge.directory.items[place[0]][-1]
     titles = [text for above in range(row) for text in row_texts(grid, above)]
-    around = [said_of(grid.name), said_of(sheet.stem, sheet.name)]
-    time = time_of(item, sheet.asked, [said_of(text) for text in titles], around)
+    name_dates = [said_of(grid.name), said_of(sheet.stem, sheet.name)]
+    time = time_of(item, sheet.asked, [said_of(text) for text in titles], name_dates)
     require_kind(item, time)
     if village is None:
         village = village_of(
@@ -157,8 +157,8 @@ def _item(
             name, slug = item_of(directory, [*opening, grid.name, sheet.stem])
         except UnidentifiedTableError:
             name, slug = asked.item, ""
-        own = slug if name == asked.item else ""
-        return asked.item, asked.slug or own or sheet.name.slug
+        title_slug = slug if name == asked.item else ""
+        return asked.item, asked.slug or title_slug or sheet.name.slug
     if sheet.name.item:
         return sheet.name.item, asked.slug or sheet.name.slug
     name, slug = recognise_item(directory, [*opening, grid.name, sheet.stem], grid, village)
@@ -166,7 +166,7 @@ def _item(
 
 
 def _opening_texts(grid: Grid) -> list[str]:
-    """Return the texts above what may be the first heading."""
+    """Return the texts above the first row that is wide enough to be a heading."""
     texts: list[str] = []
     for row in range(min(len(grid.rows), TITLE_ROWS)):
         found = row_texts(grid, row)
@@ -183,22 +183,22 @@ def _village_so_far(sheet: SheetContext, opening: Sequence[str], grid: Grid) -> 
         return sheet.asked.village
 
 
-def _says_new(directory: CountyIndex, before: Sequence[str], now: Sequence[str]) -> bool:
+def _starts_table(directory: CountyIndex, before: Sequence[str], now: Sequence[str]) -> bool:
     """Return whether titles that come later state another time, village or side than those before."""
     if not now or list(now) == list(before):
         return False
-    # 二、支出 over the same heading: what stands below is no income.
+    # 二、支出 above the same heading starts the table of expenses.
     if {side for text in now if (side := side_in(text))} - {side_in(text) for text in before}:
         return True
     earlier, later = ([said_of(text) for text in texts] for texts in (before, now))
-    stated = {(one.spans, one.parts) for one in later if one.spans or one.parts}
-    known = {(one.spans, one.parts) for one in earlier if one.spans or one.parts}
+    stated = {(mention.spans, mention.parts) for mention in later if mention.spans or mention.parts}
+    stated_before = {(mention.spans, mention.parts) for mention in earlier if mention.spans or mention.parts}
     villages = {village.slug for village in villages_in(directory, " ".join(now))}
-    known_villages = {village.slug for village in villages_in(directory, " ".join(before))}
-    return bool(stated - known) or bool(villages - known_villages)
+    villages_before = {village.slug for village in villages_in(directory, " ".join(before))}
+    return bool(stated - stated_before) or bool(villages - villages_before)
 
 
-def _understand_table(
+def _recognise_table(
     grid: Grid,
     table: SheetTable,
     first: SheetTable,
@@ -210,28 +210,30 @@ def _understand_table(
     name, slug = place
     latest = directory.items[name][-1]
     titles = table.titles or first.titles
-    if table is not first and not any(one.spans or one.parts or one.years for one in map(said_of, titles)):
-        titles = [*titles, *first.titles]  # 二、支出 is of the month that stands above 一、收入
-    around = [said_of(grid.name), said_of(sheet.stem, sheet.name)]
+    if table is not first and not any(
+        mention.spans or mention.parts or mention.years for mention in map(said_of, titles)
+    ):
+        titles = [*titles, *first.titles]  # 二、支出 takes the month stated above 一、收入
+    name_dates = [said_of(grid.name), said_of(sheet.stem, sheet.name)]
     years = [] if table is first else years_in(first.titles)
     if years:
-        # What stands above the first table tells the year of those below it, and no more.
-        around = [DateMentions(years=tuple(years))]
-    time = time_of(latest, asked, [said_of(text) for text in titles], around)
+        # Later tables take only the year from the first table's titles.
+        name_dates = [DateMentions(years=tuple(years))]
+    time = time_of(latest, asked, [said_of(text) for text in titles], name_dates)
     item = latest if time.period is None else directory.governing(name, time.period)
     if item is None:
         assert time.period is not None
         raise UnidentifiedTableError("schema-not-valid", item=latest.title, period=time.period.title)
     require_kind(item, time)
-    village, has_own = _village_of_table(sheet, table, first, grid)
+    village, village_error = _village_of_table(sheet, table, first, grid)
     confirmed = sheet.knowledge.confirmed(village, name)
     vocabulary = Vocabulary(item.schema, confirmed.columns, of_persons=item.is_private)
     speaker = FindingFactory(sheet.file, grid.name, sheet.knowledge.hides, hides_all=item.is_private)
-    around_it = (*titles, grid.name, sheet.stem)
+    nearby_texts = (*titles, grid.name, sheet.stem)
     plan = plan_table(grid, table, vocabulary, confirmed, speaker, (grid.name, sheet.stem))
     if village is None and not all(block.village_column is not None for block in plan.blocks):
-        assert has_own is not None
-        raise has_own
+        assert village_error is not None
+        raise village_error
     if village is not None and village.kind not in item.applies_to and plan.blocks[0].village_column is None:
         raise UnidentifiedTableError("item-not-applicable", village=village.name, item=item.title)
     factors = [found for text in [*table.titles, *first.titles] if (found := stated_factor(text)) is not None]
@@ -244,7 +246,7 @@ def _understand_table(
         spellings=spellings_for(item.schema, confirmed, sheet.knowledge.renamed),
         suggested=suggested_words(item),
     )
-    account = _account_told(plan, item, around_it, manner.spellings)
+    account = _account_in_titles(plan, item, nearby_texts, manner.spellings)
     plan.remarks += [
         speaker.remark(
             "sheet-column-filled", None, place, under=name, column=name, source=_("标题"), value=word
@@ -266,8 +268,8 @@ def _understand_table(
         earlier = sheet.knowledge.earlier(village, item, period)
     heading = table.heading.row + table.heading.depth - 1
     opening = opening_in(titles)
-    known = Surroundings(around_it, closings, opening, earlier)
-    fill_gaps(reading, plan, item, known, manner.spellings, heading, speaker)
+    surroundings = Surroundings(nearby_texts, closings, opening, earlier)
+    fill_gaps(reading, plan, item, surroundings, manner.spellings, heading, speaker)
     origin = TableContext(item, village, time, slug, heading, opening)
     try:
         result.drafts.extend(
@@ -278,12 +280,12 @@ def _understand_table(
         result.skipped.extend(nothing.skipped)
 
 
-def _account_told(
+def _account_in_titles(
     plan: ColumnPlan, item: DisclosureItem, texts: Sequence[str], spellings: Mapping[tuple[str, str], str]
 ) -> dict[str, str]:
-    """Return the account that the titles tell where the sheet has no column of it: 现金日记账 is of cash.
+    """Return the account named in the titles of a sheet without that column: 现金日记账 means cash.
 
-    What was once said of another sheet of the village does not go before that.
+    This account overrides a constant that was saved for another sheet of the village.
     """
     account = next((column for column in plan.added.values() if column.role == "account"), None)
     word = told_by_titles(account, texts, spellings) if account is not None else ""
@@ -293,7 +295,7 @@ def _account_told(
 def _village_of_table(
     sheet: SheetContext, table: SheetTable, first: SheetTable, grid: Grid
 ) -> tuple[Village | None, UnidentifiedTableError | None]:
-    """Return the village of a table, or why it has none: a column of villages may still tell."""
+    """Return a table's village, or the error to raise unless the table has a column of villages."""
     directory = sheet.knowledge.directory
     titles = " ".join(table.titles)
     texts = [titles] if villages_in(directory, titles) and table is not first else []

@@ -1,4 +1,4 @@
-"""Register entry: the line of publications.csv that follows from a sheet's foot, proposed or appended."""
+"""Builds the line of publications.csv from a sheet's footer, and appends it."""
 
 from __future__ import annotations
 
@@ -20,14 +20,14 @@ FIRST, CORRECTION, NIL = "公开", "更正", "本期无"
 
 @dataclass(frozen=True, slots=True)
 class DraftRegisterLine:
-    """A line for the register: its cells by column; one ``missing`` something is proposed, not written."""
+    """A register line, by column; a line with ``missing`` columns is only proposed, not written."""
 
     cells: dict[str, str]
     missing: tuple[str, ...]
 
     @property
     def is_complete(self) -> bool:
-        """Return whether nothing that the register asks for is missing."""
+        """Return whether all required columns are filled."""
         return not self.missing
 
 
@@ -44,19 +44,19 @@ def entry_for(
     config: CountyConfig,
     hides: Callable[[str], bool],
 ) -> DraftRegisterLine | None:
-    """Return the line that a draft asks for, or None when the register knows of it.
+    """Return the register line for a draft, or None when the draft is registered already.
 
-    What ``hides`` says is personal is left open.
+    A location that ``hides`` finds personal is left empty.
     """
-    own = [line for line in lines if (line.item, line.stem) == (draft.item.name, draft.stem)]
-    if own and not is_correction:
+    existing = [line for line in lines if (line.item, line.stem) == (draft.item.name, draft.stem)]
+    if existing and not is_correction:
         return None
     footer = draft.footer
     cells = {
         "项目": draft.item.title,
         "期间": draft.stem,
-        "次": str(max((line.attempt for line in own), default=0) + 1),
-        "类型": NIL if draft.says_nothing else CORRECTION if own else FIRST,
+        "次": str(max((line.attempt for line in existing), default=0) + 1),
+        "类型": NIL if draft.says_nothing else CORRECTION if existing else FIRST,
         "编制": footer.prepared_by,
         "审核": footer.reviewed_by,
         "审核日": _iso(footer.reviewed_on),
@@ -66,10 +66,10 @@ def entry_for(
         "说明": "",
     }
     columns = config.catalogue.register.schema.columns_of(())
-    asked = [column.name for column in columns if column.is_required]
-    missing = [name for name in asked if not cells.get(name)]
-    if own and not draft.says_nothing:
-        # Why it was corrected only a person can say.
+    required = [column.name for column in columns if column.is_required]
+    missing = [name for name in required if not cells.get(name)]
+    if existing and not draft.says_nothing:
+        # Only a person can give the reason for a correction.
         missing.append("说明")
     return DraftRegisterLine({column.name: cells.get(column.name, "") for column in columns}, tuple(missing))
 
@@ -79,14 +79,14 @@ def _iso(day: date | None) -> str:
 
 
 def register_line_text(entry: DraftRegisterLine) -> str:
-    """Return the line as it stands in the file, without its end."""
+    """Return the line as CSV, without a line ending."""
     buffer = io.StringIO(newline="")
     csv.writer(buffer, lineterminator="").writerow(entry.cells.values())
     return buffer.getvalue()
 
 
 def open_finding(entry: DraftRegisterLine, path: str) -> Finding:
-    """Return the finding that a line is proposed and what it lacks."""
+    """Return the finding that proposes a line and names its missing columns."""
     missing = "、".join(entry.missing)
     return Finding.of(
         "sheet-register-open", Place(path), missing=missing, path=path, line=register_line_text(entry)
@@ -94,7 +94,7 @@ def open_finding(entry: DraftRegisterLine, path: str) -> Finding:
 
 
 def with_line(before: bytes | None, line: str, schema: TableSchema) -> bytes | None:
-    """Return the register with one line more, or None when its header is not the one the county asks for."""
+    """Return the register with ``line`` appended, or None when its header does not fit ``schema``."""
     header = ",".join(column.name for column in schema.columns_of(()))
     if before is None or not before.strip():
         return f"{header}\n{line}\n".encode()

@@ -1,4 +1,4 @@
-"""Row kinds: which rows of a sheet are records, and which are totals, feet, notes and page marks."""
+"""Classifies the rows of a sheet as records, totals, footers, notes or page numbers."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from generator.readers.normalise_label import normalise_label
 
 
 class RowKind(StrEnum):
-    """What a row below a heading is."""
+    """The kind of a row below a heading."""
 
     BLANK = "blank"
     RECORD = "record"
@@ -24,12 +24,12 @@ class RowKind(StrEnum):
     PAGE = "page"
     EXAMPLE = "example"
     NUMBERED = "numbered"  # a running number and nothing else
-    NOTHING = "nothing"  # 本月无收支: the table says that there is nothing to tell
+    NOTHING = "nothing"  # 本月无收支: the table declares an empty period
     CAPTION = "caption"  # 一、收入部分
-    LONE = "lone"  # words alone, where a record has several cells
+    LONE = "lone"  # a single filled cell, where a record has several
 
 
-_WHOLE = re.compile(
+_TOTAL = re.compile(
     r"(?:(?:本|全|当|上|下|第?[一二三四五六七八九十0-9]+)?(?:页|月份?|季度?|期|年度?|半年|村|镇|县|组|表|社|户)?)?"
     r"(?:发生额|收入|支出|收支)?(?:及余额|及结余)?(?:小计|合计|总计|共计|累计|总合计)(?:\(.*\))?:?"
 )
@@ -37,7 +37,7 @@ _IN_WORDS = re.compile(
     r"(?:小计|合计|总计|共计)?(?:金额|人民币|\(?大写\)?|[:：])*[零壹贰叁肆伍陆柒捌玖拾佰仟万亿元圆角分整正]{3,}(?:[(¥￥:].*)?"
 )
 _CARRIED = re.compile(r"(?:承|接)(?:前|上)页(?:余额|结转)?|(?:过|转|结转)(?:次|下)页")
-# With these words a ledger closes; in a statement they are records.
+# These words close a ledger; in a statement they label records.
 _CLOSING = re.compile(
     r"(?:本|当)?[月期季年](?:末|底)?(?:累计)?(?:结余|余额|结存)|期末(?:结余|余额|结存)|(?:结转|转入?|转到|过)(?:下|次)[月期季年]"
 )
@@ -45,7 +45,7 @@ _ANY_TOTAL = re.compile(
     r".{1,12}(?:小计|合计|总计|共计)(?:\(.*\))?:?|(?:以上|合计|总计|共计|总共|共):?[0-9]+(?:人|户|名|笔|项|件|份|亩).*"
 )
 _DASHES = ("-", "--", "—", "——", "–")
-_FEW = 3
+_FOOTER_CELLS = 3
 _LONGEST_NAME = 8
 _EXAMPLE = re.compile(r"\(?(?:示例|样例|填写示例|例)\)?(?:行|[:].*)?")
 _NOTE = re.compile(r"(?:注|备注|说明|附注|附|填表说明|编制说明)[:0-9]|※")
@@ -67,24 +67,24 @@ _NOTHING = re.compile(
 
 
 def says_nothing(cells: Sequence[Cell]) -> bool:
-    """Return whether all that is written in a row says that there was nothing: 本月无收支."""
-    written = [cell for cell in cells if not cell.is_blank and normalise_label(cell.text) not in _DASHES]
-    texts = [normalise_label(cell.text) for cell in written if cell.kind is Kind.TEXT]
-    if not texts or any(cell.number for cell in written):
+    """Return whether a row only declares an empty period: 本月无收支."""
+    filled = [cell for cell in cells if not cell.is_blank and normalise_label(cell.text) not in _DASHES]
+    texts = [normalise_label(cell.text) for cell in filled if cell.kind is Kind.TEXT]
+    if not texts or any(cell.number for cell in filled):
         return False
     return all(_NOTHING.fullmatch(text) for text in texts)
 
 
 def is_signature(row: Sequence[Cell]) -> bool:
-    """Return whether a row is what stands below a paper: an office, its seal, a day."""
-    written = [cell for cell in row if not cell.is_blank]
-    return all(cell.kind is Kind.DAY or _SIGNATURE.fullmatch(normalise_label(cell.text)) for cell in written)
+    """Return whether a row is a signature line: an office, its seal or a date."""
+    filled = [cell for cell in row if not cell.is_blank]
+    return all(cell.kind is Kind.DAY or _SIGNATURE.fullmatch(normalise_label(cell.text)) for cell in filled)
 
 
 def is_total(text: str) -> bool:
     """Return whether a text is the word of a total and nothing else."""
     words = normalise_label(text)
-    return len(words) <= 16 and bool(_WHOLE.fullmatch(words) or _CARRIED.fullmatch(words))
+    return len(words) <= 16 and bool(_TOTAL.fullmatch(words) or _CARRIED.fullmatch(words))
 
 
 def total_word(cells: Sequence[Cell]) -> str:
@@ -109,9 +109,9 @@ def closing_word(cells: Sequence[Cell]) -> str:
 
 
 def shown_total(word: str) -> str:
-    """Return a total's word as it may be repeated: of 「某某小计」 only 小计, for 某某 may be anybody."""
+    """Return a total's label as a finding may quote it: only 小计 of 「某某小计」, as 某某 may be a name."""
     if (
-        _WHOLE.fullmatch(word)
+        _TOTAL.fullmatch(word)
         or _CLOSING.fullmatch(word)
         or _CARRIED.fullmatch(word)
         or word == _("合计（大写）")
@@ -121,28 +121,28 @@ def shown_total(word: str) -> str:
 
 
 def is_empty(cells: Sequence[Cell]) -> bool:
-    """Return whether nothing stands in a row but dashes, as formulas without numbers show them."""
+    """Return whether a row holds nothing but dashes, which formulas show for no value."""
     return all(cell.is_blank or normalise_label(cell.text) in _DASHES for cell in cells)
 
 
 def role_of(cells: Sequence[Cell], headed: int, kept_totals: Collection[str]) -> RowKind:
-    """Return what a row is whose table has ``headed`` columns; ``kept_totals`` are records of this item."""
-    written = [cell for cell in cells if not cell.is_blank]
-    if is_empty(written):
+    """Return the kind of a row in a table of ``headed`` columns; ``kept_totals`` count as records."""
+    filled = [cell for cell in cells if not cell.is_blank]
+    if is_empty(filled):
         return RowKind.BLANK
     word = total_word(cells)
     if word and word not in kept_totals:
         return RowKind.TOTAL
-    first = written[0]
+    first = filled[0]
     if first.kind is not Kind.TEXT:
-        return RowKind.LONE if len(written) == 1 and first.kind is Kind.DAY and headed > 2 else RowKind.RECORD
+        return RowKind.LONE if len(filled) == 1 and first.kind is Kind.DAY and headed > 2 else RowKind.RECORD
     words = normalise_label(first.text)
-    labelled = sum(1 for cell in written if is_footer(cell.text))
-    if labelled and (len(written) <= _FEW or 2 * labelled >= len(written)):
+    labelled = sum(1 for cell in filled if is_footer(cell.text))
+    if labelled and (len(filled) <= _FOOTER_CELLS or 2 * labelled >= len(filled)):
         return RowKind.FOOTER
     if _EXAMPLE.fullmatch(words):
         return RowKind.EXAMPLE
-    if len(written) > 1:
+    if len(filled) > 1:
         return RowKind.RECORD
     if _NOTE.match(words):
         return RowKind.NOTE
@@ -154,10 +154,10 @@ def role_of(cells: Sequence[Cell], headed: int, kept_totals: Collection[str]) ->
 
 
 def caption_side(row: Sequence[Cell]) -> str:
-    """Return whether a row says 一、收入 or 二、支出 of those below it: income, expense or ""."""
-    written = [cell for cell in row if not cell.is_blank]
-    is_caption = len(written) == 1 and _CAPTION.fullmatch(normalise_label(written[0].text))
-    return side_in(written[0].text) if is_caption else ""
+    """Return "income" or "expense" for a caption such as 一、收入 or 二、支出, else ""."""
+    filled = [cell for cell in row if not cell.is_blank]
+    is_caption = len(filled) == 1 and _CAPTION.fullmatch(normalise_label(filled[0].text))
+    return side_in(filled[0].text) if is_caption else ""
 
 
 def is_sentence(row: Sequence[Cell]) -> bool:

@@ -1,4 +1,4 @@
-"""Row records: one row of a sheet becomes one record, with a remark at every odd cell."""
+"""Turns one row of a sheet into a record, with a finding at every cell that cannot be read."""
 
 from __future__ import annotations
 
@@ -24,9 +24,9 @@ _OPENING = frozenset({"期初", "上月结转"})
 
 @dataclass(frozen=True, slots=True)
 class Record:
-    """One record: its cells by column, the row of the sheet it stands in, and its village if that is said.
+    """One record: its cells by column, its row in the sheet, and its village if the row names one.
 
-    ``added`` are the columns that its sheet lacks, by their places right of it.
+    ``added`` names the columns that the sheet lacks, by their index right of the sheet.
     """
 
     cells: dict[str, str]
@@ -40,9 +40,9 @@ class Record:
 
 @dataclass(slots=True)
 class TableRows:
-    """All that a table gave: records in the sheet's own order, its foot, what is odd, what was left out.
+    """A table's records in sheet order, its footer, its findings and its skipped rows.
 
-    ``says_nothing`` tells of a table without records that it says so itself: 本月无收支.
+    ``says_nothing`` is set when the table declares an empty period: 本月无收支.
     """
 
     records: list[Record] = field(default_factory=list)
@@ -54,7 +54,7 @@ class TableRows:
 
 @dataclass(frozen=True, slots=True)
 class ReadContext:
-    """What stays the same while a table is read."""
+    """The state shared by all rows of one table."""
 
     grid: Grid
     item: DisclosureItem
@@ -76,14 +76,14 @@ def opening_words(item: DisclosureItem) -> frozenset[str]:
 def parse_record(
     desk: ReadContext, block: TableBlock, number: int, row: int, month: str
 ) -> tuple[Record, str]:
-    """Return the record in ``row`` and the month that the next row goes on with."""
+    """Return the record in ``row``, and the month that the next row inherits."""
     cells: dict[str, str] = {column.name: "" for column in desk.item.schema.fields}
     unread = set()
     for column in block.columns:
         cell = _cell_at(desk, row, column)
         if cell.is_blank and cells[column.field.name]:
             continue  # 收入项目 and 支出项目 take turns
-        cells[column.field.name] = _read_one(desk, cell, column, row)
+        cells[column.field.name] = _parse_cell(desk, cell, column, row)
         if not cell.is_blank and not cells[column.field.name]:
             unread.add(column.field.name)
     if block.split_date is not None:
@@ -91,11 +91,13 @@ def parse_record(
     if block.sides is not None:
         _put_on_side(desk, block, cells, row)
     on_sheet = {column.field.name for column in block.columns if column.index not in desk.added}
-    said = {name: value for name, value in desk.constants.items() if name in cells and name not in on_sheet}
-    said = {name: value for name, value in said.items() if not cells[name]}
-    cells |= said
+    constants = {
+        name: value for name, value in desk.constants.items() if name in cells and name not in on_sheet
+    }
+    constants = {name: value for name, value in constants.items() if not cells[name]}
+    cells |= constants
     _compare_measure(desk, block, cells, row)
-    _complete_opening(desk, cells, row, said, unread)
+    _complete_opening(desk, cells, row, constants, unread)
     village = ""
     if block.village_column is not None:
         place = desk.filled.get((row, block.village_column), (row, block.village_column))
@@ -114,7 +116,7 @@ def _put_on_side(desk: ReadContext, block: TableBlock, cells: dict[str, str], ro
         if side == "expense":
             cells[income], cells[expense] = "", cells[income]
         elif not side:
-            column = next(one for one in block.columns if one.field.name == income)
+            column = next(mapped for mapped in block.columns if mapped.field.name == income)
             cells[income] = odd_cell(desk, CellProblem("cell-required"), row, column)
         return
     if block.sides == BY_SIGN:
@@ -133,7 +135,7 @@ def _put_on_side(desk: ReadContext, block: TableBlock, cells: dict[str, str], ro
 
 
 def _compare_measure(desk: ReadContext, block: TableBlock, cells: dict[str, str], row: int) -> None:
-    """Take the unit that stands beside a quantity; remark on one that the row's own column contradicts."""
+    """Take the unit written beside a quantity; report a unit that contradicts the row's unit column."""
     quantity, measure = (desk.item.schema.name_of(role) for role in ("quantity", "measure"))
     column = block.column_of(quantity) if quantity is not None else None
     if column is None or measure is None:
@@ -149,12 +151,12 @@ def _compare_measure(desk: ReadContext, block: TableBlock, cells: dict[str, str]
 
 
 def _complete_opening(
-    desk: ReadContext, cells: dict[str, str], row: int, said: Container[str], unread: Container[str]
+    desk: ReadContext, cells: dict[str, str], row: int, constants: Container[str], unread: Container[str]
 ) -> None:
-    """Fill in what the row of the balance brought forward leaves open, and say so.
+    """Fill in the category and date of the row that brings the balance forward, and report that.
 
-    What it is and of which day follows from its words alone: clerks write 上月结转 and an amount. A category
-    that was ``said`` of the whole sheet is that of its entries and not of this row.
+    Clerks write only 上月结转 and an amount. A category among the sheet's ``constants`` applies to the
+    entries and not to this row.
     """
     schema = desk.item.schema
     lead, kind, day = (schema.name_of(role) for role in ("lead", "category", "date"))
@@ -164,15 +166,15 @@ def _complete_opening(
     filled = []
     if kind is not None:
         allowed = schema.field_named(kind).constraints.get("enum", ())
-        meant = words if words in allowed else desk.manner.spellings.get((kind, words), "")
+        category = words if words in allowed else desk.manner.spellings.get((kind, words), "")
         openings = opening_words(desk.item)
-        if meant not in openings:
+        if category not in openings:
             return
-        if not cells[kind] or (kind in said and cells[kind] not in openings):
-            cells[kind] = meant
+        if not cells[kind] or (kind in constants and cells[kind] not in openings):
+            cells[kind] = category
             filled.append(kind)
         _move_opening(desk, cells)
-    # A day that is there and cannot be read has its own remark.
+    # A date that cannot be read has its own finding.
     if day is not None and day not in unread and not cells[day] and desk.manner.first_day is not None:
         cells[day] = desk.manner.first_day.isoformat()
         filled.append(day)
@@ -181,7 +183,7 @@ def _complete_opening(
 
 
 def _move_opening(desk: ReadContext, cells: dict[str, str]) -> None:
-    """Put the balance brought forward where balances stand: some write it under income, or there too."""
+    """Move the balance brought forward from the income column, where some clerks write it, to the balance."""
     income, balance = (desk.item.schema.name_of(role) for role in ("income", "balance"))
     if income is None or balance is None or not cells[income]:
         return
@@ -192,7 +194,7 @@ def _move_opening(desk: ReadContext, cells: dict[str, str]) -> None:
 
 
 def _cell_at(desk: ReadContext, row: int, column: MappedColumn) -> Cell:
-    """Return a cell; one merged over several rows stands in each, but an amount may count only once."""
+    """Return a cell; a vertically merged cell repeats in each row, but an amount may count only once."""
     above = desk.filled.get((row, column.index))
     if above is None:
         return desk.grid.rows[row][column.index]
@@ -207,17 +209,17 @@ def _cell_at(desk: ReadContext, row: int, column: MappedColumn) -> Cell:
     return cell
 
 
-def _read_one(desk: ReadContext, cell: Cell, column: MappedColumn, row: int) -> str:
+def _parse_cell(desk: ReadContext, cell: Cell, column: MappedColumn, row: int) -> str:
     if column.shared:
         cell = text_cell(part_of_term(cell.text, column.shared))
-    answer: Answer = read_cell(cell, column.field, desk.manner, column.factor)
-    if isinstance(answer, str):
-        return answer
-    return odd_cell(desk, answer, row, column)
+    parsed: Answer = read_cell(cell, column.field, desk.manner, column.factor)
+    if isinstance(parsed, str):
+        return parsed
+    return odd_cell(desk, parsed, row, column)
 
 
 def odd_cell(desk: ReadContext, problem: CellProblem, row: int, column: MappedColumn) -> str:
-    """Remark on a cell that could not be read, and return what stands for it."""
+    """Report a cell that could not be read, and return "" as its value."""
     desk.reading.remarks.append(problem_remark(desk.speaker, problem, column.field, row, column.index))
     return ""
 
@@ -229,7 +231,7 @@ def problem_remark(
     row: int | None = None,
     place: int | None = None,
 ) -> CellFinding:
-    """Return the remark on a cell of a column that could not be read."""
+    """Return the finding for a cell that could not be read."""
     example = field_.example
     facts = {
         "value": speaker.shown(problem.value),
@@ -241,15 +243,15 @@ def problem_remark(
 
 
 def _date_of(desk: ReadContext, block: TableBlock, row: int, month: str) -> tuple[str, str]:
-    """Return the date of a row that has its month and its day in two columns, and the month to go on with."""
+    """Return the date of a row with separate month and day columns, and the month for the next row."""
     split = block.split_date
     assert split is not None
     day_cell = desk.grid.rows[row][split.day]
-    written = normalise_label(desk.grid.rows[row][split.month].text) or month
+    row_month = normalise_label(desk.grid.rows[row][split.month].text) or month
     day = normalise_label(day_cell.text)
     if not day:
-        return "", written
+        return "", row_month
     year = split.year or desk.manner.year
-    text = f"{written}月{day}日" if year is None else f"{year}年{written}月{day}日"
+    text = f"{row_month}月{day}日" if year is None else f"{year}年{row_month}月{day}日"
     column = MappedColumn(split.day, split.field.name, split.field)
-    return _read_one(desk, text_cell(text), column, row), written
+    return _parse_cell(desk, text_cell(text), column, row), row_month

@@ -1,4 +1,4 @@
-"""Sheet reader: the rows of one table, of which some are records and all others are accounted for."""
+"""Reads the rows of one table: each row becomes a record, a finding or a skipped row with its reason."""
 
 from __future__ import annotations
 
@@ -37,7 +37,7 @@ from generator.readers.header_names import digits_asked
 from generator.readers.normalise_label import normalise_label
 
 _SUMMARY_ROWS = 3
-# A leap year: which one does not matter where it is asked whether a text is a day.
+# Any leap year serves to test whether a text is a date.
 _SOME_YEAR = 2024
 
 
@@ -54,7 +54,7 @@ def read_sheet_table(
     reading = TableRows(remarks=list(plan.remarks), skipped=list(plan.skipped))
     fixed = _constants(item, manner, {**plan.stated, **constants}, speaker, reading)
     desk = ReadContext(grid, item, manner, fixed, plan.added, speaker, _filled_down(grid), reading)
-    _remark_on_tables_above(desk, table.title_rows)
+    _report_tables_above(desk, table.title_rows)
     for row in table.title_rows:
         _skip(desk, row, _("标题"))
         reading.footer = reading.footer.over(read_footer(row_texts(grid, row), manner.year))
@@ -70,15 +70,17 @@ def read_sheet_table(
 
 
 def _allow_totals_of_all(reading: TableRows) -> None:
-    """Take back what was said of totals that stand below one of several lists side by side and are of all."""
-    for remark in [one for one in reading.remarks if one.finding.code == "sheet-total"]:
+    """Withdraw the findings on totals below one block that match the sum of all blocks side by side."""
+    for remark in [entry for entry in reading.remarks if entry.finding.code == "sheet-total"]:
         facts, row = remark.finding.facts, remark.finding.place.line
         column = str(facts["column"])
         counted = sum((Decimal(record.cells[column] or 0) for record in reading.records), Decimal(0))
         if counted == facts["stated"]:
             reading.remarks.remove(remark)
             why = _("{word}：与上面各行核对相符").format(word=facts["word"])
-            reading.skipped[:] = [replace(one, why=why) if one.row == row else one for one in reading.skipped]
+            reading.skipped[:] = [
+                replace(entry, why=why) if entry.row == row else entry for entry in reading.skipped
+            ]
 
 
 def _constants(
@@ -88,15 +90,15 @@ def _constants(
     speaker: FindingFactory,
     reading: TableRows,
 ) -> dict[str, str]:
-    """Return what stands in every row of the columns that the sheet lacks, each as its column wants it."""
+    """Return the constants for the columns that the sheet lacks, each parsed for its column."""
     fixed = {}
     for column in item.schema.fields:
         if column.name in constants:
-            answer = read_cell(text_cell(constants[column.name]), column, manner)
-            if isinstance(answer, str):
-                fixed[column.name] = answer
+            parsed = read_cell(text_cell(constants[column.name]), column, manner)
+            if isinstance(parsed, str):
+                fixed[column.name] = parsed
             else:
-                reading.remarks.append(problem_remark(speaker, answer, column))
+                reading.remarks.append(problem_remark(speaker, parsed, column))
     return fixed
 
 
@@ -104,8 +106,8 @@ def _skip(desk: ReadContext, row: int, why: str, amounts: Mapping[str, str] | No
     desk.reading.skipped.append(SkippedCells(desk.speaker.sheet, row + 1, None, why, amounts or {}))
 
 
-def _remark_on_tables_above(desk: ReadContext, rows: Sequence[int]) -> None:
-    """Remark on rows above the heading that are no titles: a few sum up, many are a table of their own."""
+def _report_tables_above(desk: ReadContext, rows: Sequence[int]) -> None:
+    """Report data rows above the heading: a few are a summary, many are a table of their own."""
     counted = [row for row in rows if any(map(_is_number, desk.grid.rows[row]))]
     wide = [row for row in rows if len(set(row_texts(desk.grid, row))) > _SUMMARY_ROWS]
     if len(wide) > _SUMMARY_ROWS:
@@ -116,12 +118,12 @@ def _remark_on_tables_above(desk: ReadContext, rows: Sequence[int]) -> None:
 
 
 def _begins_with_day(desk: ReadContext, row: int) -> bool:
-    """Return whether a row begins as an entry does: with a day, and something behind it."""
-    written = [cell for cell in desk.grid.rows[row] if not cell.is_blank]
-    if len(written) <= 2:
+    """Return whether a row looks like a ledger entry: a date, followed by further cells."""
+    filled = [cell for cell in desk.grid.rows[row] if not cell.is_blank]
+    if len(filled) <= 2:
         return False
     try:
-        return written[0].day is not None or bool(read_day(written[0].text, _SOME_YEAR))
+        return filled[0].day is not None or bool(read_day(filled[0].text, _SOME_YEAR))
     except ValueError:
         return False
 
@@ -131,7 +133,7 @@ def _is_number(cell: Cell) -> bool:
 
 
 def _filled_down(grid: Grid) -> dict[tuple[int, int], tuple[int, int]]:
-    """Return for each cell that is merged to one above it the place of that one."""
+    """Return the top cell of each vertical merge, by the positions of the cells below it."""
     return {
         (row, merge.left): (merge.top, merge.left)
         for merge in grid.merges
@@ -144,36 +146,36 @@ def _read_block(desk: ReadContext, table: SheetTable, block: TableBlock, number:
     fields = {name: column for name, column in fields.items() if digits_asked(column) == 0}
     sums = RunningTotals(fields)
     series_names = _series_names(desk.item)
-    roles = _roles(desk, table, block)
-    last = max((row for row, role in roles.items() if role is RowKind.RECORD), default=-1)
+    kinds = _row_kinds(desk, table, block)
+    last = max((row for row, kind in kinds.items() if kind is RowKind.RECORD), default=-1)
     month = ""
     groups = GroupNames(desk.item.schema, desk.speaker)
-    for row, role in roles.items():
-        if role is RowKind.RECORD and _is_cut_short(desk, block, row):
-            facts: dict[str, Any] = {"cells": desk.grid.widths[row], "columns": _own_width(desk)}
+    for row, kind in kinds.items():
+        if kind is RowKind.RECORD and _is_cut_short(desk, block, row):
+            facts: dict[str, Any] = {"cells": desk.grid.widths[row], "columns": _original_width(desk)}
             desk.reading.remarks.append(desk.speaker.remark("row-cells", row, **facts))
-        elif role is RowKind.RECORD:
+        elif kind is RowKind.RECORD:
             record, month = parse_record(desk, block, number, row, month)
             groups.fill(record.cells)
             sums.carried |= desk.carried
             account = tuple(record.cells.get(name, "") for name in series_names)
             sums.add(amounts_of(record.cells, fields), account, groups.current)
             desk.reading.records.append(record)
-        elif role is RowKind.CAPTION and (side := caption_side(desk.grid.rows[row])):
+        elif kind is RowKind.CAPTION and (side := caption_side(desk.grid.rows[row])):
             desk.captions.append(side)
-            _leave_out(desk, row, role, is_below=row > last)
-        elif role is RowKind.TOTAL:
+            _leave_out(desk, row, kind, is_below=row > last)
+        elif kind is RowKind.TOTAL:
             _compare_total(desk, block, row, sums)
-        elif role is RowKind.LONE and groups.opens(desk.grid.rows[row]):
+        elif kind is RowKind.LONE and groups.opens(desk.grid.rows[row]):
             _skip(desk, row, _("小组的标题，下面各行是这个组的"))
-        elif number == 0 or role is not RowKind.BLANK:
-            _leave_out(desk, row, role, is_below=row > last)
+        elif number == 0 or kind is not RowKind.BLANK:
+            _leave_out(desk, row, kind, is_below=row > last)
     desk.reading.remarks.extend(groups.remarks())
-    _remark_on_rounded(desk, block, [row for row, role in roles.items() if role is RowKind.RECORD])
+    _report_rounded(desk, block, [row for row, kind in kinds.items() if kind is RowKind.RECORD])
 
 
-def _remark_on_rounded(desk: ReadContext, block: TableBlock, rows: Sequence[int]) -> None:
-    """Remark on columns whose cells show less than they hold: what is read is not quite what was seen."""
+def _report_rounded(desk: ReadContext, block: TableBlock, rows: Sequence[int]) -> None:
+    """Report columns whose cells are displayed rounded: the imported value is not the one the clerk saw."""
     for column in block.columns:
         rounded = [row for row in rows if desk.grid.rows[row][column.index].is_rounded]
         if rounded and column.field.is_numeric:
@@ -183,27 +185,27 @@ def _remark_on_rounded(desk: ReadContext, block: TableBlock, rows: Sequence[int]
             desk.reading.remarks.append(remark)
 
 
-def _roles(desk: ReadContext, table: SheetTable, block: TableBlock) -> dict[int, RowKind]:
-    """Return what each row of a table is, top to bottom."""
-    kept = {str(desk.item.laws["total"].get("total", ""))} if "total" in desk.item.laws else set()
-    roles = {}
+def _row_kinds(desk: ReadContext, table: SheetTable, block: TableBlock) -> dict[int, RowKind]:
+    """Return the kind of each row of a table, top to bottom."""
+    kept_totals = {str(desk.item.laws["total"].get("total", ""))} if "total" in desk.item.laws else set()
+    kinds = {}
     for row in table.rows:
         cells = desk.grid.rows[row][block.first : block.last + 1]
-        written = {block.first + index for index, cell in enumerate(cells) if not cell.is_blank}
-        # Forms are numbered down to their end before anybody writes on them.
+        filled = {block.first + index for index, cell in enumerate(cells) if not cell.is_blank}
+        # Blank forms are numbered in advance, down to their last row.
         is_figure = all(normalise_label(cell.text).isdigit() for cell in cells if not cell.is_blank)
-        if written and is_figure and written <= set(block.serials):
-            roles[row] = RowKind.NUMBERED
+        if filled and is_figure and filled <= set(block.serials):
+            kinds[row] = RowKind.NUMBERED
         elif "running_balance" in desk.item.laws and closing_word(cells):
-            roles[row] = RowKind.TOTAL
+            kinds[row] = RowKind.TOTAL
         else:
-            roles[row] = role_of(cells, len(block.columns), kept)
+            kinds[row] = role_of(cells, len(block.columns), kept_totals)
     counted = (RowKind.RECORD, RowKind.LONE, RowKind.NOTE)
     if all(
-        role not in counted or says_nothing(_besides_serials(desk, block, row)) for row, role in roles.items()
+        kind not in counted or says_nothing(_besides_serials(desk, block, row)) for row, kind in kinds.items()
     ):
-        roles = {row: RowKind.NOTHING if role in counted else role for row, role in roles.items()}
-    return roles
+        kinds = {row: RowKind.NOTHING if kind in counted else kind for row, kind in kinds.items()}
+    return kinds
 
 
 def _besides_serials(desk: ReadContext, block: TableBlock, row: int) -> list[Cell]:
@@ -216,45 +218,45 @@ def _series_names(item: DisclosureItem) -> Sequence[str]:
     return [name for name in by if isinstance(name, str)]
 
 
-def _leave_out(desk: ReadContext, row: int, role: RowKind, *, is_below: bool) -> None:
-    """Account for a row that is no record; ``is_below`` tells that no record follows."""
+def _leave_out(desk: ReadContext, row: int, kind: RowKind, *, is_below: bool) -> None:
+    """Skip or report a row that is no record; ``is_below`` means that no record follows."""
     grid, reading = desk.grid, desk.reading
-    if role is RowKind.BLANK:
+    if kind is RowKind.BLANK:
         # With two tables side by side, the other one may go on.
         if is_empty(grid.rows[row]):
             _skip(desk, row, _("空行"))
-    elif role is RowKind.NOTHING:
+    elif kind is RowKind.NOTHING:
         reading.says_nothing = True
         _skip(desk, row, _("写明本期无"))
-    elif role is RowKind.NUMBERED:
+    elif kind is RowKind.NUMBERED:
         _skip(desk, row, _("只有序号的空行"))
-    elif role is RowKind.CAPTION:
+    elif kind is RowKind.CAPTION:
         _skip(desk, row, _("分段的小标题"))
-    elif role is RowKind.EXAMPLE:
+    elif kind is RowKind.EXAMPLE:
         _skip(desk, row, _("示例行"))
-    elif role is RowKind.FOOTER:
+    elif kind is RowKind.FOOTER:
         reading.footer = reading.footer.over(read_footer(row_texts(grid, row), desk.manner.year))
         _skip(desk, row, _("表尾：制表、审核、公示期等，供公开登记簿用"))
-    elif role is RowKind.LONE and is_below and is_signature(grid.rows[row]):
+    elif kind is RowKind.LONE and is_below and is_signature(grid.rows[row]):
         _skip(desk, row, _("落款"))
-    elif role is RowKind.NOTE or (role is RowKind.LONE and is_below and is_sentence(grid.rows[row])):
+    elif kind is RowKind.NOTE or (kind is RowKind.LONE and is_below and is_sentence(grid.rows[row])):
         reading.remarks.append(desk.speaker.remark("sheet-note", row))
         _skip(desk, row, _("说明文字"))
-    elif role is RowKind.PAGE:
+    elif kind is RowKind.PAGE:
         _skip(desk, row, _("页码"))
     else:
         reading.remarks.append(desk.speaker.remark("sheet-row-unplaced", row))
 
 
-def _own_width(desk: ReadContext) -> int:
+def _original_width(desk: ReadContext) -> int:
     """Return how many columns the sheet has without those that were added."""
     return min(desk.added, default=desk.grid.width)
 
 
 def _is_cut_short(desk: ReadContext, block: TableBlock, row: int) -> bool:
-    """Return whether a row of a text file has too few cells: one that is missing shifts all behind it."""
+    """Return whether a CSV row has too few cells: a missing cell shifts all later ones."""
     widths = desk.grid.widths
-    width = _own_width(desk)
+    width = _original_width(desk)
     last = max((column.index for column in block.columns if column.index < width), default=0)
     return bool(widths) and widths[row] != width and widths[row] <= last
 
@@ -268,28 +270,28 @@ def _compare_total(desk: ReadContext, block: TableBlock, row: int, sums: Running
         if column.field.name not in sums.fields or cell.is_blank:
             continue
         if closing_word(cells) and column.field.role != "balance":
-            continue  # 本月结余 below 金额 is no sum of what stands above it
-        answer = read_cell(cell, column.field, desk.manner, column.factor)
-        if isinstance(answer, CellProblem) and cell.kind is not Kind.TEXT:
-            odd_cell(desk, answer, row, column)
-        elif isinstance(answer, CellProblem) and normalise_label(cell.text) != word:
+            continue  # 本月结余 below 金额 is not the sum of the rows above
+        parsed = read_cell(cell, column.field, desk.manner, column.factor)
+        if isinstance(parsed, CellProblem) and cell.kind is not Kind.TEXT:
+            odd_cell(desk, parsed, row, column)
+        elif isinstance(parsed, CellProblem) and normalise_label(cell.text) != word:
             name = column.field.name
             remark = desk.speaker.remark("sheet-total-unread", row, column.index, under=name, column=name)
             desk.reading.remarks.append(remark)
-        elif isinstance(answer, str) and answer:
-            stated[column.field.name] = answer
+        elif isinstance(parsed, str) and parsed:
+            stated[column.field.name] = parsed
     mismatches, is_checked = sums.compare(word, amounts_of(stated, stated))
     places = {column.field.name: column.index for column in block.columns}
     word = shown_total(word)
-    for wrong in mismatches:
-        code = "sheet-total-balance" if wrong.is_balance else "sheet-total"
+    for mismatch in mismatches:
+        code = "sheet-total-balance" if mismatch.is_balance else "sheet-total"
         facts: dict[str, Any] = {
             "word": word,
-            "stated": wrong.stated,
-            "counted": wrong.counted,
-            "column": wrong.column,
+            "stated": mismatch.stated,
+            "counted": mismatch.counted,
+            "column": mismatch.column,
         }
-        remark = desk.speaker.remark(code, row, places[wrong.column], under=wrong.column, **facts)
+        remark = desk.speaker.remark(code, row, places[mismatch.column], under=mismatch.column, **facts)
         desk.reading.remarks.append(remark)
     if mismatches:
         why = _("{word}：与上面各行不符")

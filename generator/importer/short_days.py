@@ -1,4 +1,4 @@
-"""Short days: 10.9, 10/12 and 20日 become whole dates where the period of the table leaves one meaning."""
+"""Completes short dates (10.9, 10/12, 20日) where the table's period allows only one meaning."""
 
 from __future__ import annotations
 
@@ -21,18 +21,18 @@ _DAY = re.compile(r"([0-9]{1,2})[日号]?")
 def with_whole_days(
     grid: Grid, rows: Sequence[int], blocks: Sequence[TableBlock], span: tuple[date, date]
 ) -> Grid:
-    """Return ``grid`` with the days of its ledger's date columns written out that ``span`` makes clear."""
+    """Return ``grid`` with the short dates completed that are unambiguous within ``span``."""
     places = [column.index for block in blocks for column in block.columns if column.field.role == "date"]
     changed: dict[tuple[int, int], Cell] = {}
     for place in places:
-        options = [list(_meanings(grid.rows[row][place], span)) for row in rows]
-        for row, day in zip(rows, _chosen(options, span), strict=True):
+        options = [list(_candidate_days(grid.rows[row][place], span)) for row in rows]
+        for row, day in zip(rows, _choose_days(options, span), strict=True):
             if day is not None and grid.rows[row][place].day is None:
                 changed[row, place] = day_cell(day)
     return grid.with_cells(changed)
 
 
-def _meanings(cell: Cell, span: tuple[date, date]) -> Iterator[date]:
+def _candidate_days(cell: Cell, span: tuple[date, date]) -> Iterator[date]:
     """Yield the days within ``span`` that a cell may mean; a whole date means itself."""
     if cell.day is not None:
         yield cell.day
@@ -44,8 +44,12 @@ def _meanings(cell: Cell, span: tuple[date, date]) -> Iterator[date]:
     found: list[tuple[int, int, int]] = []
     year = span[0].year
     if whole := _SHORT_YEAR.fullmatch(text):
-        one, two, three = (int(whole[group]) for group in (1, 3, 4))
-        found = [(one + 2000, two, three), (three % 2000 + 2000, one, two), (three % 2000 + 2000, two, one)]
+        first, second, third = (int(whole[group]) for group in (1, 3, 4))
+        found = [
+            (first + 2000, second, third),
+            (third % 2000 + 2000, first, second),
+            (third % 2000 + 2000, second, first),
+        ]
     elif parts is not None:
         found = [(year, int(parts[1]), int(parts[3]))]
         if parts[2] == "." and parts[3] in ("1", "2", "3"):
@@ -60,26 +64,26 @@ def _meanings(cell: Cell, span: tuple[date, date]) -> Iterator[date]:
             return
     for numbers in dict.fromkeys(found):
         try:
-            meant = date(*numbers)
+            day = date(*numbers)
         except ValueError:
             continue
-        if span[0] <= meant <= span[1]:
-            yield meant
+        if span[0] <= day <= span[1]:
+            yield day
 
 
-def _chosen(options: Sequence[Sequence[date]], span: tuple[date, date]) -> list[date | None]:
+def _choose_days(options: Sequence[Sequence[date]], span: tuple[date, date]) -> list[date | None]:
     """Return the one day that each row can mean, None for none and several; days of a ledger ascend."""
-    known = [one[0] for one in options if len(one) == 1]
-    if known != sorted(known):
-        return [one[0] if len(one) == 1 else None for one in options]
-    left = [list(one) for one in options]
+    certain = [candidates[0] for candidates in options if len(candidates) == 1]
+    if certain != sorted(certain):
+        return [candidates[0] if len(candidates) == 1 else None for candidates in options]
+    remaining = [list(candidates) for candidates in options]
     low, high = span
-    for days in left:
+    for days in remaining:
         if len(days) > 1:
             days[:] = [day for day in days if day >= low] or days
         low = max(low, min(days, default=low))
-    for days in reversed(left):
+    for days in reversed(remaining):
         if len(days) > 1:
             days[:] = [day for day in days if day <= high] or days
         high = min(high, max(days, default=high))
-    return [days[0] if len(days) == 1 else None for days in left]
+    return [days[0] if len(days) == 1 else None for days in remaining]

@@ -1,4 +1,4 @@
-"""Shorten records: cells that only say what follows from others are left empty."""
+"""Empties the cells whose values can be derived from other cells."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from generator.readers.package_reader import PackageReader
 
 
 def shorten_table(content: bytes, schema: TableSchema, cells: Collection[tuple[str, int]]) -> bytes:
-    """Return the bytes of a table with ``cells`` (column, row) left empty; as it is where it has errors."""
+    """Return a table's bytes with ``cells`` (column, row) emptied; a malformed table stays unchanged."""
     rows = read_rows(content, schema) if cells else None
     if rows is None:
         return content
@@ -25,7 +25,7 @@ def shorten_table(content: bytes, schema: TableSchema, cells: Collection[tuple[s
 
 
 def shorten_county(config: CountyConfig) -> Iterator[tuple[str, bytes]]:
-    """Yield each public table of a county that says what follows anyway, as it reads without that."""
+    """Yield the path and shortened bytes of each public table that has redundant cells."""
     reader = PackageReader(config)
     for village in walk_county(config).villages:
         package = reader.read_package(village)

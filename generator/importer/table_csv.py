@@ -1,4 +1,4 @@
-"""Table CSV: rows as the bytes that are kept, and how two versions of them differ."""
+"""Converts between rows and the bytes of a record file, and compares two versions of the rows."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ Row = tuple[str, ...]
 
 @dataclass(frozen=True, slots=True)
 class RowsDiff:
-    """How rows differ from those before: whole rows, pairs of before and after, or their order alone."""
+    """The difference of two versions: added and removed rows, changed pairs, or only a new order."""
 
     added: tuple[Row, ...] = ()
     removed: tuple[Row, ...] = ()
@@ -31,10 +31,10 @@ NO_DIFFERENCE = RowsDiff()
 
 
 def csv_content(schema: TableSchema, rows: Sequence[Row], header: Container[str] = ()) -> bytes:
-    """Return the bytes of a table: UTF-8, LF, the schema's columns, no quotes but where they must be.
+    """Return the bytes of a table: UTF-8, LF, the schema's columns, minimal quoting.
 
-    ``rows`` have a cell for each column of the schema; an optional one is written when ``header`` has it or
-    any row something in it.
+    ``rows`` have a cell for each column of the schema. An optional column is written when ``header`` names it
+    or any row fills it.
     """
     places = [
         place
@@ -79,9 +79,9 @@ def header_of(content: bytes) -> Row:
 
 
 def difference(schema: TableSchema, before: Sequence[Row], after: Sequence[Row]) -> RowsDiff:
-    """Return what became of the rows; 8 and 8.00 are the same, another order of rows is a change.
+    """Return the difference of two versions; 8 equals 8.00, and a new order of rows is a change.
 
-    Rows whose key occurs twice are compared by all they hold: which was which would be a guess.
+    If a key occurs twice, whole rows are compared: pairing them by key would be a guess.
     """
     names = [column.name for column in schema.fields]
     old, new = table_of(names, before), table_of(names, after)

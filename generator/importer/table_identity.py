@@ -1,6 +1,4 @@
-"""Table identity: of which item, village and period a table is, told from what is asked and what stands
-around it.
-"""
+"""Determines a table's item, village and period from the options, titles, sheet name and file name."""
 
 from __future__ import annotations
 
@@ -21,13 +19,13 @@ _EXPORTED = re.compile(
     re.IGNORECASE,
 )
 _SOME_VILLAGE = re.compile(r"[\u4e00-\u9fff]{2,6}?(?:村|社区)(?=民?委员会|[^民务级集]|$)")
-# Layouts that tell what there is on a day: 截至2026年12月31日 is of the period that holds it.
-_OF_A_DAY = ("register", "project", "statement")
+# Layouts that show the state on one day: 截至2026年12月31日 means the period that contains the day.
+_POINT_IN_TIME_LAYOUTS = ("register", "project", "statement")
 
 
 @dataclass(frozen=True, slots=True)
 class GivenIdentity:
-    """What the caller says of a sheet; empty for what the sheet itself shall say."""
+    """The identity that the caller gives a sheet; empty values are read from the sheet."""
 
     item: str = ""
     village: Village | None = None
@@ -38,26 +36,26 @@ class GivenIdentity:
 
 @dataclass(frozen=True)
 class CountyIndex:
-    """What there is in a county: its items, each with its versions, and its villages and offices."""
+    """A county's items, each with its versions, and its villages and offices."""
 
     items: Mapping[str, tuple[DisclosureItem, ...]]
     villages: tuple[Village, ...]
 
     @cached_property
     def called(self) -> dict[str, list[Village]]:
-        """Return the villages by their name; namesakes stand together."""
+        """Return the villages by name; several villages may share one."""
         found: dict[str, list[Village]] = {}
         for village in self.villages:
             found.setdefault(normalise_label(village.name), []).append(village)
         return found
 
     def governing(self, name: str, period: Period) -> DisclosureItem | None:
-        """Return the version of an item that judges ``period``."""
+        """Return the version of an item that is valid for ``period``."""
         return next((item for item in self.items[name] if item.is_valid_on(period.end)), None)
 
 
 class UnidentifiedTableError(Exception):
-    """It cannot be told what a table is: the code of the wording, and its facts."""
+    """A table cannot be identified; carries the code and facts of the finding."""
 
     def __init__(self, code: str, **facts: object) -> None:
         super().__init__(code)
@@ -66,7 +64,7 @@ class UnidentifiedTableError(Exception):
 
 @dataclass(frozen=True, slots=True)
 class TableFileName:
-    """What the name of a table of ours says: finance-2026-03.csv, 2026Q1--farmland.csv."""
+    """The parts of a file name that cunwu wrote: finance-2026-03.csv, 2026Q1--farmland.csv."""
 
     item: str = ""
     period: Period | None = None
@@ -74,7 +72,7 @@ class TableFileName:
 
 
 def read_file_name(stem: str, directory: CountyIndex) -> TableFileName:
-    """Return what ``stem`` says, or an empty FileName for a name that a clerk made up."""
+    """Return the parts of ``stem``, all empty for a name that a clerk made up."""
     match = _EXPORTED.fullmatch(stem)
     if match is None:
         return TableFileName()
@@ -90,7 +88,7 @@ def read_file_name(stem: str, directory: CountyIndex) -> TableFileName:
 
 
 def item_of(directory: CountyIndex, texts: Iterable[str]) -> tuple[str, str]:
-    """Return the item and slug that titles name; raises UnplacedError."""
+    """Return the item and slug that titles name; raises UnidentifiedTableError."""
     named: dict[str, set[tuple[str, str]]] = {}
     for name, versions in directory.items.items():
         for version in versions:
@@ -111,7 +109,7 @@ def item_of(directory: CountyIndex, texts: Iterable[str]) -> tuple[str, str]:
 
 
 def village_of(directory: CountyIndex, asked: GivenIdentity, texts: Sequence[str]) -> Village:
-    """Return the village that is asked for or named, and that no text contradicts; raises UnplacedError."""
+    """Return the given or named village; raises UnidentifiedTableError for none or a contradiction."""
     chosen = asked.village
     for text in texts:
         found = villages_in(directory, text)
@@ -133,14 +131,14 @@ def village_of(directory: CountyIndex, asked: GivenIdentity, texts: Sequence[str
 
 
 def _contradicts(found: Sequence[Village], chosen: Village) -> bool:
-    """Return whether villages are named and none of them is the chosen one; offices contradict nobody."""
+    """Return whether villages are named and none is the chosen one; offices never contradict."""
     is_of_villages = chosen.kind in ("village", "community")
     others = [village for village in found if village.kind in ("village", "community")]
     return is_of_villages and bool(others) and chosen not in found
 
 
 def villages_in(directory: CountyIndex, text: str) -> list[Village]:
-    """Return whom a text names: villages before offices, of two namesakes the one whose township it names."""
+    """Return the villages that a text names, else the office; a named township decides among namesakes."""
     names = longest_names(text, (village.name for village in directory.villages))
     named = [village for village in directory.villages if village.name in names]
     villages = [village for village in named if village.kind in ("village", "community")]
@@ -153,9 +151,9 @@ def villages_in(directory: CountyIndex, text: str) -> list[Village]:
 
 @dataclass(frozen=True, slots=True)
 class TableTime:
-    """When a table is of: one ``period``, or a wider ``span`` whose rows are parted by their dates.
+    """The time of a table: one ``period``, or a wider ``span`` whose rows are split by their dates.
 
-    ``other`` is the one that its titles name where the item has periods of another kind.
+    ``other`` is the period that the titles name where the item has periods of another kind.
     """
 
     period: Period | None
@@ -167,16 +165,16 @@ class TableTime:
 def time_of(
     item: DisclosureItem, asked: GivenIdentity, titles: Sequence[DateMentions], around: Sequence[DateMentions]
 ) -> TableTime:
-    """Return the time that is asked for or stated; raises UnplacedError for none and for contradictions.
+    """Return the given or stated time of a table; raises UnidentifiedTableError for a contradiction.
 
-    ``titles`` stand above the table, ``around`` it are the names of sheet and file.
+    ``titles`` come from above the table, ``around`` from the names of sheet and file.
     """
     kind = item.period_kind
-    own = times_of(titles, kind)
-    both = times_of([*titles, *around], kind)
-    fitting = own.fitting or both.fitting
-    if kind is not None and not fitting and item.layout in _OF_A_DAY:
-        days = [span[1] for one in titles for span in one.spans]
+    in_titles = times_of(titles, kind)
+    in_all = times_of([*titles, *around], kind)
+    fitting = in_titles.fitting or in_all.fitting
+    if kind is not None and not fitting and item.layout in _POINT_IN_TIME_LAYOUTS:
+        days = [span[1] for mention in titles for span in mention.spans]
         fitting = tuple(dict.fromkeys(Period.holding(day, kind) for day in days))
     if asked.period is not None:
         others = [period for period in fitting if kind is not None and period != asked.period]
@@ -185,22 +183,22 @@ def time_of(
                 "sheet-period-conflict", one=asked.period.title, other=others[0].title
             )
         return TableTime(asked.period, None, asked.period.start.year)
-    # A part without a year (4月) stands for one of the year that all words together name.
-    named = times_of(around, kind, year=both.year).fitting
-    stated = [*own.fitting, *(period for period in named if kind is not None)]
+    # A month or quarter without a year (4月) takes the year that the other texts name.
+    named = times_of(around, kind, year=in_all.year).fitting
+    stated = [*in_titles.fitting, *(period for period in named if kind is not None)]
     if kind is not None and len(set(stated)) > 1:
         raise UnidentifiedTableError("sheet-period-conflict", one=stated[0].title, other=stated[-1].title)
     if len(fitting) == 1:
         return TableTime(fitting[0], None, fitting[0].start.year)
     if len(fitting) > 1:
         raise UnidentifiedTableError("sheet-period-conflict", one=fitting[0].title, other=fitting[1].title)
-    wider = own.wider or both.wider
+    wider = in_titles.wider or in_all.wider
     other = next(iter(times_of([*titles, *around], None).fitting), None)
-    return TableTime(None, wider[0] if wider else None, both.year, other)
+    return TableTime(None, wider[0] if wider else None, in_all.year, other)
 
 
 def said_of(text: str, name: TableFileName | None = None) -> DateMentions:
-    """Return what a text says of time, or the name of a file of ours."""
+    """Return the period of the file ``name`` if it has one, else the dates in ``text``."""
     if name is not None and name.period is not None:
         return DateMentions(((name.period.start, name.period.end),))
     return find_dates(text)
@@ -208,6 +206,8 @@ def said_of(text: str, name: TableFileName | None = None) -> DateMentions:
 
 def years_in(texts: Iterable[str]) -> list[int]:
     """Return the years that texts name, each once."""
-    said = [find_dates(text) for text in texts]
-    years = [year for one in said for year in (*one.years, *(span[0].year for span in one.spans))]
+    mentions = [find_dates(text) for text in texts]
+    years = [
+        year for mention in mentions for year in (*mention.years, *(span[0].year for span in mention.spans))
+    ]
     return list(dict.fromkeys(years))

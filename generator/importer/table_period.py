@@ -1,4 +1,4 @@
-"""Table period: the period of a clerk's table is of the kind that its item has."""
+"""Infers a table's period from its records, and checks that the period is of the item's kind."""
 
 from __future__ import annotations
 

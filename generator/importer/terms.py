@@ -1,4 +1,4 @@
-"""Terms: from which day until which a contract runs, as clerks write it in one cell."""
+"""Parses the term of a contract, which clerks write in one cell, into its first and last day."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from generator.model.period import Period
 from generator.readers.date_parser import read_day, read_month
 from generator.readers.normalise_label import normalise_label, without_brackets
 
-# What a column takes of a cell: its first day, its last day, or its words where it tells no days.
+# The part of a cell that a column takes: the first day, the last day, or the text if it has no dates.
 FIRST, LAST, WORDS = "first", "last", "words"
 _TO = re.compile(r"[-—–~―]+|至|到")
 _YEAR = re.compile(r"([12][0-9]{3})年?")
@@ -24,11 +24,11 @@ def part_of_term(text: str, part: str) -> str:
 
 
 def _days_of(text: str) -> tuple[date, date] | None:
-    """Return the first and the last day of a term, or None where a text does not tell both."""
+    """Return the first and last day of a term, or None unless the text states both."""
     for words in (normalise_label(text), *without_brackets(text)[1]):
-        for mark in _TO.finditer(words):
-            first = _bounds(words[: mark.start()].lstrip("自从由").rstrip("起"))
-            last = _bounds(words[mark.end() :].rstrip("止"))
+        for separator in _TO.finditer(words):
+            first = _bounds(words[: separator.start()].lstrip("自从由").rstrip("起"))
+            last = _bounds(words[separator.end() :].rstrip("止"))
             if first and last and first[0] < last[1]:
                 return first[0], last[1]
     return None

@@ -1,4 +1,4 @@
-"""Text source: the paragraphs and tables of a Word file, a text or a sheet, in their order."""
+"""Reads the paragraphs and tables of a Word file, a text or a workbook, in their order."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ _SHEETS = (".xlsx", ".xlsm", ".xls", ".et", ".ods", ".csv", ".tsv")
 
 @dataclass(frozen=True, slots=True)
 class Paragraph:
-    """One paragraph; ``is_numbered`` when Word counts it, so that its number stands in no text."""
+    """One paragraph; ``is_numbered`` when Word numbers it automatically, outside its text."""
 
     text: str
     is_numbered: bool = False
@@ -36,16 +36,16 @@ Block = Paragraph | TextTable
 
 
 class SourceError(Exception):
-    """A file that holds no text that can be taken over; the message says what to do."""
+    """A file has no usable text; the message tells the clerk what to do."""
 
 
 def read_source(name: str, content: bytes) -> tuple[Block, ...]:
-    """Return what stands in a file or in a pasted text; raises SourceError."""
+    """Return the blocks of a file or a pasted text; raises SourceError."""
     suffix = name[name.rfind(".") :].lower()
     if suffix in _SHEETS:
-        return tuple(_of_sheets(name, content))
+        return tuple(_sheet_blocks(name, content))
     if content.startswith(b"PK"):
-        return _of_word(name, content)
+        return _word_blocks(name, content)
     if content.startswith(_OLD_WORD):
         raise SourceError(
             _("「{name}」是旧格式的 Word。请打开它，另存为 .docx 再放，或把文字复制了粘贴。").format(
@@ -55,10 +55,10 @@ def read_source(name: str, content: bytes) -> tuple[Block, ...]:
     text = decode_or_none(content)
     if text is None or content.startswith(b"%PDF"):
         raise SourceError(_("「{name}」里读不出文字。请把文字复制了粘贴，或一格一格填。").format(name=name))
-    return tuple(_of_text(text))
+    return tuple(_text_blocks(text))
 
 
-def _of_text(text: str) -> Iterator[Block]:
+def _text_blocks(text: str) -> Iterator[Block]:
     """Yield lines as paragraphs; lines with tabs that follow each other are a table copied from a sheet."""
     rows: list[tuple[str, ...]] = []
     for line in [*text.replace("\r\n", "\n").replace("\r", "\n").split("\n"), ""]:
@@ -72,11 +72,11 @@ def _of_text(text: str) -> Iterator[Block]:
             yield Paragraph(line.strip())
 
 
-def _of_sheets(name: str, content: bytes) -> Iterator[Block]:
+def _sheet_blocks(name: str, content: bytes) -> Iterator[Block]:
     book, remarks = open_workbook(content, name)
     if not book.grids:
-        said = "；".join(remark.finding.message for remark in remarks)
-        raise SourceError(_("「{name}」打不开：{said}").format(name=name, said=said))
+        reasons = "；".join(remark.finding.message for remark in remarks)
+        raise SourceError(_("「{name}」打不开：{said}").format(name=name, said=reasons))
     for grid in book.grids:
         rows = [tuple(_cell(cell.text, cell.day) for cell in row) for row in grid.rows]
         lead = next((number for number, row in enumerate(rows) if sum(map(bool, row)) > 1), len(rows))
@@ -95,7 +95,7 @@ class _OpenTable:
     cell: list[str] = field(default_factory=list)
 
 
-def _of_word(name: str, content: bytes) -> tuple[Block, ...]:
+def _word_blocks(name: str, content: bytes) -> tuple[Block, ...]:
     try:
         package = ZipMembers(content, Limits())
         if _BODY not in package:

@@ -1,6 +1,4 @@
-"""Title dates: which time, village and unit the words above a table state, and the names of sheet and
-file.
-"""
+"""Finds dates, periods and names in a table's titles and in the names of its sheet and file."""
 
 from __future__ import annotations
 
@@ -32,13 +30,13 @@ _YEAR = re.compile(r"([12]\d{3})(?:年度?|(?<=[表账帐簿册单细示开]\d{4
 _BARE_MONTH = re.compile(r"(?<!\d)(\d{1,2})月份?(?!\d*[日号])")
 _BARE_QUARTER = re.compile(r"第?([一二三四1-4])季度")
 _BARE_HALF = re.compile(r"([上下])半年")
-# Words after which a date is that of the display or of the signature, never the time told of.
+# A date after these labels is the date of posting or signing, never the table's period.
 _OTHER_DATES = re.compile(r"(?:公示|公开|张贴|填报|填表|制表|编制|审核|报出|打印|监督|举报)[^:]{0,6}:")
 
 
 @dataclass(frozen=True, slots=True)
 class DateMentions:
-    """What a text says of time: whole spans, years alone, and months, quarters, halves without a year."""
+    """The dates in a text: full spans, bare years, and months, quarters or halves without a year."""
 
     spans: tuple[tuple[date, date], ...] = ()
     years: tuple[int, ...] = ()
@@ -46,7 +44,7 @@ class DateMentions:
 
 
 def find_dates(text: str) -> DateMentions:
-    """Return what ``text`` says of time."""
+    """Return the dates that ``text`` mentions."""
     words = normalise_label(text)
     other = _OTHER_DATES.search(words)
     if other is not None:
@@ -55,7 +53,7 @@ def find_dates(text: str) -> DateMentions:
     words = _MONTH_WORDS.sub(lambda match: str(_month_of_word(match[1])), words)
     spans: list[tuple[date, date]] = []
     for pattern in (_DAYS, _MONTHS, _DAY, _QUARTER, _HALF, _MONTH):
-        words = pattern.sub(partial(_taken, pattern, spans), words)
+        words = pattern.sub(partial(_take_span, pattern, spans), words)
     years = [int(match[1]) for match in _YEAR.finditer(words)]
     words = _YEAR.sub(" ", words)
     parts = [f"-{int(match[1]):02d}" for match in _BARE_MONTH.finditer(words) if 1 <= int(match[1]) <= 12]
@@ -64,7 +62,7 @@ def find_dates(text: str) -> DateMentions:
     return DateMentions(tuple(spans), tuple(years), tuple(parts))
 
 
-def _taken(pattern: re.Pattern[str], spans: list[tuple[date, date]], match: re.Match[str]) -> str:
+def _take_span(pattern: re.Pattern[str], spans: list[tuple[date, date]], match: re.Match[str]) -> str:
     try:
         spans.append(_span(match, pattern))
     except ValueError:
@@ -116,7 +114,7 @@ def period_of(span: tuple[date, date]) -> Period | None:
 
 @dataclass(frozen=True, slots=True)
 class TitleTimes:
-    """What all words about a table say of its time: periods that fit the item, and wider spans."""
+    """The times that a table's texts state: periods that fit the item, and wider spans."""
 
     fitting: tuple[Period, ...]
     wider: tuple[tuple[date, date], ...]
@@ -125,11 +123,13 @@ class TitleTimes:
 
 def times_of(said: Sequence[DateMentions], kind: str | None, year: int | None = None) -> TitleTimes:
     """Return the periods of ``kind`` (None: any) that are stated; a part takes the only year, or ``year``."""
-    years = {span[0].year for one in said for span in one.spans} | {y for one in said for y in one.years}
+    years = {span[0].year for mention in said for span in mention.spans} | {
+        y for mention in said for y in mention.years
+    }
     year = next(iter(years)) if len(years) == 1 else year
-    spans = [span for one in said for span in one.spans]
+    spans = [span for mention in said for span in mention.spans]
     if year is not None:
-        spans += [_bounds(f"{year}{part}") for one in said for part in one.parts]
+        spans += [_bounds(f"{year}{part}") for mention in said for part in mention.parts]
     fitting, wider = [], []
     for span in spans:
         period = period_of(span)
@@ -138,9 +138,9 @@ def times_of(said: Sequence[DateMentions], kind: str | None, year: int | None = 
         elif kind is not None and _is_wider(span, kind):
             wider.append(span)
     if not fitting and (kind == "year" or (kind is None and not spans)):
-        fitting = [Period.parse(str(y)) for one in said for y in one.years]
+        fitting = [Period.parse(str(y)) for mention in said for y in mention.years]
     elif not fitting and kind is not None and not wider:
-        wider = [_bounds(str(y)) for one in said for y in one.years]
+        wider = [_bounds(str(y)) for mention in said for y in mention.years]
     return TitleTimes(tuple(dict.fromkeys(fitting)), tuple(dict.fromkeys(wider)), year)
 
 
@@ -150,17 +150,17 @@ def _is_wider(span: tuple[date, date], kind: str) -> bool:
 
 
 def longest_names(text: str, names: Iterable[str]) -> list[str]:
-    """Return the names that stand in ``text``, without those that are only a part of a longer one there."""
+    """Return the names that occur in ``text``, except those that occur only inside a longer name."""
     words = normalise_label(text)
     found = [
         name for name in sorted(set(names), key=len, reverse=True) if name and normalise_label(name) in words
     ]
-    kept: list[str] = []
+    longest: list[str] = []
     for name in found:
         rest = words
-        for longer in kept:
+        for longer in longest:
             if normalise_label(name) in normalise_label(longer):
                 rest = rest.replace(normalise_label(longer), " ")
         if normalise_label(name) in rest:
-            kept.append(name)
-    return kept
+            longest.append(name)
+    return longest

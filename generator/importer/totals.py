@@ -1,4 +1,4 @@
-"""Totals: what a sheet adds up for itself is compared with its rows, and then left out."""
+"""Compares a sheet's total rows with its records; the totals themselves are not imported."""
 
 from __future__ import annotations
 
@@ -10,14 +10,14 @@ from decimal import Decimal
 from generator.model.item import Field
 
 _ZERO = Decimal(0)
-_FROM_BEFORE = re.compile("累计|承|接上|接前")
+_CUMULATIVE = re.compile("累计|承|接上|接前")
 _NOT_ADDED = re.compile("标准|单价|比例|率$|年限|月数")
-_STANDING = ("balance", "closing", "opening")
+_BALANCE_ROLES = ("balance", "closing", "opening")
 
 
 @dataclass(frozen=True, slots=True)
 class TotalMismatch:
-    """A total that is not that of its rows: in ``column``, what is ``stated`` and what the rows come to."""
+    """A ``stated`` total of ``column`` that differs from the ``counted`` sum of its rows."""
 
     column: str
     stated: Decimal
@@ -40,7 +40,7 @@ class RunningTotals:
     series: dict[str, dict[tuple[str, ...], Decimal]] = field(default_factory=dict)
 
     def add(self, amounts: Mapping[str, Decimal], series: tuple[str, ...], group: str = "") -> None:
-        """Add a record's amounts; ``series`` is the account that it belongs to, ``group`` whose it is."""
+        """Add the amounts of a record that belongs to the account ``series`` and to ``group``."""
         if group != self.group:
             self.group = group
             self.of_group.clear()
@@ -52,40 +52,40 @@ class RunningTotals:
 
     def compare(self, word: str, stated: Mapping[str, Decimal]) -> tuple[list[TotalMismatch], bool]:
         """Return where a total differs from the rows, and whether it could be checked at all."""
-        if _FROM_BEFORE.search(word):
-            is_known = all(self._fits(name, amount) for name, amount in stated.items())
-            if not is_known and not self.all:
+        if _CUMULATIVE.search(word):
+            is_checked = all(self._fits(name, amount) for name, amount in stated.items())
+            if not is_checked and not self.all:
                 self.carried.update(stated)
-            self._begin(word)
-            return [], is_known
+            self._start_section(word)
+            return [], is_checked
         if not self.all:
             # Some forms have their total on top.
             return [], False
-        found = [
-            TotalMismatch(name, amount, self._expected(name), self._stands(name))
+        mismatches = [
+            TotalMismatch(name, amount, self._expected(name), self._is_balance(name))
             for name, amount in stated.items()
             if not self._fits(name, amount) and not _NOT_ADDED.search(name)
         ]
-        self._begin(word)
-        return found, True
+        self._start_section(word)
+        return mismatches, True
 
-    def _begin(self, word: str) -> None:
+    def _start_section(self, word: str) -> None:
         self.section.clear()
         if "小计" not in word:
             self.larger.clear()
 
-    def _stands(self, name: str) -> bool:
-        return self.fields[name].role in _STANDING
+    def _is_balance(self, name: str) -> bool:
+        return self.fields[name].role in _BALANCE_ROLES
 
     def _expected(self, name: str) -> Decimal:
-        sums = self.last if self._stands(name) else self.section or self.larger or self.all
+        sums = self.last if self._is_balance(name) else self.section or self.larger or self.all
         return sums.get(name, _ZERO)
 
     def _fits(self, name: str, amount: Decimal) -> bool:
         carried = self.carried.get(name, _ZERO)
         candidates = [sums.get(name, _ZERO) for sums in (self.section, self.larger, self.all, self.of_group)]
         candidates += [candidate + carried for candidate in candidates]
-        if self._stands(name):
+        if self._is_balance(name):
             candidates += [self.last.get(name, _ZERO), sum(self.series.get(name, {}).values(), _ZERO)]
         return amount in candidates
 

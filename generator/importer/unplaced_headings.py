@@ -1,4 +1,4 @@
-"""Unplaced headings: whether a heading that nobody knows is asked about or left out."""
+"""Decides whether an unknown heading needs the clerk's answer or its column is left out."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ def unplaced_heading(
     speaker: FindingFactory,
     taken: Collection[str],
 ) -> CellFinding:
-    """Ask about a heading while a column is missing that it may be; else say that it is left out."""
+    """Return a question if the heading may be that of a missing column, else a note that it is left out."""
     heading = speaker.heading(label.text, vocabulary.schema)
     row = table.heading.row + table.heading.depth - 1
     free = [c for c in vocabulary.schema.fields if c.name not in taken and not is_serial(c)]
@@ -46,7 +46,7 @@ def unplaced_heading(
 
 
 def _may_be(column: Field, *, is_number: bool, is_ledger: bool) -> bool:
-    """Return whether a heading that nobody knows may be that of a column which the sheet seems to lack."""
+    """Return whether an unknown heading may stand for the missing ``column``."""
     if column.is_numeric:
         return is_number and (column.is_required or (is_ledger and column.role in _MONEY))
     return column.is_required and not column.constraints.get("enum") and not is_number

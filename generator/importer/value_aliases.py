@@ -1,4 +1,4 @@
-"""Value aliases: how clerks write the words that a column allows, where it can mean only that one."""
+"""The unambiguous spellings that clerks use for the values of enum columns."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from generator.model.item import DisclosureItem, TableSchema
 from generator.readers.header_names import ColumnMapping
 from generator.readers.normalise_label import normalise_label
 
-# The word that schemas use → what stands for it on forms.
+# The value in the schemas → its spellings on forms.
 _SPELLINGS: Mapping[str, tuple[str, ...]] = {
     "村委会": ("村民委员会", "村委"),
     "村集体": (
@@ -94,7 +94,7 @@ _SPELLINGS: Mapping[str, tuple[str, ...]] = {
 
 
 def suggested_words(item: DisclosureItem) -> dict[str, str]:
-    """Return the words that tell one category alone, be it on the side of income or of expense."""
+    """Return the category of each keyword that belongs to only one, across income and expense."""
     found: dict[str, set[str]] = {}
     for kinds in item.suggested.values():
         for kind, words in kinds.items():
@@ -106,9 +106,9 @@ def suggested_words(item: DisclosureItem) -> dict[str, str]:
 def spellings_for(
     schema: TableSchema, confirmed: ColumnMapping, renamed: Mapping[str, str]
 ) -> dict[tuple[str, str], str]:
-    """Return for each column with a closed list the other spellings of its words.
+    """Return the enum value for each column name and alternative spelling.
 
-    ``renamed`` are accounts by the name they once had. What a clerk confirmed goes before all.
+    ``renamed`` gives accounts by their former names. A clerk's confirmed spellings take precedence.
     """
     found: dict[tuple[str, str], str] = {}
     for column in schema.fields:

@@ -1,4 +1,4 @@
-"""Workbooks of old (.xls, and .et when it is one): sheets read through xlrd."""
+"""Reads the sheets of binary workbooks (.xls, and .et in that format) through xlrd."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ from generator.readers.grid import (
     unseen_zero,
 )
 
-# The places of white in the palette.
+# The indexes of white in the palette.
 _WHITE = (1, 9)
 _SECONDS = 24 * 60 * 60
 
@@ -82,7 +82,7 @@ def _grid(book: Any, index: int) -> Grid:
 def _cell(cell: Any, book: Any) -> Cell:
     match cell.ctype:
         case xlrd.XL_CELL_TEXT:
-            # Only a formula leaves a text of nothing: its result was never saved.
+            # Only a formula whose result was never saved leaves an empty text.
             return (
                 formatted_cell(text_cell(cell.value), _format_of(cell, book))
                 if cell.value

@@ -1,4 +1,4 @@
-"""XLSX details: what an .xlsx holds besides values, read in one stream that is bounded."""
+"""Streams what an .xlsx holds besides values (hidden rows, merges, formats), within the cell limit."""
 
 from __future__ import annotations
 
@@ -27,9 +27,9 @@ _COUNTS_FROM_1904 = re.compile(rb"""\sdate1904\s*=\s*["'](?:1|true)["']""")
 
 @dataclass(slots=True)
 class SheetStructure(SheetDetails):
-    """What calamine does not tell of a sheet; rows and columns are counted from 0.
+    """The details of a sheet that calamine does not report; rows and columns count from 0.
 
-    ``formats`` are those of cells that do not show what they hold: with a unit, scaled, rounded, hidden.
+    ``formats`` has the number formats that change what a cell shows: by a unit, a scale, rounding or hiding.
     """
 
     uncounted: set[tuple[int, int]] = field(default_factory=set)
@@ -41,7 +41,7 @@ class SheetStructure(SheetDetails):
 
 @dataclass(frozen=True, slots=True)
 class WorkbookStructure:
-    """What calamine does not tell of a workbook."""
+    """The details of a workbook that calamine does not report."""
 
     sheets: tuple[SheetStructure, ...]
     counts_from_1904: bool
@@ -63,7 +63,7 @@ def read_structure(parts: Mapping[str, bytes]) -> WorkbookStructure:
 
 
 class _SheetReader:
-    """Streams one sheet: cell by cell it keeps only what is unusual."""
+    """Streams one sheet and records only its unusual cells."""
 
     def __init__(self, sheet: SheetStructure, styles: Styles, struck_texts: frozenset[str]) -> None:
         self._sheet = sheet
@@ -131,24 +131,24 @@ class _SheetReader:
             self._end_cell()
 
     def _end_cell(self) -> None:
-        sheet, here = self._sheet, (self._row, self._column)
+        sheet, position = self._sheet, (self._row, self._column)
         self._last_row = max(self._last_row, self._row)
         self._last_column = max(self._last_column, self._column)
         sheet.count_cells(1, self._last_row + 1, self._last_column + 1)
         if self._has_formula and self._value == "" and self._type != "str":
-            sheet.uncounted.add(here)
+            sheet.uncounted.add(position)
         elif self._type == "e":
-            sheet.errors[here] = self._value
+            sheet.errors[position] = self._value
         elif self._type == "n" and len(self._value.strip("-").split(".")[0]) > 15 and "E" not in self._value:
-            sheet.long_numbers.add(here)
-        elif self._type != "b" and not self._shows_itself():
-            sheet.formats[here] = self._style.code
+            sheet.long_numbers.add(position)
+        elif self._type != "b" and not self._shows_full_value():
+            sheet.formats[position] = self._style.code
         if self._is_struck or (self._type == "s" and self._value in self._struck_texts):
-            sheet.struck.add(here)
+            sheet.struck.add(position)
         if self._style.is_white or (self._type in _TEXTS and self._style.code.endswith(";;;")):
-            sheet.unseen.add(here)
+            sheet.unseen.add(position)
 
-    def _shows_itself(self) -> bool:
+    def _shows_full_value(self) -> bool:
         """Return whether the cell shows all that it holds."""
         code = self._style.code
         if self._type != "n":

@@ -1,4 +1,4 @@
-"""Workbooks of today (.xlsx, .xlsm, and .et when it is one): the only door to calamine."""
+"""Reads the values of XML workbooks (.xlsx, .xlsm, and .et in that format); the only door to calamine."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ from generator.readers.grid import (
 
 
 def read_grids(parts: Mapping[str, bytes], structure: WorkbookStructure) -> tuple[Grid, ...]:
-    """Return the sheets of the workbook with these ``parts``, whose ``structure`` was found fit to be read.
+    """Return the sheets of a workbook whose ``structure`` has passed the size limits.
 
     Raises UnpackError.
     """
@@ -52,15 +52,15 @@ def _values(book: CalamineWorkbook, index: int) -> list[list[Any]]:
 
 def _grid(values: list[list[Any]], sheet: SheetStructure, structure: WorkbookStructure) -> Grid:
     rows = [list(map(_cell, row)) for row in values]
-    marked: dict[tuple[int, int], Cell] = dict.fromkeys(sheet.uncounted, NOT_CALCULATED)
-    marked |= dict.fromkeys(sheet.long_numbers, TRUNCATED)
-    marked |= {place: Cell(Kind.ERROR, text) for place, text in sheet.errors.items()}
-    width = max([len(row) for row in rows[:1]] + [column + 1 for _row, column in marked], default=0)
-    height = max([len(rows)] + [row + 1 for row, _column in marked])
+    special_cells: dict[tuple[int, int], Cell] = dict.fromkeys(sheet.uncounted, NOT_CALCULATED)
+    special_cells |= dict.fromkeys(sheet.long_numbers, TRUNCATED)
+    special_cells |= {place: Cell(Kind.ERROR, text) for place, text in sheet.errors.items()}
+    width = max([len(row) for row in rows[:1]] + [column + 1 for _row, column in special_cells], default=0)
+    height = max([len(rows)] + [row + 1 for row, _column in special_cells])
     rows.extend([] for _missing in range(height - len(rows)))
     for row in rows:
         row.extend([BLANK] * (width - len(row)))
-    for (line, column), cell in marked.items():
+    for (line, column), cell in special_cells.items():
         rows[line][column] = cell
     for (line, column), code in sheet.formats.items():
         rows[line][column] = formatted_cell(rows[line][column], code)

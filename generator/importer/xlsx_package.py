@@ -1,4 +1,4 @@
-"""XLSX package: the parts of an .xlsx under the names that every reader looks for."""
+"""Moves the parts of an .xlsx to the standard paths at which readers look for them."""
 
 from __future__ import annotations
 
@@ -10,23 +10,23 @@ from collections.abc import Mapping
 from generator.privacy.extractors.xlsx_parts import MAIN, read_relations
 from generator.privacy.extractors.xml_parts import parse_xml
 
-# What the relations of a workbook call the parts that are looked for by name.
-_NAMED = {"styles": "xl/styles.xml", "sharedStrings": "xl/sharedStrings.xml"}
+# By relation type, the parts that readers open by a fixed path.
+_STANDARD_PATHS = {"styles": "xl/styles.xml", "sharedStrings": "xl/sharedStrings.xml"}
 
 
 def usual_parts(parts: Mapping[str, bytes]) -> Mapping[str, bytes]:
-    """Return the parts of a workbook where they usually are; those of any other document as they are.
+    """Return the parts of a workbook under their standard paths; those of other documents unchanged.
 
     Some programs call the main part workbook2.xml, or use no folder; Excel opens both.
     """
-    main = _by_kind(parts, "").get("officeDocument", MAIN)
+    main = _related_paths(parts, "").get("officeDocument", MAIN)
     if MAIN in parts or main not in parts or "sheet" not in _content_type(parts, main):
         return parts
     folder, name = posixpath.split(main)
     moved = {_below_xl(path, folder): content for path, content in parts.items()}
-    for kind, path in _by_kind(parts, main).items():
-        if kind in _NAMED and path in parts:
-            moved[_NAMED[kind]] = parts[path]
+    for kind, path in _related_paths(parts, main).items():
+        if kind in _STANDARD_PATHS and path in parts:
+            moved[_STANDARD_PATHS[kind]] = parts[path]
     moved[MAIN] = parts[main]
     moved["xl/_rels/workbook.xml.rels"] = parts.get(posixpath.join(folder, "_rels", f"{name}.rels"), b"")
     return moved
@@ -41,7 +41,7 @@ def packed(parts: Mapping[str, bytes]) -> bytes:
     return buffer.getvalue()
 
 
-def _by_kind(parts: Mapping[str, bytes], part: str) -> dict[str, str]:
+def _related_paths(parts: Mapping[str, bytes], part: str) -> dict[str, str]:
     return dict(read_relations(parts, part).values())
 
 
@@ -52,7 +52,7 @@ def _below_xl(name: str, folder: str) -> str:
 
 
 def _content_type(parts: Mapping[str, bytes], part: str) -> str:
-    """Return what the package says that a part is; a package that does not say may be a workbook."""
+    """Return the declared content type of a part; an undeclared part may be a workbook."""
     found: list[str] = []
 
     def start(_name: str, attributes: dict[str, str]) -> None:

@@ -1,4 +1,4 @@
-"""Styles of an .xlsx: how the cells of each style show their numbers, and which are struck out or unseen."""
+"""Reads the cell styles of an .xlsx: number formats, strikethrough and white text."""
 
 from __future__ import annotations
 
@@ -8,8 +8,8 @@ from dataclasses import dataclass
 
 from generator.privacy.extractors.xml_parts import parse_xml
 
-# Formats that a workbook means by their number alone. Of those of dates, which calamine knows, only the ones
-# without a year: in Chinese versions they show 3月5日.
+# Built-in formats, which a workbook names by number alone. Calamine knows the date formats, so only those
+# without a year are listed: Chinese versions show them as 3月5日.
 _BUILT_IN = {
     "1": "0",
     "2": "0.00",
@@ -29,7 +29,7 @@ _WHITE = re.compile(r"(?:FF)?FFFFFF", re.IGNORECASE)
 
 @dataclass(frozen=True, slots=True)
 class CellStyle:
-    """What the cells of one style have in common: the format of their numbers, and how they are written."""
+    """The number format and font effects of one cell style."""
 
     code: str = "General"
     is_struck: bool = False
@@ -50,7 +50,7 @@ class Styles:
         self._rules = 0
 
     def start(self, name: str, attributes: dict[str, str]) -> None:
-        """Take in an element."""
+        """Handle an opening tag."""
         path = self._path
         path.append(name)
         if name == "numFmt":
@@ -73,15 +73,15 @@ class Styles:
             self._filled[-1] = not _is_white(attributes)
 
     def end(self, _name: str) -> None:
-        """Leave an element."""
+        """Handle a closing tag."""
         self._path.pop()
 
     def _style(self, attributes: dict[str, str]) -> CellStyle:
         font, fill = attributes.get("fontId", "0"), attributes.get("fillId", "0")
         return CellStyle(
             self._codes.get(attributes.get("numFmtId", "0"), "General"),
-            _at(self._struck, font),
-            _at(self._white, font) and not _at(self._filled, fill),
+            _flag_at(self._struck, font),
+            _flag_at(self._white, font) and not _flag_at(self._filled, fill),
         )
 
 
@@ -93,7 +93,7 @@ class RichTexts:
         self._number = -1
 
     def start(self, name: str, attributes: dict[str, str]) -> None:
-        """Take in an element."""
+        """Handle an opening tag."""
         if name == "si":
             self._number += 1
         elif name == "strike" and is_on(attributes):
@@ -111,7 +111,7 @@ def read_styles(parts: Mapping[str, bytes]) -> tuple[Styles, frozenset[str]]:
 
 
 def is_on(attributes: dict[str, str]) -> bool:
-    """Return whether a property that is there is not switched off."""
+    """Return whether a boolean element is true, which it is by default."""
     return attributes.get("val", "1") not in ("0", "false")
 
 
@@ -121,5 +121,5 @@ def _is_white(color: dict[str, str]) -> bool:
     return color.get("theme") == "0" and not float(color.get("tint", "0"))
 
 
-def _at(marks: list[bool], number: str) -> bool:
-    return number.isdecimal() and int(number) < len(marks) and marks[int(number)]
+def _flag_at(flags: list[bool], number: str) -> bool:
+    return number.isdecimal() and int(number) < len(flags) and flags[int(number)]

@@ -1,4 +1,4 @@
-"""Find lines: what a model marks as text, pixel by pixel, becomes stretches with a place and a direction."""
+"""Groups the pixels that the detection model marks as text into stretches with a box and a direction."""
 
 from __future__ import annotations
 
@@ -10,11 +10,11 @@ from numpy.typing import NDArray
 
 from generator.ocr.text_lines import Box
 
-_IS_TEXT, _IS_LINE = 0.3, 0.5
-# The model marks the middle of a line alone: by so much of area and outline the box is larger.
+_PIXEL_THRESHOLD, _LINE_THRESHOLD = 0.3, 0.5
+# The model marks only the core of a line: each box grows by this factor times area over perimeter.
 _GROWTH = 1.6
-_LEAST, _MOST = 3, 3_000
-_LONG = 4
+_MIN_SIDE, _MAX_STRETCHES = 3, 3_000
+_MIN_ASPECT = 4
 Numbers = NDArray[np.float64]
 
 
@@ -22,8 +22,8 @@ Numbers = NDArray[np.float64]
 class Stretches:
     """Connected stretches of text on a map of ``width`` and ``height``, as their runs of pixels row by row.
 
-    ``slant`` is how far lines go down to the right, in radians; ``stands`` tells that they run from top to
-    bottom.
+    ``slant`` is the angle by which lines descend to the right, in radians; ``stands`` is
+    set for vertical lines.
     """
 
     owner: NDArray[np.int64]
@@ -36,7 +36,7 @@ class Stretches:
     stands: bool
 
     def upside_down(self) -> Stretches:
-        """Return the same stretches in the picture that stands on its head."""
+        """Return the stretches rotated by 180 degrees."""
         rows, starts, ends = self.height - 1 - self.rows, self.width - self.ends, self.width - self.starts
         return replace(self, rows=rows, starts=starts, ends=ends)
 
@@ -44,40 +44,40 @@ class Stretches:
         """Return the box of each stretch in a picture of ``size`` that was turned by ``slant``."""
         if not len(self.owner):
             return []
-        across, down = size[0] / self.width, size[1] / self.height
+        scale_x, scale_y = size[0] / self.width, size[1] / self.height
         count = int(self.owner.max()) + 1
         lefts, tops = np.full(count, np.inf), np.full(count, np.inf)
         rights, bottoms = np.full(count, -np.inf), np.full(count, -np.inf)
         cosine, sine = math.cos(slant), math.sin(slant)
         for xs in (self.starts, self.ends):
             for ys in (self.rows, self.rows + 1):
-                x, y = xs * across - size[0] / 2, ys * down - size[1] / 2
+                x, y = xs * scale_x - size[0] / 2, ys * scale_y - size[1] / 2
                 turned_x = x * cosine + y * sine + straight[0] / 2
                 turned_y = y * cosine - x * sine + straight[1] / 2
                 np.minimum.at(lefts, self.owner, turned_x)
                 np.maximum.at(rights, self.owner, turned_x)
                 np.minimum.at(tops, self.owner, turned_y)
                 np.maximum.at(bottoms, self.owner, turned_y)
-        found = []
+        boxes = []
         for left, top, right, bottom in zip(lefts, tops, rights, bottoms, strict=True):
-            wide, high = right - left, bottom - top
-            more = wide * high * _GROWTH / (2 * (wide + high))
+            width, height = right - left, bottom - top
+            margin = width * height * _GROWTH / (2 * (width + height))
             box = Box(
-                max(0.0, float(left - more)),
-                max(0.0, float(top - more)),
-                min(float(straight[0]), float(right + more)),
-                min(float(straight[1]), float(bottom + more)),
+                max(0.0, float(left - margin)),
+                max(0.0, float(top - margin)),
+                min(float(straight[0]), float(right + margin)),
+                min(float(straight[1]), float(bottom + margin)),
             )
-            if box.width >= _LEAST and box.height >= _LEAST:
-                found.append(box)
-        return found
+            if box.width >= _MIN_SIDE and box.height >= _MIN_SIDE:
+                boxes.append(box)
+        return boxes
 
 
 def find_stretches(likely: NDArray[np.float32]) -> Stretches:
     """Return the stretches of text in a map of how likely each pixel is text."""
     height, width = likely.shape
     is_text = np.zeros((height, width + 2), np.int8)
-    is_text[:, 1:-1] = likely > _IS_TEXT
+    is_text[:, 1:-1] = likely > _PIXEL_THRESHOLD
     edges = np.diff(is_text, axis=1)
     rows, starts = np.nonzero(edges == 1)
     _rows, ends = np.nonzero(edges == -1)
@@ -85,15 +85,15 @@ def find_stretches(likely: NDArray[np.float32]) -> Stretches:
     sums = np.concatenate((np.zeros((height, 1)), np.cumsum(likely, axis=1, dtype=np.float64)), axis=1)
     area = np.bincount(owner, ends - starts)
     mean = np.bincount(owner, sums[rows, ends] - sums[rows, starts]) / np.maximum(area, 1)
-    kept = (mean >= _IS_LINE) & (area >= _LEAST * _LEAST)
-    if kept.sum() > _MOST:
-        kept &= area >= np.sort(area[kept])[-_MOST]
-    numbers = np.cumsum(kept) - 1
-    runs = kept[owner] if len(owner) else np.zeros(0, bool)
+    is_line = (mean >= _LINE_THRESHOLD) & (area >= _MIN_SIDE * _MIN_SIDE)
+    if is_line.sum() > _MAX_STRETCHES:
+        is_line &= area >= np.sort(area[is_line])[-_MAX_STRETCHES]
+    numbers = np.cumsum(is_line) - 1
+    runs = is_line[owner] if len(owner) else np.zeros(0, bool)
     owner, rows, starts, ends = numbers[owner[runs]], rows[runs], starts[runs], ends[runs]
-    slant, stands = _direction(owner, rows, starts, ends)
+    slant, is_vertical = _direction(owner, rows, starts, ends)
     return Stretches(
-        owner, rows.astype(float), starts.astype(float), ends.astype(float), width, height, slant, stands
+        owner, rows.astype(float), starts.astype(float), ends.astype(float), width, height, slant, is_vertical
     )
 
 
@@ -125,26 +125,32 @@ def _connected(
 def _direction(
     owner: NDArray[np.int64], rows: NDArray[np.int64], starts: NDArray[np.int64], ends: NDArray[np.int64]
 ) -> tuple[float, bool]:
-    """Return how lines lie: the middle one of their own directions, the long ones weighing more."""
+    """Return the median slant of the lines, weighted by length, and whether most lines are vertical."""
     if not len(owner):
         return 0.0, False
-    long = (ends - starts).astype(float)
+    lengths = (ends - starts).astype(float)
     middle = (starts + ends - 1) / 2
-    area = np.bincount(owner, long)
-    x, y = np.bincount(owner, long * middle) / area, np.bincount(owner, long * rows) / area
-    across = np.bincount(owner, long * (middle**2 + (long**2 - 1) / 12)) / area - x**2 + 1e-6
-    down = np.bincount(owner, long * rows.astype(float) ** 2) / area - y**2 + 1e-6
-    both = np.bincount(owner, long * middle * rows) / area - x * y
-    spread = np.sqrt((across - down) ** 2 + 4 * both**2)
-    larger, smaller = (across + down + spread) / 2, np.maximum((across + down - spread) / 2, 1e-6)
-    is_long = larger > _LONG**2 * smaller
+    area = np.bincount(owner, lengths)
+    x, y = np.bincount(owner, lengths * middle) / area, np.bincount(owner, lengths * rows) / area
+    variance_x = np.bincount(owner, lengths * (middle**2 + (lengths**2 - 1) / 12)) / area - x**2 + 1e-6
+    variance_y = np.bincount(owner, lengths * rows.astype(float) ** 2) / area - y**2 + 1e-6
+    covariance = np.bincount(owner, lengths * middle * rows) / area - x * y
+    spread = np.sqrt((variance_x - variance_y) ** 2 + 4 * covariance**2)
+    larger, smaller = (
+        (variance_x + variance_y + spread) / 2,
+        np.maximum((variance_x + variance_y - spread) / 2, 1e-6),
+    )
+    is_long = larger > _MIN_ASPECT**2 * smaller
     if not is_long.any():
         return 0.0, False
-    angles, weights = np.arctan2(2 * both, across - down)[is_long] / 2, np.sqrt(larger[is_long])
-    stands = bool(weights[np.abs(angles) > math.pi / 4].sum() > weights.sum() / 2)
-    lying = np.abs(angles) <= math.pi / 4
-    if stands or not lying.any():
-        return 0.0, stands
-    order = np.argsort(angles[lying])
-    total = np.cumsum(weights[lying][order])
-    return float(angles[lying][order][np.searchsorted(total, total[-1] / 2)]), False
+    angles, weights = (
+        np.arctan2(2 * covariance, variance_x - variance_y)[is_long] / 2,
+        np.sqrt(larger[is_long]),
+    )
+    is_vertical = bool(weights[np.abs(angles) > math.pi / 4].sum() > weights.sum() / 2)
+    is_horizontal = np.abs(angles) <= math.pi / 4
+    if is_vertical or not is_horizontal.any():
+        return 0.0, is_vertical
+    order = np.argsort(angles[is_horizontal])
+    total = np.cumsum(weights[is_horizontal][order])
+    return float(angles[is_horizontal][order][np.searchsorted(total, total[-1] / 2)]), False

@@ -1,4 +1,4 @@
-"""Read text: finds the lines of text in a picture and reads them, with two models of the PP-OCR family.
+"""Detects and recognises the lines of text in a picture, with two models of the PP-OCR family.
 
 The whole picture is straightened by one angle, that of its longest lines, so every line is an upright box.
 """
@@ -22,13 +22,13 @@ Pixels = NDArray[np.float32]
 # How the models were trained: sides in multiples of 32, lines 48 pixels high.
 _STEP, _LINE_HEIGHT, _WIDEST, _NARROWEST = 32, 48, 2_400, 48
 _LEAST_SIDE, _LONGEST_SIDE = 640, 1_280
-_BAND, _SEAM = 256, 64
+_BAND, _OVERLAP = 256, 64
 _STRAIGHT = math.radians(0.15)
-_UNSURE, _SAMPLES = 0.85, 4
-_BATCH, _ALIKE = 2, 1.15
-# Memory is taken as it is asked for: doubled each time, it would be more than 300 MB.
+_MIN_CONFIDENCE, _SAMPLES = 0.85, 4
+_BATCH, _BATCH_WIDTH_RATIO = 2, 1.15
+# Grow the memory arena only as requested: doubling it each time would take more than 300 MB.
 _PROVIDERS = [("CPUExecutionProvider", {"arena_extend_strategy": "kSameAsRequested"})]
-# By so much red is stronger than green in the ink of a stamp, and such a share of a page it covers.
+# In a stamp's ink red exceeds green by this much, and a stamp covers at least this share of a page.
 _RED, _STAMPED = 40, 0.002
 _WHITE = (255, 255, 255)
 
@@ -39,7 +39,7 @@ class TextReader:
     def __init__(self, finder: Path, reader: Path, threads: int = 1) -> None:
         options = onnx.SessionOptions()
         options.intra_op_num_threads, options.inter_op_num_threads = threads, 1
-        options.enable_mem_pattern = False  # it would remember one for each length of line
+        options.enable_mem_pattern = False  # the runtime would keep a pattern for each line length
         options.log_severity_level = 4
         self._finder, self._reader = (
             onnx.InferenceSession(str(path), options, providers=_PROVIDERS) for path in (finder, reader)
@@ -50,20 +50,20 @@ class TextReader:
     def read(self, picture: Image.Image) -> PictureText:
         """Return the lines of text in an RGB picture, from top to bottom, however it is turned.
 
-        What stamps cover is read through them: red ink is looked at by itself.
+        Red ink is read separately, so that text under a stamp stays readable.
         """
         width, height = picture.size
         quarters = 0
-        found = self._find(without_red(picture))
-        if found.stands:
+        stretches = self._find(without_red(picture))
+        if stretches.stands:
             picture, quarters = picture.transpose(Image.Transpose.ROTATE_90), 1
-            found = self._find(without_red(picture))
-        if self._is_upside_down(picture, found):
+            stretches = self._find(without_red(picture))
+        if self._is_upside_down(picture, stretches):
             picture, quarters = picture.transpose(Image.Transpose.ROTATE_180), quarters + 2
-            found = found.upside_down()
-        slant = found.slant if abs(found.slant) > _STRAIGHT else 0.0
+            stretches = stretches.upside_down()
+        slant = stretches.slant if abs(stretches.slant) > _STRAIGHT else 0.0
         straight = _straightened(picture, slant)
-        boxes = found.boxes(picture.size, straight.size, slant)
+        boxes = stretches.boxes(picture.size, straight.size, slant)
         black = without_red(straight)
         lines = list(self._read_boxes(black, boxes))
         if black is not straight:
@@ -79,42 +79,42 @@ class TextReader:
         scale = min(max(1.0, _LEAST_SIDE / least), _LONGEST_SIDE / longest)
         size = tuple(max(_STEP, round(side * scale / _STEP) * _STEP) for side in picture.size)
         small = picture.resize((size[0], size[1]), Image.Resampling.BILINEAR)
-        likely = np.zeros((size[1], size[0]), np.float32)
+        probabilities = np.zeros((size[1], size[0]), np.float32)
         # Band by band: a whole page at once would take three times the memory.
         for top in range(0, size[1], _BAND):
-            first, last = max(0, top - _SEAM), min(size[1], top + _BAND + _SEAM)
+            first, last = max(0, top - _OVERLAP), min(size[1], top + _BAND + _OVERLAP)
             pixels = _pixels(small.crop((0, first, size[0], last)))
-            (answer,) = self._finder.run(None, {"x": pixels[None]})
-            likely[top : top + _BAND] = answer[0, 0, top - first : top - first + _BAND]
-        return find_stretches(likely)
+            (output,) = self._finder.run(None, {"x": pixels[None]})
+            probabilities[top : top + _BAND] = output[0, 0, top - first : top - first + _BAND]
+        return find_stretches(probabilities)
 
-    def _is_upside_down(self, picture: Image.Image, found: Stretches) -> bool:
-        """Return whether the longest lines are read better when the picture stands on its head."""
-        boxes = found.boxes(picture.size, picture.size, 0.0)
+    def _is_upside_down(self, picture: Image.Image, stretches: Stretches) -> bool:
+        """Return whether the longest lines are read with more confidence after a rotation by 180 degrees."""
+        boxes = stretches.boxes(picture.size, picture.size, 0.0)
         longest = sorted(boxes, key=lambda box: -box.width)[:_SAMPLES]
         pieces = [_piece(picture, box) for box in longest]
         upright = [_mean(self._read_pieces([piece])[0][2]) for piece in pieces]
-        if not upright or sum(upright) / len(upright) >= _UNSURE:
+        if not upright or sum(upright) / len(upright) >= _MIN_CONFIDENCE:
             return False
         turned = (piece.transpose(Image.Transpose.ROTATE_180) for piece in pieces)
         return sum(_mean(self._read_pieces([piece])[0][2]) for piece in turned) > sum(upright)
 
     def _read_boxes(self, straight: Image.Image, boxes: Sequence[Box]) -> Iterator[TextLine]:
-        """Yield what stands in each box; those of like width are read together."""
+        """Yield the text in each box; boxes of similar width are read in one batch."""
         ordered = sorted(boxes, key=lambda box: box.width / box.height)
         start = 0
         while start < len(ordered):
             first = ordered[start]
             end = start + 1
             while end < min(len(ordered), start + _BATCH) and (
-                ordered[end].width / ordered[end].height < _ALIKE * first.width / first.height
+                ordered[end].width / ordered[end].height < _BATCH_WIDTH_RATIO * first.width / first.height
             ):
                 end += 1
-            some = ordered[start:end]
-            answers = self._read_pieces([_piece(straight, box) for box in some])
-            for box, (text, marks, sure) in zip(some, answers, strict=True):
-                places = tuple(box.left + mark * box.height / _LINE_HEIGHT for mark in marks)
-                yield TextLine(text, box, places, tuple(sure))
+            batch = ordered[start:end]
+            answers = self._read_pieces([_piece(straight, box) for box in batch])
+            for box, (text, centres, confidences) in zip(batch, answers, strict=True):
+                places = tuple(box.left + centre * box.height / _LINE_HEIGHT for centre in centres)
+                yield TextLine(text, box, places, tuple(confidences))
             start = end
 
     def _read_pieces(self, pieces: Sequence[Image.Image]) -> list[tuple[str, list[float], list[float]]]:
@@ -122,11 +122,11 @@ class TextReader:
         block = np.zeros((len(pieces), 3, _LINE_HEIGHT, width), np.float32)
         for number, piece in enumerate(pieces):
             block[number, :, :, : piece.width] = _pixels(piece)
-        (answer,) = self._reader.run(None, {"x": block})
-        return [self._decoded(steps, width / len(steps)) for steps in answer]
+        (output,) = self._reader.run(None, {"x": block})
+        return [self._decoded(steps, width / len(steps)) for steps in output]
 
     def _decoded(self, steps: Pixels, step: float) -> tuple[str, list[float], list[float]]:
-        """Return the text that the steps of a line spell: what stays the same is one letter, 0 is none."""
+        """Return text, character centres and confidences by CTC decoding: repeats merge, 0 is blank."""
         best = steps.argmax(axis=1)
         chosen = np.flatnonzero((best != 0) & np.concatenate(([True], best[1:] != best[:-1])))
         text = "".join(self._letters[index] for index in best[chosen])
@@ -134,11 +134,11 @@ class TextReader:
 
 
 def without_red(picture: Image.Image) -> Image.Image:
-    """Return a picture as it is without the red ink of stamps; the same one where there is none."""
+    """Return a picture without the red ink of stamps; the same object if it has no stamp."""
     red, green, _blue = (np.asarray(part, np.int16) for part in picture.reduce(4).split())
     if np.mean(red - green > _RED) < _STAMPED:
         return picture
-    # In red light a stamp is all but white, and what is left of it is made as light as the paper around it.
+    # A stamp is almost white in the red channel; lighten its remains to match the paper.
     faint = ImageChops.subtract(picture.getchannel("R"), picture.getchannel("G"), scale=4)
     light = ImageChops.add(picture.getchannel("R"), faint)
     return Image.merge("RGB", (light, light, light))
@@ -150,12 +150,12 @@ def _straightened(picture: Image.Image, slant: float) -> Image.Image:
     return picture.rotate(math.degrees(slant), Image.Resampling.BICUBIC, expand=True, fillcolor=_WHITE)
 
 
-def _mean(sure: Sequence[float]) -> float:
-    return sum(sure) / len(sure) if sure else 0.0
+def _mean(confidences: Sequence[float]) -> float:
+    return sum(confidences) / len(confidences) if confidences else 0.0
 
 
 def _piece(straight: Image.Image, box: Box) -> Image.Image:
-    """Return what stands in a box, as high as the reader wants it."""
+    """Return the crop of a box, scaled to the height that the recognition model takes."""
     width = round(box.width / box.height * _LINE_HEIGHT)
     size = (min(_WIDEST, max(_NARROWEST, width)), _LINE_HEIGHT)
     return straight.resize(

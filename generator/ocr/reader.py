@@ -1,7 +1,7 @@
-"""Reader: whether this machine can read the text in pictures, and what it has read before.
+"""Reads the text in pictures where this machine can, and caches the results.
 
-That takes the extra ``ocr`` and a folder with two models. Without them nothing is read, and whoever looks
-through pictures says so. Nothing is ever fetched.
+OCR needs the extra ``ocr`` and a folder with two models. Without them no picture is read, and callers report
+that. Nothing is ever downloaded.
 """
 
 from __future__ import annotations
@@ -39,19 +39,19 @@ _FINDER, _READER = "*det*.onnx", "*rec*.onnx"
 _FORMATS = ("JPEG", "PNG", "WEBP", "TIFF", "GIF", "BMP", "AVIF")
 _PIXEL_LIMIT = 90_000_000
 _LONGEST_SIDE = 3_000
-_REMEMBERED = 40
+_CACHED_PICTURES = 40
 
 
 class PictureUnreadableError(Exception):
-    """A picture that cannot be read: damaged, or of more pixels than are unpacked (``is_too_large``)."""
+    """A picture is damaged, or exceeds the pixel limit (``is_too_large``)."""
 
     def __init__(self, *, is_too_large: bool) -> None:
         super().__init__("too large" if is_too_large else "damaged")
         self.is_too_large = is_too_large
 
 
-class _Memory:
-    """What this process knows: the county's folder of models, and the pictures it read last."""
+class _OcrState:
+    """The state of this process: the county's folder of models, and the most recent results."""
 
     folder: Path | None = None
     read: OrderedDict[str, PictureText] = OrderedDict()  # noqa: RUF012 (one for the whole process)
@@ -59,12 +59,12 @@ class _Memory:
 
 def use_models(folder: Path | None) -> None:
     """Read pictures with the models in ``folder``, unless the environment names another."""
-    _Memory.folder = folder
+    _OcrState.folder = folder
 
 
 def models_folder() -> Path | None:
-    """Return the folder of models that ``use_models`` was told, for another process."""
-    return _Memory.folder
+    """Return the folder given to ``use_models``, to pass it to another process."""
+    return _OcrState.folder
 
 
 def why_not() -> str:
@@ -77,53 +77,53 @@ def why_not() -> str:
 def read_picture(content: bytes, may_keep: Callable[[PictureText], bool] | None = None) -> PictureText:
     """Return the text in the picture ``content``.
 
-    What ``may_keep`` allows is kept on disk by the picture's hash, and never read twice. Ask ``why_not``
-    first; raises PictureUnreadableError.
+    A result that ``may_keep`` allows is cached on disk by the picture's digest. Call ``why_not`` first;
+    raises PictureUnreadableError.
     """
     models = _models()
     assert models is not None
-    mark = hashlib.sha256(content).hexdigest()
-    text = _Memory.read.get(mark)
+    digest = hashlib.sha256(content).hexdigest()
+    text = _OcrState.read.get(digest)
     if text is None:
-        path = kept_folder() / mark[:2] / mark[2:]
-        kept = read_cache(path)
-        text = picture_text_from(json.loads(kept)) if kept is not None else None
+        path = kept_folder() / digest[:2] / digest[2:]
+        cached = read_cache(path)
+        text = picture_text_from(json.loads(cached)) if cached is not None else None
         if text is None:
             text = _reader(*models).read(open_picture(content))
             if may_keep is not None and may_keep(text):
-                # Who may not write here reads again the next time.
+                # Without write access the picture is simply read again next time.
                 with suppress(HaltError, OSError):
                     write_cache(path, json.dumps(picture_text_facts(text)).encode(), str(os.getpid()))
-    _Memory.read[mark] = text
-    while len(_Memory.read) > _REMEMBERED:
-        _Memory.read.popitem(last=False)
+    _OcrState.read[digest] = text
+    while len(_OcrState.read) > _CACHED_PICTURES:
+        _OcrState.read.popitem(last=False)
     return text
 
 
 def open_picture(content: bytes) -> Image.Image:
-    """Return a picture as it is seen, upright and no larger than is read; raises PictureUnreadableError."""
+    """Return a picture in RGB, upright and scaled down for OCR; raises PictureUnreadableError."""
     # Loaded here: every build asks whether pictures are read, and few do.
     from PIL import Image, ImageOps
 
     try:
         with warnings.catch_warnings():
-            warnings.simplefilter("ignore")  # size is judged here
+            warnings.simplefilter("ignore")  # the size is checked below
             with Image.open(io.BytesIO(content), formats=_FORMATS) as image:
                 # A JPEG is unpacked no larger than is needed.
                 image.draft("RGB", (_LONGEST_SIDE, _LONGEST_SIDE))
                 if image.width * image.height > _PIXEL_LIMIT:
                     raise PictureUnreadableError(is_too_large=True)
                 image.load()
-                seen = ImageOps.exif_transpose(image)
-                if seen.mode in ("P", "PA", "LA", "RGBA") or "transparency" in seen.info:
-                    backed = Image.new("RGBA", seen.size, "white")
-                    backed.alpha_composite(seen.convert("RGBA"))
-                    seen = backed
-                if seen.mode.startswith(("I", "F")):
-                    seen = seen.convert("I").point(lambda grey: grey / 257).convert("L")
-                seen = seen.convert("RGB")
-                seen.thumbnail((_LONGEST_SIDE, _LONGEST_SIDE), Image.Resampling.LANCZOS, reducing_gap=2.0)
-                return seen
+                picture = ImageOps.exif_transpose(image)
+                if picture.mode in ("P", "PA", "LA", "RGBA") or "transparency" in picture.info:
+                    backed = Image.new("RGBA", picture.size, "white")
+                    backed.alpha_composite(picture.convert("RGBA"))
+                    picture = backed
+                if picture.mode.startswith(("I", "F")):
+                    picture = picture.convert("I").point(lambda grey: grey / 257).convert("L")
+                picture = picture.convert("RGB")
+                picture.thumbnail((_LONGEST_SIDE, _LONGEST_SIDE), Image.Resampling.LANCZOS, reducing_gap=2.0)
+                return picture
     except Image.DecompressionBombError:
         raise PictureUnreadableError(is_too_large=True) from None
     except PictureUnreadableError:
@@ -133,20 +133,20 @@ def open_picture(content: bytes) -> Image.Image:
 
 
 def cut_out(content: bytes, corners: Sequence[tuple[float, float]]) -> bytes:
-    """Return what lies between ``corners`` of a picture, and a little around it, as a picture of its own.
+    """Return a PNG of the area between ``corners``, with a small margin.
 
-    Corners are parts of its width and height. Raises PictureUnreadableError.
+    Corners are fractions of the picture's width and height. Raises PictureUnreadableError.
     """
     picture = open_picture(content)
     xs, ys = [x * picture.width for x, _y in corners], [y * picture.height for _x, y in corners]
-    around = (max(ys) - min(ys)) / 2
+    margin = (max(ys) - min(ys)) / 2
     stream = io.BytesIO()
     picture.crop(
         (
-            int(max(0, min(xs) - around)),
-            int(max(0, min(ys) - around)),
-            int(min(picture.width, max(xs) + around)),
-            int(min(picture.height, max(ys) + around)),
+            int(max(0, min(xs) - margin)),
+            int(max(0, min(ys) - margin)),
+            int(min(picture.width, max(xs) + margin)),
+            int(min(picture.height, max(ys) + margin)),
         )
     ).save(stream, "PNG")
     return stream.getvalue()
@@ -155,7 +155,7 @@ def cut_out(content: bytes, corners: Sequence[tuple[float, float]]) -> bytes:
 def _models() -> tuple[Path, Path] | None:
     """Return the model that finds lines and the one that reads them."""
     named = os.environ.get(VARIABLE)
-    folder = Path(named) if named else _Memory.folder
+    folder = Path(named) if named else _OcrState.folder
     if folder is None or not folder.is_dir():
         return None
     finders, readers = sorted(folder.glob(_FINDER)), sorted(folder.glob(_READER))
@@ -170,19 +170,19 @@ def _reader(finder: Path, reader: Path) -> TextReader:
 
 
 def kept_folder() -> Path:
-    """Return where this user's readings are kept; other models, or another version of ours, read anew.
+    """Return this user's OCR cache folder, which changes with the models and with the OCR code.
 
-    Ask ``why_not`` first.
+    Call ``why_not`` first.
     """
     named = "LOCALAPPDATA" if sys.platform == "win32" else "XDG_CACHE_HOME"
     base = Path(os.environ.get(named) or Path.home() / ".cache")
-    told = "".join(f"{path.name}:{path.stat().st_size};" for path in _models() or ())
-    return base / "cunwu" / "pictures" / _version(told)
+    model_files = "".join(f"{path.name}:{path.stat().st_size};" for path in _models() or ())
+    return base / "cunwu" / "pictures" / _version(model_files)
 
 
 @lru_cache(maxsize=4)
-def _version(told: str) -> str:
-    digest = hashlib.sha256(told.encode())
+def _version(model_files: str) -> str:
+    digest = hashlib.sha256(model_files.encode())
     for path in sorted(Path(__file__).parent.glob("*.py")):
         digest.update(path.read_bytes())
     return digest.hexdigest()[:16]

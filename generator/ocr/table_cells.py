@@ -1,4 +1,4 @@
-"""Table cells: lines of text become rows and columns, by where they stand in a picture."""
+"""Arranges recognised lines of text into rows and columns by their positions in the picture."""
 
 from __future__ import annotations
 
@@ -10,9 +10,9 @@ from statistics import median
 
 from generator.ocr.text_lines import Box, PictureText, TextLine
 
-# So many texts beside each other make a row of a table; fewer are a title or a foot.
-_LEAST = 3
-# A row that follows so much closer than others is the second line of a cell.
+# A table row has at least this many texts; fewer make a title or a footer.
+_MIN_CELLS = 3
+# A row closer than this share of the usual row distance is the second line of a cell.
 _CLOSE = 0.66
 _MARGIN = 0.25
 _ROWS, _HEADING_ROWS = 2, 3
@@ -23,7 +23,7 @@ _AMOUNT = re.compile(r"[-−(（¥￥]*[0-9][0-9,，. ]*[)）]?")
 
 @dataclass(frozen=True, slots=True)
 class ReadCell:
-    """One cell: how sure its least sure character is, and its place in the straightened picture."""
+    """One cell, with the lowest confidence among its characters and its box in the straightened picture."""
 
     text: str
     sureness: float
@@ -34,11 +34,11 @@ Cells = dict[int, ReadCell]
 
 
 def table_cells(text: PictureText) -> list[Cells]:
-    """Return what was read row by row, each cell by its column."""
-    # A stamp is none of the table; a number in red is, and means less than nothing.
+    """Return the recognised rows, each with its cells by column."""
+    # A red stamp is not part of the table; a red number is, as a negative amount.
     printed = tuple(line for line in text.lines if not line.is_red or _AMOUNT.fullmatch(line.text))
     rows = replace(text, lines=printed).rows()
-    full = [row for row in rows if len(row) >= _LEAST]
+    full = [row for row in rows if len(row) >= _MIN_CELLS]
     borders = _borders(full)
     return [_cells(lines, borders) for lines in _with_second_lines(rows, full)]
 
@@ -46,8 +46,8 @@ def table_cells(text: PictureText) -> list[Cells]:
 def _borders(rows: Sequence[Sequence[TextLine]]) -> list[float]:
     """Return where one column ends and the next begins.
 
-    That is where no text stands in any row; and where some text reaches over, still between two that stand
-    beside each other in one row. A heading on the left of its column and amounts on the right are one.
+    A border lies in each gap that no text crosses, and between any two neighbours in one row even if another
+    text crosses there. A left-aligned heading and right-aligned amounts form one column.
     """
     spans = sorted(_span(line) for row in rows for line in row)
     if not spans:
@@ -62,7 +62,7 @@ def _borders(rows: Sequence[Sequence[TextLine]]) -> list[float]:
             left, right = _span(before)[1], _span(after)[0]
             if not any(left <= border <= right for border in borders):
                 borders.append(_least_crossed(left, right, spans))
-    return _parting(sorted(borders), rows)
+    return _separating_borders(sorted(borders), rows)
 
 
 def _span(line: TextLine) -> tuple[float, float]:
@@ -72,7 +72,7 @@ def _span(line: TextLine) -> tuple[float, float]:
 
 
 def _least_crossed(left: float, right: float, spans: Sequence[tuple[float, float]]) -> float:
-    """Return the middle of the widest place between two texts that the fewest others reach over."""
+    """Return the middle of the widest gap between two texts that the fewest other texts cross."""
     edges = sorted({left, right, *(edge for span in spans for edge in span if left < edge < right)})
 
     def crossed(gap: tuple[float, float]) -> tuple[int, float]:
@@ -82,50 +82,50 @@ def _least_crossed(left: float, right: float, spans: Sequence[tuple[float, float
     return (best[0] + best[1]) / 2
 
 
-def _parting(borders: Sequence[float], rows: Sequence[Sequence[TextLine]]) -> list[float]:
+def _separating_borders(borders: Sequence[float], rows: Sequence[Sequence[TextLine]]) -> list[float]:
     """Return the borders that have text on both sides in the heading, or in more rows than one."""
-    kept = list(borders)
+    separating = list(borders)
     for border in borders:
-        place = kept.index(border)
-        left = kept[place - 1] if place else float("-inf")
-        right = kept[place + 1] if place + 1 < len(kept) else float("inf")
-        met = []
+        place = separating.index(border)
+        left = separating[place - 1] if place else float("-inf")
+        right = separating[place + 1] if place + 1 < len(separating) else float("inf")
+        separated_rows = []
         for number, row in enumerate(rows):
             middles = [sum(_span(line)) / 2 for line in row]
             if any(left < at < border for at in middles) and any(border < at < right for at in middles):
-                met.append(number)
-        if len(met) < _ROWS and not (met and met[0] < _HEADING_ROWS):
-            kept.remove(border)
-    return kept
+                separated_rows.append(number)
+        if len(separated_rows) < _ROWS and not (separated_rows and separated_rows[0] < _HEADING_ROWS):
+            separating.remove(border)
+    return separating
 
 
 def _with_second_lines(
     rows: Sequence[list[TextLine]], full: Sequence[list[TextLine]]
 ) -> list[list[TextLine]]:
-    """Return the rows, those that are only the second line of some cell put to the row they belong to."""
+    """Return the rows, with the second lines of wrapped cells merged into their rows."""
     heights = {id(row): sum(line.box.middle for line in row) / len(row) for row in rows}
     steps = [heights[id(below)] - heights[id(above)] for above, below in pairwise(full)]
     if not steps:
         return list(rows)
     step = median(steps)
     merged: list[list[TextLine]] = []
-    own = {id(row) for row in full}
+    full_ids = {id(row) for row in full}
     for row in rows:
-        near = min(full, key=lambda other: abs(heights[id(other)] - heights[id(row)]))
-        if id(row) in own or abs(heights[id(near)] - heights[id(row)]) > _CLOSE * step:
+        nearest = min(full, key=lambda other: abs(heights[id(other)] - heights[id(row)]))
+        if id(row) in full_ids or abs(heights[id(nearest)] - heights[id(row)]) > _CLOSE * step:
             merged.append(row)
         else:
-            near.extend(row)
+            nearest.extend(row)
     return merged
 
 
 def _cells(lines: Sequence[TextLine], borders: Sequence[float]) -> Cells:
-    """Return the lines of one row by column; one that reaches over a border is parted there."""
+    """Return the lines of one row by column; a line that crosses a border is split there."""
     found: dict[int, list[ReadCell]] = {}
     for line in sorted(
         lines, key=lambda line: (line.box.top > lines[0].box.bottom, line.box.top, line.box.left)
     ):
-        for start, end in _parts(line, borders if len(lines) >= _LEAST else ()):
+        for start, end in _parts(line, borders if len(lines) >= _MIN_CELLS else ()):
             box = line.part(start, end)
             column = sum(border < (line.marks[start] + line.marks[end - 1]) / 2 for border in borders)
             part = ReadCell(line.text[start:end].strip(), min(line.sure[start:end]), box)
@@ -135,10 +135,10 @@ def _cells(lines: Sequence[TextLine], borders: Sequence[float]) -> Cells:
 
 
 def _parts(line: TextLine, borders: Sequence[float]) -> list[tuple[int, int]]:
-    """Return the stretches of a line between the borders; a border inside a word parts nothing."""
+    """Return a line's character ranges between the borders; a border inside a word is ignored."""
     cuts = [0]
     for border in borders:
-        at = sum(mark < border for mark in line.marks)
+        at = sum(centre < border for centre in line.marks)
         if 0 < at < len(line.marks) and line.marks[at] - line.marks[at - 1] > line.box.height * 0.9:
             cuts.append(at)
     return list(pairwise([*dict.fromkeys(cuts), len(line.marks)]))

@@ -1,4 +1,4 @@
-"""Text lines: what was read in a picture, each with its place, and what it takes to find it again there."""
+"""Recognised lines of text, their boxes, and the mapping back to the original picture."""
 
 from __future__ import annotations
 
@@ -8,8 +8,8 @@ from dataclasses import asdict, dataclass
 from typing import Any
 
 Corner = tuple[float, float]
-# So much of a line's height two lines may differ and still stand beside each other.
-_BESIDE = 0.55
+# Two lines share a row if their middles differ by less than this share of their height.
+_ROW_TOLERANCE = 0.55
 
 
 @dataclass(frozen=True, slots=True)
@@ -23,21 +23,21 @@ class Box:
 
     @property
     def width(self) -> float:
-        """Return how wide it is."""
+        """Return the width in pixels."""
         return self.right - self.left
 
     @property
     def height(self) -> float:
-        """Return how high it is."""
+        """Return the height in pixels."""
         return self.bottom - self.top
 
     @property
     def middle(self) -> float:
-        """Return how far down its middle is."""
+        """Return the vertical centre."""
         return (self.top + self.bottom) / 2
 
     def overlaps(self, other: Box) -> bool:
-        """Return whether a good part of the smaller of two boxes lies in both."""
+        """Return whether two boxes share more than a quarter of the smaller one."""
         wide = min(self.right, other.right) - max(self.left, other.left)
         high = min(self.bottom, other.bottom) - max(self.top, other.top)
         smaller = min(self.width * self.height, other.width * other.height)
@@ -48,8 +48,8 @@ class Box:
 class TextLine:
     """A stretch of text on one line.
 
-    Of each character, ``marks`` tells how far from the left its middle is, and ``sure`` how sure the reading
-    is, from 0 to 1. ``is_red`` tells of red ink: a stamp, or an amount that is taken away.
+    For each character, ``marks`` has its horizontal centre and ``sure`` its confidence from 0 to 1.
+    ``is_red`` means red ink: a stamp or a negative amount.
     """
 
     text: str
@@ -60,23 +60,23 @@ class TextLine:
 
     @property
     def sureness(self) -> float:
-        """Return how sure the reading is on the whole."""
+        """Return the mean confidence of the characters."""
         return sum(self.sure) / len(self.sure) if self.sure else 0.0
 
     def part(self, start: int, end: int) -> Box:
-        """Return the place of the characters from ``start`` to ``end``, and a little more."""
-        wide = self.box.height * 0.4
-        left = self.marks[start] - wide if start else self.box.left
-        right = self.marks[end - 1] + wide if end < len(self.marks) else self.box.right
+        """Return the box of the characters from ``start`` to ``end``, with a small margin."""
+        margin = self.box.height * 0.4
+        left = self.marks[start] - margin if start else self.box.left
+        right = self.marks[end - 1] + margin if end < len(self.marks) else self.box.right
         return Box(left, self.box.top, right, self.box.bottom)
 
 
 @dataclass(frozen=True, slots=True)
 class PictureText:
-    """What was read in a picture of ``width`` and ``height``.
+    """The text recognised in a picture of ``width`` and ``height``.
 
-    The lines stand in a picture that was turned by ``quarters`` right angles and ``slant`` radians about its
-    middle to be straight, and has the size ``straight``.
+    The boxes refer to the straightened picture of size ``straight``: the original, rotated about its centre
+    by ``quarters`` right angles and ``slant`` radians.
     """
 
     lines: tuple[TextLine, ...]
@@ -87,44 +87,44 @@ class PictureText:
     straight: tuple[int, int] = (0, 0)
 
     def rows(self) -> list[list[TextLine]]:
-        """Return the lines that stand beside each other, row by row, each followed from left to right."""
+        """Return the lines grouped into rows, each row from left to right."""
         rows: list[list[TextLine]] = []
         for line in sorted(self.lines, key=lambda line: line.box.left):
-            near = min(rows, key=lambda row: abs(row[-1].box.middle - line.box.middle), default=None)
-            if near is not None:
-                last = near[-1].box
-                reach = _BESIDE * min(last.height, line.box.height)
+            nearest = min(rows, key=lambda row: abs(row[-1].box.middle - line.box.middle), default=None)
+            if nearest is not None:
+                last = nearest[-1].box
+                reach = _ROW_TOLERANCE * min(last.height, line.box.height)
                 if abs(last.middle - line.box.middle) < reach and line.box.left > last.right - reach:
-                    near.append(line)
+                    nearest.append(line)
                     continue
             rows.append([line])
         return sorted(rows, key=lambda row: sum(line.box.middle for line in row) / len(row))
 
     def corners(self, box: Box) -> tuple[Corner, ...]:
-        """Return where the corners of a box are in the picture as it was given."""
+        """Return the corners of a box in the original picture."""
         places = ((box.left, box.top), (box.right, box.top), (box.right, box.bottom), (box.left, box.bottom))
-        return tuple(self._given(x, y) for x, y in places)
+        return tuple(self._original_point(x, y) for x, y in places)
 
-    def _given(self, x: float, y: float) -> Corner:
+    def _original_point(self, x: float, y: float) -> Corner:
         wide, high = (self.height, self.width) if self.quarters % 2 else (self.width, self.height)
         x, y = x - self.straight[0] / 2, y - self.straight[1] / 2
         cosine, sine = math.cos(self.slant), math.sin(self.slant)
         x, y = x * cosine - y * sine + wide / 2, x * sine + y * cosine + high / 2
         for _turn in range(self.quarters):
-            # Back by a right angle: what was turned left stands right again.
+            # Undo one quarter turn to the left.
             x, y, wide, high = high - y, x, high, wide
         return x, y
 
 
 def picture_text_facts(text: PictureText) -> dict[str, Any]:
-    """Return what was read as JSON keeps it."""
+    """Return the recognised text as JSON values."""
     return asdict(text)
 
 
 def picture_text_from(facts: Mapping[str, Any]) -> PictureText:
-    """Return what was read from what JSON kept."""
+    """Return the recognised text that ``picture_text_facts`` stored."""
     lines = tuple(
-        TextLine(one["text"], Box(**one["box"]), tuple(one["marks"]), tuple(one["sure"]), one["is_red"])
-        for one in facts["lines"]
+        TextLine(line["text"], Box(**line["box"]), tuple(line["marks"]), tuple(line["sure"]), line["is_red"])
+        for line in facts["lines"]
     )
     return PictureText(**{**facts, "lines": lines, "straight": tuple(facts["straight"])})

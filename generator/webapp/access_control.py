@@ -1,4 +1,4 @@
-"""Access control: who may speak to the desk, by which name, and what answers a browser may do."""
+"""Decides who may use the clerk's pages and under which host names, and sets the security headers."""
 
 from __future__ import annotations
 
@@ -8,9 +8,8 @@ import threading
 from dataclasses import dataclass, field
 
 COOKIE = "cunwu-lan"
-_OWN = frozenset({"127.0.0.1", "::1"})
-# Nothing from elsewhere, nothing written into a page, nothing that stays in the browser: what a page needs
-# comes from this machine.
+_LOOPBACK = frozenset({"127.0.0.1", "::1"})
+# No foreign sources, no inline code and no workers: everything that a page needs comes from this machine.
 _POLICY = (
     "default-src 'self'; img-src 'self' data:; style-src 'self'{styles}; object-src 'none'; "
     "base-uri 'none'; form-action 'self'; frame-ancestors 'self'; worker-src 'none'"
@@ -24,51 +23,51 @@ HEADERS = {
     "Cross-Origin-Resource-Policy": "same-origin",
     "Cache-Control": "no-store",
 }
-# Charts of the printed pages carry their measures as styles.
+# Charts on the public pages carry their sizes as inline styles.
 PREVIEW_POLICY = _POLICY.format(styles=" 'unsafe-inline'")
 
 
 @dataclass(slots=True)
 class AccessControl:
-    """Lets this machine in, and others only with a token that is good for one use, then with their cookie.
+    """Admits this machine, and other devices by a single-use token that they exchange for a cookie.
 
-    ``lan`` is the address by which others in the same network reach this machine, "" when they may not.
+    ``lan`` is this machine's address in the local network, "" when no other device is admitted.
     """
 
     port: int
     lan: str = ""
     _token: str = field(default_factory=lambda: secrets.token_urlsafe(24))
-    _passes: set[str] = field(default_factory=set)
+    _cookies: set[str] = field(default_factory=set)
     _lock: threading.Lock = field(default_factory=threading.Lock)
 
     @property
     def invitation(self) -> str:
-        """Return the address for the next device, "" when none may come."""
+        """Return the URL with the token for the next device, "" when no other device is admitted."""
         return f"http://{self.lan}:{self.port}/?token={self._token}" if self.lan else ""
 
     def knows_host(self, host: str) -> bool:
-        """Return whether ``host`` is a name of this desk: any other means that a page is trying its luck."""
+        """Return whether ``host`` names this server; any other host may be a DNS rebinding attack."""
         names = ["127.0.0.1", "localhost", *([self.lan] if self.lan else [])]
         return host in {f"{name}:{self.port}" for name in names}
 
     def is_own(self, address: str | None) -> bool:
         """Return whether a request comes from this machine."""
-        return address in _OWN
+        return address in _LOOPBACK
 
     def is_allowed(self, address: str | None, cookie: str) -> bool:
-        """Return whether a request may pass as it is."""
+        """Return whether a request is local or carries an issued cookie."""
         if self.is_own(address):
             return True
-        return bool(self.lan) and any(secrets.compare_digest(cookie, known) for known in self._passes)
+        return bool(self.lan) and any(secrets.compare_digest(cookie, issued) for issued in self._cookies)
 
     def exchange_token(self, token: str) -> str | None:
-        """Return a cookie for a token, which is used up by that; None when it is not the right one."""
+        """Use up the token and return a new cookie; None for a wrong token."""
         with self._lock:
             if not self.lan or not secrets.compare_digest(token.encode(), self._token.encode()):
                 return None
             self._token = secrets.token_urlsafe(24)
             cookie = secrets.token_urlsafe(24)
-            self._passes.add(cookie)
+            self._cookies.add(cookie)
             return cookie
 
 
@@ -76,12 +75,12 @@ def lan_address() -> str:
     """Return the address of this machine in its network, "" where it has none."""
     with socket.socket(socket.AF_INET, socket.SOCK_DGRAM) as probe:
         try:
-            # An address for documentation: nothing is sent, the system only says from where it would be.
+            # An address reserved for documentation: nothing is sent, the system only picks a route.
             probe.connect(("192.0.2.1", 9))
-            own = str(probe.getsockname()[0])
+            address = str(probe.getsockname()[0])
         except OSError:
             return ""
-    return "" if own.startswith("127.") else own
+    return "" if address.startswith("127.") else address
 
 
 def free_port(wanted: int, hosts: list[str]) -> int:

@@ -1,4 +1,4 @@
-"""App: pages on this machine, who may open them, and what is said when something is wrong."""
+"""Creates the Flask application: its routes, access checks and error pages."""
 
 from __future__ import annotations
 
@@ -86,7 +86,7 @@ def create_app(desk: AppContext) -> Flask:
 
 
 def _secret(folder: Path) -> bytes:
-    """Return what signs the cookies, the same after a restart, so that an open page can still be sent."""
+    """Return the key that signs cookies; it survives a restart, so that open forms can still be sent."""
     path = folder / "secret"
     if not path.is_file():
         folder.mkdir(parents=True, exist_ok=True, mode=0o700)
@@ -96,18 +96,18 @@ def _secret(folder: Path) -> bytes:
 
 
 def _check_access() -> AnyResponse | None:
-    gate = current_context().gate
-    if not gate.knows_host(request.host):
+    access = current_context().gate
+    if not access.knows_host(request.host):
         return _error_page(403)
-    if gate.is_allowed(request.remote_addr, request.cookies.get(COOKIE, "")):
+    if access.is_allowed(request.remote_addr, request.cookies.get(COOKIE, "")):
         return None
-    cookie = gate.exchange_token(request.args.get("token", ""))
+    cookie = access.exchange_token(request.args.get("token", ""))
     if cookie is None:
         return _error_page(403)
-    # The token is taken out of the address, so that it is not kept or passed on.
-    answer = redirect("/")
-    answer.set_cookie(COOKIE, cookie, httponly=True, samesite="Strict")
-    return answer
+    # Redirect to take the token out of the URL, so that it is not stored or passed on.
+    response = redirect("/")
+    response.set_cookie(COOKIE, cookie, httponly=True, samesite="Strict")
+    return response
 
 
 def _add_security_headers(response: Response) -> Response:
@@ -119,20 +119,22 @@ def _add_security_headers(response: Response) -> Response:
 
 
 def _template_globals() -> dict[str, object]:
-    gate = current_context().gate
-    return {"is_far": not gate.is_own(request.remote_addr), "path": request.path}
+    access = current_context().gate
+    return {"is_far": not access.is_own(request.remote_addr), "path": request.path}
 
 
 def _page_before(status: int) -> str:
     """Return the path of the desk's page from which a refused form was sent, "" where there is none."""
-    before = urlsplit(request.referrer or "")
-    is_own = before.netloc == request.host and request.method == "POST" and status in (409, 413, 422)
-    return before.path if is_own else ""
+    referrer = urlsplit(request.referrer or "")
+    is_own = referrer.netloc == request.host and request.method == "POST" and status in (409, 413, 422)
+    return referrer.path if is_own else ""
 
 
 def _error_page(status: int, title: str = "", advice: str = "") -> Response:
-    known_title, known_advice = map(_, _PROBLEMS.get(status, (N_("出了问题"), N_("请回到首页再来一次。"))))
-    words = {"title": title or known_title, "advice": advice or known_advice}
+    default_title, default_advice = map(
+        _, _PROBLEMS.get(status, (N_("出了问题"), N_("请回到首页再来一次。")))
+    )
+    words = {"title": title or default_title, "advice": advice or default_advice}
     page = render_template("problem.html.j2", **words, back=_page_before(status))
     return Response(page, status, mimetype="text/html")
 

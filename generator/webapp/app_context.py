@@ -1,4 +1,4 @@
-"""App context: everything that its pages ask, in one hand."""
+"""The services and caches that all routes share."""
 
 from __future__ import annotations
 
@@ -28,14 +28,14 @@ _PENDING = 50
 
 
 class PendingForms:
-    """Forms that could not be kept because somebody else was faster; they wait here for a decision."""
+    """Forms that conflict with another person's edit, kept until their sender decides."""
 
     def __init__(self) -> None:
         self._lock = threading.Lock()
         self._forms: OrderedDict[str, dict[str, list[str]]] = OrderedDict()
 
     def put(self, form: dict[str, list[str]]) -> str:
-        """Keep a form and return the name under which it waits."""
+        """Store a form and return its random name."""
         with self._lock:
             name = secrets.token_hex(8)
             self._forms[name] = form
@@ -44,14 +44,14 @@ class PendingForms:
             return name
 
     def take(self, name: str) -> dict[str, list[str]] | None:
-        """Return a form that waits, and let it go; None when it is not there any more."""
+        """Remove and return a stored form; None when it is gone."""
         with self._lock:
             return self._forms.pop(name, None)
 
 
 @dataclass(slots=True)
 class AppContext:
-    """One county's desk; ``clock`` tells the moment, with its zone."""
+    """The services of one county's desk; ``clock`` returns the current time with its zone."""
 
     root: Path
     home: Path
@@ -78,13 +78,13 @@ class AppContext:
             ImportCache(works),
             SubmissionService(root, home),
         )
-        known = desk.known()
-        require_valid_checks(known.config.catalogue)
-        require_private_root(known.config)
+        snapshot = desk.known()
+        require_valid_checks(snapshot.config.catalogue)
+        require_private_root(snapshot.config)
         return desk
 
     def known(self) -> CountySnapshot:
-        """Return the county as it stands; raises SetupError."""
+        """Return the county's current configuration and villages; raises SetupError."""
         return self.counties.now()
 
     def day(self, known: CountySnapshot) -> date:
@@ -92,12 +92,12 @@ class AppContext:
         return known.config.settings.as_of or self.clock().date()
 
     def read(self, work: Upload) -> ImportedUpload:
-        """Return what a work's sheets are understood as; raises SetupError and NoWorkError."""
-        known = self.known()
-        return self.reader.read(work, known, self.day(known))
+        """Return the import result of an upload; raises SetupError and UploadNotFoundError."""
+        snapshot = self.known()
+        return self.reader.read(work, snapshot, self.day(snapshot))
 
     def handed_in(self) -> tuple[list[Submission], str]:
-        """Return what was handed in, and "" or why nobody can tell: sheets can be checked all the same."""
+        """Return the submissions, and git's error or "": sheets can be checked without git."""
         try:
             return self.office.submissions(), ""
         except GitRefusedError as refused:
@@ -109,7 +109,7 @@ class AppContext:
 
 
 def current_context() -> AppContext:
-    """Return the desk behind the page that is being answered."""
+    """Return the context of the application that handles the current request."""
     desk = current_app.extensions[NAME]
     assert isinstance(desk, AppContext)
     return desk

@@ -1,4 +1,4 @@
-"""Build submission: the tables of a work with the lines of the register that go with them."""
+"""Builds submissions from the tables of an upload and their lines of the register."""
 
 from __future__ import annotations
 
@@ -18,23 +18,23 @@ from generator.submissions.submission_service import NewSubmission, SubmittedTab
 from generator.webapp.import_cache import ImportedUpload
 from generator.webapp.preview_site import DraftChange
 
-# The columns of the register that the second person fills in, and those that the clerk's form may.
+# The register columns that the reviewer fills in; _FORM has those that the clerk's form may fill.
 _REVIEWER = ("审核", "审核日")
-# What the register says of a period in which nothing happened.
+# The register cells of a period in which nothing happened.
 NOTHING = {"类型": NIL}
 _FORM = {"编制": "role", "张贴起": "posted_from", "张贴止": "posted_to", "地点": "place"}
 
 
 def needs_reason(placed: ImportedTable) -> bool:
-    """Return whether a reason must be given: it replaces what stands there, or was made public before."""
-    is_known = placed.entry is not None and placed.entry.cells.get("类型") == CORRECTION
-    return placed.state == REPLACED or is_known
+    """Return whether a table needs a reason, as it replaces a file or was published before."""
+    is_correction = placed.entry is not None and placed.entry.cells.get("类型") == CORRECTION
+    return placed.state == REPLACED or is_correction
 
 
 def register_of(placed: ImportedTable, form: Mapping[str, str]) -> dict[str, str]:
-    """Return the cells of a table's line in the register, less the reviewer's; {} where it asks for none.
+    """Return the cells of a table's register line, less the reviewer's; {} if it needs no line.
 
-    What the sheet says of its display stands; the form fills in what it leaves open.
+    The sheet's posting dates and place take precedence; the form fills the gaps.
     """
     if placed.entry is None:
         return {}
@@ -48,38 +48,40 @@ def register_of(placed: ImportedTable, form: Mapping[str, str]) -> dict[str, str
 
 
 def build_submissions(read: ImportedUpload, form: Mapping[str, str]) -> list[NewSubmission]:
-    """Return what is handed in of a work, village by village: each village's own committee signs its part."""
-    whole = build_submission(read, form)
+    """Return one submission for each village of an upload: each village's committee signs its own."""
+    combined = build_submission(read, form)
     grouped: dict[str, list[SubmittedTable]] = {}
-    for table in whole.tables:
+    for table in combined.tables:
         grouped.setdefault(table.village.folder, []).append(table)
     return [
         replace(
-            whole,
+            combined,
             tables=tuple(tables),
-            beside={path: text for path, text in whole.beside.items() if _is_of(path, folder, read)},
+            beside={
+                path: text for path, text in combined.beside.items() if _is_mapping_file(path, folder, read)
+            },
         )
         for folder, tables in grouped.items()
     ]
 
 
-def _is_of(path: Path, folder: str, read: ImportedUpload) -> bool:
-    return path == confirmed_path(read.known.config.root, folder)
+def _is_mapping_file(path: Path, folder: str, imported: ImportedUpload) -> bool:
+    return path == confirmed_path(imported.known.config.root, folder)
 
 
 def build_submission(read: ImportedUpload, form: Mapping[str, str]) -> NewSubmission:
-    """Return what is handed in of a work as one."""
+    """Return one submission of all tables of an upload."""
     tables = tuple(
         SubmittedTable(
-            village=placed.draft.village,
-            item=placed.draft.item.name,
-            stem=placed.draft.stem,
-            path=placed.target.path,
-            content=placed.target.content,
-            seen=read.work.seen.get(placed.target.shown, ""),
-            register=register_of(placed, form),
+            village=imported_table.draft.village,
+            item=imported_table.draft.item.name,
+            stem=imported_table.draft.stem,
+            path=imported_table.target.path,
+            content=imported_table.target.content,
+            seen=read.work.seen.get(imported_table.target.shown, ""),
+            register=register_of(imported_table, form),
         )
-        for placed in read.tables
+        for imported_table in read.tables
     )
     return NewSubmission(
         tables, form.get("role", ""), form.get("reason", ""), beside=dict(read.report.confirmed)
@@ -87,13 +89,13 @@ def build_submission(read: ImportedUpload, form: Mapping[str, str]) -> NewSubmis
 
 
 def changes_of(read: ImportedUpload, form: Mapping[str, str]) -> tuple[DraftChange, ...]:
-    """Return for each village of a work what a preview lays in place."""
+    """Return, for each village of an upload, the tables and register lines to preview."""
     grouped: dict[str, tuple[Village, list[StagedTable], list[Publication]]] = {}
-    for placed in read.tables:
-        draft, target = placed.draft, placed.target
+    for imported_table in read.tables:
+        draft, target = imported_table.draft, imported_table.target
         _village, tables, lines = grouped.setdefault(draft.village.slug, (draft.village, [], []))
         tables.append(StagedTable(draft.item, draft.period, draft.slug, target.shown, target.content))
-        cells = register_of(placed, form)
+        cells = register_of(imported_table, form)
         if cells:
             lines.append(open_line(draft.item.name, draft.stem, cells))
     return tuple(
@@ -102,7 +104,7 @@ def changes_of(read: ImportedUpload, form: Mapping[str, str]) -> tuple[DraftChan
 
 
 def open_line(item: str, stem: str, cells: Mapping[str, str]) -> Publication:
-    """Return a line of the register as the page will tell it; who reviews it is not known yet."""
+    """Return a register line for the preview; its reviewer is not known yet."""
     attempt = cells.get("次", "")
     return Publication(
         item=item,
@@ -128,8 +130,8 @@ def _day(text: str) -> date | None:
 
 
 def open_columns(tables: Iterable[ImportedTable]) -> frozenset[str]:
-    """Return which parts of the display (posted_from, posted_to, place) a sheet leaves open."""
-    entries = [placed.entry for placed in tables if placed.entry is not None]
+    """Return the posting fields (posted_from, posted_to, place) that some sheet leaves empty."""
+    entries = [imported_table.entry for imported_table in tables if imported_table.entry is not None]
     wanted = {name: column for column, name in _FORM.items() if name != "role"}
     return frozenset(
         name for name, column in wanted.items() if any(not entry.cells.get(column, "x") for entry in entries)

@@ -1,4 +1,4 @@
-"""Choices: the drop-down lists of villages and items."""
+"""The drop-down lists of villages and items."""
 
 from __future__ import annotations
 
@@ -37,17 +37,17 @@ def village_choices(known: CountySnapshot) -> list[ChoiceGroup]:
 
 
 def item_choices(known: CountySnapshot) -> list[ChoiceGroup]:
-    """Return the tables that can be handed over, by category."""
+    """Return the items that are tables, by category."""
     return _by_category(known, table_items(known))
 
 
 def document_choices(known: CountySnapshot) -> list[ChoiceGroup]:
-    """Return what is filled in on a page of its own, by category."""
+    """Return the items that are documents, by category."""
     return _by_category(known, document_items(known))
 
 
-def _by_category(known: CountySnapshot, items: Iterable[DisclosureItem]) -> list[ChoiceGroup]:
-    categories = known.config.settings.categories
+def _by_category(snapshot: CountySnapshot, items: Iterable[DisclosureItem]) -> list[ChoiceGroup]:
+    categories = snapshot.config.settings.categories
     groups: dict[str, list[Choice]] = {name: [] for name in categories}
     for item in items:
         groups[item.category].append(Choice(item.name, item.title))

@@ -1,6 +1,4 @@
-"""County cache: the promises and villages of a root folder, read again only when one of their files
-changed.
-"""
+"""Caches a county's configuration and villages until one of their files changes."""
 
 from __future__ import annotations
 
@@ -19,7 +17,7 @@ FileStats = tuple[tuple[str, int, int], ...]
 
 @dataclass(frozen=True, slots=True)
 class CountySnapshot:
-    """What is known of a county: ``stamp`` differs when it was read again."""
+    """A county's configuration and villages; ``stamp`` counts the reloads."""
 
     config: CountyConfig
     county: County
@@ -27,39 +25,39 @@ class CountySnapshot:
 
 
 class CountyCache:
-    """Knows the county below one root."""
+    """Loads the county below one root, and reloads it after a change."""
 
     def __init__(self, root: Path) -> None:
         self._root = root
         self._lock = threading.Lock()
-        self._stamps: FileStats = ()
-        self._known: CountySnapshot | None = None
+        self._stats: FileStats = ()
+        self._snapshot: CountySnapshot | None = None
 
     def now(self) -> CountySnapshot:
-        """Return the county as it stands; raises SetupError."""
+        """Return the current snapshot; raises SetupError."""
         with self._lock:
-            stamps = tuple(self._stamps_now())
-            if self._known is None or stamps != self._stamps:
+            stats = tuple(self._current_stats())
+            if self._snapshot is None or stats != self._stats:
                 config = load_config(self._root)
-                number = self._known.stamp + 1 if self._known else 1
-                self._known = CountySnapshot(config, walk_county(config), number)
-                self._stamps = tuple(self._stamps_now())
-            return self._known
+                number = self._snapshot.stamp + 1 if self._snapshot else 1
+                self._snapshot = CountySnapshot(config, walk_county(config), number)
+                self._stats = tuple(self._current_stats())
+            return self._snapshot
 
-    def _stamps_now(self) -> Iterator[tuple[str, int, int]]:
+    def _current_stats(self) -> Iterator[tuple[str, int, int]]:
         for name in ("schemas", "site_config"):
             for folder, _folders, files in os.walk(self._root / name):
-                yield from _stamps(folder, sorted(files))
-        if self._known is not None:
-            content = self._known.config.settings.content
-            for township in [".", *(one.folder for one in self._known.county.townships)]:
-                yield from _stamps(str(content), [township, f"{township}/township.yaml"])
-            for village in self._known.county.villages:
-                yield from _stamps(str(content), [f"{village.folder}/village.yaml"])
+                yield from _stats(folder, sorted(files))
+        if self._snapshot is not None:
+            content = self._snapshot.config.settings.content
+            for township in [".", *(entry.folder for entry in self._snapshot.county.townships)]:
+                yield from _stats(str(content), [township, f"{township}/township.yaml"])
+            for village in self._snapshot.county.villages:
+                yield from _stats(str(content), [f"{village.folder}/village.yaml"])
 
 
-def _stamps(folder: str, names: list[str]) -> Iterator[tuple[str, int, int]]:
-    # Paths stay text: a county has hundreds of villages, and this is asked with every press.
+def _stats(folder: str, names: list[str]) -> Iterator[tuple[str, int, int]]:
+    # Paths stay strings: a county has hundreds of villages, and this runs on every request.
     for name in names:
         try:
             stat = os.stat(f"{folder}/{name}")  # noqa: PTH116
@@ -69,11 +67,11 @@ def _stamps(folder: str, names: list[str]) -> Iterator[tuple[str, int, int]]:
 
 
 def village_stats(village: Village, config: CountyConfig) -> FileStats:
-    """Return what changes when a file of ``village`` does."""
+    """Return path, modification time and size of each file of ``village``."""
     listing = list_files(village, config)
     files = [*listing.files, *listing.seals]
     files += [file for file in (listing.publications, listing.village_file) if file is not None]
-    return tuple(stamp for file in files for stamp in _stamps(*_parted(file.path)))
+    return tuple(stat for file in files for stat in _stats(*_parted(file.path)))
 
 
 def _parted(path: str) -> tuple[str, list[str]]:

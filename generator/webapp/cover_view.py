@@ -1,4 +1,4 @@
-"""Cover view: the pictures of receipts with the places that are to be black, before anything is kept."""
+"""The page on which a clerk blacks out parts of receipt pictures before they are stored."""
 
 from __future__ import annotations
 
@@ -25,14 +25,14 @@ from generator.webapp.uploads import UploadStore
 
 _POINTS = re.compile(r"[0-9]{1,4},[0-9]{1,4}(?: [0-9]{1,4},[0-9]{1,4}){3}")
 _SIDES = ("left", "right", "top", "bottom")
-_WHOLE = 1_000
+_SCALE = 1_000
 BY_HAND = N_("自己加的")
 _UNCLEAR = N_("有号码，没有看清")
 
 
 @dataclass(frozen=True, slots=True)
 class BarView:
-    """One place to be black: its corners in thousandths of the picture, and why."""
+    """One area to black out: its corners in thousandths of the picture, and the reason."""
 
     points: str
     why: str
@@ -40,7 +40,7 @@ class BarView:
 
 @dataclass(frozen=True, slots=True)
 class PictureToCover:
-    """A picture that waits, by the name under which the work holds it, with what it is and its bars."""
+    """A picture awaiting redaction: its name in the upload's folder, file name, caption and bars."""
 
     name: str
     file: str
@@ -51,11 +51,11 @@ class PictureToCover:
 def pictures_to_cover(
     store: UploadStore, key: str, offers: Sequence[UploadedFile], offices: frozenset[str]
 ) -> list[PictureToCover]:
-    """Hold the pictures that were offered and return them with the bars that are proposed.
+    """Store the uploaded pictures temporarily and return them with proposed bars.
 
-    Return none when one of them is no picture, or cannot be cleaned: that is told otherwise.
+    Return [] when any file is no picture or cannot be cleaned; the caller reports that.
     """
-    found = []
+    pictures = []
     try:
         for offer in offers:
             if form_of(offer.content) == "PDF":
@@ -63,10 +63,10 @@ def pictures_to_cover(
             content = clean_image(offer.content)
             proposed = [] if why_not() else proposed_bars(content, offices)
             bars = tuple(BarView(_points(bar), _why(kind)) for kind, bar in proposed)
-            found.append(PictureToCover(store.hold_picture(key, content), offer.name, offer.caption, bars))
+            pictures.append(PictureToCover(store.hold_picture(key, content), offer.name, offer.caption, bars))
     except ReceiptRejectedError:
         return []
-    return found
+    return pictures
 
 
 def _why(kind: str) -> str:
@@ -78,35 +78,35 @@ def _points(bar: Bar) -> str:
 
 
 def _thousandth(part: float) -> int:
-    return min(_WHOLE, max(0, round(part * _WHOLE)))
+    return min(_SCALE, max(0, round(part * _SCALE)))
 
 
 def pictures_in(form: MultiDict[str, str], most: int) -> list[PictureToCover]:
-    """Return the pictures of a form that came back, with the bars that were left, drawn or written."""
-    found = []
+    """Return the pictures of a posted form, with the bars that the clerk kept, drew or typed."""
+    pictures = []
     for number in range(most):
         name = form.get(f"picture.{number}", "")
         if not name:
             break
-        points = [one for one in form.getlist(f"bar.{number}") if _POINTS.fullmatch(one)]
-        whys = dict(zip(form.getlist(f"known.{number}"), form.getlist(f"why.{number}"), strict=False))
-        bars = [BarView(one, whys.get(one, _(BY_HAND))) for one in dict.fromkeys(points)]
-        written = _written(form, number)
-        if written:
-            bars.append(BarView(written, _(BY_HAND)))
+        points = [polygon for polygon in form.getlist(f"bar.{number}") if _POINTS.fullmatch(polygon)]
+        reasons = dict(zip(form.getlist(f"known.{number}"), form.getlist(f"why.{number}"), strict=False))
+        bars = [BarView(polygon, reasons.get(polygon, _(BY_HAND))) for polygon in dict.fromkeys(points)]
+        typed = _typed_bar(form, number)
+        if typed:
+            bars.append(BarView(typed, _(BY_HAND)))
         caption = text_field(form, f"caption.{number}")
-        found.append(PictureToCover(name, text_field(form, f"file.{number}"), caption, tuple(bars)))
-    return found
+        pictures.append(PictureToCover(name, text_field(form, f"file.{number}"), caption, tuple(bars)))
+    return pictures
 
 
-def _written(form: Mapping[str, str], number: int) -> str:
-    """Return the corners of a place that was written in hundredths, "" for none."""
+def _typed_bar(form: Mapping[str, str], number: int) -> str:
+    """Return the corners of the bar that was typed as percentages, "" for none."""
     sides = [form.get(f"{side}.{number}", "").strip() for side in _SIDES]
     if not any(sides):
         return ""
     if not all(side.isdecimal() and len(side) <= len("100") for side in sides):
         raise BadFormError(_("要涂黑的地方，四个数都写 0 到 100。"))
-    left, right, top, bottom = (min(100, int(side)) * _WHOLE // 100 for side in sides)
+    left, right, top, bottom = (min(100, int(side)) * _SCALE // 100 for side in sides)
     if left >= right or top >= bottom:
         raise BadFormError(_("要涂黑的地方，「到」要比「从」大。"))
     return f"{left},{top} {right},{top} {right},{bottom} {left},{bottom}"
@@ -115,14 +115,19 @@ def _written(form: Mapping[str, str], number: int) -> str:
 def offers_of(store: UploadStore, key: str, pictures: Iterable[PictureToCover]) -> list[UploadedFile]:
     """Return the pictures as they are to be attached; raises UploadNotFoundError for one that is gone."""
     return [
-        UploadedFile(one.file, store.held_picture(key, one.name), one.caption, tuple(map(_bar, one.bars)))
-        for one in pictures
+        UploadedFile(
+            picture.file,
+            store.held_picture(key, picture.name),
+            picture.caption,
+            tuple(map(_bar, picture.bars)),
+        )
+        for picture in pictures
     ]
 
 
 def _bar(view: BarView) -> Bar:
     corners = (corner.split(",") for corner in view.points.split(" "))
-    return tuple((int(x) / _WHOLE, int(y) / _WHOLE) for x, y in corners)
+    return tuple((int(x) / _SCALE, int(y) / _SCALE) for x, y in corners)
 
 
 def cover_page(
@@ -132,7 +137,7 @@ def cover_page(
     pictures: Sequence[PictureToCover],
     outcome: AttachResult | None = None,
 ) -> str:
-    """Return the page on which pictures are seen with what is to be black; ``outcome`` says what is wrong."""
+    """Return the page that shows pictures with their bars, and the findings of ``outcome``."""
     key, shown = read.work.key, placed.target.shown
     return render_template(
         "cover.html.j2",
@@ -140,7 +145,7 @@ def cover_page(
         shown=shown,
         row=row,
         pictures=pictures,
-        findings=[(one, hint_of(one)) for one in outcome.findings] if outcome else [],
+        findings=[(finding, hint_of(finding)) for finding in outcome.findings] if outcome else [],
         back=url_for("receipts.show", key=key, table=shown, key_=list(row.key), _anchor="row"),
         by_hand=_("涂黑：{why}").format(why=_(BY_HAND)),
         can_read=not why_not(),

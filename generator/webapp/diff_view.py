@@ -1,4 +1,4 @@
-"""Diff view: how a table differs from what stands there, in words; of persons only where."""
+"""Describes how a table differs from the existing file; lists of persons show only positions."""
 
 from __future__ import annotations
 
@@ -17,10 +17,10 @@ from generator.model.receipt import ROLE
 from generator.webapp.table_location import TablePath
 
 SHOWN = 200
-_SHORT = 8
-# The roles of columns whose sums a second person answers for.
+_DIGEST_PREFIX = 8
+# The roles of the columns whose sums the reviewer answers for.
 _SUMMED = frozenset({"income", "expense", "amount"})
-# The kind of a row of what is new as a whole: nothing in it is told apart.
+# The kind of a row in a wholly new document, where nothing is highlighted.
 _WHOLE = "whole"
 
 
@@ -35,7 +35,7 @@ class RowChangeView:
 
 @dataclass(frozen=True, slots=True)
 class TableChanges:
-    """All changes of one table; ``left`` rows more are not listed.
+    """The changes of one table; ``left`` counts the rows that are not listed.
 
     ``totals`` are its sums and balances as they will be public, each with its name. A table that is new
     has no changes: it is listed whole, as ``table`` below ``columns``.
@@ -53,7 +53,7 @@ class TableChanges:
 
 
 def table_changes(spot: TablePath, before: bytes | None, after: bytes) -> TableChanges:
-    """Return what becomes of the table or document at ``spot``; one without bytes is a nil return."""
+    """Return the changes to a table or document; a new one without bytes is a nil return."""
     if before is None and not after:
         return TableChanges(spot.title, "", _("本期无：没有要公开的内容"), (), 0, spot.item.is_private)
     if spot.item.is_document:
@@ -83,7 +83,7 @@ def table_changes(spot: TablePath, before: bytes | None, after: bytes) -> TableC
 
 
 def _filled(item: DisclosureItem, rows: Sequence[Row]) -> tuple[tuple[str, ...], tuple[Row, ...]]:
-    """Return the columns of a new table that hold anything, and its first rows; of persons nothing."""
+    """Return the filled columns and first rows of a new table; nothing for a list of persons."""
     if item.is_private:
         return (), ()
     names = [column.name for column in item.schema.fields]
@@ -103,8 +103,8 @@ def table_totals(item: DisclosureItem, rows: Sequence[Row]) -> Iterator[tuple[st
     if balances is None:
         return
     for series, balance in balances.closing.items():
-        told = [part for part, is_shown in zip(series, balances.shown, strict=True) if is_shown]
-        name = _("{name}结余").format(name=" ".join(told))
+        account = [part for part, is_shown in zip(series, balances.shown, strict=True) if is_shown]
+        name = _("{name}结余").format(name=" ".join(account))
         yield name, _amount(balance, balances.unit)
 
 
@@ -113,9 +113,9 @@ def _amount(number: Decimal, unit: str) -> str:
     return f"{written} {translate_term(unit)}".strip()
 
 
-def _document_changes(spot: TablePath, before: bytes | None, after: bytes) -> TableChanges:
-    """Return what becomes of a document: all it says where it is new, else each field that differs."""
-    item, is_new = spot.item, before is None
+def _document_changes(location: TablePath, before: bytes | None, after: bytes) -> TableChanges:
+    """Return all fields of a new document, or the changed fields of an existing one."""
+    item, is_new = location.item, before is None
     old, new = fields_of(item, before or b""), fields_of(item, after)
     rows = [
         RowChangeView(
@@ -132,14 +132,14 @@ def _document_changes(spot: TablePath, before: bytes | None, after: bytes) -> Ta
             [tuple(row.get(name, "") for name in names) for row in rows_of(fields, part)]
             for fields in (old, new)
         ]
-        found = difference(schema, *tables)
-        listed = _rows(replace(item, schema=schema), found)
+        diff = difference(schema, *tables)
+        listed = _rows(replace(item, schema=schema), diff)
         kind = _WHOLE if is_new else ""
         rows += [
             replace(row, kind=kind or row.kind, label=f"{schema.title or part} {row.label}") for row in listed
         ]
     summary = _("新的一份，全文如下") if is_new else _("改了 {count} 处").format(count=len(rows))
-    return TableChanges(spot.title, spot.shown, summary, tuple(rows), 0, False)
+    return TableChanges(location.title, location.shown, summary, tuple(rows), 0, False)
 
 
 def describe_diff(title: str, shown: str, item: DisclosureItem, found: RowsDiff) -> TableChanges:
@@ -162,28 +162,28 @@ def describe_diff(title: str, shown: str, item: DisclosureItem, found: RowsDiff)
     )
 
 
-def _rows(item: DisclosureItem, found: RowsDiff) -> Iterator[RowChangeView]:
+def _rows(item: DisclosureItem, diff: RowsDiff) -> Iterator[RowChangeView]:
     names = [column.name for column in item.schema.fields]
-    for before, after in found.changed:
+    for before, after in diff.changed:
         cells = tuple(
             (name, _cell(item, name, old), _cell(item, name, new))
             for name, old, new in zip(names, before, after, strict=True)
             if old != new
         )
         yield RowChangeView("changed", _label(item, names, after), cells)
-    for kind, rows in (("added", found.added), ("removed", found.removed)):
+    for kind, rows in (("added", diff.added), ("removed", diff.removed)):
         for row in rows:
-            yield RowChangeView(kind, _label(item, names, row), _whole(item, names, row, kind))
+            yield RowChangeView(kind, _label(item, names, row), _all_cells(item, names, row, kind))
 
 
 def _label(item: DisclosureItem, names: Sequence[str], row: Row) -> str:
     keys = item.schema.primary_key or (names[0],)
     persons = {column.name for column in item.schema.fields if column.role == "person" or column.privacy}
-    told_keys = [f"{key} {row[names.index(key)]}" for key in keys if key not in persons]
-    return "，".join(told_keys) or _("一行")
+    public_keys = [f"{key} {row[names.index(key)]}" for key in keys if key not in persons]
+    return "，".join(public_keys) or _("一行")
 
 
-def _whole(
+def _all_cells(
     item: DisclosureItem, names: Sequence[str], row: Row, kind: str
 ) -> tuple[tuple[str, str, str], ...]:
     if item.is_private:
@@ -193,9 +193,15 @@ def _whole(
 
 
 def _cell(item: DisclosureItem, name: str, cell: str) -> str:
-    """Return a cell as it is read: of receipts what each is, with the beginning of its fingerprint."""
+    """Return a cell for display; receipts show their caption and the start of their digest."""
     if item.is_private:
         return ""
-    found = receipts_in(cell) if name == item.schema.name_of(ROLE) else ()
-    told = _("{caption}（指纹 {digest}）")
-    return "；".join(told.format(caption=one.caption, digest=one.sha256[:_SHORT]) for one in found) or cell
+    receipts = receipts_in(cell) if name == item.schema.name_of(ROLE) else ()
+    wording = _("{caption}（指纹 {digest}）")
+    return (
+        "；".join(
+            wording.format(caption=receipt.caption, digest=receipt.sha256[:_DIGEST_PREFIX])
+            for receipt in receipts
+        )
+        or cell
+    )

@@ -1,4 +1,4 @@
-"""Document source: a Word file, sheet or pasted text beside the form that is filled from it."""
+"""Shows the Word file, sheet or pasted text beside the form that was filled from it."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from generator.webapp.county_cache import CountySnapshot
 from generator.webapp.table_location import document_items
 from generator.webapp.uploads import TableHints, Upload
 
-# What a pasted text is called among the files of a work.
+# The file name of a pasted text in an upload.
 PASTED = ".txt"
 _TEXTS = (".docx", ".docm", ".doc", ".wps")
 _PLAIN = (".txt", ".md")
@@ -23,9 +23,9 @@ _PLAIN = (".txt", ".md")
 
 @dataclass(frozen=True, slots=True)
 class SourceView:
-    """The text beside the form: each line, and in words to which fields it went, "" where to none.
+    """The source text: each line with the titles of the fields that it filled, "" for none.
 
-    ``remarks`` say what the text leaves open and was reckoned.
+    ``remarks`` warn of values that the text lacks and that were inferred.
     """
 
     name: str
@@ -34,7 +34,7 @@ class SourceView:
 
 
 def blocks_of(desk: AppContext, work: Upload) -> tuple[str, tuple[Block, ...]]:
-    """Return name and text of what a document is taken from; ("", ()) where nothing can be read."""
+    """Return name and blocks of a document's source; ("", ()) where nothing can be read."""
     for name, content in desk.works.contents(work):
         try:
             return name, read_source(name, content)
@@ -49,12 +49,12 @@ def source_view(desk: AppContext, work: Upload, item: DisclosureItem) -> SourceV
     if not blocks:
         return None
     titles = {part: translate_term(schema.title or part) for part, schema in item.parts.items()}
-    found = recognise_document(item, blocks)
+    recognised = recognise_document(item, blocks)
     lines = [
         (line.text, "、".join(titles.get(field, translate_term(field)) for field in line.fields))
-        for line in found.lines
+        for line in recognised.lines
     ]
-    return SourceView(_("粘贴的文字") if name == PASTED else name, tuple(lines), found.remarks)
+    return SourceView(_("粘贴的文字") if name == PASTED else name, tuple(lines), recognised.remarks)
 
 
 def is_text(name: str, content: bytes) -> bool:
@@ -72,8 +72,8 @@ def is_text(name: str, content: bytes) -> bool:
 
 
 def identified(name: str, content: bytes, says: TableHints, known: CountySnapshot) -> TableHints:
-    """Return of which item and village a text is, as far as it or the clerk says; raises SourceError."""
+    """Return a text's item and village, as given by the clerk or the text; raises SourceError."""
     directory = CountyIndex(known.config.catalogue.versions, known.county.villages)
     item, village = identify_document(name, read_source(name, content), directory)
-    asked = says.item if says.item in {one.name for one in document_items(known)} else ""
-    return TableHints(says.village or (village.slug if village else ""), asked or item)
+    given_item = says.item if says.item in {document.name for document in document_items(known)} else ""
+    return TableHints(says.village or (village.slug if village else ""), given_item or item)

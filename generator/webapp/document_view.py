@@ -1,4 +1,4 @@
-"""Document view: a document's schema becomes a form, each remark beside the field that it is about."""
+"""Builds the form of a document from its schema, with each finding beside its field."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ Told = Mapping[str, Sequence[CellFinding]]
 
 @dataclass(frozen=True, slots=True)
 class FieldView:
-    """One field of the form: ``kind`` is date, choice, long, number or text; ``says`` are its remarks."""
+    """One field of the form: ``kind`` is date, choice, long, number or text; ``says`` are its messages."""
 
     name: str
     title: str
@@ -51,9 +51,9 @@ class ListView:
 
 @dataclass(frozen=True, slots=True)
 class DocumentView:
-    """The form of a document: its head, its lists, and what is said of the whole.
+    """The form of a document: its top-level fields, its lists, and the messages on the whole.
 
-    ``wrong`` are the fields with an error, by name, title and what is said, in the order of the form.
+    ``wrong`` has name, title and message of each field with an error, in the order of the form.
     """
 
     head: tuple[FieldView, ...]
@@ -66,51 +66,61 @@ def document_view(
     item: DisclosureItem, fields: Mapping[str, str], remarks: Sequence[CellFinding], more: str = ""
 ) -> DocumentView:
     """Return the form of ``item`` filled with ``fields``; the list called ``more`` gets more empty rows."""
-    told: defaultdict[str, list[CellFinding]] = defaultdict(list)
+    by_field: defaultdict[str, list[CellFinding]] = defaultdict(list)
     for remark in remarks:
-        told[remark.cell].append(remark)
+        by_field[remark.cell].append(remark)
     head = tuple(
-        _field(field, field.name, fields.get(field.name, ""), told, translate_term(field.name))
+        _field(field, field.name, fields.get(field.name, ""), by_field, translate_term(field.name))
         for field in item.schema.fields
     )
     lists = tuple(
-        _list(part, schema, fields, told, _MORE_ROWS if part == more else _BLANK_ROWS)
+        _list(part, schema, fields, by_field, _MORE_ROWS if part == more else _BLANK_ROWS)
         for part, schema in item.parts.items()
     )
-    cells = [*head, *(cell for one in lists for row in one.rows for cell in row)]
+    cells = [*head, *(cell for list_view in lists for row in list_view.rows for cell in row)]
     wrong = [(cell.name, cell.title, cell.says[0]) for cell in cells if cell.is_wrong]
-    for one in lists:
-        if any(remark.finding.is_error for remark in told.get(one.name, ())):
-            wrong.append((one.name, one.title, one.says[0]))
-    known = {cell.name for cell in cells} | {one.name for one in lists}
-    rest = [remark for name, own in told.items() if name not in known for remark in own]
-    return DocumentView(head, lists, tuple(map(_said, rest)), tuple(wrong))
+    for list_view in lists:
+        if any(remark.finding.is_error for remark in by_field.get(list_view.name, ())):
+            wrong.append((list_view.name, list_view.title, list_view.says[0]))
+    form_names = {cell.name for cell in cells} | {list_view.name for list_view in lists}
+    rest = [remark for name, findings in by_field.items() if name not in form_names for remark in findings]
+    return DocumentView(head, lists, tuple(map(_message, rest)), tuple(wrong))
 
 
-def _list(part: str, schema: TableSchema, fields: Mapping[str, str], told: Told, blank: int) -> ListView:
+def _list(part: str, schema: TableSchema, fields: Mapping[str, str], by_field: Told, blank: int) -> ListView:
     filled = rows_of(fields, part)
     rows = []
     for number, row in enumerate([*filled, *({} for _row in range(blank))]):
         title = _("{list}第 {number} 行").format(list=translate_term(schema.title or part), number=number + 1)
-        own = {name: told.get(name, ()) for name in (f"{part}.{number}",)}
+        findings = {name: by_field.get(name, ()) for name in (f"{part}.{number}",)}
         cells = []
         for place, column in enumerate(schema.fields):
             name = field_name(part, number, column.name)
-            said = {name: [*(own[f"{part}.{number}"] if place == 0 else ()), *told.get(name, ())]}
+            cell_findings = {
+                name: [*(findings[f"{part}.{number}"] if place == 0 else ()), *by_field.get(name, ())]
+            }
             cells.append(
-                _field(column, name, row.get(column.name, ""), said, f"{title} {translate_term(column.name)}")
+                _field(
+                    column,
+                    name,
+                    row.get(column.name, ""),
+                    cell_findings,
+                    f"{title} {translate_term(column.name)}",
+                )
             )
         rows.append(tuple(cells))
     columns = tuple(
         _field(column, column.name, "", {}, translate_term(column.name)) for column in schema.fields
     )
-    says = tuple(map(_said, told.get(part, ())))
+    messages = tuple(map(_message, by_field.get(part, ())))
     title = translate_term(schema.title or part)
-    return ListView(part, title, columns, tuple(rows), len(filled), says, bool(filled or says or blank > 1))
+    return ListView(
+        part, title, columns, tuple(rows), len(filled), messages, bool(filled or messages or blank > 1)
+    )
 
 
-def _field(field: Field, name: str, text: str, told: Told, title: str) -> FieldView:
-    remarks = told.get(name, ())
+def _field(field: Field, name: str, text: str, by_field: Told, title: str) -> FieldView:
+    remarks = by_field.get(name, ())
     choices = allowed_words(field)
     kind = "text"
     if choices:
@@ -130,7 +140,7 @@ def _field(field: Field, name: str, text: str, told: Told, title: str) -> FieldV
         help=_help(field, kind),
         limit=int(field.constraints.get("maxLength", 0)) or 2000,
         is_required=field.is_required,
-        says=tuple(map(_said, remarks)),
+        says=tuple(map(_message, remarks)),
         is_wrong=any(remark.finding.is_error for remark in remarks),
     )
 
@@ -148,6 +158,6 @@ def _help(field: Field, kind: str) -> str:
     return "；".join(parts)
 
 
-def _said(remark: CellFinding) -> str:
+def _message(remark: CellFinding) -> str:
     hint = hint_of(remark.finding)
     return f"{remark.finding.message}。{hint}" if hint else remark.finding.message

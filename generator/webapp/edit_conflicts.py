@@ -1,4 +1,4 @@
-"""Edit conflicts: a form changes a work, and never over the head of somebody who changed it meanwhile."""
+"""Applies a form to an upload without overwriting another person's concurrent edit."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ _FORM_TITLES = {
 
 @dataclass(frozen=True, slots=True)
 class EditConflict:
-    """One thing that two people changed: ``where`` it stands, what is there now, what this form says."""
+    """One value that two people changed: its place, its current text, and the text in this form."""
 
     where: str
     now: str
@@ -35,65 +35,67 @@ class EditConflict:
 
 
 def apply_edit(desk: AppContext, key: str, edit: Edit, onward: str) -> Response:
-    """Apply a form to a work and go on to ``onward``; a form of an older version is shown, not applied.
+    """Apply a form to an upload and redirect to ``onward``; a stale form gets the conflict page.
 
-    Raises NoWorkError and BadFormError.
+    Raises UploadNotFoundError and BadFormError.
     """
-    work, form = desk.works.load(key), _form_of(desk)
+    upload, form = desk.works.load(key), _form_of(desk)
     while True:
-        changed = edit(work, form)
-        if _same(changed, work):
+        changed = edit(upload, form)
+        if _same(changed, upload):
             return redirect(onward)
-        if form.get("version", "") != str(work.version):
-            return _ask(desk, work, changed, form)
+        if form.get("version", "") != str(upload.version):
+            return _conflict_page(desk, upload, changed, form)
         try:
             desk.works.save(changed)
         except EditConflictError as stale:
-            work = stale.current
+            upload = stale.current
             continue
         return redirect(onward)
 
 
 def _form_of(desk: AppContext) -> MultiDict[str, str]:
-    """Return the form that was sent, or the one that waited for the decision that was sent."""
-    waited = desk.pending.take(request.form.get("pending", ""))
-    if waited is None:
+    """Return the posted form, or the pending form that the post confirms."""
+    pending = desk.pending.take(request.form.get("pending", ""))
+    if pending is None:
         return MultiDict(request.form)
-    form: MultiDict[str, str] = MultiDict([(name, text) for name, texts in waited.items() for text in texts])
+    form: MultiDict[str, str] = MultiDict([(name, text) for name, texts in pending.items() for text in texts])
     form["version"] = request.form.get("version", "")
     return form
 
 
-def _same(one: Upload, other: Upload) -> bool:
-    return replace(one, version=0, seen={}) == replace(other, version=0, seen={})
+def _same(first: Upload, second: Upload) -> bool:
+    return replace(first, version=0, seen={}) == replace(second, version=0, seen={})
 
 
-def _ask(desk: AppContext, work: Upload, changed: Upload, form: MultiDict[str, str]) -> Response:
+def _conflict_page(desk: AppContext, upload: Upload, changed: Upload, form: MultiDict[str, str]) -> Response:
     hides = desk.hides(desk.known())
-    found = [
+    conflicts = [
         replace(
-            one,
-            now=HIDDEN if hides(one.now) else one.now,
-            ours=HIDDEN if hides(one.ours) else one.ours,
+            conflict,
+            now=HIDDEN if hides(conflict.now) else conflict.now,
+            ours=HIDDEN if hides(conflict.ours) else conflict.ours,
         )
-        for one in collisions(work, changed)
+        for conflict in collisions(upload, changed)
     ]
     pending = desk.pending.put({name: form.getlist(name) for name in form if name != "csrf_token"})
-    page = render_template("stale.html.j2", work=work, collisions=found, pending=pending, action=request.path)
+    page = render_template(
+        "stale.html.j2", work=upload, collisions=conflicts, pending=pending, action=request.path
+    )
     return Response(page, 409, mimetype="text/html")
 
 
 def collisions(now: Upload, ours: Upload) -> Iterator[EditConflict]:
-    """Yield what differs between a work as it stands and as a form would have it."""
+    """Yield the differences between the current upload and the one that a form would produce."""
     for place in sorted({*now.mends, *ours.mends}):
         pair = (now.mends.get(place), ours.mends.get(place))
         if pair[0] != pair[1]:
-            told = [_("（表上原来的）") if text is None else text or _("（空）") for text in pair]
-            yield EditConflict(" ".join(place), told[0], told[1])
+            texts = [_("（表上原来的）") if text is None else text or _("（空）") for text in pair]
+            yield EditConflict(" ".join(place), texts[0], texts[1])
     for sheet in sorted({*now.sheets, *ours.sheets}):
         before, after = now.sheets.get(sheet, TableHints()), ours.sheets.get(sheet, TableHints())
         if before != after:
-            yield EditConflict(" ".join(sheet), _said(before), _said(after))
+            yield EditConflict(" ".join(sheet), _hints_text(before), _hints_text(after))
     for title, old, new in (
         (_("对上列名"), now.columns, ours.columns),
         (_("全表都填"), now.constants, ours.constants),
@@ -114,11 +116,11 @@ def _flat(values: Mapping[tuple[str, str], str]) -> dict[str, str]:
     return {f"{column} {spelling}": word for (column, spelling), word in values.items()}
 
 
-def _said(says: TableHints) -> str:
-    parts = (says.village, says.item, says.period, says.slug)
+def _hints_text(hints: TableHints) -> str:
+    parts = (hints.village, hints.item, hints.period, hints.slug)
     return " ".join(part for part in parts if part) or _("（没有写）")
 
 
 def sheet_url(key: str, file: str = "", sheet: str = "", anchor: str | None = None) -> str:
-    """Return the address of a work at one of its sheets."""
+    """Return the URL of one sheet of an upload."""
     return url_for("sheet.show", key=key, _anchor=anchor, file=file or None, sheet=sheet or None)

@@ -1,4 +1,4 @@
-"""Hints: what a clerk at the desk is told to do where the command line names an option."""
+"""Hints for the clerk's pages, replacing those that name an option of the command line."""
 
 from __future__ import annotations
 

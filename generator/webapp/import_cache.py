@@ -1,4 +1,4 @@
-"""Import cache: a clerk's work becomes the report of an import, once for as long as nothing changes."""
+"""Imports an upload without writing, and caches the report until the upload or its villages change."""
 
 from __future__ import annotations
 
@@ -21,17 +21,17 @@ from generator.readers.header_names import ColumnMapping
 from generator.webapp.county_cache import CountySnapshot, FileStats, village_stats
 from generator.webapp.uploads import TableHints, Upload, UploadStore
 
-_KEPT = 6
+_CACHE_SIZE = 6
 _QUESTIONS = ("sheet-column-missing", "sheet-heading-unknown", "sheet-heading-twice")
-_Place = tuple[str, int, tuple[ReceiptChange, ...], int, date]
-# What the desk itself takes care of: the register's line is written from its form, a list is sealed when
-# it lands, and what is replaced is shown beside.
+_CacheKey = tuple[str, int, tuple[ReceiptChange, ...], int, date]
+# Findings that the desk handles itself: its form gives the register line, approval writes the list
+# commitment, and the page shows what is replaced.
 IGNORED_CODES = frozenset({"sheet-register-open", "seal-missing", "seal-stale", "sheet-differs"})
 
 
 @dataclass(frozen=True, slots=True)
 class ImportedUpload:
-    """A work and what its sheets were understood as."""
+    """An upload with its import report."""
 
     work: Upload
     report: ImportReport
@@ -39,27 +39,29 @@ class ImportedUpload:
 
     @property
     def remarks(self) -> list[tuple[str, CellFinding]]:
-        """Return all that is to be said to the clerk, by file."""
+        """Return the findings to show the clerk, each with its file."""
         return [
-            (file, one) for file, one in self.report.all_remarks() if one.finding.code not in IGNORED_CODES
+            (file, remark)
+            for file, remark in self.report.all_remarks()
+            if remark.finding.code not in IGNORED_CODES
         ]
 
     @property
     def tables(self) -> list[ImportedTable]:
-        """Return the tables that can be handed in: sound, changed, and not given up."""
+        """Return the tables that can be submitted: sound, changed, and not given up."""
         given_up = self.work.given_up
         return [
-            placed
-            for placed in self.report.placed
-            if placed.is_sound and placed.state != SAME and placed.target.shown not in given_up
+            table
+            for table in self.report.placed
+            if table.is_sound and table.state != SAME and table.target.shown not in given_up
         ]
 
     @property
     def is_all_handed_in(self) -> bool:
-        """Return whether nothing is left once the tables are handed in: no error, held or given up."""
-        handed_in = {id(placed) for placed in self.tables}
-        rest = (placed for placed in self.report.placed if id(placed) not in handed_in)
-        return not self.errors and all(placed.state == SAME for placed in rest)
+        """Return whether submitting the tables leaves nothing: no error, no table held or given up."""
+        submitted = {id(table) for table in self.tables}
+        rest = (table for table in self.report.placed if id(table) not in submitted)
+        return not self.errors and all(table.state == SAME for table in rest)
 
     @property
     def errors(self) -> int:
@@ -68,65 +70,67 @@ class ImportedUpload:
 
     @property
     def questions(self) -> int:
-        """Return how many questions one answer each settles, however many sheets ask them."""
+        """Return the number of distinct questions; one answer settles a question for all sheets."""
         return len({remark.finding.message for _file, remark in self.remarks if is_question(remark)})
 
     @property
     def slips(self) -> int:
-        """Return how many errors have to be put right one by one."""
+        """Return the number of errors that must be corrected one by one."""
         return sum(remark.finding.is_error and not is_question(remark) for _file, remark in self.remarks)
 
 
 def is_question(remark: CellFinding) -> bool:
-    """Return whether a remark asks what holds for a whole column."""
+    """Return whether a finding asks about a whole column."""
     return remark.finding.code in _QUESTIONS
 
 
 class ImportCache:
-    """Reads works; the last few are kept, and read again when anything about them changed."""
+    """Imports uploads and caches the last few reports."""
 
     def __init__(self, works: UploadStore) -> None:
-        self._works = works
+        self._uploads = works
         self._lock = threading.Lock()
-        self._kept: OrderedDict[_Place, tuple[ImportedUpload, dict[Village, FileStats]]] = OrderedDict()
+        self._cache: OrderedDict[_CacheKey, tuple[ImportedUpload, dict[Village, FileStats]]] = OrderedDict()
 
     def read(self, work: Upload, known: CountySnapshot, day: date) -> ImportedUpload:
-        """Return what a work's sheets are; what it is drawn up against is kept with it the first time."""
-        place = (work.key, work.version, work.receipts, known.stamp, day)
+        """Return the import result of an upload, and record the digests of its new target files."""
+        key = (work.key, work.version, work.receipts, known.stamp, day)
         with self._lock:
-            kept = self._kept.get(place)
-            if kept is not None and all(
-                village_stats(village, known.config) == stamps for village, stamps in kept[1].items()
+            cached = self._cache.get(key)
+            if cached is not None and all(
+                village_stats(village, known.config) == stats for village, stats in cached[1].items()
             ):
-                return kept[0]
+                return cached[0]
             report = self._report(work, known, day)
-            villages = {placed.draft.village.slug: placed.draft.village for placed in report.placed}
-            stamps = {one: village_stats(one, known.config) for one in villages.values()}
+            villages = {table.draft.village.slug: table.draft.village for table in report.placed}
+            stats = {affected: village_stats(affected, known.config) for affected in villages.values()}
             work = self._with_seen(work, report)
-            read = ImportedUpload(work, report, known)
-            self._kept[place] = (read, stamps)
-            while len(self._kept) > _KEPT:
-                self._kept.popitem(last=False)
-            return read
+            imported = ImportedUpload(work, report, known)
+            self._cache[key] = (imported, stats)
+            while len(self._cache) > _CACHE_SIZE:
+                self._cache.popitem(last=False)
+            return imported
 
-    def _report(self, work: Upload, known: CountySnapshot, day: date) -> ImportReport:
-        if work.document is not None:
-            draft = document_draft(work, known)
-            return check_document(draft, known.config, day, known.county) if draft else ImportReport()
-        contents = self._works.contents(work)
-        return import_tables(contents, known.config, _wishes(work, known), day, known.county)
+    def _report(self, upload: Upload, snapshot: CountySnapshot, day: date) -> ImportReport:
+        if upload.document is not None:
+            draft = document_draft(upload, snapshot)
+            return check_document(draft, snapshot.config, day, snapshot.county) if draft else ImportReport()
+        contents = self._uploads.contents(upload)
+        return import_tables(
+            contents, snapshot.config, _import_options(upload, snapshot), day, snapshot.county
+        )
 
-    def _with_seen(self, work: Upload, report: ImportReport) -> Upload:
-        """Return the work that remembers what stood in its targets when it first met them."""
-        met = {placed.target.shown: _digest(placed) for placed in report.placed}
-        new = {shown: digest for shown, digest in met.items() if shown not in work.seen}
+    def _with_seen(self, upload: Upload, report: ImportReport) -> Upload:
+        """Return the upload with the digest that each target file had when it was first seen."""
+        digests = {table.target.shown: _digest(table) for table in report.placed}
+        new = {shown: digest for shown, digest in digests.items() if shown not in upload.seen}
         if not new:
-            return work
-        return self._works.note_seen(work, new)
+            return upload
+        return self._uploads.note_seen(upload, new)
 
 
 def document_draft(work: Upload, known: CountySnapshot) -> DocumentDraft | None:
-    """Return the document that is filled in here; None while it is not known what it is, and of whom."""
+    """Return an upload's document draft; None while its item, village or period is unknown."""
     village = known.county.village_named(work.says.village)
     if work.document is None or village is None or not work.says.period:
         return None
@@ -137,34 +141,34 @@ def document_draft(work: Upload, known: CountySnapshot) -> DocumentDraft | None:
     )
 
 
-def _digest(placed: ImportedTable) -> str:
-    path = placed.target.path
+def _digest(table: ImportedTable) -> str:
+    path = table.target.path
     return hashlib.sha256(path.read_bytes()).hexdigest() if path.is_file() else ""
 
 
-def _wishes(work: Upload, known: CountySnapshot) -> ImportOptions:
-    sheets = {place: given_identity(work.said_of(*place), known) for place in work.sheets}
+def _import_options(upload: Upload, snapshot: CountySnapshot) -> ImportOptions:
+    sheets = {place: given_identity(upload.said_of(*place), snapshot) for place in upload.sheets}
     return ImportOptions(
-        asked=given_identity(work.says, known),
-        confirmed=ColumnMapping(work.columns, work.values, work.constants),
+        asked=given_identity(upload.says, snapshot),
+        confirmed=ColumnMapping(upload.columns, upload.values, upload.constants),
         sheets=sheets,
-        mends=work.mends,
-        receipts=work.receipts,
+        mends=upload.mends,
+        receipts=upload.receipts,
         replaces=True,
         writes=False,
-        has_compared=work.has_compared,
+        has_compared=upload.has_compared,
     )
 
 
 def given_identity(says: TableHints, known: CountySnapshot) -> GivenIdentity:
-    """Return what is asked of a sheet; a village, item or period that there is not is passed over."""
+    """Return the identity in a sheet's hints, ignoring an unknown village, item or period."""
     item = says.item if says.item in known.config.catalogue.versions else ""
     village = known.county.village_named(says.village) if says.village else None
-    asked = GivenIdentity(item, village, None, says.slug)
+    identity = GivenIdentity(item, village, None, says.slug)
     if not says.period:
-        return asked
+        return identity
     try:
         period, slug = read_stem(says.period)
     except ValueError:
-        return asked
-    return replace(asked, period=period, slug=says.slug or slug)
+        return identity
+    return replace(identity, period=period, slug=says.slug or slug)

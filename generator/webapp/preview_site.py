@@ -1,4 +1,4 @@
-"""Preview site: a village's whole site as it will be printed, with tables in place that are not there yet."""
+"""Renders a village's whole site in memory, including tables that are not published yet."""
 
 from __future__ import annotations
 
@@ -28,12 +28,12 @@ from generator.pages.village_data import load_village, read_history
 from generator.readers.receipt_store import look_up, store_of
 from generator.webapp.county_cache import CountySnapshot
 
-_KEPT = 4
+_CACHE_SIZE = 4
 
 
 @dataclass(frozen=True, slots=True)
 class DraftChange:
-    """What is new in one village: tables, and lines of its register."""
+    """The new tables and register lines of one village."""
 
     village: Village
     tables: tuple[StagedTable, ...]
@@ -42,7 +42,7 @@ class DraftChange:
 
 @dataclass(slots=True)
 class _SiteRenderers:
-    """What prints all villages of one reading of the county, and the guides of its portal."""
+    """The renderers, theme assets and portal guides of one county snapshot."""
 
     known: CountySnapshot
     renderer: Renderer
@@ -52,64 +52,64 @@ class _SiteRenderers:
 
 
 class Previewer:
-    """Prints previews; a press is set up once for each reading of the county."""
+    """Renders previews; the renderers are set up once for each county snapshot."""
 
     def __init__(self) -> None:
         self._lock = threading.Lock()
-        self._press: _SiteRenderers | None = None
-        self._kept: OrderedDict[object, dict[str, bytes]] = OrderedDict()
+        self._renderers: _SiteRenderers | None = None
+        self._cache: OrderedDict[object, dict[str, bytes]] = OrderedDict()
 
     def files(
         self, changes: Sequence[DraftChange], known: CountySnapshot, day: date, kept_as: object
     ) -> dict[str, bytes]:
-        """Return every file of the villages' sites by its path; what bears the same ``kept_as`` is kept."""
-        place = (kept_as, known.stamp, day)
+        """Return every file of the villages' sites by its path; ``kept_as`` is the cache key."""
+        key = (kept_as, known.stamp, day)
         with self._lock:
-            if place in self._kept:
-                self._kept.move_to_end(place)
-                return self._kept[place]
-            press = self._pressed(known)
-            files = dict(press.assets)
+            if key in self._cache:
+                self._cache.move_to_end(key)
+                return self._cache[key]
+            renderers = self._renderers_for(known)
+            files = dict(renderers.assets)
             for change in changes:
-                files |= _print(press, change, day)
-            self._kept[place] = files
-            while len(self._kept) > _KEPT:
-                self._kept.popitem(last=False)
+                files |= _render_village(renderers, change, day)
+            self._cache[key] = files
+            while len(self._cache) > _CACHE_SIZE:
+                self._cache.popitem(last=False)
             return files
 
     def guide(self, path: str, known: CountySnapshot) -> bytes | None:
-        """Return a page or asset of the guides to filling in; None for what does not belong to them."""
+        """Return a page or asset of the guides to filling in; None for any other path."""
         with self._lock:
-            press = self._pressed(known)
-            if path in press.assets:
-                return press.assets[path]
-            if press.guides is None:
+            renderers = self._renderers_for(known)
+            if path in renderers.assets:
+                return renderers.assets[path]
+            if renderers.guides is None:
                 county = known.county
-                press.guides = portal_site(known.config, county.townships, (), press.renderer)
-            site = press.guides
+                renderers.guides = portal_site(known.config, county.townships, (), renderers.renderer)
+            site = renderers.guides
             if not path.startswith(DICTIONARY):
                 return None
             page = next((page for page in site.pages if page.path == path), None)
             if page is None:
                 return next((file.content for file in site.files if file.path == path), None)
-            return press.shell.print(site, page)
+            return renderers.shell.print(site, page)
 
-    def _pressed(self, known: CountySnapshot) -> _SiteRenderers:
-        if self._press is None or self._press.known is not known:
-            root, settings = known.config.root, known.config.settings
+    def _renderers_for(self, snapshot: CountySnapshot) -> _SiteRenderers:
+        if self._renderers is None or self._renderers.known is not snapshot:
+            root, settings = snapshot.config.root, snapshot.config.settings
             assets = {file.path: file.content for file in theme_files(root, settings)}
-            self._press = _SiteRenderers(
-                known, Renderer(root / "site_config" / "theme"), PageRenderer(root, settings), assets
+            self._renderers = _SiteRenderers(
+                snapshot, Renderer(root / "site_config" / "theme"), PageRenderer(root, settings), assets
             )
-        return self._press
+        return self._renderers
 
 
-def _print(press: _SiteRenderers, change: DraftChange, day: date) -> dict[str, bytes]:
-    config, village = press.known.config, change.village
+def _render_village(renderers: _SiteRenderers, change: DraftChange, day: date) -> dict[str, bytes]:
+    config, village = renderers.known.config, change.village
     store = store_of(config.settings)
-    laid = package_with(village, change.tables, change.lines, config)
-    records = check_receipts(laid, config, partial(look_up, store))
+    staged = package_with(village, change.tables, change.lines, config)
+    records = check_receipts(staged, config, partial(look_up, store))
     book = load_village(records, config, day, read_history(village, config))
-    site = village_site(book, press.renderer, relatives_of(press.known.county, village))
-    receipts = (receipt_file(config, path, one) for path, one in receipt_paths(book).items())
-    return {file.path: file.content for file in (*print_site(press.shell, site), *site.files, *receipts)}
+    site = village_site(book, renderers.renderer, relatives_of(renderers.known.county, village))
+    receipts = (receipt_file(config, path, receipt) for path, receipt in receipt_paths(book).items())
+    return {file.path: file.content for file in (*print_site(renderers.shell, site), *site.files, *receipts)}

@@ -1,4 +1,4 @@
-"""Receipt views: which tables may have them, beside which rows they stand, what the store keeps."""
+"""The tables that may have receipts, their rows, and each receipt's state in the store."""
 
 from __future__ import annotations
 
@@ -25,21 +25,21 @@ PAGE_ROWS = 60
 
 @dataclass(frozen=True, slots=True)
 class ReceiptView:
-    """One receipt of a row, with what the store holds of it."""
+    """One receipt of a row, with its state in the store."""
 
     receipt: Receipt
     stored: Stored
 
     @property
     def size(self) -> str:
-        """Return how large it is, in words."""
+        """Return the receipt's type and size for display."""
         kind = "PDF" if self.stored.kind == "pdf" else _("照片")
         return _("{kind}，{size} kB").format(kind=kind, size=max(1, round(self.stored.size / 1000)))
 
 
 @dataclass(frozen=True, slots=True)
 class ReceiptRow:
-    """One row of a table: its key (told in ``label``), by what words a person knows it, its receipts."""
+    """One row of a table: its key (displayed as ``label``), its identifying cells and its receipts."""
 
     key: tuple[str, ...]
     label: str
@@ -59,7 +59,7 @@ def _label(schema: TableSchema, key: Sequence[str]) -> str:
 
 @dataclass(frozen=True, slots=True)
 class RowsPage:
-    """Rows that were asked for: ``total`` there are, ``first`` of them is the first that is listed."""
+    """One page out of ``total`` matching rows, starting at index ``first``."""
 
     rows: tuple[ReceiptRow, ...]
     first: int
@@ -92,9 +92,13 @@ def may_have_receipts(placed: ImportedTable) -> bool:
 
 
 def tables_with(read: ImportedUpload) -> list[ImportedTable]:
-    """Return the tables of a work whose rows may have receipts."""
+    """Return the tables of an upload whose rows may have receipts."""
     given_up = read.work.given_up
-    return [one for one in read.report.placed if may_have_receipts(one) and one.target.shown not in given_up]
+    return [
+        table
+        for table in read.report.placed
+        if may_have_receipts(table) and table.target.shown not in given_up
+    ]
 
 
 def rows_page(placed: ImportedTable, words: str, first: int) -> RowsPage:
@@ -104,9 +108,12 @@ def rows_page(placed: ImportedTable, words: str, first: int) -> RowsPage:
     first = first if first < len(found) else 0
     rows = tuple(
         ReceiptRow(
-            key, _label(schema, key), told, tuple(ReceiptView(one, Stored(one.sha256)) for one in receipts)
+            key,
+            _label(schema, key),
+            cells,
+            tuple(ReceiptView(receipt, Stored(receipt.sha256)) for receipt in receipts),
         )
-        for key, told, receipts in found[first : first + PAGE_ROWS]
+        for key, cells, receipts in found[first : first + PAGE_ROWS]
     )
     return RowsPage(rows, first, len(found))
 
@@ -117,9 +124,9 @@ def row_of(placed: ImportedTable, store: ReceiptStore | None, key: Sequence[str]
     found = [row for row in _rows(schema, placed.target.content) if row[0] == tuple(key)]
     if len(found) != 1:
         return None
-    own, told, receipts = found[0]
-    shown = tuple(ReceiptView(one, look_up(store, one.sha256)) for one in receipts)
-    return ReceiptRow(own, _label(schema, own), told, shown)
+    row_key, cells, receipts = found[0]
+    shown = tuple(ReceiptView(receipt, look_up(store, receipt.sha256)) for receipt in receipts)
+    return ReceiptRow(row_key, _label(schema, row_key), cells, shown)
 
 
 def _rows(
@@ -146,25 +153,29 @@ def published_tables(desk: AppContext, folder: str) -> list[PublishedTable]:
     content = config.settings.content
     found = []
     for path in sorted((content / folder).glob("*/*.csv")):
-        spot = parse_table_path(config.shown(path), desk.known())
-        if spot is None or spot.item.is_private or spot.item.schema.name_of(ROLE) is None:
+        location = parse_table_path(config.shown(path), desk.known())
+        if location is None or location.item.is_private or location.item.schema.name_of(ROLE) is None:
             continue
-        found.append(PublishedTable(spot, path.read_bytes().count(b" sha256:")))
-    return sorted(found, key=lambda one: (one.spot.period.text, one.spot.shown), reverse=True)
+        found.append(PublishedTable(location, path.read_bytes().count(b" sha256:")))
+    return sorted(found, key=lambda table: (table.spot.period.text, table.spot.shown), reverse=True)
 
 
 def new_receipts(
     config: CountyConfig, spot: TablePath, before: bytes | None, after: bytes
 ) -> list[ReceiptRow]:
-    """Return what receipts a table brings that did not stand there, row by row."""
+    """Return the receipts that are in ``after`` and not in ``before``, row by row."""
     schema, store = spot.item.schema, store_of(config.settings)
     if spot.item.is_private or schema.name_of(ROLE) is None:
         return []
-    known = {(key, one.sha256) for key, _words, receipts in _rows(schema, before or b"") for one in receipts}
+    existing = {
+        (key, receipt.sha256)
+        for key, _words, receipts in _rows(schema, before or b"")
+        for receipt in receipts
+    }
     found = []
     for key, words, receipts in _rows(schema, after):
-        new = [one for one in receipts if (key, one.sha256) not in known]
+        new = [receipt for receipt in receipts if (key, receipt.sha256) not in existing]
         if new:
-            shown = tuple(ReceiptView(one, look_up(store, one.sha256)) for one in new)
+            shown = tuple(ReceiptView(receipt, look_up(store, receipt.sha256)) for receipt in new)
             found.append(ReceiptRow(key, _label(schema, key), words, shown))
     return found

@@ -1,4 +1,4 @@
-"""Sheet views: a clerk's sheet as the page shows it, with its rows, letters, findings and mends."""
+"""A clerk's sheet as the page shows it: rows, column letters, findings and edits."""
 
 from __future__ import annotations
 
@@ -27,10 +27,10 @@ _UNSHOWN = {
 
 @dataclass(frozen=True, slots=True)
 class CellView:
-    """One cell: ``state`` is error, warning or ""; ``typed`` is what an input begins with.
+    """One cell: ``state`` is error, warning or ""; ``typed`` is the initial value of its input.
 
-    ``was`` is what stood there before it was mended, None when it was not. ``choices`` are the words that
-    its column allows.
+    ``was`` is the text before the clerk's edit, None without an edit. ``choices`` are its
+    column's enum values.
     """
 
     name: str
@@ -49,7 +49,7 @@ class CellView:
 class RowView:
     """One row; ``left_out`` says why it is no record, ``before`` how many rows above it are not listed.
 
-    ``is_lone`` tells that only one of its cells is written in, as a title is.
+    ``is_lone`` is set for a row with a single filled cell, such as a title.
     """
 
     number: int
@@ -63,9 +63,9 @@ class RowView:
 
 @dataclass(frozen=True, slots=True)
 class SheetView:
-    """A part of a sheet: ``pages`` are all its parts, ``first`` the first row of this one (0: a choice).
+    """One of the ``pages`` of a sheet, from row ``first`` on (0: the rows around the findings).
 
-    ``words`` are those that its columns with a closed list allow, by the letters of the column.
+    ``words`` are the values of its enum columns, by column letter.
     """
 
     columns: tuple[tuple[str, bool], ...]
@@ -82,7 +82,7 @@ class SheetView:
 
 @dataclass(frozen=True, slots=True)
 class Viewport:
-    """Which part is asked for: from a row (0: around the findings) and column on, an opened cell or row."""
+    """The requested part of a sheet: first row (0: around the findings) and column, open cell or row."""
 
     first: int = 0
     left: int = 0
@@ -99,12 +99,12 @@ def view_sheet(
     wanted: Viewport,
     hides: Callable[[str], bool],
 ) -> SheetView:
-    """Return what is shown of ``grid``, as it was handed over, with ``mends`` laid over it."""
+    """Return the view of the uploaded ``grid`` with the clerk's edits applied."""
     height, width = _extent(grid)
     by_cell, by_row = _by_place(remarks)
     personal = _personal_columns(remarks)
     choices = _choices(placed)
-    records = {record.row for one in placed for record in one.draft.records}
+    records = {record.row for table in placed for record in table.draft.records}
     opened = parse_cell_name(wanted.cell)
     open_row = wanted.row or (opened[0] + 1 if opened else 0)
     chosen, first, missing = _chosen_rows(height, sorted(by_row), wanted, open_row)
@@ -112,9 +112,9 @@ def view_sheet(
 
     def cell_view(row: int, column: int) -> CellView:
         name = cell_name(row, column)
-        own = by_cell.get(name, ())
+        cell_findings = by_cell.get(name, ())
         cell = grid.rows[row][column]
-        is_personal = column in personal or any(r.finding.code.startswith("private-") for r in own)
+        is_personal = column in personal or any(r.finding.code.startswith("private-") for r in cell_findings)
         raw = _text(cell)
         is_hidden = is_personal or hides(raw)
         before = HIDDEN if is_hidden else raw
@@ -124,13 +124,13 @@ def view_sheet(
             is_hidden = is_personal or hides(mends[name])
             text = HIDDEN if is_hidden and mends[name] else mends[name]
             typed, was = "" if is_hidden else mends[name], before
-        state = _worst(own)
+        state = _worst(cell_findings)
         return CellView(
             name=name,
             text=text,
             typed=typed,
             state=state,
-            messages=tuple(dict.fromkeys(r.finding.message for r in own)),
+            messages=tuple(dict.fromkeys(r.finding.message for r in cell_findings)),
             was=was,
             is_open=state == "error" or name == wanted.cell or row + 1 == wanted.row,
             is_personal=text == HIDDEN,
@@ -179,8 +179,8 @@ def personal_text_filter(offices: frozenset[str]) -> Callable[[str], bool]:
 
 
 def _text(cell: Cell) -> str:
-    # A fingerprint says nothing to a reader, and its digits look like somebody's number.
-    captions = "；".join(one.caption for one in receipts_in(cell.text))
+    # A digest means nothing to a reader, and its digits look like a personal number.
+    captions = "；".join(receipt.caption for receipt in receipts_in(cell.text))
     return captions or _(_UNSHOWN.get(cell.kind, cell.text))
 
 
@@ -189,7 +189,7 @@ def _typed(cell: Cell) -> str:
 
 
 def _extent(grid: Grid) -> tuple[int, int]:
-    """Return how many rows and columns hold anything, and one more column for what is to be added."""
+    """Return the number of rows and columns to show: the filled ones, and one more of each."""
     height = width = 0
     for number, row in enumerate(grid.rows, start=1):
         filled = [index for index, cell in enumerate(row) if not cell.is_blank]
@@ -219,19 +219,19 @@ def _personal_columns(remarks: Sequence[CellFinding]) -> set[int]:
     return {place[1] for place in places if place is not None}
 
 
-def _choices(placed: Sequence[ImportedTable]) -> dict[int, tuple[str, ...]]:
-    """Return for each column of the sheet that has a closed list its words."""
-    found: dict[int, tuple[str, ...]] = {}
-    for one in placed:
-        for column in one.draft.item.schema.fields:
-            for block in one.draft.columns:
+def _choices(tables: Sequence[ImportedTable]) -> dict[int, tuple[str, ...]]:
+    """Return the values of each enum column, by its index in the sheet."""
+    choices: dict[int, tuple[str, ...]] = {}
+    for table in tables:
+        for column in table.draft.item.schema.fields:
+            for block in table.draft.columns:
                 if column.name in block and (words := allowed_words(column)):
-                    found[block[column.name]] = words
-    return found
+                    choices[block[column.name]] = words
+    return choices
 
 
 def allowed_words(column: Field) -> tuple[str, ...]:
-    """Return the words of a column with a closed list, or () for any other."""
+    """Return the values of an enum column, or () for any other."""
     return tuple(str(word) for word in column.constraints.get("enum", ()))
 
 
@@ -242,15 +242,15 @@ def _worst(remarks: Sequence[CellFinding]) -> str:
 
 
 def _chosen_rows(
-    height: int, found: Sequence[int], wanted: Viewport, open_row: int
+    height: int, finding_rows: Sequence[int], viewport: Viewport, open_row: int
 ) -> tuple[list[int], int, int]:
-    """Return the rows to show, the first row of their page (0: a choice), how many rows are left."""
+    """Return the rows to show, their page's first row (0: an excerpt), and how many finding rows remain."""
     if height <= PAGE_ROWS:
         return list(range(height)), 1, 0
-    if not wanted.first and not open_row and found:
-        listed = list(found)[:_AROUND_LIMIT]
+    if not viewport.first and not open_row and finding_rows:
+        listed = list(finding_rows)[:_AROUND_LIMIT]
         near = {row + step for row in listed for step in (-1, 0, 1)}
         rows = sorted({*range(_HEAD_ROWS), *near} & set(range(height)))
-        return rows, 0, len(found) - len(listed)
-    start = (max(wanted.first or open_row, 1) - 1) // PAGE_ROWS * PAGE_ROWS
+        return rows, 0, len(finding_rows) - len(listed)
+    start = (max(viewport.first or open_row, 1) - 1) // PAGE_ROWS * PAGE_ROWS
     return list(range(min(start, height), min(height, start + PAGE_ROWS))), start + 1, 0

@@ -1,4 +1,4 @@
-"""Submission views: what waits for a second person, in words and as a preview."""
+"""Describes and previews the submissions that wait for a reviewer."""
 
 from __future__ import annotations
 
@@ -21,12 +21,12 @@ from generator.webapp.uploads import UploadNotFoundError
 
 
 def submission_slug(name: str) -> str:
-    """Return how a submission is called in addresses: branches have slashes in their names."""
+    """Return a submission's short name for URLs: branch names contain slashes."""
     return hashlib.sha256(name.encode()).hexdigest()[:16]
 
 
 def submission_named(desk: AppContext, short: str) -> Submission:
-    """Return a submission by its short name; raises NoWorkError."""
+    """Return a submission by its short name; raises UploadNotFoundError."""
     for submission in desk.office.submissions():
         if submission_slug(submission.name) == short:
             return submission
@@ -36,66 +36,70 @@ def submission_named(desk: AppContext, short: str) -> Submission:
 def reviewers_for(desk: AppContext, submission: Submission) -> list[Reviewer]:
     """Return who may sign for a submission."""
     folders = folders_of(desk, submission)
-    return [one for one in desk.office.reviewers() if not folders_without_permission(one.places, folders)]
+    return [
+        reviewer
+        for reviewer in desk.office.reviewers()
+        if not folders_without_permission(reviewer.places, folders)
+    ]
 
 
 def folders_of(desk: AppContext, submission: Submission) -> set[str]:
-    """Return the folders of the villages that a submission is of."""
-    spots = [parse_table_path(path, desk.known()) for path in submission.paths]
-    return {spot.village.folder for spot in spots if spot is not None}
+    """Return the folders of the villages that a submission changes."""
+    locations = [parse_table_path(path, desk.known()) for path in submission.paths]
+    return {location.village.folder for location in locations if location is not None}
 
 
 def changes_in(desk: AppContext, submission: Submission) -> list[TableChanges]:
     """Return what a submission changes, table by table."""
-    known = desk.known()
+    snapshot = desk.known()
     found = []
-    for shown, today, brings in desk.office.tables_of(submission.name):
-        spot = parse_table_path(shown, known)
-        if spot is None:
+    for shown, before, after in desk.office.tables_of(submission.name):
+        location = parse_table_path(shown, snapshot)
+        if location is None:
             found.append(TableChanges(shown, shown, _("另外的文件"), (), 0, False))
         else:
-            found.append(table_changes(spot, today, brings))
+            found.append(table_changes(location, before, after))
     return found
 
 
 def new_receipts_of(desk: AppContext, submission: Submission) -> list[ReceiptRow]:
-    """Return the receipts that a submission brings, row by row: a second person looks at each."""
-    known = desk.known()
+    """Return the new receipts of a submission, row by row: the reviewer looks at each."""
+    snapshot = desk.known()
     found: list[ReceiptRow] = []
-    for shown, today, brings in desk.office.tables_of(submission.name):
-        spot = parse_table_path(shown, known)
-        if spot is not None:
-            found += new_receipts(known.config, spot, today, brings)
+    for shown, before, after in desk.office.tables_of(submission.name):
+        location = parse_table_path(shown, snapshot)
+        if location is not None:
+            found += new_receipts(snapshot.config, location, before, after)
     return found
 
 
 def changes_of_submission(desk: AppContext, submission: Submission) -> tuple[DraftChange, ...]:
-    """Return what a preview of a submission lays in place."""
-    known = desk.known()
+    """Return the tables and register lines to preview for a submission."""
+    snapshot = desk.known()
     registers = desk.office.registers_of(submission.name)
-    schema = known.config.catalogue.register.schema
+    schema = snapshot.config.catalogue.register.schema
     columns = [column.name for column in schema.columns_of(())]
     grouped: dict[str, tuple[Village, list[StagedTable], list[Publication]]] = {}
-    for shown, _today, brings in desk.office.tables_of(submission.name):
-        spot = parse_table_path(shown, known)
-        if spot is None:
+    for shown, _before, after in desk.office.tables_of(submission.name):
+        location = parse_table_path(shown, snapshot)
+        if location is None:
             continue
-        _village, tables, lines = grouped.setdefault(spot.village.slug, (spot.village, [], []))
-        if brings:
-            tables.append(StagedTable(spot.item, spot.period, spot.slug, shown, brings))
+        _village, tables, lines = grouped.setdefault(location.village.slug, (location.village, [], []))
+        if after:
+            tables.append(StagedTable(location.item, location.period, location.slug, shown, after))
         if shown in registers:
             cells = dict(zip(columns, csv_cells(registers[shown]), strict=False))
-            lines.append(open_line(spot.item.name, spot.stem, cells))
+            lines.append(open_line(location.item.name, location.stem, cells))
     return tuple(
         DraftChange(village, tuple(tables), tuple(lines)) for village, tables, lines in grouped.values()
     )
 
 
 def clash_view(desk: AppContext, clash: Conflict) -> tuple[Conflict, TableChanges]:
-    """Return a clash with its rows in words, from theirs to ours."""
-    spot = parse_table_path(clash.path, desk.known())
-    if spot is None:
+    """Return a conflict with its changes described, from theirs to ours."""
+    location = parse_table_path(clash.path, desk.known())
+    if location is None:
         return clash, TableChanges(clash.title, clash.path, _("内容不同"), (), 0, False)
-    if spot.item.is_document:
-        return clash, table_changes(spot, clash.theirs, clash.ours)
-    return clash, describe_diff(spot.title, clash.path, spot.item, clash.difference)
+    if location.item.is_document:
+        return clash, table_changes(location, clash.theirs, clash.ours)
+    return clash, describe_diff(location.title, clash.path, location.item, clash.difference)

@@ -1,4 +1,4 @@
-"""Locations: which village, item and period a path names, or a document belongs to."""
+"""Maps paths to their village, item and period, and documents to their files."""
 
 from __future__ import annotations
 
@@ -17,12 +17,12 @@ from generator.readers.record_path import parse_record_path
 from generator.webapp.county_cache import CountySnapshot
 from generator.webapp.uploads import TableHints, Upload
 
-_MOST = 99
+_MAX_PER_DAY = 99
 
 
 @dataclass(frozen=True, slots=True)
 class PublishedDocument:
-    """A document that is public: the name of its file without suffix, and what it is called."""
+    """A published document: the stem of its file name, and its title."""
 
     stem: str
     title: str
@@ -30,7 +30,7 @@ class PublishedDocument:
 
 @dataclass(frozen=True, slots=True)
 class TablePath:
-    """Where a table belongs, told from its path as findings name it."""
+    """The village, item and period of the record file at the path ``shown``."""
 
     shown: str
     village: Village
@@ -40,7 +40,7 @@ class TablePath:
 
     @property
     def title(self) -> str:
-        """Return what a clerk calls it."""
+        """Return the title that a clerk sees."""
         scheme = self.item.schemes.get(self.slug, self.slug)
         return " ".join(
             part for part in (self.village.name, self.period.title, scheme or self.item.title) if part
@@ -83,22 +83,22 @@ def first_place(item: DisclosureItem, village: str, day: date) -> TableHints:
 def place_for(
     work: Upload, item: DisclosureItem, known: CountySnapshot, is_taken: Callable[[Path], bool]
 ) -> TableHints:
-    """Return where a changed document is filed: one that is public stays there, whatever day it names.
+    """Return where a changed document is filed; a published one keeps its file, whatever its date.
 
-    ``is_taken`` says of a file whether another document lies or waits there.
+    ``is_taken`` returns whether another document, published or submitted, uses a file.
     """
-    day, says = day_of(item, work.document or {}), work.says
+    day, hints = day_of(item, work.document or {}), work.says
     if item.period_kind is not None or day is None:
-        return says
+        return hints
     if item.cadence == "standing":
-        return replace(says, period=str(day.year))
-    if work.seen.get(known.config.shown(file_of(says, known))) or says.period == day.isoformat():
-        return says
-    for number in range(1, _MOST):
-        found = replace(says, period=day.isoformat(), slug=str(number) if number > 1 else "")
+        return replace(hints, period=str(day.year))
+    if work.seen.get(known.config.shown(file_of(hints, known))) or hints.period == day.isoformat():
+        return hints
+    for number in range(1, _MAX_PER_DAY):
+        found = replace(hints, period=day.isoformat(), slug=str(number) if number > 1 else "")
         if not is_taken(file_of(found, known)):
             return found
-    return says
+    return hints
 
 
 def file_of(says: TableHints, known: CountySnapshot) -> Path:

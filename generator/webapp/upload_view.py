@@ -1,4 +1,4 @@
-"""Upload view: what the page of a work says beside the sheet itself."""
+"""The parts of an upload's page around the sheet: tabs, tables, findings and mapping forms."""
 
 from __future__ import annotations
 
@@ -23,13 +23,13 @@ _STATES = {
     REPLACED: (N_("要换掉已有的内容"), "replaced"),
     HELD: (N_("改好错误才能提交"), "held"),
 }
-# What is told of a sheet that cannot be placed.
+# Further findings that mean a sheet's identity must be asked for.
 _PLACING = frozenset({"period-kind", "item-not-applicable", "schema-not-valid", "sheet-twice"})
 
 
 @dataclass(frozen=True, slots=True)
 class Tab:
-    """One sheet of one file; of a file that cannot be opened there is one without a grid."""
+    """One sheet of one file; a file that cannot be opened has one tab without a grid."""
 
     file: str
     number: int
@@ -58,21 +58,21 @@ def tabs_of(read: ImportedUpload) -> list[Tab]:
         remarks = [remark for name, remark in read.remarks if name == file]
         book = read.report.books.get(file)
         grids = [grid for grid in book.grids if grid.name != TO_CORRECT] if book else []
-        whole = tuple(remark for remark in remarks if not remark.sheet)
+        of_file = tuple(remark for remark in remarks if not remark.sheet)
         if not grids:
-            tabs.append(Tab(file, number, "", file, None, whole))
+            tabs.append(Tab(file, number, "", file, None, of_file))
         for place, grid in enumerate(grids):
-            own = tuple(remark for remark in remarks if remark.sheet == grid.name)
+            of_sheet = tuple(remark for remark in remarks if remark.sheet == grid.name)
             name = mask_digits(grid.name)
             title = f"{file} · {name}" if several else name
-            told = (*whole, *own) if place == 0 else own
-            tabs.append(Tab(file, number, grid.name, title, grid, told, grid.is_hidden))
+            findings = (*of_file, *of_sheet) if place == 0 else of_sheet
+            tabs.append(Tab(file, number, grid.name, title, grid, findings, grid.is_hidden))
     return tabs
 
 
 @dataclass(frozen=True, slots=True)
 class TableView:
-    """One table that was understood: whose, what, of when, and what is to become of it."""
+    """One recognised table: its title, its source and its state."""
 
     title: str
     file: str
@@ -85,38 +85,38 @@ class TableView:
 
 
 def recognised_tables(read: ImportedUpload) -> list[TableView]:
-    """Return what was understood, table by table."""
-    return [_table(placed, read.work.given_up) for placed in read.report.placed]
+    """Return a view of each recognised table."""
+    return [_table(table, read.work.given_up) for table in read.report.placed]
 
 
-def _table(placed: ImportedTable, given_up: Container[str]) -> TableView:
-    draft = placed.draft
-    title, kind = _STATES[placed.state]
+def _table(table: ImportedTable, given_up: Container[str]) -> TableView:
+    draft = table.draft
+    title, kind = _STATES[table.state]
     state = _(title)
-    if placed.target.shown in given_up:
+    if table.target.shown in given_up:
         state, kind = _("已经交了，或不交了"), "same"
-    found = placed.target.difference
+    diff = table.target.difference
     detail = ""
-    if placed.state == REPLACED:
+    if table.state == REPLACED:
         counts = (
-            (_("改 {count} 行"), len(found.changed)),
-            (_("加 {count} 行"), len(found.added)),
-            (_("少 {count} 行"), len(found.removed)),
+            (_("改 {count} 行"), len(diff.changed)),
+            (_("加 {count} 行"), len(diff.added)),
+            (_("少 {count} 行"), len(diff.removed)),
         )
         detail = "，".join(text.format(count=count) for text, count in counts if count)
     title = " ".join(
         (draft.village.name, draft.period.title, draft.item.schemes.get(draft.slug, draft.item.title))
     )
     return TableView(
-        title, placed.file, draft.sheet, len(draft.records), state, kind, detail, draft.item.is_private
+        title, table.file, draft.sheet, len(draft.records), state, kind, detail, draft.item.is_private
     )
 
 
 @dataclass(frozen=True, slots=True)
 class FindingView:
-    """One finding: where it stands, what is wrong and what to do ("" when the one before said the same).
+    """One finding with its cell; ``hint`` is "" when the previous finding has the same hint.
 
-    ``is_in_picture`` tells that its cell was read in a picture, which can be shown beside it.
+    ``is_in_picture`` is set when the cell came from a picture, whose crop can be shown.
     """
 
     cell: str
@@ -142,12 +142,12 @@ def findings_of(read: ImportedUpload, tab: Tab | None, first: int) -> FindingsVi
     """Return the findings of a sheet from the ``first`` on."""
     remarks = sorted(tab.remarks, key=_order) if tab else []
     first = first if first < len(remarks) else 0
-    listed, told = [], ""
+    listed, last_hint = [], ""
     for remark in remarks[first : first + PAGE_FINDINGS]:
         finding, hint = remark.finding, hint_of(remark.finding)
-        # What to do is said once for findings that follow each other and are alike.
-        shown = "" if hint == told else hint
-        told = hint
+        # Consecutive findings with the same hint show it once.
+        shown = "" if hint == last_hint else hint
+        last_hint = hint
         column = finding.place.column or ""
         seen = tab.grid.seen if tab is not None and tab.grid is not None else {}
         is_in_picture = finding.is_error and parse_cell_name(remark.cell) in seen
@@ -171,14 +171,14 @@ def _order(remark: CellFinding) -> tuple[bool, str, int, str]:
 
 @dataclass(frozen=True, slots=True)
 class PlaceView:
-    """What is said of a sheet's village, item and period; ``is_asked`` when it cannot be told without."""
+    """The village, item and period given for a sheet; ``is_asked`` when the clerk must supply them."""
 
     says: TableHints
     is_asked: bool
 
 
 def place_view(read: ImportedUpload, tab: Tab) -> PlaceView:
-    """Return the form that says what a sheet is."""
+    """Return the form for a sheet's village, item and period."""
     codes = {remark.finding.code for remark in tab.remarks}
     asked = any(code.startswith(("sheet-item-", "sheet-village-", "sheet-period-")) for code in codes)
     return PlaceView(read.work.said_of(tab.file, tab.sheet), asked or bool(codes & _PLACING))
@@ -186,11 +186,10 @@ def place_view(read: ImportedUpload, tab: Tab) -> PlaceView:
 
 @dataclass(frozen=True, slots=True)
 class MappingView:
-    """What a clerk can say of headings, missing columns and spellings.
+    """The form in which a clerk maps headings, missing columns and spellings.
 
-    ``headings`` are (heading, its column now), ``missing`` (column, what is filled in now, its words,
-    what it tells),
-    ``spellings`` (column, spelling, the word now, the words).
+    ``headings`` are (heading, mapped column), ``missing`` (column, constant, enum values, description),
+    ``spellings`` (column, spelling, mapped value, enum values).
     """
 
     headings: tuple[tuple[str, str | None], ...]
@@ -206,19 +205,19 @@ def mapping_view(
     """Return the form that maps a sheet's headings and words; None where there is nothing to map."""
     if tab.grid is None:
         return None
-    work = read.work
+    upload = read.work
     unknown = ("sheet-heading-unknown", "sheet-heading-twice")
     cells = [remark.cell for remark in tab.remarks if remark.finding.code in unknown]
-    headings = {text: work.columns.get(text) for cell in cells if (text := _text_at(read, tab, cell))}
-    headings |= {text: name for text, name in work.columns.items() if _stands(tab.grid, text)}
+    headings = {text: upload.columns.get(text) for cell in cells if (text := _text_at(read, tab, cell))}
+    headings |= {text: name for text, name in upload.columns.items() if _has_heading(tab.grid, text)}
     missing = [r.finding.place.column or "" for r in tab.remarks if r.finding.code == "sheet-column-missing"]
-    names = [*missing, *(name for name in work.constants if name not in missing)]
-    fields = {column.name: column for one in placed for column in one.draft.item.schema.fields}
+    names = [*missing, *(name for name in upload.constants if name not in missing)]
+    fields = {column.name: column for table in placed for column in table.draft.item.schema.fields}
     spellings: dict[tuple[str, str], str] = {}
     for remark in tab.remarks:
         if remark.finding.code == "cell-enum" and (text := _text_at(read, tab, remark.cell)):
             spellings.setdefault((remark.finding.place.column or "", text), "")
-    spellings |= work.values
+    spellings |= upload.values
     if not (headings or names or spellings):
         return None
     return MappingView(
@@ -227,7 +226,7 @@ def mapping_view(
         missing=tuple(
             (
                 name,
-                work.constants.get(name, ""),
+                upload.constants.get(name, ""),
                 allowed_words(fields[name]) if name in fields else (),
                 fields[name].description if name in fields else "",
             )
@@ -242,18 +241,20 @@ def mapping_view(
     )
 
 
-def _all_columns(read: ImportedUpload, tab: Tab) -> tuple[str, ...]:
-    item = read.work.said_of(tab.file, tab.sheet).item
-    versions = read.known.config.catalogue.versions.get(item, ())
+def _all_columns(imported: ImportedUpload, tab: Tab) -> tuple[str, ...]:
+    item = imported.work.said_of(tab.file, tab.sheet).item
+    versions = imported.known.config.catalogue.versions.get(item, ())
     return tuple(column.name for column in versions[-1].schema.fields) if versions else ()
 
 
-def _text_at(read: ImportedUpload, tab: Tab, cell: str) -> str:
+def _text_at(imported: ImportedUpload, tab: Tab, cell: str) -> str:
     place = parse_cell_name(cell)
     if place is None or tab.grid is None or place[0] >= len(tab.grid.rows) or place[1] >= tab.grid.width:
         return ""
-    return read.work.mends.get((tab.file, tab.sheet, cell), tab.grid.rows[place[0]][place[1]].text).strip()
+    return imported.work.mends.get(
+        (tab.file, tab.sheet, cell), tab.grid.rows[place[0]][place[1]].text
+    ).strip()
 
 
-def _stands(grid: Grid, text: str) -> bool:
+def _has_heading(grid: Grid, text: str) -> bool:
     return any(cell.text.strip() == text for row in grid.rows[:20] for cell in row)

@@ -1,4 +1,4 @@
-"""Uploads: what a clerk has begun and not yet handed in, one folder each, kept outside the repository."""
+"""Stores the uploads that are not submitted yet, one folder each, outside the repository."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ _STATE = "work.json"
 
 @dataclass(frozen=True, slots=True)
 class TableHints:
-    """What a clerk says of a sheet that does not say it: a village's slug, an item, a period, a slug."""
+    """The identity that a clerk gives a sheet: a village's slug, an item, a period and a slug."""
 
     village: str = ""
     item: str = ""
@@ -36,13 +36,13 @@ class TableHints:
 
 @dataclass(frozen=True, slots=True)
 class Upload:
-    """One work: its files by the name they are known under, and everything that was said of them.
+    """One upload: its stored files by display name, and all the clerk's edits and answers.
 
-    ``mends`` are texts put into cells, by file, sheet and cell; ``seen`` the SHA-256 of what stood in each
-    target when the work met it first; ``given_up`` are targets that are not handed in; ``receipts`` go beside
-    rows; ``form`` is what was written on the last page. ``version`` grows by one with every change.
-    ``document`` are the fields of a document that is filled in here, None for a work of sheets.
-    ``has_compared`` tells that the clerk has compared what was read in pictures with them.
+    ``mends`` are cell edits by file, sheet and cell; ``seen`` has the SHA-256 of each target file
+    when it was first seen; ``given_up`` are targets not to submit; ``receipts`` are attached to
+    rows; ``form`` holds the submission form. ``version`` grows by one with every change.
+    ``document`` has the fields of a document, None for an upload of sheets. ``has_compared``
+    confirms that the clerk has compared the OCR result with the pictures.
     """
 
     key: str
@@ -63,18 +63,18 @@ class Upload:
     has_compared: bool = False
 
     def said_of(self, file: str, sheet: str) -> TableHints:
-        """Return what is said of a sheet, its own words before those for all."""
-        own = self.sheets.get((file, sheet), TableHints())
+        """Return a sheet's hints; its own override those for the whole upload."""
+        of_sheet = self.sheets.get((file, sheet), TableHints())
         names = ("village", "item", "period", "slug")
-        return TableHints(*(getattr(own, name) or getattr(self.says, name) for name in names))
+        return TableHints(*(getattr(of_sheet, name) or getattr(self.says, name) for name in names))
 
 
 class UploadNotFoundError(Exception):
-    """There is no such work: it was handed in, thrown away or has run out."""
+    """There is no such upload: it was submitted or discarded, or has expired."""
 
 
 class EditConflictError(Exception):
-    """A work was changed by somebody else since; ``current`` is how it stands now."""
+    """Another person changed the upload meanwhile; ``current`` is its present state."""
 
     def __init__(self, current: Upload) -> None:
         super().__init__(current.key)
@@ -82,7 +82,7 @@ class EditConflictError(Exception):
 
 
 class UploadStore:
-    """All works below a folder; a change is written whole, and only onto the version it was made from."""
+    """The uploads below a folder; a change is written atomically, and only onto its base version."""
 
     def __init__(self, folder: Path) -> None:
         self._folder = folder
@@ -95,7 +95,7 @@ class UploadStore:
         moment: datetime,
         document: Mapping[str, str] | None = None,
     ) -> Upload:
-        """Keep uploaded files, each under a name of our own, and return the new work."""
+        """Store uploaded files under generated names, and return the new upload."""
         key = secrets.token_hex(8)
         folder = self._folder / key
         folder.mkdir(parents=True, mode=0o700)
@@ -103,22 +103,22 @@ class UploadStore:
         for number, (name, content) in enumerate(files):
             stored = f"{number}.bin"
             (folder / stored).write_bytes(content)
-            names[_free(name, names)] = stored
-        work = Upload(key, moment, names, says=says, document=document)
-        self._write(work)
-        return work
+            names[_unused_name(name, names)] = stored
+        upload = Upload(key, moment, names, says=says, document=document)
+        self._write(upload)
+        return upload
 
     def load(self, key: str) -> Upload:
-        """Return a work; raises NoWorkError."""
+        """Return an upload; raises UploadNotFoundError."""
         if not _KEY.fullmatch(key):
             raise UploadNotFoundError(key)
         try:
-            return _read(key, json.loads((self._folder / key / _STATE).read_text(encoding="utf-8")))
+            return _from_json(key, json.loads((self._folder / key / _STATE).read_text(encoding="utf-8")))
         except (OSError, ValueError, KeyError, TypeError):
             raise UploadNotFoundError(key) from None
 
     def contents(self, work: Upload) -> list[tuple[str, bytes]]:
-        """Return the files of a work as they were handed over; raises NoWorkError."""
+        """Return the original files of an upload; raises UploadNotFoundError."""
         folder = self._folder / work.key
         try:
             return [(name, (folder / stored).read_bytes()) for name, stored in work.files.items()]
@@ -126,20 +126,20 @@ class UploadStore:
             raise UploadNotFoundError(work.key) from None
 
     def save(self, work: Upload) -> Upload:
-        """Keep a changed work as its next version; raises StaleError when it was changed meanwhile."""
+        """Store an upload as its next version; raises EditConflictError if it changed meanwhile."""
         with self._lock:
             current = self.load(work.key)
             if current.version != work.version:
                 raise EditConflictError(current)
-            # Receipts are put beside rows by put_receipts alone, whoever mends the sheet meanwhile.
-            # So are the texts that a document is taken from by put_text.
+            # Only put_receipts changes receipts, and only put_text a document's source, so a concurrent edit
+            # of the sheet cannot undo either.
             files = work.files if work.document is None else current.files
             changed = replace(work, version=work.version + 1, receipts=current.receipts, files=files)
             self._write(changed)
             return changed
 
     def note_seen(self, work: Upload, seen: Mapping[str, str]) -> Upload:
-        """Remember what stood in targets that a work meets first; that is no change of the clerk's."""
+        """Record the digests of newly seen targets; this is no edit, so the version stays."""
         with self._lock:
             current = self.load(work.key)
             noted = replace(current, seen={**seen, **current.seen})
@@ -147,20 +147,22 @@ class UploadStore:
         return replace(work, seen=noted.seen)
 
     def put_receipts(self, key: str, changes: Sequence[ReceiptChange]) -> Upload:
-        """Keep what is put beside rows or taken away, the last word on each; raises NoWorkError.
+        """Store receipt changes, the latest for each receipt and row; raises UploadNotFoundError.
 
-        It adds up with whatever else is done to the work, so that no open page becomes out of date.
+        The version stays the same, so that no open page becomes stale.
         """
-        met = {(change.shown, change.key, change.receipt.sha256) for change in changes}
+        replaced = {(change.shown, change.key, change.receipt.sha256) for change in changes}
         with self._lock:
             current = self.load(key)
-            kept = [one for one in current.receipts if (one.shown, one.key, one.receipt.sha256) not in met]
-            changed = replace(current, receipts=(*kept, *changes))
+            others = [
+                old for old in current.receipts if (old.shown, old.key, old.receipt.sha256) not in replaced
+            ]
+            changed = replace(current, receipts=(*others, *changes))
             self._write(changed)
             return changed
 
     def put_text(self, key: str, name: str, content: bytes) -> None:
-        """Keep the file or text that a document is taken from, in the place of an earlier one."""
+        """Store the source file or text of a document, replacing an earlier one."""
         with self._lock:
             current = self.load(key)
             stored = f"{secrets.token_hex(4)}.bin"
@@ -170,51 +172,51 @@ class UploadStore:
                 (self._folder / key / earlier).unlink(missing_ok=True)
 
     def hold_picture(self, key: str, content: bytes) -> str:
-        """Keep a picture until it is known what on it is to be black, and return its name."""
+        """Store a picture until the clerk has redacted it, and return its name."""
         self.load(key)
         name = hashlib.sha256(content).hexdigest()
         (self._folder / key / f"{name}.jpg").write_bytes(content)
         return name
 
     def held_picture(self, key: str, name: str) -> bytes:
-        """Return a picture that waits; raises UploadNotFoundError."""
+        """Return a picture that awaits redaction; raises UploadNotFoundError."""
         path = self._folder / key / f"{name}.jpg"
         if not (_KEY.fullmatch(key) and _PICTURE.fullmatch(name) and path.is_file()):
             raise UploadNotFoundError(key)
         return path.read_bytes()
 
     def let_go_of_pictures(self, key: str) -> None:
-        """Remove the pictures of a work that waited: what is black on them must be nowhere else."""
+        """Delete an upload's unredacted pictures: the blacked-out parts must not survive anywhere."""
         for path in (self._folder / key).glob("*.jpg"):
             path.unlink(missing_ok=True)
 
     def drop(self, key: str) -> None:
-        """Remove a work and its files."""
+        """Delete an upload and its files."""
         if _KEY.fullmatch(key):
             shutil.rmtree(self._folder / key, ignore_errors=True)
 
     def listed(self, moment: datetime) -> Iterator[Upload]:
-        """Yield the works that are open, newest first; those older than KEPT_DAYS are removed."""
+        """Yield the open uploads, newest first; delete those older than KEPT_DAYS."""
         folders = sorted(self._folder.iterdir()) if self._folder.is_dir() else []
-        works = []
+        uploads = []
         for folder in folders:
             try:
-                works.append(self.load(folder.name))
+                uploads.append(self.load(folder.name))
             except UploadNotFoundError:
                 continue
-        for work in sorted(works, key=lambda work: work.begun, reverse=True):
-            if moment - work.begun > timedelta(days=KEPT_DAYS):
-                self.drop(work.key)
+        for upload in sorted(uploads, key=lambda upload: upload.begun, reverse=True):
+            if moment - upload.begun > timedelta(days=KEPT_DAYS):
+                self.drop(upload.key)
             else:
-                yield work
+                yield upload
 
-    def _write(self, work: Upload) -> None:
-        text = json.dumps(_facts(work), ensure_ascii=False, indent=1)
-        write_atomic(self._folder / work.key / _STATE, text.encode("utf-8"))
+    def _write(self, upload: Upload) -> None:
+        text = json.dumps(_to_json(upload), ensure_ascii=False, indent=1)
+        write_atomic(self._folder / upload.key / _STATE, text.encode("utf-8"))
 
 
-def _free(name: str, taken: Mapping[str, str]) -> str:
-    """Return a name that no other file of the work has: findings tell files apart by their names."""
+def _unused_name(name: str, taken: Mapping[str, str]) -> str:
+    """Return a name that no other file of the upload has: findings identify files by name."""
     stem, dot, suffix = name.rpartition(".")
     number, free = 1, name
     while free in taken:
@@ -223,28 +225,28 @@ def _free(name: str, taken: Mapping[str, str]) -> str:
     return free
 
 
-def _facts(work: Upload) -> dict[str, Any]:
+def _to_json(upload: Upload) -> dict[str, Any]:
     return {
-        "version": work.version,
-        "begun": work.begun.isoformat(),
-        "files": dict(work.files),
-        "says": _said(work.says),
-        "sheets": [[*place, _said(says)] for place, says in work.sheets.items()],
-        "mends": [[*place, text] for place, text in work.mends.items()],
-        "columns": dict(work.columns),
-        "values": [[*place, text] for place, text in work.values.items()],
-        "constants": dict(work.constants),
-        "seen": dict(work.seen),
-        "given_up": list(work.given_up),
-        "receipts": [_receipt_facts(change) for change in work.receipts],
-        "form": dict(work.form),
-        "document": None if work.document is None else dict(work.document),
-        "compared": work.has_compared,
+        "version": upload.version,
+        "begun": upload.begun.isoformat(),
+        "files": dict(upload.files),
+        "says": _hint_values(upload.says),
+        "sheets": [[*place, _hint_values(hints)] for place, hints in upload.sheets.items()],
+        "mends": [[*place, text] for place, text in upload.mends.items()],
+        "columns": dict(upload.columns),
+        "values": [[*place, text] for place, text in upload.values.items()],
+        "constants": dict(upload.constants),
+        "seen": dict(upload.seen),
+        "given_up": list(upload.given_up),
+        "receipts": [_receipt_facts(change) for change in upload.receipts],
+        "form": dict(upload.form),
+        "document": None if upload.document is None else dict(upload.document),
+        "compared": upload.has_compared,
     }
 
 
-def _said(says: TableHints) -> list[str]:
-    return [says.village, says.item, says.period, says.slug]
+def _hint_values(hints: TableHints) -> list[str]:
+    return [hints.village, hints.item, hints.period, hints.slug]
 
 
 def _receipt_facts(change: ReceiptChange) -> list[Any]:
@@ -259,14 +261,14 @@ def _receipt_facts(change: ReceiptChange) -> list[Any]:
     ]
 
 
-def _read(key: str, facts: dict[str, Any]) -> Upload:
+def _from_json(key: str, facts: dict[str, Any]) -> Upload:
     return Upload(
         key=key,
         begun=datetime.fromisoformat(facts["begun"]),
         files=facts["files"],
         version=facts["version"],
         says=TableHints(*facts["says"]),
-        sheets={(file, sheet): TableHints(*said) for file, sheet, said in facts["sheets"]},
+        sheets={(file, sheet): TableHints(*hints) for file, sheet, hints in facts["sheets"]},
         mends={(file, sheet, cell): text for file, sheet, cell, text in facts["mends"]},
         columns=facts["columns"],
         values={(column, spelling): word for column, spelling, word in facts["values"]},

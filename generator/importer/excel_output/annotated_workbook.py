@@ -1,6 +1,4 @@
-"""Annotated workbook: a copy of a clerk's own workbook in which every cell to mend is coloured and
-explained.
-"""
+"""Writes a copy of a clerk's workbook in which every cell to correct is coloured and explained."""
 
 from __future__ import annotations
 
@@ -66,62 +64,62 @@ _HINTS: Mapping[str, str] = {
     "sheet-receipts-unread": N_("这一处不用改表，请告诉县里"),
     "receipt-form": N_("票据不写在表里，请删去这一格"),
 }
-# These are no business of whoever mends a sheet.
-_ELSEWHERE = frozenset({"seal-missing", "seal-stale", "seal-form", "sheet-register-open"})
+# Findings that a clerk cannot fix in the sheet.
+_NOT_IN_SHEET = frozenset({"seal-missing", "seal-stale", "seal-form", "sheet-register-open"})
 
 
 def marked_copy(content: bytes, book: grid.Workbook, remarks: Sequence[CellFinding]) -> bytes:
     """Return a copy of the workbook ``content``, read as ``book``, with all ``remarks`` at their cells.
 
-    ``book`` may hold columns that the sheets lack; they are written beside them, with their words to choose.
-    An old workbook, a file of text and what openpyxl cannot edit are built anew from what was read.
+    Columns that ``book`` adds to a sheet are written on its right, with drop-down lists. An .xls, a text file
+    and any workbook that openpyxl cannot edit are rebuilt from the cells of ``book``.
     """
     remarks = [remark for remark in remarks if is_of_sheet(remark)]
     if book.form == "xlsx":
         try:
             copy = open_book(content)
-            for one in book.grids:
-                if one.name in copy.sheetnames:
-                    _write_added(copy[one.name], one)
-            return _marked(copy, {one.name: one.name for one in book.grids}, remarks)
+            for source in book.grids:
+                if source.name in copy.sheetnames:
+                    _write_added(copy[source.name], source)
+            return _marked(copy, {source.name: source.name for source in book.grids}, remarks)
         except Exception:  # noqa: S110 (see below)
-            # What WPS and others write is read by calamine; openpyxl gives up on odd styles, names and
-            # pictures with any kind of error, and the clerk needs a copy all the same.
+            # Calamine reads the files of WPS and others, but openpyxl fails on their odd styles, names and
+            # pictures with any kind of error. The clerk needs a copy all the same.
             pass
     return _marked(*_rebuilt(book.grids), remarks)
 
 
 def _marked(copy: Workbook, names: Mapping[str, str], remarks: Sequence[CellFinding]) -> bytes:
-    """Return ``copy`` with its remarks; ``names`` are what its sheets were called and are called there."""
+    """Return ``copy`` annotated; ``names`` maps the original sheet names to those in the copy."""
     if TO_CORRECT in copy.sheetnames:
         del copy[TO_CORRECT]
-    sheets = {name: copy[own] for name, own in names.items() if own in copy.sheetnames}
+    sheets = {name: copy[title] for name, title in names.items() if title in copy.sheetnames}
     for sheet in sheets.values():
         _unmark(sheet)
     targets = [_mark(sheets.get(remark.sheet), remark) for remark in remarks]
-    _list(copy, remarks, targets, names)
+    _write_findings_sheet(copy, remarks, targets, names)
     return to_reproducible_bytes(copy)
 
 
 def _rebuilt(grids: Sequence[grid.Grid]) -> tuple[Workbook, dict[str, str]]:
-    """Return a workbook with the cells of ``grids``, and what each sheet is called there."""
+    """Return a workbook with the cells of ``grids``, and its sheet names by their original names."""
     book = Workbook()
     del book[book.sheetnames[0]]
     names: dict[str, str] = {}
-    for one in grids:
-        names[one.name] = sheet_name(one.name, book.sheetnames)
-        sheet: Any = book.create_sheet(names[one.name])
-        for row, cells in enumerate(one.rows, start=1):
+    for source in grids:
+        names[source.name] = sheet_name(source.name, book.sheetnames)
+        sheet: Any = book.create_sheet(names[source.name])
+        for row, cells in enumerate(source.rows, start=1):
             for column, cell in enumerate(cells, start=1):
                 if not cell.is_blank or cell.number is not None:
-                    _put(sheet.cell(row, column), cell)
-        for merge in one.merges:
+                    _write_cell(sheet.cell(row, column), cell)
+        for merge in source.merges:
             bounds = (merge.top + 1, merge.left + 1, merge.bottom + 1, merge.right + 1)
             sheet.merge_cells(None, bounds[0], bounds[1], bounds[2], bounds[3])
-        for column in range(one.width):
+        for column in range(source.width):
             sheet.column_dimensions[grid.column_name(column)].width = 14
-        _write_added(sheet, one)
-        if one.is_hidden:
+        _write_added(sheet, source)
+        if source.is_hidden:
             sheet.sheet_state = "hidden"
     return book, names
 
@@ -141,7 +139,7 @@ def _write_added(sheet: Any, source: grid.Grid) -> None:
         sheet.column_dimensions[letters].width = 14
 
 
-def _put(place: Any, cell: grid.Cell) -> None:
+def _write_cell(place: Any, cell: grid.Cell) -> None:
     if cell.day is not None:
         place.value = cell.day
         place.number_format = "yyyy-mm-dd"
@@ -158,7 +156,7 @@ def _put(place: Any, cell: grid.Cell) -> None:
 
 
 def _unmark(sheet: Any) -> None:
-    """Take away the marks of an earlier copy, so that what is mended looks mended."""
+    """Remove the annotations of an earlier copy, so that corrected cells look correct."""
     colours = {fill.fgColor.rgb for fill in _FILLS.values()}
     for row in sheet.iter_rows():
         for cell in row:
@@ -170,7 +168,7 @@ def _unmark(sheet: Any) -> None:
 
 
 def _mark(sheet: Any, remark: CellFinding) -> str:
-    """Colour and explain the cell, row or column of a remark; return the cell to go to, "" for none."""
+    """Colour and explain the cell, row or column of a finding; return the cell to link to, or ""."""
     match = _PLACE.fullmatch(remark.cell)
     if sheet is None or match is None or not remark.cell:
         return ""
@@ -192,7 +190,7 @@ def _is_marked(cell: Any) -> bool:
 
 
 def _cells(sheet: Any, letters: str, row: int) -> list[Any]:
-    """Return the cells to colour: the cell, what is written in the row, or the top of the column."""
+    """Return the cells to colour: the cell, the filled cells of the row, or the top of the column."""
     if letters and row:
         found = [sheet[f"{letters}{row}"]]
     elif row:
@@ -204,20 +202,20 @@ def _cells(sheet: Any, letters: str, row: int) -> list[Any]:
 
 
 def _top_left(sheet: Any, cell: Any) -> Any:
-    """Return the cell that shows what is in a merged one: only it can bear a note."""
+    """Return the top left cell of a merged range: only that cell can carry a note."""
     for merged in sheet.merged_cells.ranges:
         if cell.coordinate in merged:
             return sheet.cell(merged.min_row, merged.min_col)
     return cell
 
 
-def _list(
+def _write_findings_sheet(
     copy: Workbook, remarks: Sequence[CellFinding], targets: Sequence[str], names: Mapping[str, str]
 ) -> None:
     sheet: Any = copy.create_sheet(TO_CORRECT, 0)
     copy.active = 0
-    for one in copy.worksheets[1:]:
-        one.sheet_view.tabSelected = False
+    for other_sheet in copy.worksheets[1:]:
+        other_sheet.sheet_view.tabSelected = False
     errors = sum(1 for remark in remarks if remark.finding.is_error)
     write_text(
         sheet.cell(1, 1),
@@ -257,8 +255,8 @@ def _list(
 
 
 def is_of_sheet(remark: CellFinding) -> bool:
-    """Return whether a remark can be acted on in the sheet."""
-    return remark.finding.code not in _ELSEWHERE
+    """Return whether a clerk can fix a finding in the sheet."""
+    return remark.finding.code not in _NOT_IN_SHEET
 
 
 def sheet_hint(finding: Finding) -> str:

@@ -1,4 +1,4 @@
-"""Document template: the workbook of one document, its head on a sheet and each of its lists on another."""
+"""Writes the blank workbook of a document: one sheet for its fields, and one for each of its lists."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ _TOP = Alignment(vertical="top", wrap_text=True)
 
 
 def document_template_bytes(item: DisclosureItem, village: str) -> bytes:
-    """Return the workbook for a document of ``village``, a name or ""; filled in, it goes in as it is."""
+    """Return the blank workbook for a document of ``village``, which is a name or ""."""
     book = Workbook()
     sheet: Any = book.active
     sheet.title = sheet_name(item.title)

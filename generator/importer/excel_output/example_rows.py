@@ -1,4 +1,4 @@
-"""Example rows: rows that show how a table is filled in, made from its schema alone."""
+"""Derives the example rows that show how a table is filled in from its schema."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from generator.model.item import DisclosureItem, Field
 from generator.readers.amounts import is_plain_decimal, written
 
 _LAST_DIGITS = re.compile(r"(.*?)([0-9]+)([^0-9]*)")
-_MARKS = "0123456789ABCDEFGHJKLMNPQRTUWXY"
+_CODE_ALPHABET = "0123456789ABCDEFGHJKLMNPQRTUWXY"
 _NEXT = str.maketrans("甲乙丙丁一二三四东西南北", "乙丙丁戊二三四五西东北南")
 
 
@@ -28,46 +28,46 @@ def example_rows(item: DisclosureItem) -> tuple[dict[str, str], dict[str, str]]:
         second[str(total["label"])] = str(total["total"])
     _make_distinct(item, first, second)
     if "running_balance" in item.laws:
-        _go_on(item, first, second)
+        _continue_ledger(item, first, second)
     return first, second
 
 
 def _make_distinct(item: DisclosureItem, first: Mapping[str, str], second: dict[str, str]) -> None:
-    """Change what must not come twice: keys, numbers of vouchers, what would look like one entry twice."""
+    """Change the cells that must not repeat: keys, voucher numbers, and those that suggest a duplicate."""
     codes = _columns_of(item, "credit_code", "column")
     for column in item.schema.fields:
         name = column.name
         is_key = name in item.schema.primary_key or column.constraints.get("unique")
         if (is_key or column.role == "voucher") and second[name] == first[name]:
             second[name] = _next_code(first[name]) if name in codes else _following(column, first[name])
-    for law, key in (("repeated", "columns"), ("overlaps", "by")):
-        for names in _lists_of(item, law, key):
+    for check, key in (("repeated", "columns"), ("overlaps", "by")):
+        for names in _lists_of(item, check, key):
             if all(first[name] == second[name] for name in names):
                 name = next((name for name in reversed(names) if first[name]), names[-1])
                 second[name] = _following(item.schema.field_named(name), first[name])
 
 
-def _lists_of(item: DisclosureItem, law: str, key: str) -> Iterator[list[str]]:
-    """Yield the lists of the table's own columns that the rules of a law name under ``key``."""
+def _lists_of(item: DisclosureItem, check: str, key: str) -> Iterator[list[str]]:
+    """Yield the lists of the table's own columns that the rules of a check name under ``key``."""
     names = {column.name for column in item.schema.fields}
-    for rule in item.laws.get(law, {}).get("rules", ()):
+    for rule in item.laws.get(check, {}).get("rules", ()):
         found = rule.get(key, ())
         listed = [found] if isinstance(found, str) else list(found)
         if listed and "part" not in rule and names.issuperset(listed):
             yield listed
 
 
-def _columns_of(item: DisclosureItem, law: str, key: str) -> set[str]:
-    return {name for names in _lists_of(item, law, key) for name in names}
+def _columns_of(item: DisclosureItem, check: str, key: str) -> set[str]:
+    return {name for names in _lists_of(item, check, key) for name in names}
 
 
 def _next_code(text: str) -> str:
-    """Return the unified social credit code whose serial number is one higher, with its own check mark."""
-    if len(text) != 18 or not text[16].isdigit() or not set(text) <= set(_MARKS):
+    """Return the unified social credit code with the next serial number and a valid check character."""
+    if len(text) != 18 or not text[16].isdigit() or not set(text) <= set(_CODE_ALPHABET):
         return text
     body = f"{text[:16]}{(int(text[16]) + 1) % 10}"
-    total = sum(_MARKS.index(mark) * 3**place % 31 for place, mark in enumerate(body))
-    return body + _MARKS[-total % 31]
+    total = sum(_CODE_ALPHABET.index(character) * 3**place % 31 for place, character in enumerate(body))
+    return body + _CODE_ALPHABET[-total % 31]
 
 
 def _example(column: Field) -> str:
@@ -78,7 +78,7 @@ def _example(column: Field) -> str:
 
 
 def _following(column: Field, text: str) -> str:
-    """Return what could stand in a key below ``text``; ``text`` itself where nothing else fits."""
+    """Return a valid key value that follows ``text``; ``text`` itself where nothing else fits."""
     allowed = list(column.constraints.get("enum", ()))
     if allowed:
         place = allowed.index(text) + 1 if text in allowed else 0
@@ -96,8 +96,8 @@ def _following(column: Field, text: str) -> str:
     return text if pattern and not re.fullmatch(pattern, found) else found
 
 
-def _go_on(item: DisclosureItem, first: Mapping[str, str], second: dict[str, str]) -> None:
-    """Make the second row of a ledger one that goes on from the first, so that its balance comes out."""
+def _continue_ledger(item: DisclosureItem, first: Mapping[str, str], second: dict[str, str]) -> None:
+    """Make the second row of a ledger continue the first, with the correct balance."""
     schema = item.schema
     income, expense, balance = (schema.name_of(role) for role in ("income", "expense", "balance"))
     if income is None or expense is None or balance is None or not first[balance]:

@@ -1,4 +1,4 @@
-"""Workbook: the only door to openpyxl; a workbook becomes the same bytes whenever it is written."""
+"""Writes workbooks as reproducible bytes; the only door to openpyxl."""
 
 from __future__ import annotations
 
@@ -35,7 +35,8 @@ __all__ = [
     "to_reproducible_bytes",
     "write_text",
 ]
-# So long may the words of a drop-down be, joined.
+# The most characters that the joined values of an inline drop-down list may have. A longer list would need a
+# hidden sheet, which the import would report.
 LIST_LIMIT = 255
 _EPOCH = (1980, 1, 1, 0, 0, 0)
 _MOMENT = datetime(1980, 1, 1)
@@ -48,7 +49,7 @@ _AUTHOR = "cunwu"
 def open_book(content: bytes) -> Workbook:
     """Return a clerk's own workbook to be written on; raises whatever openpyxl and its parsers do."""
     with warnings.catch_warnings():
-        # English asides on what WPS adds, which no clerk can do anything about.
+        # openpyxl warns, in English, about extensions of WPS that no clerk can change.
         warnings.simplefilter("ignore")
         return load_workbook(io.BytesIO(content))
 

@@ -1,4 +1,4 @@
-"""Workbook template: the workbook of one item that a clerk types into and hands over as it is."""
+"""Writes the blank workbook of an item, which a clerk fills in and imports as it is."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ TITLE_ROW, GUIDE_ROW, HEADING_ROW, EXAMPLE_ROW, FIRST_ROW = 1, 2, 3, 4, 5
 LAST_ROW = 2000
 EXAMPLE_MARK = N_("示例：")
 _BLANK_TITLE = "＿＿＿＿＿＿"
-# A drop-down written into its cell takes no more; a hidden sheet of words would have to be explained away.
+# Column widths, in characters.
 _LONGEST_WIDTH, _LEAST_WIDTH = 36, 9
 _THIN = Side(style="thin", color="FF999999")
 _EDGE = Border(left=_THIN, right=_THIN, top=_THIN, bottom=_THIN)
@@ -40,7 +40,7 @@ _EXAMPLE_FONT = Font(italic=True, color="FF666666")
 
 
 def template_title(item: DisclosureItem, village: str, period: str) -> str:
-    """Return what stands above the table: whose, of when and what; a gap to fill in for what is not said."""
+    """Return the title above the table, with a gap for a village or period that is not given."""
     return f"{village or _BLANK_TITLE}{period or _BLANK_TITLE}{item.title}"
 
 
@@ -63,7 +63,7 @@ def template_bytes(item: DisclosureItem, *, village: str, period: str) -> bytes:
             validation.add(f"{letters}{FIRST_ROW}:{letters}{LAST_ROW}")
             sheet.add_data_validation(validation)
     sheet.row_dimensions[HEADING_ROW].height = 32
-    _paper(sheet, last)
+    _set_up_page(sheet, last)
     return to_reproducible_bytes(book)
 
 
@@ -77,7 +77,7 @@ def _title_rows(sheet: Any, item: DisclosureItem, title: str, last: str) -> None
         cell.alignment = Alignment(
             horizontal="center" if is_bold else "left", vertical="center", wrap_text=True
         )
-        # Whoever takes a blank form writes the village and the period here.
+        # The clerk writes the village and the period into the title of a blank form.
         cell.protection = Protection(locked=row != TITLE_ROW)
         if last != "A":
             sheet.merge_cells(f"A{row}:{last}{row}")
@@ -108,7 +108,7 @@ def note_lines(column: Field, schema: TableSchema) -> Iterator[str]:
 
 
 def _example(cell: Any, text: str, *, is_first: bool) -> None:
-    """Write a cell of the example as text, its mark before the first: so no reader takes it for a record."""
+    """Write an example cell as text; the prefix on the first cell makes the importer skip the row."""
     if is_first or text:
         write_text(cell, f"{EXAMPLE_MARK}{text}" if is_first else text)
     cell.font = _EXAMPLE_FONT
@@ -118,7 +118,7 @@ def _example(cell: Any, text: str, *, is_first: bool) -> None:
 
 
 def _column(sheet: Any, letters: str, column: Field, example: str) -> None:
-    """Set what holds for all cells of a column that nobody has written in yet."""
+    """Set the width and the default cell format of a column."""
     dimension = sheet.column_dimensions[letters]
     dimension.width = _width(column, example, is_first=letters == "A")
     dimension.protection = Protection(locked=False)
@@ -129,7 +129,7 @@ def _column(sheet: Any, letters: str, column: Field, example: str) -> None:
 def _width(column: Field, example: str, *, is_first: bool) -> float:
     allowed = column.constraints.get("enum", ())
     texts = [column.name, f"{EXAMPLE_MARK}{example}" if is_first else example, *allowed]
-    widest = max(sum(1 if mark.isascii() else 2 for mark in text) for text in texts)
+    widest = max(sum(1 if character.isascii() else 2 for character in text) for text in texts)
     return float(min(max(widest + 3, _LEAST_WIDTH), _LONGEST_WIDTH))
 
 
@@ -146,32 +146,32 @@ def _format(column: Field) -> str:
 
 
 def _validation(column: Field) -> DataValidation | None:
-    """Return what a spreadsheet is to allow in a column, with what it says of anything else."""
+    """Return the data validation of a column with its error message, or None."""
     constraints = column.constraints
     if "enum" in constraints:
         words = list(constraints["enum"])
         joined = ",".join(words)
         if len(joined) > LIST_LIMIT or any("," in word or '"' in word for word in words):
             return None
-        found = DataValidation(type="list", formula1=f'"{joined}"', allow_blank=True)
+        validation = DataValidation(type="list", formula1=f'"{joined}"', allow_blank=True)
         error = _("请从下拉的几个里选一个")
     elif column.type == "boolean":
-        found = DataValidation(type="list", formula1='"是,否"', allow_blank=True)
+        validation = DataValidation(type="list", formula1='"是,否"', allow_blank=True)
         error = _("请写「是」或「否」")
     elif column.type == "date":
-        found = DataValidation(
+        validation = DataValidation(
             type="date", operator="between", formula1="18264", formula2="73050", allow_blank=True
         )
         error = _("请写日期，例如 2026-03-05")
     elif column.is_numeric:
-        found = _number_validation(column)
+        validation = _number_validation(column)
         error = _("请只写数字，不带单位和逗号")
     else:
         return None
-    found.errorTitle = column.name[:30]
-    found.error = error
-    found.showErrorMessage = True
-    return found
+    validation.errorTitle = column.name[:30]
+    validation.error = error
+    validation.showErrorMessage = True
+    return validation
 
 
 def _number_validation(column: Field) -> DataValidation:
@@ -187,8 +187,8 @@ def _number_validation(column: Field) -> DataValidation:
     )
 
 
-def _paper(sheet: Any, last: str) -> None:
-    """Set what the sheet looks like on a screen and on paper, and what of it is kept from slips."""
+def _set_up_page(sheet: Any, last: str) -> None:
+    """Set the frozen panes, the print layout and the sheet protection."""
     sheet.freeze_panes = f"A{EXAMPLE_ROW}"
     sheet.page_setup.orientation = "landscape"
     sheet.page_setup.paperSize = sheet.PAPERSIZE_A4
@@ -201,7 +201,7 @@ def _paper(sheet: Any, last: str) -> None:
     sheet.page_margins.left = sheet.page_margins.right = 0.4
     sheet.page_margins.top = sheet.page_margins.bottom = 0.5
     sheet.oddFooter.center.text = "&P / &N"
-    # Without a password: it keeps headings from slips of the hand, not from anybody.
+    # No password: the protection only guards the headings against accidental edits.
     protection = sheet.protection
     protection.sheet = True
     for allowed in ("formatCells", "formatColumns", "formatRows", "insertRows", "deleteRows", "sort"):

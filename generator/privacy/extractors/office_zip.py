@@ -1,4 +1,4 @@
-"""Office ZIP: zip files, and the office documents that are zip files with parts inside."""
+"""Extracts the text of zip files, and of Office documents that are zip files."""
 
 from __future__ import annotations
 
@@ -14,13 +14,13 @@ from generator.privacy.extractors.xlsx_text import read_workbook
 from generator.privacy.extractors.xml_parts import parse_xml, read_xml
 from generator.privacy.extractors.zip_reader import UnpackError, ZipMembers
 
-# Reads a member as the file it is, by name and bytes.
+# Extracts the text of a member, given its name and bytes.
 ReadMember = Callable[[str, bytes], Iterator[Extracted]]
 
 _OFFICE = ("[Content_Types].xml", "mimetype")
 _PROPERTIES = ("docProps/core.xml", "docProps/app.xml", "docProps/custom.xml", "meta.xml")
-# Settings of the printer beside a clerk's desk: no document text.
-_IDLE = ("printerSettings",)
+# Printer settings hold no document text.
+_SKIPPED_PARTS = ("printerSettings",)
 _XML = (".xml", ".rels", ".vml", ".rdf")
 
 
@@ -51,18 +51,18 @@ def _read_office(package: ZipMembers, read_member: ReadMember) -> Iterator[Extra
     for name in _PROPERTIES:
         if name in package:
             done.add(name)
-            yield from _guarded(name, partial(_property_part, package, name))
+            yield from _read_or_report(name, partial(_property_part, package, name))
     if "xl/workbook.xml" in package:
-        yield from _guarded("xl/workbook.xml", lambda: read_workbook(package, done))
+        yield from _read_or_report("xl/workbook.xml", lambda: read_workbook(package, done))
     if "word/document.xml" in package:
-        yield from _guarded("word/document.xml", lambda: read_word(package))
+        yield from _read_or_report("word/document.xml", lambda: read_word(package))
     for name in package.names:
-        if name in done or any(mark in name for mark in _IDLE):
+        if name in done or any(skipped in name for skipped in _SKIPPED_PARTS):
             continue
         if name.lower().endswith(_XML):
-            yield from _guarded(name, partial(_quiet_part, package, name))
+            yield from _read_or_report(name, partial(_raw_part, package, name))
         else:
-            yield from _guarded(name, partial(_member_part, package, name, read_member))
+            yield from _read_or_report(name, partial(_member_part, package, name, read_member))
 
 
 def _property_part(package: ZipMembers, name: str) -> Iterator[Extracted]:
@@ -73,15 +73,15 @@ def _member_part(package: ZipMembers, name: str, read_member: ReadMember) -> Ite
     return with_place(f"part:{name}", read_member(name, package.read(name)))
 
 
-def _quiet_part(package: ZipMembers, name: str) -> Iterator[Extracted]:
-    """Yield the text of a part that is only read to be sure; what its betters showed is not news."""
+def _raw_part(package: ZipMembers, name: str) -> Iterator[Extracted]:
+    """Yield the text of a part as raw pieces, whose leaks count only if no specific reader found them."""
     for piece in read_xml(package.read(name)):
         if isinstance(piece, Piece):
             yield Piece(piece.text, where=f"part:{name}", is_raw=True)
 
 
-def _guarded(name: str, read: Callable[[], Iterator[Extracted]]) -> Iterator[Extracted]:
-    """Yield what ``read`` lifts; a part that is broken is named, and the others are read all the same."""
+def _read_or_report(name: str, read: Callable[[], Iterator[Extracted]]) -> Iterator[Extracted]:
+    """Yield the pieces of ``read``; report a broken part, so that the other parts are still read."""
     try:
         yield from read()
     except UnpackError as problem:

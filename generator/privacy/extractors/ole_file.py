@@ -1,4 +1,4 @@
-"""OLE files: old Office and WPS documents (.xls, .et, .doc, .wps); the only door to olefile."""
+"""Extracts the text of old Office and WPS documents (.xls, .et, .doc, .wps); the only door to olefile."""
 
 from __future__ import annotations
 
@@ -60,7 +60,7 @@ def _read(file: olefile.OleFileIO[Any], content: bytes, limits: Limits) -> Itera
     if any(name in streams for name in _BOOKS):
         yield from read_biff(content)
     else:
-        # Only what stands as plain characters can be seen in it; whether that is all, nobody knows.
+        # Only runs of plain characters can be extracted, and the document may hold more.
         yield unreadable(FORMAT)
     for name in streams:
         with file.openstream(name) as stream:

@@ -1,4 +1,4 @@
-"""XLS text: the cells, notes and names of an old workbook (.xls, .et); the only door to xlrd."""
+"""Extracts the cells, notes and names of an old workbook (.xls, .et); the only door to xlrd."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ def open_xls(content: bytes) -> Book:
 
 
 def read_biff(content: bytes) -> Iterator[Extracted]:
-    """Yield the pieces of every sheet, hidden ones too, then what no cell uses."""
+    """Yield the pieces of every sheet, hidden ones too, then the texts that no cell uses."""
     try:
         book = open_xls(content)
     except UnpackError as problem:

@@ -1,4 +1,4 @@
-"""XLSX parts: which file inside an .xlsx holds what, and the notes in it."""
+"""Reads the relations, the list of sheets and the cell notes of an .xlsx."""
 
 from __future__ import annotations
 

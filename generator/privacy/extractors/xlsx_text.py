@@ -1,4 +1,4 @@
-"""XLSX text: every sheet, note, name and property, shown or hidden."""
+"""Extracts every sheet, note, name and property of an .xlsx, shown or hidden."""
 
 from __future__ import annotations
 
@@ -51,7 +51,7 @@ def read_workbook(package: ZipMembers, done: set[str]) -> Iterator[Extracted]:
 
 
 def sheet_pieces(sheet: XlsxSheet) -> Iterator[Extracted]:
-    """Yield the rows of a sheet, each cell under its heading, then what stands around the table."""
+    """Yield the rows of a sheet, each cell under its heading, then its formulas, headers and footers."""
     first = sorted(sheet.rows)[:8]
     position = heading_row([[text for _cell, text in sheet.rows[number]] for number in first])
     heading_line = first[position] if 0 <= position < len(first) else 0

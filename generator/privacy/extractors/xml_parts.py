@@ -1,4 +1,4 @@
-"""XML parts: a stream of tags and text from a file that may be hostile; entities are refused."""
+"""Streams the tags and text of an XML file that may be hostile; entities are refused."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from generator.privacy.extractors.zip_reader import UnpackError
 # Elements that hold one stretch of text, in the formats of Office, OpenDocument and drawings.
 _STRETCHES = frozenset(("p", "h", "si", "text", "li", "title", "desc", "comment", "threadedComment"))
 
-# The parser keeps every element that is open: a tower of them takes a hundred times its own size in memory.
+# The parser keeps every open element: deep nesting takes a hundred times the file's size in memory.
 _DEPTH_LIMIT = 512
 
 Start = Callable[[str, dict[str, str]], Any]
@@ -24,16 +24,16 @@ def local(name: str) -> str:
 
 
 def _ignore(_text: str) -> None:
-    """Take in nothing."""
+    """Do nothing: the default handler."""
 
 
 def parse_xml(
     content: bytes, start: Start, end: Callable[[str], Any] = _ignore, text: Callable[[str], Any] = _ignore
 ) -> None:
-    """Call back for each tag and text, tags without their prefix; raises UnpackError on what is no XML.
+    """Call the handlers for each tag (without prefix) and text; raises UnpackError on malformed XML.
 
-    A document that declares entities is refused: nobody's office program writes one, and they can
-    multiply without end.
+    A document that declares entities is refused: no office program writes them, and they
+    can expand without bound.
     """
     parser = expat.ParserCreate()
     parser.buffer_text = True

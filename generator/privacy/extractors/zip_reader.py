@@ -1,4 +1,4 @@
-"""ZIP reader: members read one by one, within limits; what a bomb would unpack to is never unpacked."""
+"""Reads the members of a zip file one by one, within limits that stop a zip bomb before it is unpacked."""
 
 from __future__ import annotations
 
@@ -25,25 +25,25 @@ class UnpackError(Exception):
 
 
 class ZipMembers:
-    """The members of a zip file. All that is unpacked of it counts against one limit."""
+    """The members of a zip file. All unpacked bytes count against one limit."""
 
     def __init__(self, content: bytes, limits: Limits) -> None:
         try:
             self._archive = zipfile.ZipFile(io.BytesIO(content))
         except (zipfile.BadZipFile, ValueError, OSError, NotImplementedError, UnicodeDecodeError):
             raise UnpackError(DAMAGED) from None
-        # Old .NET programs part folders by backslashes, and Excel opens what they write.
+        # Old .NET programs separate folders by backslashes, and Excel opens such files.
         names = ((entry.filename.replace("\\", "/").lstrip("/"), entry) for entry in self._archive.infolist())
         self._entries: dict[str, zipfile.ZipInfo] = {}
         for name, entry in names:
             if name in self._entries:
-                # Of several members of one name programs open the last; the others are there as well.
+                # Programs open the last of several members of one name; keep the others readable too.
                 self._entries[f"{name} ({len(self._entries)})"] = self._entries[name]
             if not name.endswith("/"):
                 self._entries[name] = entry
         self.names = tuple(self._entries)
         self.comment = self._archive.comment
-        self._left = limits.unpacked_bytes
+        self._bytes_left = limits.unpacked_bytes
         if len(self.names) > limits.members:
             raise UnpackError(TOO_LARGE)
 
@@ -64,13 +64,13 @@ class ZipMembers:
         return self.read(name) if name in self else None
 
     def read(self, name: str) -> bytes:
-        """Return the bytes of a member; raises UnpackError when it has none that may be read."""
+        """Return the bytes of a member; raises UnpackError when it is encrypted, damaged or too large."""
         entry = self._entries[name]
         if entry.flag_bits & _ENCRYPTED:
             raise UnpackError(ENCRYPTED)
-        # What holds more than the archive says fails its check sum.
-        self._left -= entry.file_size
-        if self._left < 0:
+        # The declared size can be trusted: a member that is larger fails its checksum.
+        self._bytes_left -= entry.file_size
+        if self._bytes_left < 0:
             raise UnpackError(TOO_LARGE)
         try:
             with self._archive.open(entry) as stream:

@@ -1,4 +1,4 @@
-"""Document routes: what is no table is filled in here, field by field, and kept until it is handed in."""
+"""Routes for filling in a document field by field until it is submitted."""
 
 from __future__ import annotations
 
@@ -42,53 +42,53 @@ _YEARS = 4
 
 
 def document_page(desk: AppContext, read: ImportedUpload) -> str:
-    """Return the form of a document, with what is wrong beside each field once it has been saved."""
-    work, known = read.work, read.known
-    says, fields = work.says, work.document or {}
-    if not says.period:
-        return _what_is_it(desk, work)
-    item = _item(desk, says)
-    village = known.county.village_named(says.village)
+    """Return the form of a document; once it is saved, its findings show beside the fields."""
+    upload, snapshot = read.work, read.known
+    hints, fields = upload.says, upload.document or {}
+    if not hints.period:
+        return _identity_page(desk, upload)
+    item = _item(desk, hints)
+    village = snapshot.county.village_named(hints.village)
     remarks = [remark for _file, remark in read.remarks] if fields else []
     return render_template(
         "document.html.j2",
-        work=work,
+        work=upload,
         item=item,
         village=village,
         view=document_view(item, fields, remarks, request.args.get("more", "")),
         is_begun=bool(fields),
         placed=read.report.placed[0] if read.report.placed else None,
-        published=[] if fields else published_documents(item, says.village, known),
-        periods=_periods(desk, item, says),
-        source=source_view(desk, work, item),
+        published=[] if fields else published_documents(item, hints.village, snapshot),
+        periods=_periods(desk, item, hints),
+        source=source_view(desk, upload, item),
     )
 
 
-def _what_is_it(desk: AppContext, work: Upload) -> str:
-    """Return the page that asks what a text is, and of which village."""
-    known = desk.known()
+def _identity_page(desk: AppContext, upload: Upload) -> str:
+    """Return the page that asks for a text's item and village."""
+    snapshot = desk.known()
     return render_template(
         "document_what.html.j2",
-        work=work,
-        villages=village_choices(known),
-        documents=document_choices(known),
-        lines=[text.text for text in blocks_of(desk, work)[1] if isinstance(text, Paragraph)],
+        work=upload,
+        villages=village_choices(snapshot),
+        documents=document_choices(snapshot),
+        lines=[text.text for text in blocks_of(desk, upload)[1] if isinstance(text, Paragraph)],
     )
 
 
-def _item(desk: AppContext, says: TableHints) -> DisclosureItem:
-    found = desk.known().config.catalogue.governing(says.item, read_stem(says.period)[0])
+def _item(desk: AppContext, hints: TableHints) -> DisclosureItem:
+    found = desk.known().config.catalogue.governing(hints.item, read_stem(hints.period)[0])
     if found is None:
         raise BadFormError(_("没有这个公开项目，请在单子里选。"))
     return found
 
 
-def _periods(desk: AppContext, item: DisclosureItem, says: TableHints) -> list[Period]:
-    """Return the periods to choose from; none where the document's own day says when it is of."""
+def _periods(desk: AppContext, item: DisclosureItem, hints: TableHints) -> list[Period]:
+    """Return the periods to choose from; none for documents that are filed by their own date."""
     if item.period_kind is None:
         return []
     year = desk.day(desk.known()).year
-    years = {*(str(year + 1 - back) for back in range(_YEARS)), says.period}
+    years = {*(str(year + 1 - back) for back in range(_YEARS)), hints.period}
     return [read_stem(text)[0] for text in sorted(years, reverse=True)]
 
 
@@ -97,59 +97,59 @@ def begin() -> AnyResponse:
     """Begin a document: an empty one, or one that is public already and is to be corrected."""
     desk = current_context()
     if not request.form.get("village"):
-        # Its page asks for what is not known yet.
-        work = begin_document(desk, (), TableHints(item=text_field(request.form, "item", 60)))
-        return redirect(url_for("sheet.show", key=work.key))
+        # The document's page asks for the village.
+        upload = begin_document(desk, (), TableHints(item=text_field(request.form, "item", 60)))
+        return redirect(url_for("sheet.show", key=upload.key))
     village, item = _chosen(desk)
     stem = text_field(request.form, "stem", 60)
     if stem:
-        says, fields = _published(desk, item, village.slug, stem)
-        work = desk.works.begin((), says, desk.clock(), fields)
+        hints, fields = _published(desk, item, village.slug, stem)
+        upload = desk.works.begin((), hints, desk.clock(), fields)
     else:
-        work = begin_document(desk, (), TableHints(village.slug, item.name))
-    return redirect(url_for("sheet.show", key=work.key))
+        upload = begin_document(desk, (), TableHints(village.slug, item.name))
+    return redirect(url_for("sheet.show", key=upload.key))
 
 
 def begin_document(desk: AppContext, files: Sequence[tuple[str, bytes]], says: TableHints) -> Upload:
-    """Begin a document, filled with what the text in ``files`` says where it is known what it is."""
-    work = desk.works.begin(files, says, desk.clock(), {})
-    return desk.works.save(_placed(desk, work)) if says.village and says.item else work
+    """Begin a document, filled from the text in ``files`` if its item and village are known."""
+    upload = desk.works.begin(files, says, desk.clock(), {})
+    return desk.works.save(_filled_from_source(desk, upload)) if says.village and says.item else upload
 
 
 def begin_from_text(desk: AppContext, name: str, content: bytes, says: TableHints) -> Upload:
-    """Begin a document with what a text says; what it does not say of itself is asked on its page."""
+    """Begin a document from a text; its page asks for an item or village that the text does not name."""
     try:
         return begin_document(desk, [(name, content)], identified(name, content, says, desk.known()))
     except SourceError as problem:
         raise BadFormError(str(problem)) from None
 
 
-def _placed(desk: AppContext, work: Upload) -> Upload:
-    known = desk.known()
-    item = next(one for one in document_items(known) if one.name == work.says.item)
-    text = blocks_of(desk, work)[1]
+def _filled_from_source(desk: AppContext, upload: Upload) -> Upload:
+    snapshot = desk.known()
+    item = next(candidate for candidate in document_items(snapshot) if candidate.name == upload.says.item)
+    text = blocks_of(desk, upload)[1]
     fields = recognise_document(item, text).fields if text else {}
-    begun = replace(work, says=first_place(item, work.says.village, desk.day(known)), document=fields)
-    return replace(begun, says=place_for(begun, item, known, _taken(desk)))
+    begun = replace(upload, says=first_place(item, upload.says.village, desk.day(snapshot)), document=fields)
+    return replace(begun, says=place_for(begun, item, snapshot, _is_taken_test(desk)))
 
 
 @document.post("/works/<key>/what")
 def what(key: str) -> AnyResponse:
-    """Keep what a text is and of which village, and fill its form."""
+    """Store a text's item and village, and fill its form."""
     desk = current_context()
     village, item = _chosen(desk)
 
-    def edit(work: Upload, _form: Form) -> Upload:
-        return _placed(desk, replace(work, says=TableHints(village.slug, item.name)))
+    def edit(upload: Upload, _form: Form) -> Upload:
+        return _filled_from_source(desk, replace(upload, says=TableHints(village.slug, item.name)))
 
     return apply_edit(desk, key, edit, url_for("sheet.show", key=key))
 
 
 def _chosen(desk: AppContext) -> tuple[Village, DisclosureItem]:
-    known = desk.known()
-    village = known.county.village_named(text_field(request.form, "village", 60))
+    snapshot = desk.known()
+    village = snapshot.county.village_named(text_field(request.form, "village", 60))
     name = text_field(request.form, "item", 60)
-    item = next((one for one in document_items(known) if one.name == name), None)
+    item = next((candidate for candidate in document_items(snapshot) if candidate.name == name), None)
     if village is None or item is None:
         raise BadFormError(_("请选是哪个村、要写什么。"))
     if village.kind not in item.applies_to:
@@ -160,24 +160,26 @@ def _chosen(desk: AppContext) -> tuple[Village, DisclosureItem]:
 def _published(
     desk: AppContext, item: DisclosureItem, village: str, stem: str
 ) -> tuple[TableHints, Mapping[str, str]]:
-    known = desk.known()
-    if all(one.stem != stem for one in published_documents(item, village, known)):
+    snapshot = desk.known()
+    if all(candidate.stem != stem for candidate in published_documents(item, village, snapshot)):
         raise BadFormError(_("没有这一份，请在单子里选。"))
     period, _dash, slug = stem.partition("--")
-    says = TableHints(village, item.name, period, slug)
-    return says, fields_of(item, file_of(says, known).read_bytes())
+    hints = TableHints(village, item.name, period, slug)
+    return hints, fields_of(item, file_of(hints, snapshot).read_bytes())
 
 
-def _taken(desk: AppContext) -> Callable[[Path], bool]:
-    """Return what tells whether another document lies at a place, or waits to be put there."""
+def _is_taken_test(desk: AppContext) -> Callable[[Path], bool]:
+    """Return a test of whether a file exists or is part of a waiting submission."""
     states = (SubmissionStatus.WAITING, SubmissionStatus.STALE)
-    waiting = {path for one in desk.handed_in()[0] if one.state in states for path in one.paths}
+    waiting = {
+        path for submission in desk.handed_in()[0] if submission.state in states for path in submission.paths
+    }
     shown = desk.known().config.shown
     return lambda file: file.exists() or shown(file) in waiting
 
 
-def _keep_text(desk: AppContext, key: str) -> bool:
-    """Keep the file or pasted text that came with a form, and return whether one did."""
+def _store_source(desk: AppContext, key: str) -> bool:
+    """Store the file or pasted text of the posted form, and return whether there was one."""
     pasted, files = request.form.get("pasted", ""), request.files.getlist("text")
     if not pasted.strip() and not any(file.filename for file in files):
         return False
@@ -193,34 +195,34 @@ def _keep_text(desk: AppContext, key: str) -> bool:
 
 @document.post("/works/<key>/document")
 def save(key: str) -> AnyResponse:
-    """Keep what was filled in, and go where the pressed button leads."""
+    """Store the document's fields, and redirect according to the pressed button."""
     desk = current_context()
-    known = desk.known()
-    has_text = _keep_text(desk, key)
+    snapshot = desk.known()
+    has_text = _store_source(desk, key)
 
-    def edit(work: Upload, form: Form) -> Upload:
-        if work.document is None:
+    def edit(upload: Upload, form: Form) -> Upload:
+        if upload.document is None:
             raise BadFormError(_("这里不是一份文书。请回到首页，从单子里进入。"))
-        item = _item(desk, work.says)
+        item = _item(desk, upload.says)
         typed = {name.removeprefix(_PREFIX): text for name, text in form.items() if name.startswith(_PREFIX)}
         if any(len(text) > _TEXT_LIMIT for text in typed.values()):
             raise BadFormError(_("写得太长了，不超过 {limit} 个字。请返回改短。").format(limit=_TEXT_LIMIT))
-        says = work.says
+        hints = upload.says
         period = text_field(form, "period", 20)
-        if period and period in {one.text for one in _periods(desk, item, says)}:
-            says = replace(says, period=period)
+        if period and period in {candidate.text for candidate in _periods(desk, item, hints)}:
+            hints = replace(hints, period=period)
         fields = tidy_fields(item, typed)
         if has_text:
             found = recognise_document(item, blocks_of(desk, desk.works.load(key))[1]).fields
             fields = tidy_fields(item, with_fields(item, fields, found))
-        changed = replace(work, says=says, document=fields)
-        return replace(changed, says=place_for(changed, item, known, _taken(desk)))
+        changed = replace(upload, says=hints, document=fields)
+        return replace(changed, says=place_for(changed, item, snapshot, _is_taken_test(desk)))
 
     if request.form.get("act") == "keep":
-        # Sent by the page itself while somebody types; it goes on with the version that is answered.
-        answer = apply_edit(desk, key, edit, "")
-        is_kept = answer.status_code == HTTPStatus.FOUND
-        return Response(str(desk.works.load(key).version), 200 if is_kept else 409, mimetype="text/plain")
+        # Autosave while the clerk types; the page continues with the version in the response.
+        response = apply_edit(desk, key, edit, "")
+        is_saved = response.status_code == HTTPStatus.FOUND
+        return Response(str(desk.works.load(key).version), 200 if is_saved else 409, mimetype="text/plain")
     more = text_field(request.form, "more", 40)
     if more:
         return apply_edit(desk, key, edit, url_for("sheet.show", key=key, more=more, _anchor=more))
@@ -231,7 +233,7 @@ def save(key: str) -> AnyResponse:
 
 @document.get("/works/<key>/onward")
 def onward(key: str) -> AnyResponse:
-    """Go to the preview of a document, or back to its form where something has to be put right."""
+    """Redirect to the preview of a document, or back to its form if it has errors."""
     desk = current_context()
     is_ready = bool(desk.read(desk.works.load(key)).tables)
     return redirect(url_for("submit.show" if is_ready else "sheet.show", key=key))

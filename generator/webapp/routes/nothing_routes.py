@@ -1,4 +1,4 @@
-"""Nothing routes: periods in which nothing happened are said to be so, without a table and without a file."""
+"""Routes for nil returns: a period in which nothing happened gets a register line and no file."""
 
 from __future__ import annotations
 
@@ -26,12 +26,12 @@ from generator.webapp.choices import village_choices
 from generator.webapp.form_input import BadFormError, text_field
 
 nothing = Blueprint("nothing", __name__)
-_MOST = 60
+_MAX_LISTED = 60
 
 
 @dataclass(frozen=True, slots=True)
 class OpenPeriod:
-    """One item in one period that nothing answers yet; ``value`` is how the form names it."""
+    """An open obligation; ``value`` is its name in the form."""
 
     value: str
     title: str
@@ -40,69 +40,80 @@ class OpenPeriod:
 
 @nothing.get("/nil")
 def show() -> str:
-    """Return what a village has not answered yet, to be ticked where nothing happened."""
+    """Return a village's open obligations, to be ticked where nothing happened."""
     return _page(request.args)
 
 
-def _page(said: Mapping[str, str], problem: str = "") -> str:
+def _page(form: Mapping[str, str], problem: str = "") -> str:
     desk = current_context()
-    known = desk.known()
-    name = text_field(said, "village", 60)
-    village = known.county.village_named(name) if name else None
+    snapshot = desk.known()
+    name = text_field(form, "village", 60)
+    village = snapshot.county.village_named(name) if name else None
     owed = [] if village is None else _open_periods(desk, village)
-    roles = [one.role for one in desk.handed_in()[0]]
+    roles = [entry.role for entry in desk.handed_in()[0]]
     return render_template(
         "nothing.html.j2",
-        villages=village_choices(known),
+        villages=village_choices(snapshot),
         village=village,
         periods=[
-            OpenPeriod(_value(one), f"{one.period.title} {one.item.title}", one.days_late > 0)
-            for one in owed[:_MOST]
+            OpenPeriod(_value(entry), f"{entry.period.title} {entry.item.title}", entry.days_late > 0)
+            for entry in owed[:_MAX_LISTED]
         ],
         chosen=set(request.form.getlist("period")),
-        role=said.get("role", "") or next(iter(roles), ""),
+        role=form.get("role", "") or next(iter(roles), ""),
         problem=problem,
     )
 
 
 def _open_periods(desk: AppContext, village: Village) -> list[Obligation]:
-    """Return what a village still owes, less what waits for a second person; else what this month ends."""
-    known = desk.known()
-    package = PackageReader(known.config).read_package(village)
-    waiting = {path for one in desk.handed_in()[0] if not one.commit for path in one.paths}
-    shown = known.config.shown
-    today = desk.day(known)
+    """Return a village's open obligations that are not submitted; else those that open after this month."""
+    snapshot = desk.known()
+    package = PackageReader(snapshot.config).read_package(village)
+    waiting = {path for entry in desk.handed_in()[0] if not entry.commit for path in entry.paths}
+    shown = snapshot.config.shown
+    today = desk.day(snapshot)
     for day in (today, Period.holding(today, "month").end + timedelta(days=1)):
-        found = obligations_of(package, known.config, day)
-        still = [
-            one for one in found if one.is_open and shown(_table(village, one, desk).path) not in waiting
+        obligations = obligations_of(package, snapshot.config, day)
+        unanswered = [
+            entry
+            for entry in obligations
+            if entry.is_open and shown(_table(village, entry, desk).path) not in waiting
         ]
-        if still:
-            return still
+        if unanswered:
+            return unanswered
     return []
 
 
-def _value(one: Obligation) -> str:
-    return f"{one.item.name}/{one.period.text}"
+def _value(obligation: Obligation) -> str:
+    return f"{obligation.item.name}/{obligation.period.text}"
 
 
-def _table(village: Village, one: Obligation, desk: AppContext) -> SubmittedTable:
+def _table(village: Village, obligation: Obligation, desk: AppContext) -> SubmittedTable:
     settings = desk.known().config.settings
-    base = (settings.private_content or settings.content) if one.item.is_private else settings.content
-    path = base / village.folder / one.item.name / f"{one.period.text}.{suffix_of(one.item)}"
-    return SubmittedTable(village, one.item.name, one.period.text, path, b"", "", NOTHING)
+    base = (settings.private_content or settings.content) if obligation.item.is_private else settings.content
+    path = (
+        base
+        / village.folder
+        / obligation.item.name
+        / f"{obligation.period.text}.{suffix_of(obligation.item)}"
+    )
+    return SubmittedTable(village, obligation.item.name, obligation.period.text, path, b"", "", NOTHING)
 
 
 @nothing.post("/nil")
 def hand_in() -> AnyResponse:
-    """Hand in that nothing happened in the periods that are ticked; a second person signs it as all else."""
+    """Submit nil returns for the ticked periods; they need approval like any submission."""
     desk = current_context()
     village = desk.known().county.village_named(text_field(request.form, "village", 60))
     try:
         if village is None:
             raise BadFormError(_("没有这个村，请在单子里选。"))
         ticked = set(request.form.getlist("period"))
-        tables = [_table(village, one, desk) for one in _open_periods(desk, village) if _value(one) in ticked]
+        tables = [
+            _table(village, obligation, desk)
+            for obligation in _open_periods(desk, village)
+            if _value(obligation) in ticked
+        ]
         if not tables:
             raise BadFormError(_("请在没有发生的项目前打勾。"))
         new = NewSubmission(tuple(tables), text_field(request.form, "role"))

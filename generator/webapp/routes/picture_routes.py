@@ -1,4 +1,4 @@
-"""Picture routes: black bars before a picture is attached, and a photographed table beside its cells."""
+"""Routes for redacting receipt pictures, and for comparing a photographed table with its cells."""
 
 from __future__ import annotations
 
@@ -23,23 +23,23 @@ pictures = Blueprint("pictures", __name__)
 
 @covers.post("/works/<key>/receipts/cover")
 def cover(key: str) -> AnyResponse:
-    """Attach pictures with what is to be black on them, or show them with one more place."""
-    desk, read, placed, row = asked_row(key)
+    """Attach pictures with their bars blacked out, or show them again with one more bar."""
+    desk, imported, table, row = asked_row(key)
     pictures = pictures_in(request.form, AT_ONCE)
     if not pictures:
         raise BadFormError(_("还没有选照片或 PDF。请返回，拍照或选文件。"))
     if request.form.get("act") == "add":
-        return Response(cover_page(read, placed, row, pictures), mimetype="text/html")
+        return Response(cover_page(imported, table, row, pictures), mimetype="text/html")
     offers = offers_of(desk.works, key, pictures)
-    outcome = attach_offers(desk, read, placed, row, offers)
+    outcome = attach_offers(desk, imported, table, row, offers)
     if outcome.has_errors:
-        return Response(cover_page(read, placed, row, pictures, outcome), 422, mimetype="text/html")
-    return show_attached(desk, read, placed, row, offers, outcome)
+        return Response(cover_page(imported, table, row, pictures, outcome), 422, mimetype="text/html")
+    return show_attached(desk, imported, table, row, offers, outcome)
 
 
 @covers.get("/works/<key>/pictures/<name>")
 def picture(key: str, name: str) -> Response:
-    """Return a picture that waits for what is to be black on it."""
+    """Return a picture that awaits redaction."""
     return Response(current_context().works.held_picture(key, name), mimetype="image/jpeg")
 
 
@@ -47,24 +47,24 @@ def picture(key: str, name: str) -> Response:
 def piece(key: str) -> Response:
     """Return the piece of a photograph in which a cell was read."""
     desk = current_context()
-    work = desk.works.load(key)
+    upload = desk.works.load(key)
     file, sheet = request.args.get("file", ""), request.args.get("sheet", "")
-    book = desk.read(work).report.books.get(file)
+    book = desk.read(upload).report.books.get(file)
     for number, grid in enumerate(book.grids if book else ()):
         cell = grid.seen.get(parse_cell_name(request.args.get("cell", "")) or (-1, -1))
         if grid.name == sheet and cell is not None:
-            content = dict(desk.works.contents(work))[file]
+            content = dict(desk.works.contents(upload))[file]
             return Response(piece_of(content, number, cell), mimetype="image/png")
     raise UploadNotFoundError(key)
 
 
 @pictures.post("/works/<key>/compared")
 def compared(key: str) -> AnyResponse:
-    """Keep that the clerk has compared what was read with the photographs."""
+    """Record that the clerk has compared the OCR result with the photographs."""
     desk = current_context()
     onward = sheet_url(key, request.form.get("file", ""), request.form.get("sheet", ""))
 
-    def edit(work: Upload, form: Form) -> Upload:
-        return replace(work, has_compared=bool(form.get("compared")) or work.has_compared)
+    def edit(upload: Upload, form: Form) -> Upload:
+        return replace(upload, has_compared=bool(form.get("compared")) or upload.has_compared)
 
     return apply_edit(desk, key, edit, onward)

@@ -1,4 +1,4 @@
-"""Preview routes: the public pages as they will look, before anybody else sees them."""
+"""Routes that preview the public pages before they are published."""
 
 from __future__ import annotations
 
@@ -18,28 +18,30 @@ from generator.webapp.table_location import parse_table_path
 
 preview = Blueprint("preview", __name__)
 _WORK, _SUBMISSION = "work", "submission"
-# Where the guides to filling in stand: kind and key.
+# The kind and key in the URLs of the guides to filling in.
 GUIDE = ("guide", "all")
 
 
 @preview.get("/works/<key>/preview")
 def show(key: str) -> AnyResponse:
-    """Go to the page that shows a work's public pages above the form that hands it in."""
+    """Redirect to the submission form, which shows the upload's preview."""
     return redirect(url_for("submit.show", key=key))
 
 
 def work_base(key: str) -> str:
-    """Return the address below which the previewed site of a work lies."""
+    """Return the base URL of an upload's previewed site."""
     return f"/preview/{_WORK}/{key}/"
 
 
 def previewed_pages(desk: AppContext, paths: Sequence[str]) -> list[tuple[str, str]]:
     """Return title and address of the pages that change: of each table, then the home of its village."""
-    known = desk.known()
-    spots = [spot for path in paths if (spot := parse_table_path(path, known)) is not None]
-    homes = {spot.village.slug: spot.village for spot in spots}
-    pages = [(spot.title, spot.address) for spot in spots]
-    return pages + [(_("{village}首页").format(village=one.name), f"{one.slug}/") for one in homes.values()]
+    snapshot = desk.known()
+    locations = [location for path in paths if (location := parse_table_path(path, snapshot)) is not None]
+    homes = {location.village.slug: location.village for location in locations}
+    pages = [(location.title, location.address) for location in locations]
+    return pages + [
+        (_("{village}首页").format(village=village.name), f"{village.slug}/") for village in homes.values()
+    ]
 
 
 @preview.get("/review/<name>/preview")
@@ -54,7 +56,7 @@ def of_submission(name: str) -> str:
 
 @preview.get("/preview/<kind>/<key>/")
 def start(kind: str, key: str) -> AnyResponse:
-    """Go to the first page of a preview that is worth looking at."""
+    """Redirect to the page that embeds a preview."""
     if kind == _WORK:
         return redirect(url_for("submit.show", key=key))
     return redirect(url_for("preview.of_submission", name=key))
@@ -64,13 +66,13 @@ def start(kind: str, key: str) -> AnyResponse:
 def file(kind: str, key: str, path: str) -> Response:
     """Return one file of a previewed site."""
     desk = current_context()
-    known = desk.known()
+    snapshot = desk.known()
     name = f"{path}index.html" if path.endswith("/") else path
     if (kind, key) == GUIDE:
-        content = desk.previewer.guide(name, known)
+        content = desk.previewer.guide(name, snapshot)
     else:
-        changes, kept_as = _changes(desk, kind, key)
-        content = desk.previewer.files(changes, known, desk.day(known), kept_as).get(name)
+        changes, cache_key = _changes(desk, kind, key)
+        content = desk.previewer.files(changes, snapshot, desk.day(snapshot), cache_key).get(name)
     if content is None:
         page = render_template(
             "problem.html.j2",
@@ -78,14 +80,18 @@ def file(kind: str, key: str, path: str) -> Response:
             advice=_("预览里只有这几个村；公开以后，别的村和县的页面照常能打开。请返回上一页。"),
         )
         return Response(page, 404, mimetype="text/html")
-    kind_of_file = mimetypes.guess_type(name)[0] or "application/octet-stream"
-    answer = Response(content, mimetype=kind_of_file)
-    answer.headers["Content-Security-Policy"] = PREVIEW_POLICY
-    return answer
+    media_type = mimetypes.guess_type(name)[0] or "application/octet-stream"
+    response = Response(content, mimetype=media_type)
+    response.headers["Content-Security-Policy"] = PREVIEW_POLICY
+    return response
 
 
 def _changes(desk: AppContext, kind: str, key: str) -> tuple[Sequence[DraftChange], object]:
     if kind == _WORK:
-        read = desk.read(desk.works.load(key))
-        return changes_of(read, read.work.form), (key, id(read.report), tuple(sorted(read.work.form.items())))
+        imported = desk.read(desk.works.load(key))
+        return changes_of(imported, imported.work.form), (
+            key,
+            id(imported.report),
+            tuple(sorted(imported.work.form.items())),
+        )
     return changes_of_submission(desk, submission_named(desk, key)), key

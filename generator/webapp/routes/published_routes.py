@@ -1,4 +1,4 @@
-"""Published routes: landed submissions and taking them back, sending them on, and carrying them by hand."""
+"""Routes for approved submissions: revert, record the posting, push, and exchange git bundles."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ _BUNDLE_LIMIT = 256 * 1024 * 1024
 
 @dataclass(frozen=True, slots=True)
 class LandedView:
-    """One submission that has landed, who may sign for it, and what is still to be done about it."""
+    """One approved submission, who may sign for it, and whether it still has to be posted or pushed."""
 
     name: str
     submission: Submission
@@ -41,35 +41,35 @@ class LandedView:
 
 @done.get("/done")
 def show() -> str:
-    """Return what has landed, and how to send it on."""
+    """Return the page of approved submissions."""
     return _page()
 
 
 def _page(problem: str = "", at: str = "") -> str:
-    """Return the page; a problem is told at the submission ``at``, with what was written there."""
+    """Return the page, with ``problem`` and the posted values at the submission ``at``."""
     desk = current_context()
-    submissions = [(submission_slug(one.name), one) for one in desk.office.submissions()]
+    submissions = [(submission_slug(entry.name), entry) for entry in desk.office.submissions()]
     unposted, unsent = desk.office.unposted(), desk.office.unsent()
     landed = [
         LandedView(
             name,
-            one,
-            reviewers_for(desk, one),
-            bool(unposted & set(one.paths)),
-            unsent is not None and one.commit in unsent,
+            entry,
+            reviewers_for(desk, entry),
+            bool(unposted & set(entry.paths)),
+            unsent is not None and entry.commit in unsent,
         )
-        for name, one in submissions
-        if one.state is SubmissionStatus.LANDED
+        for name, entry in submissions
+        if entry.state is SubmissionStatus.LANDED
     ]
-    gone = (SubmissionStatus.UNDONE, SubmissionStatus.RETURNED)
+    closed = (SubmissionStatus.UNDONE, SubmissionStatus.RETURNED)
     folder = desk.home / "bundles"
     return render_template(
         "done.html.j2",
         landed=landed,
-        others=[pair for pair in submissions if pair[1].state in gone],
+        others=[pair for pair in submissions if pair[1].state in closed],
         bundles=sorted((path.name for path in folder.glob("*.bundle")), reverse=True),
         has_remote=unsent is not None,
-        unsent=sum(one.is_unsent for one in landed),
+        unsent=sum(entry.is_unsent for entry in landed),
         unpublished=desk.office.unpublished(),
         problem=problem,
         at=at,
@@ -79,7 +79,7 @@ def _page(problem: str = "", at: str = "") -> str:
 
 @done.post("/done/<name>/undo")
 def undo(name: str) -> AnyResponse:
-    """Take a submission back: what waits alone, what is public with a reviewer's passphrase."""
+    """Withdraw a submission; reverting an approved one needs a reviewer's passphrase."""
     desk = current_context()
     submission = submission_named(desk, name)
     role, reason = text_field(request.form, "role"), text_field(request.form, "reason")
@@ -102,15 +102,15 @@ def _refused(problem: Exception, name: str) -> AnyResponse:
 
 @done.post("/done/<name>/posting")
 def post(name: str) -> AnyResponse:
-    """Enter when and where something hangs that is public already."""
+    """Record when and where an approved submission is posted on the notice board."""
     desk = current_context()
     submission = submission_named(desk, name)
     try:
-        said = parse_submission_form(request.form)
-        if not said["posted_from"]:
+        form = parse_submission_form(request.form)
+        if not form["posted_from"]:
             raise BadFormError(_("请写从哪天开始张贴。"))
-        last = date.fromisoformat(said["posted_to"]) if said["posted_to"] else None
-        posting = Posting(date.fromisoformat(said["posted_from"]), last, said["place"])
+        last = date.fromisoformat(form["posted_to"]) if form["posted_to"] else None
+        posting = Posting(date.fromisoformat(form["posted_from"]), last, form["place"])
         desk.office.add_posting(submission.name, posting, *signature_in(request.form), desk.clock())
     except (BadFormError, GitRefusedError) as problem:
         return _refused(problem, name)
@@ -120,14 +120,14 @@ def post(name: str) -> AnyResponse:
 
 @done.post("/send")
 def send() -> AnyResponse:
-    """Send everything on."""
+    """Push to the remote."""
     flash(current_context().office.push())
     return redirect(url_for("done.show"))
 
 
 @done.post("/bundles")
 def pack() -> AnyResponse:
-    """Write what the far side lacks as files to carry."""
+    """Write the commits that the other side lacks as git bundles."""
     desk = current_context()
     folder = desk.home / "bundles"
     folder.mkdir(parents=True, exist_ok=True, mode=0o700)
@@ -141,7 +141,7 @@ def pack() -> AnyResponse:
 
 @done.get("/bundles/<name>")
 def bundle(name: str) -> Response:
-    """Return a file to carry."""
+    """Return a git bundle as a download."""
     folder = current_context().home / "bundles"
     path = next((path for path in folder.glob("*.bundle") if path.name == name), None)
     if path is None:
@@ -151,7 +151,7 @@ def bundle(name: str) -> Response:
 
 @done.post("/receive")
 def receive() -> AnyResponse:
-    """Take in a file that was carried here."""
+    """Import an uploaded git bundle."""
     desk = current_context()
     upload = request.files.get("bundle")
     if upload is None or not upload.filename:

@@ -1,6 +1,4 @@
-"""Receipt routes: photographs and papers put beside the rows of a table, before it is handed in or
-afterwards.
-"""
+"""Routes that attach photographs and PDF files to the rows of a table, before or after submission."""
 
 from __future__ import annotations
 
@@ -44,14 +42,14 @@ from generator.webapp.upload_view import recognised_tables
 from generator.webapp.uploads import TableHints, UploadNotFoundError
 
 receipts = Blueprint("receipts", __name__)
-# Pictures that are put beside one row with one press.
+# The most files that one form attaches to a row.
 AT_ONCE = 4
 
 
-def _chosen(read: ImportedUpload, shown: str) -> ImportedTable:
-    """Return the table of a work that is meant, the first where none is named."""
-    tables = tables_with(read)
-    found = [one for one in tables if one.target.shown == shown] or (tables if not shown else [])
+def _requested_table(imported: ImportedUpload, shown: str) -> ImportedTable:
+    """Return the upload's table at the path ``shown``, or its first table for ""."""
+    tables = tables_with(imported)
+    found = [table for table in tables if table.target.shown == shown] or (tables if not shown else [])
     if not found:
         raise BadFormError(_("这里没有可以附票据的表。名单和文书不能附；请回到「整理」看看。"))
     return found[0]
@@ -66,41 +64,46 @@ def _address(key: str, placed: ImportedTable, row: Sequence[str] = (), anchor: s
 def show(key: str) -> str:
     """Return the rows of a table with their receipts; of a chosen row the form that takes more."""
     desk = current_context()
-    read = desk.read(desk.works.load(key))
-    return _page(desk, read, _chosen(read, request.args.get("table", "")), request.args.getlist("key_"))
+    imported = desk.read(desk.works.load(key))
+    return _page(
+        desk,
+        imported,
+        _requested_table(imported, request.args.get("table", "")),
+        request.args.getlist("key_"),
+    )
 
 
 def _page(
     desk: AppContext,
-    read: ImportedUpload,
-    placed: ImportedTable,
+    imported: ImportedUpload,
+    table: ImportedTable,
     row: Sequence[str],
     outcome: AttachResult | None = None,
     captions: Sequence[str] = (),
 ) -> str:
-    config = read.known.config
+    config = imported.known.config
     store = store_of(config.settings)
     titles = {
-        one.target.shown: view.title
-        for one, view in zip(read.report.placed, recognised_tables(read), strict=True)
+        entry.target.shown: view.title
+        for entry, view in zip(imported.report.placed, recognised_tables(imported), strict=True)
     }
     words, first = text_field(request.args, "words", 60), request.args.get("first", "")
-    findings = [(one, hint_of(one)) for one in outcome.findings] if outcome else []
-    shown = placed.target.shown
+    findings = [(entry, hint_of(entry)) for entry in outcome.findings] if outcome else []
+    shown = table.target.shown
     return render_template(
         "receipts.html.j2",
-        work=read.work,
+        work=imported.work,
         shown=shown,
         title=titles[shown],
         tables=[
-            (titles[one.target.shown], _address(read.work.key, one), one is placed)
-            for one in tables_with(read)
+            (titles[entry.target.shown], _address(imported.work.key, entry), entry is table)
+            for entry in tables_with(imported)
         ],
-        row=row_of(placed, store, row) if row else None,
-        page=rows_page(placed, words, int(first) if first.isdecimal() and len(first) < 8 else 0),
+        row=row_of(table, store, row) if row else None,
+        page=rows_page(table, words, int(first) if first.isdecimal() and len(first) < 8 else 0),
         words=words,
-        address=lambda one: _address(read.work.key, placed, one.key, "row"),
-        whole=_address(read.work.key, placed),
+        address=lambda entry: _address(imported.work.key, table, entry.key, "row"),
+        whole=_address(imported.work.key, table),
         findings=findings,
         captions=[*captions, *[""] * AT_ONCE][:AT_ONCE],
         trouble=unavailable_reason(config),
@@ -108,47 +111,50 @@ def _page(
         can_read=not why_not(),
         limit=FILE_LIMIT // 1_000_000,
         caption_limit=CAPTION_LIMIT,
-        ready=any(one.target.shown == shown for one in read.tables),
+        ready=any(entry.target.shown == shown for entry in imported.tables),
     )
 
 
 def asked_row(key: str) -> tuple[AppContext, ImportedUpload, ImportedTable, ReceiptRow]:
-    """Return what a form is about; raises BadFormError for a row that is not there."""
+    """Return the table and row that the posted form names; raises BadFormError for a missing row."""
     desk = current_context()
-    read = desk.read(desk.works.load(key))
-    placed = _chosen(read, request.form.get("table", ""))
-    row = row_of(placed, store_of(read.known.config.settings), request.form.getlist("key_"))
+    imported = desk.read(desk.works.load(key))
+    table = _requested_table(imported, request.form.get("table", ""))
+    row = row_of(table, store_of(imported.known.config.settings), request.form.getlist("key_"))
     if row is None:
         raise BadFormError(
             _("这一行现在没有了，或者同一个编号有两行。请先在「整理」里改好，再从列出的行里选。")
         )
-    return desk, read, placed, row
+    return desk, imported, table, row
 
 
 @receipts.post("/works/<key>/receipts")
 def attach(key: str) -> AnyResponse:
-    """Clean, look through and store what was chosen, and put it beside the row; or say what is wrong."""
-    desk, read, placed, row = asked_row(key)
-    config = read.known.config
+    """Clean, scan and store the chosen files and attach them to the row, or show the findings."""
+    desk, imported, table, row = asked_row(key)
+    config = imported.known.config
     trouble = unavailable_reason(config)
     if trouble:
         raise BadFormError(f"{trouble}。")
     captions = [text_field(request.form, f"caption.{number}") for number in range(AT_ONCE)]
-    offers = _offers(captions)
-    if not offers:
+    files = _uploaded_files(captions)
+    if not files:
         raise BadFormError(_("还没有选照片或 PDF。请返回，拍照或选文件。"))
     if request.form.get("act") == "cover":
-        page = _cover_page(desk, read, placed, row, offers)
+        page = _cover_page(desk, imported, table, row, files)
         if not page:
             raise BadFormError(_("只有照片能在这里涂黑。PDF 请先存成图片。"))
         return Response(page, mimetype="text/html")
-    outcome = attach_offers(desk, read, placed, row, offers)
+    outcome = attach_offers(desk, imported, table, row, files)
     if outcome.has_errors:
-        shown = any(one.code.startswith("private-") and one.hint == _(IN_PICTURE) for one in outcome.findings)
-        page = _cover_page(desk, read, placed, row, offers) if shown else ""
-        page = page or _page(desk, read, placed, row.key, outcome, captions)
+        has_leak_in_picture = any(
+            finding.code.startswith("private-") and finding.hint == _(IN_PICTURE)
+            for finding in outcome.findings
+        )
+        page = _cover_page(desk, imported, table, row, files) if has_leak_in_picture else ""
+        page = page or _page(desk, imported, table, row.key, outcome, captions)
         return Response(page, 422, mimetype="text/html")
-    return show_attached(desk, read, placed, row, offers, outcome)
+    return show_attached(desk, imported, table, row, files, outcome)
 
 
 def show_attached(
@@ -159,15 +165,15 @@ def show_attached(
     offers: Sequence[UploadedFile],
     outcome: AttachResult,
 ) -> AnyResponse:
-    """Put beside the row what was stored, and lead to where it is seen as it will be public."""
+    """Attach the stored receipts to the row, and redirect to the page that shows them."""
     key = read.work.key
     desk.works.let_go_of_pictures(key)
-    desk.works.put_receipts(key, [_change(placed, row, one, False) for one in outcome.added])
-    left = len(offers) - len(outcome.added)
+    desk.works.put_receipts(key, [_change(placed, row, receipt, False) for receipt in outcome.added])
+    duplicates = len(offers) - len(outcome.added)
     if outcome.added:
         flash(_("附好 {count} 张，下面是留下的样子。请再看一眼。").format(count=len(outcome.added)))
-    if left:
-        flash(_("有 {count} 张这一行已经附过，没有重复附。").format(count=left))
+    if duplicates:
+        flash(_("有 {count} 张这一行已经附过，没有重复附。").format(count=duplicates))
     for finding in outcome.findings:
         flash(f"{finding.place.file}：{finding.message}。{hint_of(finding)}")
     return redirect(_address(key, placed, row.key, "row"))
@@ -175,17 +181,17 @@ def show_attached(
 
 def _cover_page(
     desk: AppContext,
-    read: ImportedUpload,
-    placed: ImportedTable,
+    imported: ImportedUpload,
+    table: ImportedTable,
     row: ReceiptRow,
-    offers: Sequence[UploadedFile],
+    files: Sequence[UploadedFile],
 ) -> str:
-    """Return the page on which the places to be black are seen; "" for what is no picture."""
-    known = read.known
-    offices = public_phone_numbers(placed.draft.village, known.county.townships, known.config)
-    use_models(known.config.settings.ocr_models)
-    pictures = pictures_to_cover(desk.works, read.work.key, offers, offices)
-    return cover_page(read, placed, row, pictures) if pictures else ""
+    """Return the redaction page; "" when a file is no picture."""
+    snapshot = imported.known
+    offices = public_phone_numbers(table.draft.village, snapshot.county.townships, snapshot.config)
+    use_models(snapshot.config.settings.ocr_models)
+    pictures = pictures_to_cover(desk.works, imported.work.key, files, offices)
+    return cover_page(imported, table, row, pictures) if pictures else ""
 
 
 def attach_offers(
@@ -195,10 +201,10 @@ def attach_offers(
     row: ReceiptRow,
     offers: Sequence[UploadedFile],
 ) -> AttachResult:
-    """Clean, look through and store what is offered, unless something is wrong with it."""
+    """Clean and scan the files, and store them unless there is an error."""
     return attach_files(
         read.known.config,
-        _spot(placed, row),
+        _receipt_target(placed, row),
         offers,
         has_looked=bool(request.form.get("looked")),
         as_of=desk.day(read.known),
@@ -207,75 +213,77 @@ def attach_offers(
     )
 
 
-def _offers(captions: Sequence[str]) -> list[UploadedFile]:
-    offers = []
+def _uploaded_files(captions: Sequence[str]) -> list[UploadedFile]:
+    files = []
     for number, caption in enumerate(captions):
         file = request.files.get(f"file.{number}")
         if file is not None and file.filename:
-            # One byte more than may be taken is enough to refuse it.
+            # One byte over the limit is enough to refuse the file.
             content = file.stream.read(FILE_LIMIT + 1)
-            offers.append(UploadedFile(display_file_name(file.filename), content, caption))
-    return offers
+            files.append(UploadedFile(display_file_name(file.filename), content, caption))
+    return files
 
 
-def _spot(placed: ImportedTable, row: ReceiptRow) -> ReceiptTarget:
-    draft = placed.draft
+def _receipt_target(table: ImportedTable, row: ReceiptRow) -> ReceiptTarget:
+    draft = table.draft
     return ReceiptTarget(draft.village, draft.item, draft.stem, row.key)
 
 
-def _change(placed: ImportedTable, row: ReceiptRow, receipt: Receipt, is_taken: bool) -> ReceiptChange:
-    return ReceiptChange(placed.target.shown, row.key, row.words, receipt, is_taken)
+def _change(table: ImportedTable, row: ReceiptRow, receipt: Receipt, is_taken: bool) -> ReceiptChange:
+    return ReceiptChange(table.target.shown, row.key, row.words, receipt, is_taken)
 
 
 @receipts.post("/works/<key>/receipts/remove")
 def remove(key: str) -> AnyResponse:
     """Take one receipt from its row; the picture stays in the store, as other rows may name it."""
-    desk, read, placed, row = asked_row(key)
+    desk, imported, table, row = asked_row(key)
     digest = text_field(request.form, "digest", 64)
-    outcome = detach_receipt(read.known.config, _spot(placed, row), digest, placed.target.content)
+    outcome = detach_receipt(imported.known.config, _receipt_target(table, row), digest, table.target.content)
     if outcome.has_errors:
-        raise BadFormError(" ".join(f"{one.message}。{hint_of(one)}。" for one in outcome.findings))
-    desk.works.put_receipts(key, [_change(placed, row, one, True) for one in outcome.added])
-    flash(_("拿掉了「{caption}」。").format(caption="、".join(one.caption for one in outcome.added)))
-    return redirect(_address(key, placed, row.key, "row"))
+        raise BadFormError(" ".join(f"{entry.message}。{hint_of(entry)}。" for entry in outcome.findings))
+    desk.works.put_receipts(key, [_change(table, row, entry, True) for entry in outcome.added])
+    flash(_("拿掉了「{caption}」。").format(caption="、".join(entry.caption for entry in outcome.added)))
+    return redirect(_address(key, table, row.key, "row"))
 
 
 @receipts.get("/receipts")
 def choose() -> str:
     """Return the public tables whose rows may have receipts, village by village."""
     desk = current_context()
-    known = desk.known()
+    snapshot = desk.known()
     chosen = text_field(request.args, "village", 60)
-    village = known.county.village_named(chosen) if chosen else None
+    village = snapshot.county.village_named(chosen) if chosen else None
     return render_template(
         "receipts_choose.html.j2",
-        villages=village_choices(known),
+        villages=village_choices(snapshot),
         village=village,
         tables=published_tables(desk, village.folder) if village else [],
-        trouble=unavailable_reason(known.config),
+        trouble=unavailable_reason(snapshot.config),
     )
 
 
 @receipts.post("/receipts")
 def begin() -> AnyResponse:
-    """Begin a work with a public table, so that its rows can have receipts; it is handed in as any other."""
+    """Begin an upload from a published table, to attach receipts and submit it again."""
     desk = current_context()
     chosen = desk.known().county.village_named(text_field(request.form, "village", 60))
     wanted = request.form.get("table", "")
     tables = published_tables(desk, chosen.folder) if chosen is not None else []
-    spot = next((one.spot for one in tables if one.spot.shown == wanted), None)
-    if spot is None:
+    location = next((entry.spot for entry in tables if entry.spot.shown == wanted), None)
+    if location is None:
         raise BadFormError(_("没有这张表。请回到上一页，从单子里选。"))
     settings = desk.known().config.settings
-    content = (settings.content / spot.village.folder / spot.item.name / f"{spot.stem}.csv").read_bytes()
-    says = TableHints(spot.village.slug, spot.item.name, spot.period.text, spot.slug)
-    work = desk.works.begin([(f"{spot.title}.csv", content)], says, desk.clock())
-    return redirect(url_for("receipts.show", key=work.key))
+    content = (
+        settings.content / location.village.folder / location.item.name / f"{location.stem}.csv"
+    ).read_bytes()
+    hints = TableHints(location.village.slug, location.item.name, location.period.text, location.slug)
+    upload = desk.works.begin([(f"{location.title}.csv", content)], hints, desk.clock())
+    return redirect(url_for("receipts.show", key=upload.key))
 
 
 @receipts.get("/receipts/<sha256>")
 def file(sha256: str) -> Response:
-    """Return what the store keeps of a receipt, as it will be public."""
+    """Return the stored file of a receipt, as it will be published."""
     store = store_of(current_context().known().config.settings)
     stored = look_up(store, sha256) if SHA256.fullmatch(sha256) else None
     content = store.get(stored.name) if store is not None and stored is not None and stored.is_sound else None

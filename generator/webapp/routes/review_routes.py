@@ -1,4 +1,4 @@
-"""Review routes: a second person looks at what is new and signs it with a key of their own."""
+"""Routes for reviewers, who inspect a submission and sign it with their own key."""
 
 from __future__ import annotations
 
@@ -29,22 +29,24 @@ _LEAST_PASSPHRASE = 8
 
 @review.get("/review")
 def show() -> str:
-    """Return what waits for a second person."""
+    """Return the list of submissions that wait for a reviewer."""
     desk = current_context()
     office = desk.office
     waiting = [
-        one for one in office.submissions() if one.state in (SubmissionStatus.WAITING, SubmissionStatus.STALE)
+        entry
+        for entry in office.submissions()
+        if entry.state in (SubmissionStatus.WAITING, SubmissionStatus.STALE)
     ]
     return render_template(
         "review.html.j2",
-        waiting=[(submission_slug(one.name), one) for one in waiting],
-        reviewers=[(one, _named(one.places, desk.known())) for one in office.reviewers()],
+        waiting=[(submission_slug(entry.name), entry) for entry in waiting],
+        reviewers=[(entry, _place_titles(entry.places, desk.known())) for entry in office.reviewers()],
     )
 
 
-def _named(places: Sequence[str], known: CountySnapshot) -> str:
-    """Return in words for which places somebody may sign off."""
-    titles = {choice.value: choice.title for group in _places(known) for choice in group.choices}
+def _place_titles(places: Sequence[str], snapshot: CountySnapshot) -> str:
+    """Return the titles of the places for which a reviewer may sign."""
+    titles = {choice.value: choice.title for group in _places(snapshot) for choice in group.choices}
     return "、".join(titles.get(place, place) for place in places)
 
 
@@ -55,7 +57,7 @@ def one(name: str) -> str:
 
 
 def _page(name: str, problem: str = "") -> str:
-    """Return the page of a submission; with a problem, what was chosen and written stands there again."""
+    """Return the page of a submission; after a problem the form keeps the posted values."""
     desk = current_context()
     submission = submission_named(desk, name)
     folders = folders_of(desk, submission)
@@ -77,35 +79,35 @@ def _page(name: str, problem: str = "") -> str:
 
 @review.post("/review/<name>")
 def decide(name: str) -> AnyResponse:
-    """Sign a submission off, or send it back; what is refused is told on the same page."""
-    if _has_landed(name):
-        return _landed(submission_named(current_context(), name))
+    """Approve or reject a submission; a refusal is shown on the same page."""
+    if _is_approved(name):
+        return _show_approved(submission_named(current_context(), name))
     try:
-        return _decided(name)
+        return _approve_or_reject(name)
     except (BadFormError, GitRefusedError) as problem:
-        if _has_landed(name):
-            return _landed(submission_named(current_context(), name))
+        if _is_approved(name):
+            return _show_approved(submission_named(current_context(), name))
         status = 422 if isinstance(problem, BadFormError) else 409
         return Response(_page(name, str(problem)), status, mimetype="text/html")
 
 
-def _has_landed(name: str) -> bool:
-    """Return whether the first of two presses has signed the submission off already."""
+def _is_approved(name: str) -> bool:
+    """Return whether the first request of a double click has approved the submission already."""
     submission = submission_named(current_context(), name)
     return request.form.get("act") != "return" and submission.state is SubmissionStatus.LANDED
 
 
-def _landed(submission: Submission) -> AnyResponse:
+def _show_approved(submission: Submission) -> AnyResponse:
     flash(_("审核通过，已写进公开的记录：{titles}。").format(titles="、".join(submission.titles)))
     return redirect(url_for("done.show"))
 
 
-def _decided(name: str) -> AnyResponse:
+def _approve_or_reject(name: str) -> AnyResponse:
     desk = current_context()
     submission = submission_named(desk, name)
     if "again" in request.form:
-        # Nobody could sign here so far: the one who reads this first chooses a passphrase with it.
-        reviewer, passphrase = _enrolled(desk).name, request.form["passphrase"]
+        # The village has no reviewer yet: the first one enrols with this form.
+        reviewer, passphrase = _enrol_from_form(desk).name, request.form["passphrase"]
     else:
         reviewer, passphrase = signature_in(request.form)
     if request.form.get("act") == "return":
@@ -117,15 +119,15 @@ def _decided(name: str) -> AnyResponse:
         return redirect(url_for("review.show"))
     answer = desk.office.sign_off(submission.name, reviewer, passphrase, desk.clock())
     if isinstance(answer, Submission):
-        return _landed(answer)
-    clashes = [clash_view(desk, clash) for clash in answer]
-    page = render_template("review_clash.html.j2", name=name, submission=submission, clashes=clashes)
+        return _show_approved(answer)
+    conflicts = [clash_view(desk, conflict) for conflict in answer]
+    page = render_template("review_clash.html.j2", name=name, submission=submission, clashes=conflicts)
     return Response(page, 409, mimetype="text/html")
 
 
 @review.get("/reviewers/new")
 def enrolment() -> str:
-    """Return the form that makes somebody a reviewer."""
+    """Return the form that enrols a reviewer."""
     return _enrolment()
 
 
@@ -139,12 +141,12 @@ def _enrolment(problem: str = "") -> str:
     )
 
 
-def _places(known: CountySnapshot) -> list[ChoiceGroup]:
+def _places(snapshot: CountySnapshot) -> list[ChoiceGroup]:
     """Return what a reviewer may be enrolled for: everything, a township, a village."""
     groups = [ChoiceGroup(_("全县"), (Choice(".", _("所有的村")),))]
-    for township in known.county.townships:
-        own = [village for village in known.county.villages if village.township == township.folder]
-        villages = tuple(Choice(village.folder, village.name) for village in own)
+    for township in snapshot.county.townships:
+        members = [village for village in snapshot.county.villages if village.township == township.folder]
+        villages = tuple(Choice(village.folder, village.name) for village in members)
         every = Choice(township.folder, _("{name}所有的村").format(name=township.name))
         groups.append(ChoiceGroup(township.name, (every, *villages)))
     return groups
@@ -152,16 +154,16 @@ def _places(known: CountySnapshot) -> list[ChoiceGroup]:
 
 @review.post("/reviewers/new")
 def enrol() -> AnyResponse:
-    """Enrol a reviewer; what is refused is told on the same page."""
+    """Enrol a reviewer; a refusal is shown on the same page."""
     try:
-        reviewer = _enrolled(current_context())
+        reviewer = _enrol_from_form(current_context())
     except (BadFormError, GitRefusedError) as problem:
         return Response(_enrolment(str(problem)), 422, mimetype="text/html")
     flash(_("已登记审核人：{role}。口令只有本人知道，忘了就重新登记。").format(role=reviewer.role))
     return redirect(url_for("review.show"))
 
 
-def _enrolled(desk: AppContext) -> Reviewer:
+def _enrol_from_form(desk: AppContext) -> Reviewer:
     role = text_field(request.form, "role", 60)
     places = [place for place in request.form.getlist("places") if place]
     passphrase = request.form.get("passphrase", "")

@@ -1,4 +1,4 @@
-"""Sheet routes: what was understood of them, what is wrong, and mending it in place."""
+"""Routes that show an upload's sheets with their findings, and correct them in place."""
 
 from __future__ import annotations
 
@@ -39,74 +39,76 @@ def _number(name: str, limit: int = 2_000_000) -> int:
 
 @sheet.get("/works/<key>")
 def show(key: str) -> str:
-    """Return the page of one work at one of its sheets."""
+    """Return the page of an upload at one of its sheets."""
     desk = current_context()
-    read = desk.read(desk.works.load(key))
-    known, work = read.known, read.work
-    if work.document is not None:
-        return document_page(desk, read)
-    tabs = tabs_of(read)
-    asked = (request.args.get("file", ""), request.args.get("sheet", ""))
-    tab = next((tab for tab in tabs if (tab.file, tab.sheet) == asked), None) or _worth_looking(tabs)
-    view, placed = None, []
+    imported = desk.read(desk.works.load(key))
+    snapshot, upload = imported.known, imported.work
+    if upload.document is not None:
+        return document_page(desk, imported)
+    tabs = tabs_of(imported)
+    requested = (request.args.get("file", ""), request.args.get("sheet", ""))
+    tab = next((tab for tab in tabs if (tab.file, tab.sheet) == requested), None) or _first_with_errors(tabs)
+    view, tables = None, []
     if tab is not None and tab.grid is not None:
-        placed = [one for one in read.report.placed if (tab.file, tab.sheet) in one.sheets]
+        tables = [entry for entry in imported.report.placed if (tab.file, tab.sheet) in entry.sheets]
         left_out = {
-            one.row: one.why
-            for file, one in read.report.skipped
-            if (file, one.sheet) == (tab.file, tab.sheet) and one.row is not None
+            entry.row: entry.why
+            for file, entry in imported.report.skipped
+            if (file, entry.sheet) == (tab.file, tab.sheet) and entry.row is not None
         }
-        wanted = Viewport(_number("rows"), _number("left"), request.args.get("cell", ""), _number("row"))
-        mends = {cell: text for (f, s, cell), text in work.mends.items() if (f, s) == (tab.file, tab.sheet)}
-        view = view_sheet(tab.grid, mends, tab.remarks, placed, left_out, wanted, desk.hides(known))
+        viewport = Viewport(_number("rows"), _number("left"), request.args.get("cell", ""), _number("row"))
+        edits = {cell: text for (f, s, cell), text in upload.mends.items() if (f, s) == (tab.file, tab.sheet)}
+        view = view_sheet(tab.grid, edits, tab.remarks, tables, left_out, viewport, desk.hides(snapshot))
     return render_template(
         "sheet.html.j2",
-        work=work,
+        work=upload,
         tabs=tabs,
         tab=tab,
         view=view,
-        tables=recognised_tables(read),
-        findings=findings_of(read, tab, _number("findings")),
-        errors=read.errors,
-        has_doubts=any(remark.finding.code.startswith("picture-") for _file, remark in read.remarks),
-        questions=read.questions,
-        slips=read.slips,
-        ready=len(read.tables),
-        has_receipts=bool(tables_with(read)),
-        place=place_view(read, tab) if tab else None,
-        mapping=mapping_view(read, tab, placed, desk.hides(known)) if tab else None,
-        villages=village_choices(known),
-        items=item_choices(known),
+        tables=recognised_tables(imported),
+        findings=findings_of(imported, tab, _number("findings")),
+        errors=imported.errors,
+        has_doubts=any(remark.finding.code.startswith("picture-") for _file, remark in imported.remarks),
+        questions=imported.questions,
+        slips=imported.slips,
+        ready=len(imported.tables),
+        has_receipts=bool(tables_with(imported)),
+        place=place_view(imported, tab) if tab else None,
+        mapping=mapping_view(imported, tab, tables, desk.hides(snapshot)) if tab else None,
+        villages=village_choices(snapshot),
+        items=item_choices(snapshot),
     )
 
 
-def _worth_looking(tabs: Sequence[Tab]) -> Tab | None:
+def _first_with_errors(tabs: Sequence[Tab]) -> Tab | None:
     return next((tab for tab in tabs if tab.errors), tabs[0] if tabs else None)
 
 
 @sheet.post("/works/<key>/cells")
 def mend(key: str) -> AnyResponse:
-    """Put texts into cells, or put back what stood there."""
+    """Store cell edits, or revert one."""
     desk = current_context()
     file, name = request.form.get("file", ""), request.form.get("sheet", "")
     grid = _grid(desk.works.load(key), file, name)
     onward = sheet_url(key, file, name, request.form.get("stay") or None)
-    return apply_edit(desk, key, lambda work, form: _mended(work, form, grid, file, name), onward)
+    return apply_edit(
+        desk, key, lambda upload, form: _with_cell_edits(upload, form, grid, file, name), onward
+    )
 
 
-def _grid(work: Upload, file: str, name: str) -> Grid:
+def _grid(upload: Upload, file: str, name: str) -> Grid:
     desk = current_context()
-    book = desk.read(work).report.books.get(file)
-    grid = next((one for one in book.grids if one.name == name), None) if book else None
+    book = desk.read(upload).report.books.get(file)
+    grid = next((entry for entry in book.grids if entry.name == name), None) if book else None
     if grid is None:
         raise BadFormError(_("没有这个工作表。请回到首页，从单子里进入。"))
     return grid
 
 
-def _mended(work: Upload, form: Form, grid: Grid, file: str, name: str) -> Upload:
-    mends = dict(work.mends)
-    back = form.get("revert", "")
-    empty = form.get("clear", "")
+def _with_cell_edits(upload: Upload, form: Form, grid: Grid, file: str, name: str) -> Upload:
+    edits = dict(upload.mends)
+    reverted = form.get("revert", "")
+    cleared = form.get("clear", "")
     for field, typed in form.items():
         kind, _dot, cell = field.partition(".")
         place = parse_cell_name(cell)
@@ -119,39 +121,39 @@ def _mended(work: Upload, form: Form, grid: Grid, file: str, name: str) -> Uploa
             )
         if text == form.get(f"was.{cell}", ""):
             continue
-        mends[file, name, cell] = text
+        edits[file, name, cell] = text
         if text == grid.rows[place[0]][place[1]].text:
-            del mends[file, name, cell]
-    if parse_cell_name(empty) is not None:
-        mends[file, name, empty] = ""
-    mends.pop((file, name, back), None)
-    return replace(work, mends=mends)
+            del edits[file, name, cell]
+    if parse_cell_name(cleared) is not None:
+        edits[file, name, cleared] = ""
+    edits.pop((file, name, reverted), None)
+    return replace(upload, mends=edits)
 
 
 @sheet.post("/works/<key>/place")
 def place(key: str) -> AnyResponse:
-    """Keep of which village, item and period a sheet is."""
+    """Store the village, item and period of a sheet."""
     desk = current_context()
-    known = desk.known()
+    snapshot = desk.known()
     file, name = request.form.get("file", ""), request.form.get("sheet", "")
 
-    def edit(work: Upload, form: Form) -> Upload:
-        said = parse_table_hints(form, known)
+    def edit(upload: Upload, form: Form) -> Upload:
+        hints = parse_table_hints(form, snapshot)
         if form.get("all"):
-            return replace(work, says=said, sheets={})
-        return replace(work, sheets={**work.sheets, (file, name): said})
+            return replace(upload, says=hints, sheets={})
+        return replace(upload, sheets={**upload.sheets, (file, name): hints})
 
     return apply_edit(desk, key, edit, sheet_url(key, file, name))
 
 
 @sheet.post("/works/<key>/words")
 def words(key: str) -> AnyResponse:
-    """Keep which heading is which column, what stands in all rows, and which word is meant."""
+    """Store the mapping of headings, constants and spellings."""
     desk = current_context()
     file, name = request.form.get("file", ""), request.form.get("sheet", "")
 
-    def edit(work: Upload, form: Form) -> Upload:
-        columns, constants, values = dict(work.columns), dict(work.constants), dict(work.values)
+    def edit(upload: Upload, form: Form) -> Upload:
+        columns, constants, values = dict(upload.columns), dict(upload.constants), dict(upload.values)
         for number in range(200):
             heading = form.get(f"heading.{number}")
             if heading is None:
@@ -173,31 +175,31 @@ def words(key: str) -> AnyResponse:
             values.pop((column, spelling), None)
             if text_field(form, f"word.{number}"):
                 values[column, spelling] = text_field(form, f"word.{number}")
-        return replace(work, columns=columns, constants=constants, values=values)
+        return replace(upload, columns=columns, constants=constants, values=values)
 
     return apply_edit(desk, key, edit, sheet_url(key, file, name))
 
 
 @sheet.get("/works/<key>/marked/<int:number>")
 def marked(key: str, number: int) -> Response:
-    """Return a copy of a file with every cell to mend coloured and explained."""
+    """Return a copy of a file with every cell to correct coloured and explained."""
     desk = current_context()
-    work = desk.works.load(key)
-    contents = desk.works.contents(work)
+    upload = desk.works.load(key)
+    contents = desk.works.contents(upload)
     if number >= len(contents):
         raise BadFormError(_("没有这个文件。"))
     name, content = contents[number]
-    read = desk.read(work)
-    book = read.report.books.get(name)
+    imported = desk.read(upload)
+    book = imported.report.books.get(name)
     if book is None or not book.grids:
         raise BadFormError(_("这个文件读不出来，没有可以标的。"))
-    own = [remark for file, remark in read.remarks if file == name]
-    copy = marked_copy(content, book, own)
+    findings = [remark for file, remark in imported.remarks if file == name]
+    copy = marked_copy(content, book, findings)
     return download(copy, _("待修改-{name}.xlsx").format(name=name.rpartition(".")[0] or name))
 
 
 @sheet.post("/works/<key>/drop")
 def drop(key: str) -> AnyResponse:
-    """Throw a work away."""
+    """Discard an upload."""
     current_context().works.drop(key)
     return redirect(url_for("home.show"))

@@ -1,4 +1,4 @@
-"""Submit routes: who prepared it, why it is corrected, where it hangs; and what if somebody was faster."""
+"""Routes that submit an upload with its register details, and resolve conflicts with other submissions."""
 
 from __future__ import annotations
 
@@ -29,171 +29,179 @@ submit = Blueprint("submit", __name__)
 
 @submit.get("/works/<key>/submit")
 def show(key: str) -> str:
-    """Return the form that hands a work in."""
+    """Return the form that submits an upload."""
     desk = current_context()
     return _form(desk, desk.read(desk.works.load(key)), "")
 
 
-def _form(desk: AppContext, read: ImportedUpload, problem: str, said: Mapping[str, str] | None = None) -> str:
-    form = dict(read.work.form) if said is None else dict(said)
+def _form(
+    desk: AppContext, imported: ImportedUpload, problem: str, posted: Mapping[str, str] | None = None
+) -> str:
+    form = dict(imported.work.form) if posted is None else dict(posted)
     if not form.get("role"):
-        form["role"] = next((one.role for one in desk.handed_in()[0]), "")
-    kinds = {placed.target.shown: None for placed in read.tables}
+        form["role"] = next((entry.role for entry in desk.handed_in()[0]), "")
+    paths = {table.target.shown: None for table in imported.tables}
     return render_template(
         "submit.html.j2",
-        work=read.work,
+        work=imported.work,
         form=form,
         tables=[
             view
-            for view, placed in zip(recognised_tables(read), read.report.placed, strict=True)
-            if placed.target.shown in kinds
+            for view, table in zip(recognised_tables(imported), imported.report.placed, strict=True)
+            if table.target.shown in paths
         ],
-        pages=previewed_pages(desk, list(kinds)),
-        base=work_base(read.work.key),
-        has_receipts=bool(tables_with(read)),
-        others=len(read.report.placed) - len(read.tables),
-        has_errors=any(remark.finding.is_error for placed in read.tables for remark in placed.remarks),
-        asks_why=any(map(needs_reason, read.tables)),
-        open_columns=open_columns(read.tables),
+        pages=previewed_pages(desk, list(paths)),
+        base=work_base(imported.work.key),
+        has_receipts=bool(tables_with(imported)),
+        others=len(imported.report.placed) - len(imported.tables),
+        has_errors=any(remark.finding.is_error for table in imported.tables for remark in table.remarks),
+        asks_why=any(map(needs_reason, imported.tables)),
+        open_columns=open_columns(imported.tables),
         problem=problem,
-        is_all_same=bool(read.report.placed) and all(one.state == SAME for one in read.report.placed),
+        is_all_same=bool(imported.report.placed)
+        and all(entry.state == SAME for entry in imported.report.placed),
     )
 
 
 @submit.post("/works/<key>/submit")
 def hand_in(key: str) -> AnyResponse:
-    """Hand a work in; what clashes is shown row by row, and nothing is lost."""
+    """Submit an upload; conflicts are shown row by row, and nothing is lost."""
     desk = current_context()
     try:
-        read = desk.read(desk.works.load(key))
+        imported = desk.read(desk.works.load(key))
     except UploadNotFoundError:
-        # The second of two presses: the first has done it.
+        # The second request of a double click: the first has submitted the upload.
         flash(_("这一份已经交了，或者丢弃了。"))
         return redirect(url_for("home.show"))
     form = parse_submission_form(request.form)
-    if request.form.get("version", "") != str(read.work.version):
+    if request.form.get("version", "") != str(imported.work.version):
         return apply_edit(desk, key, _with_form, url_for("submit.show", key=key))
     if request.form.get("act") == "look":
         return apply_edit(desk, key, _with_form, url_for("submit.show", key=key))
-    problem = _lacking(read, form)
+    problem = _form_problem(imported, form)
     if problem:
-        return Response(_form(desk, read, problem, form), 422, mimetype="text/html")
+        return Response(_form(desk, imported, problem, form), 422, mimetype="text/html")
     try:
-        work = desk.works.save(replace(read.work, form=form))
+        upload = desk.works.save(replace(imported.work, form=form))
     except EditConflictError:
         return redirect(url_for("submit.show", key=key))
-    read = desk.read(work)
-    is_all = read.is_all_handed_in
-    handed_in = _hand_in_each(desk, read, form)
-    if handed_in.done:
-        _leave_rest(desk, key, handed_in.done)
-    titles = "、".join(title for one in handed_in.done for title in one.titles)
-    told = _("已提交，等第二个人审核：{titles}。").format(titles=titles)
-    if handed_in.clashes or handed_in.problem:
-        if handed_in.done:
-            flash(told)
-        work = desk.works.load(key)
-        if handed_in.problem:
-            return Response(_form(desk, desk.read(work), handed_in.problem, form), 409, mimetype="text/html")
-        clashes, over = [clash_view(desk, clash) for clash in handed_in.clashes], request.form.getlist("over")
-        page = render_template("clash.html.j2", work=work, clashes=clashes, over=over, form=form)
+    imported = desk.read(upload)
+    is_all = imported.is_all_handed_in
+    submitted = _submit_each(desk, imported, form)
+    if submitted.done:
+        _mark_submitted(desk, key, submitted.done)
+    titles = "、".join(title for submission in submitted.done for title in submission.titles)
+    message = _("已提交，等第二个人审核：{titles}。").format(titles=titles)
+    if submitted.clashes or submitted.problem:
+        if submitted.done:
+            flash(message)
+        upload = desk.works.load(key)
+        if submitted.problem:
+            return Response(
+                _form(desk, desk.read(upload), submitted.problem, form), 409, mimetype="text/html"
+            )
+        conflicts, over = (
+            [clash_view(desk, conflict) for conflict in submitted.clashes],
+            request.form.getlist("over"),
+        )
+        page = render_template("clash.html.j2", work=upload, clashes=conflicts, over=over, form=form)
         return Response(page, 409, mimetype="text/html")
-    if work.document is not None:
+    if upload.document is not None:
         desk.works.drop(key)
-        flash(told)
+        flash(message)
     elif is_all:
         desk.works.drop(key)
-        flash(told + _("放进来的原表已从本程序删去。"))
+        flash(message + _("放进来的原表已从本程序删去。"))
     else:
-        flash(told + _("其余的还在这里。"))
+        flash(message + _("其余的还在这里。"))
         return redirect(url_for("home.show"))
-    if len(handed_in.done) == 1:
-        # Whoever signs often sits beside the clerk.
-        return redirect(url_for("review.one", name=submission_slug(handed_in.done[0].name)))
+    if len(submitted.done) == 1:
+        # The reviewer often sits beside the clerk.
+        return redirect(url_for("review.one", name=submission_slug(submitted.done[0].name)))
     return redirect(url_for("review.show"))
 
 
 @dataclass(slots=True)
-class _HandedIn:
-    """What became of the villages of a work; ``problem`` is why one was refused."""
+class _SubmitResult:
+    """The submissions and conflicts of an upload's villages; ``problem`` is the first refusal."""
 
     done: list[Submission] = field(default_factory=list)
     clashes: list[Conflict] = field(default_factory=list)
     problem: str = ""
 
 
-def _hand_in_each(desk: AppContext, read: ImportedUpload, form: Mapping[str, str]) -> _HandedIn:
-    found = _HandedIn()
+def _submit_each(desk: AppContext, imported: ImportedUpload, form: Mapping[str, str]) -> _SubmitResult:
+    result = _SubmitResult()
     try:
         answers = desk.office.hand_in_each(
-            build_submissions(read, form), desk.clock(), over=request.form.getlist("over")
+            build_submissions(imported, form), desk.clock(), over=request.form.getlist("over")
         )
     except GitRefusedError as refused:
         answers = [refused]
     for answer in answers:
         if isinstance(answer, Submission):
-            found.done.append(answer)
+            result.done.append(answer)
         elif isinstance(answer, GitRefusedError):
-            found.problem = found.problem or str(answer)
+            result.problem = result.problem or str(answer)
         else:
-            found.clashes += answer
-    return found
+            result.clashes += answer
+    return result
 
 
-def _with_form(work: Upload, form: Form) -> Upload:
-    return replace(work, form=parse_submission_form(form))
+def _with_form(upload: Upload, form: Form) -> Upload:
+    return replace(upload, form=parse_submission_form(form))
 
 
-def _lacking(read: ImportedUpload, form: Mapping[str, str]) -> str:
-    if not read.tables:
+def _form_problem(imported: ImportedUpload, form: Mapping[str, str]) -> str:
+    if not imported.tables:
         return _("没有可以提交的表：先把错误改好。")
     if not form["role"]:
         return _("请写是谁编制的，例如「报账员」。")
-    if any(map(needs_reason, read.tables)) and not form["reason"]:
+    if any(map(needs_reason, imported.tables)) and not form["reason"]:
         return _("换掉已公开的内容，要写为什么更正，村民看得到。")
     return ""
 
 
-def _leave_rest(desk: AppContext, key: str, done: Sequence[Submission]) -> None:
-    """Keep what could not be handed in, without what was."""
-    handed_in = tuple(path for one in done for path in one.paths)
-    work = desk.works.load(key)
-    desk.works.save(replace(work, given_up=(*work.given_up, *handed_in)))
+def _mark_submitted(desk: AppContext, key: str, done: Sequence[Submission]) -> None:
+    """Mark the submitted tables as done, so that the upload keeps only the rest."""
+    submitted = tuple(path for submission in done for path in submission.paths)
+    upload = desk.works.load(key)
+    desk.works.save(replace(upload, given_up=(*upload.given_up, *submitted)))
 
 
 @submit.post("/submissions/<name>/take-up")
 def take_up(name: str) -> AnyResponse:
-    """Begin a new work with the tables of a submission that came back."""
+    """Begin a new upload with the tables of a rejected submission."""
     desk = current_context()
-    known = desk.known()
+    snapshot = desk.known()
     submission = submission_named(desk, name)
     files, sheets = [], {}
-    for shown, _today, brings in desk.office.tables_of(submission.name):
-        spot = parse_table_path(shown, known)
-        if spot is not None and spot.item.is_document:
-            says = TableHints(spot.village.slug, spot.item.name, spot.period.text, spot.slug)
-            work = desk.works.begin((), says, desk.clock(), fields_of(spot.item, brings))
-            desk.works.save(replace(work, form={"role": submission.role}))
-            return redirect(url_for("sheet.show", key=work.key))
-        if spot is not None:
-            files.append((f"{spot.title}.csv", brings))
-            says = TableHints(spot.village.slug, spot.item.name, spot.period.text, spot.slug)
-            sheets[f"{spot.title}.csv", spot.title] = says
+    for shown, _before, content in desk.office.tables_of(submission.name):
+        location = parse_table_path(shown, snapshot)
+        if location is not None and location.item.is_document:
+            hints = TableHints(location.village.slug, location.item.name, location.period.text, location.slug)
+            upload = desk.works.begin((), hints, desk.clock(), fields_of(location.item, content))
+            desk.works.save(replace(upload, form={"role": submission.role}))
+            return redirect(url_for("sheet.show", key=upload.key))
+        if location is not None:
+            files.append((f"{location.title}.csv", content))
+            hints = TableHints(location.village.slug, location.item.name, location.period.text, location.slug)
+            sheets[f"{location.title}.csv", location.title] = hints
     if not files:
         raise BadFormError(_("这一份里没有表，不能在这里接着改。"))
-    work = desk.works.begin(files, TableHints(), desk.clock())
-    desk.works.save(replace(work, sheets=sheets, form={"role": submission.role}))
-    return redirect(url_for("sheet.show", key=work.key))
+    upload = desk.works.begin(files, TableHints(), desk.clock())
+    desk.works.save(replace(upload, sheets=sheets, form={"role": submission.role}))
+    return redirect(url_for("sheet.show", key=upload.key))
 
 
 @submit.post("/works/<key>/give-up")
 def give_up(key: str) -> AnyResponse:
-    """Leave the tables to those who were faster; the rest of the work stays."""
+    """Give up the tables that another clerk submitted first; the rest of the upload stays."""
     desk = current_context()
     paths = tuple(request.form.getlist("paths"))
 
-    def edit(work: Upload, _form: Form) -> Upload:
-        return replace(work, given_up=tuple(dict.fromkeys((*work.given_up, *paths))))
+    def edit(upload: Upload, _form: Form) -> Upload:
+        return replace(upload, given_up=tuple(dict.fromkeys((*upload.given_up, *paths))))
 
     answer = apply_edit(desk, key, edit, url_for("submit.show", key=key))
     if not desk.read(desk.works.load(key)).tables:
