@@ -1,4 +1,4 @@
-"""Certificates: until when a web server's certificate holds, as OpenSSL reads it."""
+"""Reads the expiry date of a web server's certificate with OpenSSL."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ def certificate_end(path: Path) -> datetime | None:
     """Return the last moment (UTC) of the certificate in a file, None where none can be read there."""
     command = ["openssl", "x509", "-noout", "-enddate", "-in", str(path)]
     try:
-        told = run_program(command).stdout.decode("ascii").strip().removeprefix("notAfter=")
-        return datetime.strptime(told, "%b %d %H:%M:%S %Y GMT").replace(tzinfo=UTC)
+        not_after = run_program(command).stdout.decode("ascii").strip().removeprefix("notAfter=")
+        return datetime.strptime(not_after, "%b %d %H:%M:%S %Y GMT").replace(tzinfo=UTC)
     except (SetupError, ValueError):
         return None

@@ -1,4 +1,4 @@
-"""Checkouts: the files of one commit in a folder of their own, with its history behind them."""
+"""Checks out one commit, with its history, into a separate folder."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from generator.git.run_git import git_output, run_git
 
 @contextmanager
 def worktree(repository: Path, commit: str, folder: Path) -> Iterator[Path]:
-    """Yield ``folder``, new, with the files that ``repository`` holds at ``commit``; it goes afterwards.
+    """Check out ``commit`` into the new ``folder``, yield it, and remove it afterwards.
 
     Raises SetupError where git knows no such commit.
     """
@@ -25,18 +25,18 @@ def worktree(repository: Path, commit: str, folder: Path) -> Iterator[Path]:
 
 
 def clone_at(remote: str, commit: str, folder: Path) -> Path:
-    """Return a folder below ``folder`` with the files that the repository at ``remote`` holds at ``commit``.
+    """Return a clone of ``remote`` at ``commit``, below ``folder``.
 
-    It is fetched once, with its whole history; a fetch that was broken off is begun anew. Raises
-    SetupError where there is no such repository or commit.
+    Each commit is cloned once, with its whole history; an interrupted clone starts again. Raises SetupError
+    if the repository or the commit does not exist.
     """
-    place = folder / commit
-    if place.is_dir():
-        return place
+    clone = folder / commit
+    if clone.is_dir():
+        return clone
     folder.mkdir(parents=True, exist_ok=True)
-    passing = folder / f"{commit}.{os.getpid()}.part"
-    shutil.rmtree(passing, ignore_errors=True)
-    run_git(folder, "clone", "--quiet", "--no-checkout", "--", remote, str(passing))
-    run_git(passing, "checkout", "--quiet", "--detach", commit)
-    passing.replace(place)
-    return place
+    draft = folder / f"{commit}.{os.getpid()}.part"
+    shutil.rmtree(draft, ignore_errors=True)
+    run_git(folder, "clone", "--quiet", "--no-checkout", "--", remote, str(draft))
+    run_git(draft, "checkout", "--quiet", "--detach", commit)
+    draft.replace(clone)
+    return clone

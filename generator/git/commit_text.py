@@ -1,15 +1,15 @@
-"""Texts of commits: messages and names as they were written, whatever git was told of their encoding."""
+"""Decodes commit messages and author names, even if git was given the wrong encoding."""
 
 from __future__ import annotations
 
 import re
 from contextlib import suppress
 
-_MARK = "\ufeff"
+_BOM = "\ufeff"
 _LATIN = re.compile("[\x80-\xff]")
 # The rows of GB2312 that hold punctuation, and the 3,755 characters that people write most.
 _COMMON_ROWS = (*range(0xA1, 0xA4), *range(0xB0, 0xD8))
-# Those that records use most: of two usual readings the one with more of them is right.
+# The characters that records use most: of two plausible readings, the one with more of them wins.
 _FREQUENT = frozenset(
     "：，。、（）“”；村的会公委人日一有员期开组民行不收选体务数记和名上结项用集里个表出没事成到号在年月"
     "票写工金议办是费了居请条银代多社资少文次支入发经第这已元户补过计十单哪分报合本政以提三主目应示县件部"
@@ -26,24 +26,24 @@ _MOST_ODDNESS = (_USUAL + _ODD) / 2
 
 
 def text_of(content: bytes) -> str:
-    """Return a message or a name as git tells it.
+    """Decode a message or a name from git's output.
 
-    Editors and consoles write GBK where git expects UTF-8. Lines that git or others added may be UTF-8 all
-    the same, so that each line is looked at by itself.
+    Editors and consoles write GBK where git expects UTF-8. Lines that git or other tools added may still be
+    UTF-8, so each line is decoded separately.
     """
     try:
         text = content.decode("utf-8")
     except UnicodeDecodeError:
-        text = "\n".join(map(_line, content.split(b"\n")))
+        text = "\n".join(map(_decode_line, content.split(b"\n")))
     if _LATIN.search(text):
         text = "\n".join(map(_restored, text.split("\n")))
-    return text.removeprefix(_MARK)
+    return text.removeprefix(_BOM)
 
 
 def unspoilt(text: str, encoding: str) -> str:
-    """Return ``text``, which git turned into UTF-8 from the ``encoding`` that its commit names ("" for none).
+    """Undo git's wrong conversion of ``text`` from the ``encoding`` that its commit names ("" for none).
 
-    Where ``i18n.commitEncoding`` says GBK and the console wrote UTF-8, that spoils it: it is turned back.
+    Git garbles the text if ``i18n.commitEncoding`` says GBK while the console wrote UTF-8.
     """
     if encoding:
         with suppress(UnicodeError, LookupError):
@@ -53,7 +53,7 @@ def unspoilt(text: str, encoding: str) -> str:
     return text
 
 
-def _line(line: bytes) -> str:
+def _decode_line(line: bytes) -> str:
     with suppress(UnicodeDecodeError):
         text = line.decode("utf-8")
         if text.isascii() or _is_chinese(text):
@@ -65,33 +65,33 @@ def _line(line: bytes) -> str:
 
 
 def _is_chinese(text: str) -> bool:
-    # Two bytes of GBK may look like one character of UTF-8, three that make a Chinese one hardly.
-    return any("\u3000" <= mark <= "\uffee" for mark in text)
+    # Two GBK bytes may pass for a UTF-8 character, but three hardly ever for a Chinese one.
+    return any("\u3000" <= character <= "\uffee" for character in text)
 
 
 def _restored(line: str) -> str:
-    """Return the GBK text of which ``git commit`` made ``line``, or the line itself where it was none.
+    """Return the GBK text that ``git commit`` garbled into ``line``, or the line itself if it is intact.
 
-    What is no UTF-8 git takes for Latin-1, byte by byte, with a warning; two bytes that happen to be UTF-8
-    it leaves. Which of them were, the stored line no longer tells: the most usual reading is taken.
+    Git converts invalid UTF-8 byte by byte as Latin-1, with a warning, but leaves byte pairs that happen to
+    be valid UTF-8. The stored line does not show which pairs those were, so the most plausible reading wins.
     """
     latin = len(_LATIN.findall(line))
     if latin <= sum(map(_is_chinese, line)):
         return line
-    # How odd each reading is, and what it says, by the byte that still waits for its second.
+    # The oddness and text of each reading, keyed by the lead byte that still lacks its second byte.
     readings: dict[bytes, tuple[int, str]] = {b"": (0, "")}
-    for mark in line:
-        written = [mark.encode()] + ([mark.encode("latin-1")] if _LATIN.match(mark) else [])
+    for character in line:
+        written = [character.encode()] + ([character.encode("latin-1")] if _LATIN.match(character) else [])
         longer: dict[bytes, tuple[int, str]] = {}
-        for waiting, (oddness, text) in readings.items():
+        for lead_byte, (oddness, text) in readings.items():
             for content in written:
-                more, added, rest = _read_pairs(waiting + content)
-                found = (oddness + added, text + more)
-                longer[rest] = min(longer.get(rest, found), found)
+                more, added, rest = _read_pairs(lead_byte + content)
+                reading = (oddness + added, text + more)
+                longer[rest] = min(longer.get(rest, reading), reading)
         readings = longer
     oddness, text = readings.get(b"", (_WRONG, line))
-    count = sum(not mark.isascii() for mark in text)
-    # Two marks must have become one character somewhere: José is no GBK.
+    count = sum(not character.isascii() for character in text)
+    # Two characters must have merged into one somewhere: José is not GBK.
     return text if len(text) < len(line) and oddness <= _MOST_ODDNESS * count else line
 
 

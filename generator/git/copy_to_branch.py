@@ -1,4 +1,4 @@
-"""Copy to branch: a published folder as a branch that holds nothing else, made by git's plumbing."""
+"""Commits a published folder to a branch of its own, using git's plumbing."""
 
 from __future__ import annotations
 
@@ -13,15 +13,15 @@ from generator.messages import _
 from generator.model.finding import SetupError
 
 _BRANCH = re.compile(r"[A-Za-z0-9][A-Za-z0-9._/-]{0,99}")
-# Hosts that make pages of Markdown are told to leave the files as they are.
-_PLAIN = ".nojekyll"
+# This file stops hosts from running Jekyll over the site.
+_NO_JEKYLL = ".nojekyll"
 
 
 @dataclass(frozen=True, slots=True)
 class BranchCopy:
-    """What was put on the branch: the commit, and how many files differ from the one before.
+    """The new commit on the branch, and the number of files that it changes.
 
-    ``folders`` is what git calls each folder of it, by its path.
+    ``folders`` holds the tree id of each folder, by path.
     """
 
     commit: str
@@ -42,11 +42,11 @@ def copy_to_branch(
 ) -> BranchCopy:
     """Put the files of ``folder`` on ``branch`` of ``remote`` ("" for this repository) in one commit.
 
-    ``known`` says by path what git called a folder that has not changed since: where the branch shows just
-    that, and it is whole, nothing below it is read. ``files`` lists the files that are not below such
-    folders. The branch grows by a commit with every publication. With ``forgets`` it holds the new one alone,
-    and what stood there before is given up: the far side must then stand where it was last seen. No file of
-    the working tree, nor its index, is touched. Raises SetupError where git or the far side refuses.
+    ``known`` holds the tree ids of unchanged folders, by path. If the branch has the same tree
+    there, and it is complete, the folder is not read; ``files`` lists the files outside such
+    folders. Each publication adds a commit. With ``forgets`` the new commit replaces the branch's
+    history, provided that the remote has not moved meanwhile. The working tree and the index are
+    not touched. Raises SetupError if git or the remote refuses.
     """
     ref = f"refs/heads/{branch}"
     if not _BRANCH.fullmatch(branch) or git_output(root, "check-ref-format", ref) is None:
@@ -58,99 +58,100 @@ def copy_to_branch(
         raise SetupError(_("「{branch}」上是记录，不是网站").format(branch=branch))
     same = complete_trees(root, before, known) if before and known else {}
     blobs = hash_files(root, folder, files(same))
-    blobs[_PLAIN] = must_git(root, "hash-object", "-w", "--stdin")
+    blobs[_NO_JEKYLL] = must_git(root, "hash-object", "-w", "--stdin")
     folders = write_trees(root, blobs, same)
     tree = folders[""]
-    listed = git_output(root, "diff-tree", "-r", "--name-only", before, tree) if before else None
-    changed = len(listed.split("\n")) if listed else 0
+    output = git_output(root, "diff-tree", "-r", "--name-only", before, tree) if before else None
+    changed = len(output.split("\n")) if output else 0
     if not before:
         changed = len((git_output(root, "ls-tree", "-r", "--name-only", tree) or "").split("\n"))
     parents = ("-p", before) if before and not forgets else ()
-    commit = must_git(root, *_maker(root), "commit-tree", tree, *parents, "-F", "-", content=message.encode())
+    commit = must_git(
+        root, *_author_options(root), "commit-tree", tree, *parents, "-F", "-", content=message.encode()
+    )
     if remote:
         lease = (f"--force-with-lease={ref}:{before}",) if forgets else ()
         must_git(root, "push", "--quiet", *lease, "--", remote, f"{commit}:{ref}")
     else:
-        # "" says that there was none.
+        # An empty old value means that the branch must not exist yet.
         must_git(root, "update-ref", ref, commit, before)
     return BranchCopy(commit, changed, folders)
 
 
 def _branch_head(root: Path, ref: str, remote: str) -> str:
-    """Return the commit at which the branch stands, fetched, "" where there is none."""
+    """Fetch the branch and return its tip, or "" if it does not exist."""
     if not remote:
         return git_output(root, "rev-parse", "--verify", "--quiet", ref) or ""
-    listed = git_output(root, "ls-remote", "--", remote, ref)
-    if listed is None:
+    output = git_output(root, "ls-remote", "--", remote, ref)
+    if output is None:
         raise SetupError(_("连不上远端「{remote}」，或没有权限").format(remote=remote))
-    found = listed.split("\t")[0] if listed else ""
-    if found:
-        must_git(root, "fetch", "--quiet", "--no-write-fetch-head", "--", remote, found)
-    return found
+    tip = output.split("\t")[0] if output else ""
+    if tip:
+        must_git(root, "fetch", "--quiet", "--no-write-fetch-head", "--", remote, tip)
+    return tip
 
 
-def _maker(root: Path) -> tuple[str, ...]:
+def _author_options(root: Path) -> tuple[str, ...]:
     if git_output(root, "config", "user.email"):
         return ()
     return ("-c", f"user.name={_('发布')}", "-c", "user.email=role@desk.invalid")
 
 
 def hash_files(root: Path, folder: Path, paths: Iterable[str]) -> dict[str, str]:
-    """Return what git calls each file of ``folder``, by its path; the repository at ``root`` keeps them.
+    """Store files of ``folder`` in the repository at ``root``, and return their blob ids by path.
 
-    A file is kept to the byte, whatever the attributes of the repository say. Raises SetupError.
+    Files are stored byte for byte, ignoring the repository's attributes. Raises SetupError.
     """
-    listed = list(paths)
-    places = "".join(f"{folder.resolve() / path}\n" for path in listed).encode()
-    names = must_git(root, "hash-object", "-w", "--no-filters", "--stdin-paths", content=places).split()
-    return dict(zip(listed, names, strict=True))
+    relative_paths = list(paths)
+    places = "".join(f"{folder.resolve() / path}\n" for path in relative_paths).encode()
+    object_ids = must_git(root, "hash-object", "-w", "--no-filters", "--stdin-paths", content=places).split()
+    return dict(zip(relative_paths, object_ids, strict=True))
 
 
 def write_trees(root: Path, files: Mapping[str, str], folders: Mapping[str, str]) -> dict[str, str]:
-    """Return what git calls each folder, by its path, "" for the one that holds them all.
+    """Write the trees above ``files`` and ``folders`` (object ids by path) into the repository.
 
-    ``files`` and ``folders`` say by path what is in it, as git calls them; the repository at ``root`` keeps
-    the folders above them. Raises SetupError.
+    Returns the tree id of each folder by path, with "" for the top. Raises SetupError.
     """
-    inside: dict[str, list[str]] = {"": []}
+    entries: dict[str, list[str]] = {"": []}
     for path in (*files, *folders):
         while path := path.rpartition("/")[0]:
-            inside.setdefault(path, [])
-    for path, name in files.items():
-        inside[_above(path)].append(_line("100644 blob", name, path))
-    for path, name in folders.items():
-        inside[_above(path)].append(_line("040000 tree", name, path))
-    found = dict(folders)
-    # What a folder is called follows from what is in it: the deepest come first.
-    for _depth, level in groupby(sorted(inside, key=_depth_of, reverse=True), key=_depth_of):
+            entries.setdefault(path, [])
+    for path, object_id in files.items():
+        entries[_parent(path)].append(_tree_entry("100644 blob", object_id, path))
+    for path, object_id in folders.items():
+        entries[_parent(path)].append(_tree_entry("040000 tree", object_id, path))
+    tree_ids = dict(folders)
+    # A tree's id depends on its entries, so the deepest trees come first.
+    for _depth, level in groupby(sorted(entries, key=_depth_of, reverse=True), key=_depth_of):
         paths = list(level)
-        content = "".join(f"{''.join(inside[path])}\0" for path in paths).encode()
-        made = must_git(root, "mktree", "-z", "--batch", content=content).split()
-        for path, name in zip(paths, made, strict=True):
-            found[path] = name
+        content = "".join(f"{''.join(entries[path])}\0" for path in paths).encode()
+        new_ids = must_git(root, "mktree", "-z", "--batch", content=content).split()
+        for path, object_id in zip(paths, new_ids, strict=True):
+            tree_ids[path] = object_id
             if path:
-                inside[_above(path)].append(_line("040000 tree", name, path))
-    return found
+                entries[_parent(path)].append(_tree_entry("040000 tree", object_id, path))
+    return tree_ids
 
 
 def complete_trees(root: Path, commit: str, expected: Mapping[str, str]) -> dict[str, str]:
-    """Return those of ``expected`` (what git calls a folder, by path) that ``commit`` shows at their path.
+    """Return the entries of ``expected`` (tree ids by path) that ``commit`` has at the same path.
 
-    None is returned where the repository at ``root`` lacks anything that is in one of them.
+    The result is empty if the repository lacks any object below one of them.
     """
-    asked = "".join(f"{commit}:{path}\n" for path in expected).encode()
-    told = feed_git(root, "cat-file", "--batch-check", content=asked).stdout.decode().splitlines()
-    shown = {
-        path: name
-        for (path, name), line in zip(expected.items(), told, strict=False)
-        if line.startswith(f"{name} tree ")
+    queries = "".join(f"{commit}:{path}\n" for path in expected).encode()
+    answers = feed_git(root, "cat-file", "--batch-check", content=queries).stdout.decode().splitlines()
+    matching = {
+        path: object_id
+        for (path, object_id), line in zip(expected.items(), answers, strict=False)
+        if line.startswith(f"{object_id} tree ")
     }
-    names = "".join(f"{name}\n" for name in shown.values()).encode()
-    walked = feed_git(root, "rev-list", "--objects", "--quiet", "--stdin", content=names)
-    return shown if shown and not walked.returncode else {}
+    object_ids = "".join(f"{object_id}\n" for object_id in matching.values()).encode()
+    walked = feed_git(root, "rev-list", "--objects", "--quiet", "--stdin", content=object_ids)
+    return matching if matching and not walked.returncode else {}
 
 
-def _above(path: str) -> str:
+def _parent(path: str) -> str:
     return path.rpartition("/")[0]
 
 
@@ -158,5 +159,5 @@ def _depth_of(path: str) -> int:
     return path.count("/") + bool(path)
 
 
-def _line(kind: str, name: str, path: str) -> str:
-    return f"{kind} {name}\t{path.rpartition('/')[2]}\0"
+def _tree_entry(kind: str, object_id: str, path: str) -> str:
+    return f"{kind} {object_id}\t{path.rpartition('/')[2]}\0"

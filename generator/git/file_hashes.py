@@ -1,4 +1,4 @@
-"""File hashes: the SHA-256 of every version that each file below a folder ever had in its repository."""
+"""Computes the SHA-256 of every committed version of each file below a folder."""
 
 from __future__ import annotations
 
@@ -16,8 +16,8 @@ def contents_by_path(
 ) -> dict[str, frozenset[str]]:
     """Return by path the hashes of all versions that the history of HEAD holds; {} where there is none.
 
-    ``shown`` is how findings name ``folder``; with ``only`` the files at other paths are not read. What a
-    clone lacks, or is over 32 MB, is left out.
+    ``shown`` is the display path of ``folder``; ``only`` restricts the paths that are read. Blobs that the
+    clone lacks, or that exceed 32 MB, are left out.
     """
     if not has_commits(folder):
         return {}
@@ -28,11 +28,11 @@ def contents_by_path(
             path = f"{shown}/{change.path.removeprefix(prefix)}"
             if change.blob and change.path.startswith(prefix) and (only is None or path in only):
                 blobs.setdefault(change.blob, set()).add(path)
-    found: dict[str, set[str]] = {}
+    digests_by_path: dict[str, set[str]] = {}
     with BlobReader(folder) as reader:
         for paths, content in zip(blobs.values(), reader.read_all(blobs), strict=True):
             if content is not None:
                 digest = hashlib.sha256(content).hexdigest()
                 for path in paths:
-                    found.setdefault(path, set()).add(digest)
-    return {path: frozenset(digests) for path, digests in found.items()}
+                    digests_by_path.setdefault(path, set()).add(digest)
+    return {path: frozenset(digests) for path, digests in digests_by_path.items()}

@@ -1,4 +1,4 @@
-"""Install diff driver: ``git diff`` in one clone tells the rows of tables, and not their lines."""
+"""Configures a clone so that ``git diff`` shows changes of tables by row instead of by line."""
 
 from __future__ import annotations
 
@@ -13,16 +13,19 @@ _COMMAND, _TEXTCONV = "diff.cunwu.command", "diff.cunwu.textconv"
 def install_driver(folder: Path, command: str, textconv: str) -> bool:
     """Set the driver in the clone around ``folder``; return whether anything had to be written.
 
-    It stands in the clone's own settings, which are never pushed. Raises SetupError outside a repository.
+    The driver goes into the clone's local settings, which are never pushed. Raises SetupError
+    outside a repository.
     """
     attributes = _attributes(folder)
     lines = _lines(attributes)
     wanted = {_COMMAND: command, _TEXTCONV: textconv}
-    is_set = all(git_output(folder, "config", "--local", "--get", key) == own for key, own in wanted.items())
+    is_set = all(
+        git_output(folder, "config", "--local", "--get", key) == value for key, value in wanted.items()
+    )
     if is_set and _LINE in lines:
         return False
-    for key, own in wanted.items():
-        run_git(folder, "config", "--local", key, own)
+    for key, value in wanted.items():
+        run_git(folder, "config", "--local", key, value)
     if _LINE not in lines:
         _write(attributes, [*lines, _LINE])
     return True
@@ -41,7 +44,7 @@ def remove_driver(folder: Path) -> bool:
 
 
 def _attributes(folder: Path) -> Path:
-    """Return the attributes that count in this clone alone."""
+    """Return the path of the clone's local attributes file."""
     path = git_output(folder, "rev-parse", "--path-format=absolute", "--git-path", "info/attributes")
     if path is None:
         raise outside_git(folder)

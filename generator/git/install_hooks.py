@@ -1,4 +1,4 @@
-"""Install hooks: git asks the privacy guard before a commit is made, and a server before it takes a push."""
+"""Installs the hooks that scan for personal data before a commit, and before a server accepts a push."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ _SET_ASIDE = ".replaced"
 
 @dataclass(frozen=True, slots=True)
 class InstalledHook:
-    """A hook that stands: where, whether it had to be written, and what became of the one before it."""
+    """An installed hook: its path, whether it was written, and the new name of the previous hook."""
 
     path: Path
     is_new: bool
@@ -28,7 +28,7 @@ class InstalledHook:
 def install_hooks(folder: Path, *, is_server: bool, force: bool) -> list[InstalledHook]:
     """Write the hooks of the repository around ``folder``; raises SetupError.
 
-    A hook of somebody else's goes on working, before ours. With ``force`` it is set aside and runs no more.
+    An existing foreign hook keeps running, before ours. With ``force`` it is renamed and no longer runs.
     """
     if git_output(folder, "rev-parse", "--git-dir") is None:
         raise outside_git(folder)
@@ -42,16 +42,16 @@ def install_hooks(folder: Path, *, is_server: bool, force: bool) -> list[Install
 def install_publisher(
     store: Path, publish: Path, settings: Mapping[str, str], *, force: bool
 ) -> list[InstalledHook]:
-    """Let the repository ``store``, to which people push, guard itself and publish what it takes.
+    """Install the hooks with which the bare repository ``store`` checks and publishes pushes.
 
-    ``publish`` is the script that does it, ``settings`` what it is told, kept in the repository's own
+    ``publish`` is the publishing script; it reads ``settings`` from the repository's git
     configuration. Raises SetupError.
     """
-    done = install_hooks(store, is_server=True, force=force)
+    hooks = install_hooks(store, is_server=True, force=force)
     for key, value in settings.items():
         run_git(store, "config", key, value)
-    made = (publishing_script(publish), nightly_script(store, publish))
-    return [*done, *(_install(_hooks_folder(store) / name, script, force=force) for name, script in made)]
+    extra = (publishing_script(publish), nightly_script(store, publish))
+    return [*hooks, *(_install(_hooks_folder(store) / name, script, force=force) for name, script in extra)]
 
 
 def _hooks_folder(folder: Path) -> Path:
@@ -66,11 +66,11 @@ def _install(path: Path, script: str, *, force: bool) -> InstalledHook:
     chained, set_aside = path.with_name(path.name + CHAINED), path.with_name(path.name + _SET_ASIDE)
     is_there = path.exists() or path.is_symlink()
     if is_there and _is_ours(path):
-        kept = chained.name if chained.exists() else ""
+        chained_name = chained.name if chained.exists() else ""
         if path.read_text(encoding="utf-8") == script:
-            return InstalledHook(path, False, kept)
+            return InstalledHook(path, False, chained_name)
         _write(path, script)
-        return InstalledHook(path, True, kept)
+        return InstalledHook(path, True, chained_name)
     if is_there and force:
         path.replace(set_aside)
         _write(path, script)
@@ -94,5 +94,5 @@ def _is_ours(path: Path) -> bool:
 
 
 def _write(path: Path, script: str) -> None:
-    # Put in place whole: git may be running at this moment.
+    # Write atomically: git may be running the hook right now.
     write_atomic(path, script.encode(), mode=0o755)

@@ -1,4 +1,4 @@
-"""Locked keys: keys that only their owner opens, and how a passphrase reaches ssh-keygen unseen."""
+"""Creates and unlocks passphrase-protected SSH keys without exposing the passphrase."""
 
 from __future__ import annotations
 
@@ -14,9 +14,9 @@ from generator.messages import _
 from generator.model.finding import SetupError
 
 _VARIABLE = "CUNWU_PASSPHRASE"
-# A command line is seen by everybody on the machine, and a file outlives its use: the script that answers
-# ssh-keygen holds nothing, and the passphrase is in the environment of that one process.
-_ANSWER = f"#!/bin/sh\nprintf '%s\\n' \"${_VARIABLE}\"\n"
+# Every user can read a command line, and a file outlives its use. So the askpass script holds no secret: it
+# reads the passphrase from the environment of that one ssh-keygen process.
+_ASKPASS_SCRIPT = f"#!/bin/sh\nprintf '%s\\n' \"${_VARIABLE}\"\n"
 
 
 class WrongPassphraseError(Exception):
@@ -33,16 +33,16 @@ class UnlockedKey:
 
 @contextmanager
 def unlocked(path: Path, passphrase: str) -> Iterator[UnlockedKey]:
-    """Yield the key at ``path`` with what answers for its passphrase."""
+    """Yield the key at ``path`` with the variables that supply its passphrase to ssh-keygen."""
     with tempfile.TemporaryDirectory(prefix="cunwu-") as folder:
         script = Path(folder) / "answer"
-        script.write_text(_ANSWER, encoding="utf-8", newline="\n")
+        script.write_text(_ASKPASS_SCRIPT, encoding="utf-8", newline="\n")
         script.chmod(0o700)
         variables = {
             _VARIABLE: passphrase,
             "SSH_ASKPASS": str(script),
             "SSH_ASKPASS_REQUIRE": "force",
-            # Older ssh-keygen ask a window only where there is a screen.
+            # Older versions of ssh-keygen use askpass only if DISPLAY is set.
             "DISPLAY": "none:0",
         }
         yield UnlockedKey(path, variables)
@@ -55,9 +55,9 @@ def make_locked_key(path: Path, name: str, passphrase: str) -> str:
     """
     path.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
     with unlocked(path, passphrase) as key:
-        done = _keygen(("-q", "-t", "ed25519", "-C", name, "-f", str(path)), key.variables)
-    if done.returncode or not path.is_file():
-        problem = done.stderr.decode("utf-8", "replace").strip()
+        result = _keygen(("-q", "-t", "ed25519", "-C", name, "-f", str(path)), key.variables)
+    if result.returncode or not path.is_file():
+        problem = result.stderr.decode("utf-8", "replace").strip()
         raise SetupError(_("做不出签名的钥匙：{problem}").format(problem=problem))
     path.chmod(0o600)
     public = path.with_name(path.name + ".pub")

@@ -1,4 +1,4 @@
-"""Nightly job: a server publishes when nobody pushes, since lists end and duties fall due on any day."""
+"""Schedules a nightly publication, since lists expire and obligations fall due without any push."""
 
 from __future__ import annotations
 
@@ -70,22 +70,24 @@ class NightlyJob:
         return {f"{self.name}.service": service, f"{self.name}.timer": _TIMER.format(when=_WHEN)}
 
     def cron_line(self, now: datetime, *, with_user: bool) -> str:
-        """Return the job's line for cron, which knows no other clock than the machine's, as it is ``now``."""
+        """Return the job's crontab line, converted to the time zone of ``now``: cron uses local time."""
         local = datetime.combine(now.astimezone(_CHINA), _WHEN, _CHINA).astimezone(now.tzinfo)
         who = f"{self.user} " if with_user else ""
         script = shlex.quote(str(self.script)).replace("%", r"\%")
         return f"{local.minute} {local.hour} * * * {who}/bin/sh {script} >/dev/null"
 
     def install(self, etc: Path, now: datetime, *, has_systemd: bool) -> Path:
-        """Write what runs the job into ``etc`` and return it; raises SetupError where nothing would."""
+        """Install the job below ``etc`` and return its file; raises SetupError without systemd or cron."""
         if has_systemd:
             for name, content in self.units().items():
                 write_atomic(etc / "systemd/system" / name, content.encode(), mode=0o644)
             for words in (("daemon-reload",), ("enable", "--now", f"{self.name}.timer")):
-                done = run_program(["systemctl", *words])
-                if done.returncode:
+                result = run_program(["systemctl", *words])
+                if result.returncode:
                     raise SetupError(
-                        _("systemd 没有收下定时任务：{problem}").format(problem=done.stderr.decode().strip())
+                        _("systemd 没有收下定时任务：{problem}").format(
+                            problem=result.stderr.decode().strip()
+                        )
                     )
             return etc / "systemd/system" / f"{self.name}.timer"
         folder = etc / "cron.d"
@@ -94,7 +96,7 @@ class NightlyJob:
                 _("这台机器上没有 systemd，也没有 cron，不能每天运行。请装上 cron，再运行一次 install-server")
             )
         content = _CRON.format(path=_PATH, line=self.cron_line(now, with_user=True))
-        # cron reads no file in whose name there is a dot.
+        # cron ignores files with a dot in their name.
         path = folder / self.name.replace(".", "-")
         write_atomic(path, content.encode(), mode=0o644)
         return path

@@ -1,4 +1,4 @@
-"""Remote sync: what repositories tell each other, over the network or in a bundle that is carried."""
+"""Fetches, pushes, and creates and verifies bundles."""
 
 from __future__ import annotations
 
@@ -11,16 +11,16 @@ from pathlib import Path
 from generator.git.remotes import list_remotes
 from generator.git.run_git import feed_git, git_output, lines_of_git
 
-_PATIENCE = 120.0
+_TIMEOUT_SECONDS = 120.0
 _HEADER_LIMIT = 4_000_000
 _SIGNATURES = (b"# v2 git bundle\n", b"# v3 git bundle\n")
 
 
 @dataclass(frozen=True, slots=True)
 class PushResult:
-    """How a push ended: the refs that the far side would not take, and what it said, line by line.
+    """The result of a push: the refs that the remote refused, and its output lines (``said``).
 
-    ``is_behind`` tells that others were quicker.
+    ``is_behind`` is true if the remote has commits that we lack.
     """
 
     has_arrived: bool
@@ -31,7 +31,7 @@ class PushResult:
 
 @dataclass(frozen=True, slots=True)
 class Bundle:
-    """What the head of a bundle says: its refs, and the commits that one must have to read it."""
+    """A bundle's header: its refs, and the commits that it requires."""
 
     heads: dict[str, str]
     needs: tuple[str, ...]
@@ -41,8 +41,8 @@ def remote_of(top: Path, branch: str) -> str | None:
     """Return the remote to which ``branch`` (its full name) belongs, or the only one there is, or None."""
     name = branch.removeprefix("refs/heads/")
     chosen = git_output(top, "config", "--get", f"branch.{name}.remote")
-    known = tuple(dict.fromkeys(remote.name for remote in list_remotes(top)))
-    remotes = [remote for remote in lines_of_git(top, "remote") if remote in known]
+    configured = tuple(dict.fromkeys(remote.name for remote in list_remotes(top)))
+    remotes = [remote for remote in lines_of_git(top, "remote") if remote in configured]
     if chosen in remotes:
         return chosen
     return remotes[0] if len(remotes) == 1 else None
@@ -60,49 +60,49 @@ def fetch(top: Path, source: str, refspecs: Sequence[str], *, is_trusted: bool) 
     prune = ("--prune",) if is_trusted else ()
     options = ("--quiet", "--no-tags", "--no-write-fetch-head", "--no-recurse-submodules", *prune)
     try:
-        done = feed_git(
+        result = feed_git(
             top,
             *(*strict, "-c", "gc.auto=0", "fetch", *options, "--", source, *refspecs),
-            extra=_quiet(),
-            seconds=_PATIENCE,
+            extra=_no_prompts(),
+            seconds=_TIMEOUT_SECONDS,
         )
     except TimeoutError:
         return False
-    return done.returncode == 0
+    return result.returncode == 0
 
 
 def push(top: Path, remote: str, refspecs: Sequence[str]) -> PushResult:
-    """Return how the far side took the refs."""
+    """Push the refs and return the result."""
     try:
-        done = feed_git(
+        result = feed_git(
             top,
             *("push", "--porcelain", "--no-follow-tags", "--", remote, *refspecs),
-            extra=_quiet(),
-            seconds=_PATIENCE,
+            extra=_no_prompts(),
+            seconds=_TIMEOUT_SECONDS,
         )
     except TimeoutError:
         return PushResult(False)
-    lines = done.stdout.decode("utf-8", "replace").split("\n")
-    told = [line.split("\t") for line in lines if "\t" in line]
-    no = [fields for fields in told if fields[0].startswith("!")]
-    refused = tuple(fields[1].rpartition(":")[2] for fields in no)
-    is_behind = any("[rejected]" in field for fields in no for field in fields[2:])
-    said = done.stderr.decode("utf-8", "replace").split("\n")
-    heard = [line.removeprefix("remote:").strip() for line in said if line.startswith("remote:")]
-    words = tuple(line for line in heard if line)
-    return PushResult(done.returncode == 0 or bool(told), is_behind, refused, words)
+    lines = result.stdout.decode("utf-8", "replace").split("\n")
+    statuses = [line.split("\t") for line in lines if "\t" in line]
+    rejected = [fields for fields in statuses if fields[0].startswith("!")]
+    refused = tuple(fields[1].rpartition(":")[2] for fields in rejected)
+    is_behind = any("[rejected]" in field for fields in rejected for field in fields[2:])
+    errors = result.stderr.decode("utf-8", "replace").split("\n")
+    remote_lines = [line.removeprefix("remote:").strip() for line in errors if line.startswith("remote:")]
+    messages = tuple(line for line in remote_lines if line)
+    return PushResult(result.returncode == 0 or bool(statuses), is_behind, refused, messages)
 
 
 def refs_below(top: Path, *prefixes: str) -> dict[str, str]:
-    """Return the commits at which the refs below ``prefixes`` stand, by their full names."""
-    listed = lines_of_git(top, "for-each-ref", "--format=%(objectname) %(refname)", "--", *prefixes)
-    return {ref: commit for commit, _space, ref in (line.partition(" ") for line in listed)}
+    """Return the commit of each ref below ``prefixes``, by full ref name."""
+    output = lines_of_git(top, "for-each-ref", "--format=%(objectname) %(refname)", "--", *prefixes)
+    return {ref: commit for commit, _space, ref in (line.partition(" ") for line in output)}
 
 
 def refs_holding(top: Path, commit: str, prefix: str) -> set[str]:
-    """Return the refs below ``prefix`` whose whole history ``commit`` holds."""
-    listed = lines_of_git(top, "for-each-ref", f"--merged={commit}", "--format=%(refname)", prefix)
-    return set(listed)
+    """Return the refs below ``prefix`` that are merged into ``commit``."""
+    output = lines_of_git(top, "for-each-ref", f"--merged={commit}", "--format=%(refname)", prefix)
+    return set(output)
 
 
 def merge_base(top: Path, ours: str, theirs: str) -> str | None:
@@ -111,15 +111,15 @@ def merge_base(top: Path, ours: str, theirs: str) -> str | None:
 
 
 def create_bundle(top: Path, path: Path, refs: Iterable[str], known: Iterable[str]) -> bool:
-    """Write a bundle of ``refs`` less what the commits ``known`` hold; False where nothing is left."""
+    """Bundle ``refs`` without the history of the commits ``known``; return False if nothing is left."""
     lines = [*refs, *(f"^{commit}" for commit in known)]
     content = "".join(f"{line}\n" for line in lines).encode()
-    done = feed_git(top, "bundle", "create", "--quiet", str(path), "--stdin", content=content)
-    return done.returncode == 0
+    result = feed_git(top, "bundle", "create", "--quiet", str(path), "--stdin", content=content)
+    return result.returncode == 0
 
 
 def read_bundle(path: Path) -> Bundle | None:
-    """Return what the head of a bundle says, None for a file that is none."""
+    """Return a bundle's header, or None if the file is not a bundle."""
     with path.open("rb") as file:
         if file.readline(64) not in _SIGNATURES:
             return None
@@ -140,9 +140,9 @@ def read_bundle(path: Path) -> Bundle | None:
 
 
 def holds_bundle(top: Path, path: Path, bundle: Bundle, *, quarantine: Path) -> bool:
-    """Return whether a bundle belongs to the repository at ``top``: it has what the bundle builds on.
+    """Return whether the repository at ``top`` has the commits that a bundle builds on.
 
-    A bundle that builds on nothing is opened in ``quarantine`` first, so that nothing foreign gets in.
+    A bundle without prerequisites is unpacked in ``quarantine`` first, to keep foreign objects out.
     """
     if bundle.needs:
         return feed_git(top, "bundle", "verify", "--quiet", str(path)).returncode == 0
@@ -156,9 +156,9 @@ def holds_bundle(top: Path, path: Path, bundle: Bundle, *, quarantine: Path) -> 
     return any(git_output(top, "cat-file", "-e", f"{commit}^{{commit}}") is not None for commit in first)
 
 
-def _quiet() -> dict[str, str]:
-    """Return the variables that keep git from asking anybody anything."""
-    found = {"SSH_ASKPASS_REQUIRE": "never"}
+def _no_prompts() -> dict[str, str]:
+    """Return the variables that stop git and ssh from prompting."""
+    variables = {"SSH_ASKPASS_REQUIRE": "never"}
     if "GIT_SSH_COMMAND" not in os.environ:
-        found["GIT_SSH_COMMAND"] = "ssh -o BatchMode=yes -o ConnectTimeout=15"
-    return found
+        variables["GIT_SSH_COMMAND"] = "ssh -o BatchMode=yes -o ConnectTimeout=15"
+    return variables

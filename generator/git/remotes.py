@@ -1,4 +1,4 @@
-"""Remotes: the hosts to which a repository may send what it holds, and what it keeps of a folder."""
+"""Finds the hosts that a repository can push to, and whether it tracks or ignores a folder."""
 
 from __future__ import annotations
 
@@ -40,13 +40,13 @@ def repository_root(folder: Path) -> Path | None:
 
 
 def count_tracked(top: Path, folder: Path) -> int:
-    """Return how many files at or below ``folder`` the repository at ``top`` keeps (submodules are none)."""
-    listed = git_output(top, "ls-files", "--stage", "-z", "--", f":(literal){folder}") or ""
-    return sum(1 for entry in listed.split("\0") if entry and not entry.startswith(_SUBMODULE))
+    """Return how many files below ``folder`` the repository at ``top`` tracks, not counting submodules."""
+    output = git_output(top, "ls-files", "--stage", "-z", "--", f":(literal){folder}") or ""
+    return sum(1 for entry in output.split("\0") if entry and not entry.startswith(_SUBMODULE))
 
 
 def is_ignored(top: Path, folder: Path) -> bool:
-    """Return whether the repository at ``top`` is told to leave out all that lies in ``folder``."""
+    """Return whether the repository at ``top`` ignores everything in ``folder``."""
     return git_output(top, "check-ignore", "--quiet", "--no-index", "--", str(folder / "_")) is not None
 
 
@@ -61,7 +61,7 @@ def list_remotes(top: Path) -> Iterator[Remote]:
             yield Remote(name, host_of(url))
     for line in lines_of_git(top, "config", "--get-regexp", _PUSHING):
         key, _space, value = line.partition(" ")
-        # Git takes an address where it expects the name of a remote.
+        # Git also accepts a URL in place of a remote's name.
         if ":" in value or "/" in value:
             yield Remote(key, host_of(value))
 
@@ -71,9 +71,9 @@ def host_of(url: str) -> str | None:
 
     As git itself reads it: up to the first slash, after the last @. Ports do not count.
     """
-    found = _SCHEME.fullmatch(url)
-    if found:
-        scheme, rest = found.group(1).lower(), found.group(2)
+    match = _SCHEME.fullmatch(url)
+    if match:
+        scheme, rest = match.group(1).lower(), match.group(2)
         return "" if scheme == "file" else _host(rest.partition("/")[0])
     colon, slash = url.find(":"), url.find("/")
     if colon < 0 or 0 <= slash < colon:
@@ -86,7 +86,7 @@ def host_of(url: str) -> str | None:
     if before.rpartition("@")[2].startswith("["):
         return _host(url.rpartition("]")[0] + "]")
     if after.startswith(":"):
-        # A transport of its own (ext::, and whatever else is installed): it may go anywhere.
+        # A remote helper (ext:: or any other that is installed) may connect anywhere.
         return None
     return _host(before)
 
@@ -96,7 +96,7 @@ def _host(authority: str) -> str | None:
     if not host.endswith("]"):
         host = _PORT.sub("", host)
     host = host.rstrip(".")
-    # Characters that different programs read differently are no part of an honest address.
+    # Reject characters that different URL parsers read differently.
     if re.search(r"[?#\\\s%]", authority.rpartition("@")[0]) or not _HOST.fullmatch(host):
         return None
     return host

@@ -1,8 +1,7 @@
-"""Repository: commits made by git's plumbing beside the working tree, so that nobody's work is touched."""
+"""Creates commits with git's plumbing, so that uncommitted work in the working tree is never touched."""
 
 from __future__ import annotations
 
-import os
 import tempfile
 import time
 from collections.abc import Iterable, Mapping, Sequence
@@ -13,13 +12,13 @@ from pathlib import Path
 from generator.git.cat_file import BlobReader
 from generator.git.locked_keys import UnlockedKey, WrongPassphraseError
 from generator.git.parse_raw_log import read_changes
-from generator.git.run_git import feed_git, git_output, has_git, run_git
+from generator.git.run_git import feed_git, git_error_message, git_output, has_git, must_git, run_git
 from generator.messages import _
 from generator.model.finding import SetupError
 
 _BUSY = ("MERGE_HEAD", "CHERRY_PICK_HEAD", "REVERT_HEAD", "rebase-merge", "rebase-apply", "sequencer")
 _PLAIN = "100644"
-# Another git holds its locks for moments.
+# Another git process holds its locks only briefly.
 _TRIES, _PAUSE = 15, 0.1
 _UTF8 = ("-c", "i18n.commitEncoding=UTF-8")
 _UNFIT_KEYS = (b"Load key", b"No private key found", b"doesn't match private", b"Couldn't load public key")
@@ -27,7 +26,7 @@ _GOOD = 'Good "git" signature for '
 
 
 class GitRefusedError(Exception):
-    """What is not done, said in words for the person before it."""
+    """An operation was refused; the message is meant for the user."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -51,21 +50,21 @@ class CommitAuthor:
     moment: datetime
 
     def environment(self) -> dict[str, str]:
-        """Return the variables from which git takes it."""
+        """Return the variables that set git's author and committer."""
         moment = self.moment if self.moment.tzinfo else self.moment.astimezone()
         when = f"{int(moment.timestamp())} {moment:%z}"
-        found: dict[str, str] = {}
+        variables: dict[str, str] = {}
         for part in ("AUTHOR", "COMMITTER"):
-            found |= {
+            variables |= {
                 f"GIT_{part}_NAME": self.role,
                 f"GIT_{part}_EMAIL": "role@desk.invalid",
                 f"GIT_{part}_DATE": when,
             }
-        return found
+        return variables
 
 
 Files = Mapping[str, bytes | Blob | None]
-"""Files by path below the top: new bytes, what git holds already, or None for those that go."""
+"""Files by repository path: new content, an existing blob, or None to delete."""
 
 
 class Repository:
@@ -75,10 +74,10 @@ class Repository:
         if not has_git():
             raise GitRefusedError(_("没有安装 git，不能提交。请安装 git 后再试。"))
         self.top = top
-        self.store = Path(run_git(top, "rev-parse", "--absolute-git-dir").decode().strip())
+        self.store = Path(must_git(top, "rev-parse", "--absolute-git-dir"))
 
     def branch(self) -> str:
-        """Return the ref of the main branch, the one checked out; Refused where nothing can be committed."""
+        """Return the ref of the checked-out branch; raises GitRefusedError if it cannot take commits."""
         busy = [name for name in _BUSY if (self.store / name).exists()]
         if busy:
             raise GitRefusedError(
@@ -110,10 +109,10 @@ class Repository:
 
     def tip(self, name: str) -> str:
         """Return the full id of the commit called ``name``; SetupError where there is none."""
-        found = self.find(name)
-        if found is None:
+        commit = self.find(name)
+        if commit is None:
             raise SetupError(_("这个仓库里没有提交「{name}」").format(name=name))
-        return found
+        return commit
 
     def read(self, names: Sequence[str]) -> list[bytes | None]:
         """Return the bytes of blobs, each named by id or as commit:path; None for what is not there."""
@@ -132,8 +131,8 @@ class Repository:
 
     def changes(self, old: str, new: str) -> dict[str, Blob | None]:
         """Return the files in which the commit ``new`` differs from ``old``; None for those that are gone."""
-        listed = run_git(self.top, "diff-tree", "-r", "-z", "--no-renames", "--no-abbrev", old, new)
-        return {c.path: None if c.is_gone else Blob(c.blob, c.mode) for c in read_changes(listed)}
+        output = run_git(self.top, "diff-tree", "-r", "-z", "--no-renames", "--no-abbrev", old, new)
+        return {c.path: None if c.is_gone else Blob(c.blob, c.mode) for c in read_changes(output)}
 
     def commit(
         self,
@@ -145,22 +144,22 @@ class Repository:
         parents: Sequence[str],
         key: UnlockedKey | None = None,
     ) -> str:
-        """Return a new commit of what ``base`` holds with ``files`` over it; no ref and no file is touched.
+        """Return a new commit of ``base`` with ``files`` applied; no ref and no file is touched.
 
-        Raises WrongPassphrase where ``key``, which is to sign it, stays locked.
+        Raises WrongPassphraseError if the signing ``key`` cannot be unlocked.
         """
         with tempfile.TemporaryDirectory(prefix="cunwu-") as folder:
             extra = {"GIT_INDEX_FILE": str(Path(folder) / "index")}
-            nothing = self._must("rev-parse", "--verify", f"{base}^{{tree}}")
-            self._must("read-tree", nothing, extra=extra)
+            base_tree = must_git(self.top, "rev-parse", "--verify", f"{base}^{{tree}}")
+            must_git(self.top, "read-tree", base_tree, extra=extra)
             lines = []
             for path, content in files.items():
                 blob = Blob(self._store(content)) if isinstance(content, bytes) else content
-                # Of what goes, git reads no more than that there is an id, as long as this repository's are.
-                lines.append(f"{blob.mode} {blob.oid}\t{path}" if blob else f"0 {nothing}\t{path}")
-            listed = "".join(f"{line}\0" for line in lines).encode("utf-8", "surrogateescape")
-            self._must("update-index", "-z", "--index-info", content=listed, extra=extra)
-            tree = self._must("write-tree", extra=extra)
+                # Mode 0 deletes a path. Git ignores the id then, but it must have this repository's length.
+                lines.append(f"{blob.mode} {blob.oid}\t{path}" if blob else f"0 {base_tree}\t{path}")
+            index_info = "".join(f"{line}\0" for line in lines).encode("utf-8", "surrogateescape")
+            must_git(self.top, "update-index", "-z", "--index-info", content=index_info, extra=extra)
+            tree = must_git(self.top, "write-tree", extra=extra)
         commits = [word for parent in parents for word in ("-p", parent)]
         options = [*_UTF8]
         extra = maker.environment()
@@ -168,20 +167,22 @@ class Repository:
             options += ["-c", "gpg.format=ssh", "-c", f"user.signingkey={key.path}"]
             options += ["-c", "gpg.ssh.program=ssh-keygen"]
             extra |= key.variables
-        done = feed_git(
+        result = feed_git(
             self.top,
             *(*options, "commit-tree", tree, *commits, *(["-S"] if key else []), "-F", "-"),
             content=message.encode(),
             extra=extra,
         )
-        if done.returncode and key is not None and b"incorrect passphrase" in done.stderr:
+        if result.returncode and key is not None and b"incorrect passphrase" in result.stderr:
             raise WrongPassphraseError
-        if done.returncode and key is not None and any(words in done.stderr for words in _UNFIT_KEYS):
+        if result.returncode and key is not None and any(words in result.stderr for words in _UNFIT_KEYS):
             raise GitRefusedError(_("这把签名的钥匙用不了（文件坏了，或两半不配套），请审核人重新登记"))
-        return _printed(done.returncode, done.stdout, done.stderr)
+        if result.returncode:
+            raise SetupError(git_error_message(result.stderr))
+        return result.stdout.decode().strip()
 
     def move(self, refs: Iterable[tuple[str, str, str]], why: str) -> bool:
-        """Move refs all at once, each (name, new id, old id or ""); False where one stood elsewhere."""
+        """Move refs atomically, each given as (name, new id, old id or ""); False if an old id is wrong."""
         lines = ["start"]
         for ref, new, old in refs:
             if not new:
@@ -191,50 +192,51 @@ class Repository:
             else:
                 lines.append(f"create {ref} {new}")
         content = "\n".join([*lines, "prepare", "commit", ""]).encode()
-        # A log of refs wants a name, which this machine may not have.
+        # The reflog needs a committer, and this machine may have none configured.
         extra = {"GIT_COMMITTER_NAME": "desk", "GIT_COMMITTER_EMAIL": "role@desk.invalid"}
-        done = feed_git(self.top, "update-ref", "-m", why, "--stdin", content=content, extra=extra)
-        return done.returncode == 0
+        result = feed_git(self.top, "update-ref", "-m", why, "--stdin", content=content, extra=extra)
+        return result.returncode == 0
 
     def dirty_paths(self, paths: Sequence[str]) -> list[str]:
-        """Return those of ``paths`` that the working tree, or the index, holds otherwise than committed.
+        """Return those of ``paths`` that have uncommitted changes, staged or not.
 
-        Line ends that git itself turned, as it does on Windows, are no change.
+        Line ends that git itself converted, as it does on Windows, do not count.
         """
         if not paths:
             return []
-        listed = feed_git(
+        output = run_git(
             self.top,
             *("--literal-pathspecs", "-c", "core.autocrlf=input"),
             *("status", "--porcelain", "-z", "--no-renames", "--untracked-files=all", "--ignored=matching"),
             *("--", *paths),
         )
-        if listed.returncode:
-            _printed(listed.returncode, b"", listed.stderr)
-        entries = listed.stdout.decode("utf-8", "surrogateescape").split("\0")
+        entries = output.decode("utf-8", "surrogateescape").split("\0")
         return sorted(entry[3:] for entry in entries if len(entry) > 3)
 
     def follow(self, paths: Sequence[str], old: str) -> None:
-        """Bring the working tree and the index to what HEAD holds now, for ``paths`` alone.
+        """Update ``paths`` in the working tree and the index to HEAD.
 
-        ``old`` is the commit before: files that it held and HEAD does not are taken away.
+        Files that exist in the previous commit ``old`` but not in HEAD are deleted.
         """
         head = self.tip("HEAD")
         after = dict(zip(paths, self.blobs([f"{head}:{path}" for path in paths]), strict=True))
         before = dict(zip(paths, self.blobs([f"{old}:{path}" for path in paths]), strict=True))
-        kept = [path for path in paths if after[path]]
-        gone = [path for path in paths if not after[path] and before[path]]
-        for command, names in ((("checkout", "--quiet", head), kept), (("rm", "--quiet", "--force"), gone)):
+        present = [path for path in paths if after[path]]
+        deleted = [path for path in paths if not after[path] and before[path]]
+        for command, names in (
+            (("checkout", "--quiet", head), present),
+            (("rm", "--quiet", "--force"), deleted),
+        ):
             if not names:
                 continue
-            listed = "".join(f"{name}\0" for name in names).encode("utf-8", "surrogateescape")
+            pathspecs = "".join(f"{name}\0" for name in names).encode("utf-8", "surrogateescape")
             options = ("--pathspec-from-file=-", "--pathspec-file-nul")
             for _try in range(_TRIES):
-                done = feed_git(self.top, "--literal-pathspecs", *command, *options, content=listed)
-                if done.returncode == 0:
+                result = feed_git(self.top, "--literal-pathspecs", *command, *options, content=pathspecs)
+                if result.returncode == 0:
                     break
                 time.sleep(_PAUSE)
-            if done.returncode and self.dirty_paths(paths):
+            if result.returncode and self.dirty_paths(paths):
                 raise GitRefusedError(
                     _(
                         "已经记进历史，但文件夹里的文件没有跟着更新（可能正被别的程序占用）。"
@@ -244,7 +246,7 @@ class Repository:
                 )
 
     def is_locked(self) -> bool:
-        """Return whether another git is writing the index, and goes on for longer than one waits."""
+        """Return whether another git process still locks the index after a short wait."""
         lock = self.store / "index.lock"
         for _try in range(_TRIES):
             if not lock.exists():
@@ -253,28 +255,18 @@ class Repository:
         return True
 
     def signer_of(self, commit: str, allowed: bytes) -> str:
-        """Return who signed ``commit``, by the list ``allowed`` of signers; "" where nobody on it did."""
+        """Return the name in ``allowed`` (an allowed_signers file) that signed ``commit``, or ""."""
         with tempfile.TemporaryDirectory(prefix="cunwu-") as folder:
             path = Path(folder) / "allowed_signers"
             path.write_bytes(allowed)
             options = ("-c", f"gpg.ssh.allowedSignersFile={path}", "-c", "gpg.ssh.program=ssh-keygen")
-            done = feed_git(self.top, *options, "verify-commit", "--raw", commit)
-        said = (done.stderr + done.stdout).decode("utf-8", "replace")
-        found = next((line for line in said.split("\n") if line.startswith(_GOOD)), "")
-        if done.returncode or not found:
+            result = feed_git(self.top, *options, "verify-commit", "--raw", commit)
+        output = (result.stderr + result.stdout).decode("utf-8", "replace")
+        verdict = next((line for line in output.split("\n") if line.startswith(_GOOD)), "")
+        if result.returncode or not verdict:
             return ""
-        return found.removeprefix(_GOOD).rpartition(" with ")[0]
+        return verdict.removeprefix(_GOOD).rpartition(" with ")[0]
 
     def _store(self, content: bytes) -> str:
-        # The very bytes: line ends of a Windows clone must not be turned on the way in.
-        return self._must("hash-object", "-w", "--stdin", "--no-filters", content=content)
-
-    def _must(self, *arguments: str, content: bytes = b"", extra: Mapping[str, str] | None = None) -> str:
-        done = feed_git(self.top, *arguments, content=content, extra=extra)
-        return _printed(done.returncode, done.stdout, done.stderr)
-
-
-def _printed(code: int, stdout: bytes, stderr: bytes) -> str:
-    if code:
-        raise SetupError(_("git 出错：{problem}").format(problem=stderr.decode("utf-8", "replace").strip()))
-    return os.fsdecode(stdout).strip()
+        # Store the exact bytes: a Windows clone must not convert line ends here.
+        return must_git(self.top, "hash-object", "-w", "--stdin", "--no-filters", content=content)

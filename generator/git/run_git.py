@@ -68,9 +68,15 @@ def outside_git(folder: Path) -> SetupError:
     return SetupError(_("{folder} 不在 git 仓库里").format(folder=folder))
 
 
-def run_git(folder: Path, *arguments: str, content: bytes = b"", in_hook: bool = False) -> bytes:
+def run_git(
+    folder: Path,
+    *arguments: str,
+    content: bytes = b"",
+    extra: Mapping[str, str] | None = None,
+    in_hook: bool = False,
+) -> bytes:
     """Return what git prints in ``folder``, given ``content``; raises SetupError with its complaint."""
-    done = run_program(command(folder, *arguments), content=content, in_hook=in_hook)
+    done = run_program(command(folder, *arguments), content=content, extra=extra, in_hook=in_hook)
     if done.returncode:
         raise SetupError(git_error_message(done.stderr))
     return done.stdout
@@ -199,9 +205,11 @@ def feed_git(
     return run_program(command(folder, *arguments), content=content, extra=extra, seconds=seconds)
 
 
-def must_git(folder: Path, *arguments: str, content: bytes = b"") -> str:
+def must_git(
+    folder: Path, *arguments: str, content: bytes = b"", extra: Mapping[str, str] | None = None
+) -> str:
     """Return what git prints in ``folder``, given ``content`` to read, less the white space around it.
 
     Raises SetupError, with its complaint, where it fails.
     """
-    return run_git(folder, *arguments, content=content).decode().strip()
+    return run_git(folder, *arguments, content=content, extra=extra).decode().strip()

@@ -1,4 +1,4 @@
-"""Server user: who owns the folders of a server, and runs what writes into them."""
+"""Finds the user who owns a server's folders, and runs commands as that user."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ def find_user(name: str) -> ServerUser:
     import pwd
 
     try:
-        found = pwd.getpwnam(name)
+        entry = pwd.getpwnam(name)
     except KeyError:
         raise SetupError(
             _(
@@ -37,26 +37,26 @@ def find_user(name: str) -> ServerUser:
                 "useradd --system --create-home --home-dir /srv/{name} --shell /usr/bin/git-shell {name}"
             ).format(name=name)
         ) from None
-    return ServerUser(name, found.pw_uid, found.pw_gid, found.pw_dir)
+    return ServerUser(name, entry.pw_uid, entry.pw_gid, entry.pw_dir)
 
 
 def give_folders(user: ServerUser, folders: Iterable[Path]) -> None:
-    """Make the folders that are missing, and give each with all that is in it to ``user``.
+    """Create missing folders, and make ``user`` the owner of everything in them.
 
-    A link in them is given, never what it leads to.
+    Symlinks are not followed.
     """
     for folder in folders:
         folder.mkdir(parents=True, exist_ok=True)
         os.chown(folder, user.uid, user.gid)
-        for place, inside, files in os.walk(folder):
-            for name in (*inside, *files):
-                os.lchown(f"{place}/{name}", user.uid, user.gid)
+        for parent, subfolders, files in os.walk(folder):
+            for name in (*subfolders, *files):
+                os.lchown(f"{parent}/{name}", user.uid, user.gid)
 
 
 def run_as(user: ServerUser, command: Sequence[str]) -> int:
     """Run ``command`` as ``user`` and return its exit code; raises SetupError where that user may not."""
-    kept = {key: value for key, value in os.environ.items() if not key.startswith("GIT_")}
-    environment = kept | {"HOME": user.home, "USER": user.name, "LOGNAME": user.name}
+    inherited = {key: value for key, value in os.environ.items() if not key.startswith("GIT_")}
+    environment = inherited | {"HOME": user.home, "USER": user.name, "LOGNAME": user.name}
     try:
         return subprocess.run(
             command, user=user.uid, group=user.gid, extra_groups=[], env=environment, cwd="/", check=False
@@ -70,27 +70,27 @@ def run_as(user: ServerUser, command: Sequence[str]) -> int:
 
 
 def owner_of(folder: Path) -> ServerUser | None:
-    """Return whose ``folder`` is, None where this system does not tell."""
+    """Return the owner of ``folder``, or None on Windows."""
     if sys.platform == "win32":
         return None
     import pwd
 
     stat = folder.stat()
     try:
-        found = pwd.getpwuid(stat.st_uid)
+        entry = pwd.getpwuid(stat.st_uid)
     except KeyError:
         return ServerUser(str(stat.st_uid), stat.st_uid, stat.st_gid, "/")
-    return ServerUser(found.pw_name, found.pw_uid, found.pw_gid, found.pw_dir)
+    return ServerUser(entry.pw_name, entry.pw_uid, entry.pw_gid, entry.pw_dir)
 
 
 def would_leave_root_files(folder: Path) -> bool:
-    """Return whether this is root, and ``folder`` somebody else's, who could not change what root writes."""
+    """Return whether root is working in another user's folder, who could not change root's files."""
     owner = owner_of(folder)
     return owner is not None and os.geteuid() == 0 and owner.uid != 0
 
 
 def require_owner(folder: Path) -> None:
-    """Raise SetupError where root is about to leave its files in a folder of somebody else's."""
+    """Raise SetupError if root is about to write into another user's folder."""
     owner = owner_of(folder)
     if owner is None or not would_leave_root_files(folder):
         return

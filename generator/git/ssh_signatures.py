@@ -1,4 +1,4 @@
-"""SSH signatures: SSH signatures over what the county must answer for, and who is allowed to make them."""
+"""Creates SSH signatures, and verifies them against the list of allowed signers."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from generator.model.finding import SetupError
 PURGE = "cunwu-purge"
 _PROBE = b"cunwu"
 _LITERAL = ("ssh-", "ecdsa-", "sk-")
-# What ssh-keygen says, and what it means.
+# Phrases in ssh-keygen's output, each with our message for it.
 _CAUSES = (
     ("namespace does not match", N_("签名是为别的用途做的")),
     ("not permitted for use", N_("这把钥匙没有获准签署这类内容（见 allowed_signers 的 namespaces）")),
@@ -31,9 +31,9 @@ _CAUSES = (
 
 @dataclass(frozen=True, slots=True)
 class Verdict:
-    """Whether a signature holds; ``problem`` says why not.
+    """Whether a signature is valid; ``problem`` says why not.
 
-    ``is_stranger`` tells that its key is not listed, ``is_expired`` that the key's time is over.
+    ``is_stranger`` means that the key is not listed, ``is_expired`` that it has expired.
     """
 
     holds: bool
@@ -54,38 +54,35 @@ class Signer:
         with tempfile.TemporaryDirectory() as folder:
             key = self.key
             if key.startswith(_LITERAL):
-                # The agent holds the other half.
+                # Only the public key is given; ssh-agent holds the private key.
                 key = str(Path(folder) / "key.pub")
                 Path(key).write_text(self.key + "\n", encoding="utf-8")
-            done = _keygen(("-Y", "sign", "-f", key, "-n", namespace), content)
-        if done.returncode or not done.stdout:
-            problem = done.stderr.decode("utf-8", "replace").strip()
+            result = _keygen(("-Y", "sign", "-f", key, "-n", namespace), content)
+        if result.returncode or not result.stdout:
+            problem = result.stderr.decode("utf-8", "replace").strip()
             raise SetupError(_("这把钥匙不能签名：{problem}").format(problem=problem))
-        return done.stdout
+        return result.stdout
 
 
 def find_signer(root: Path, key: Path | None, allowed: Path, namespace: str = PURGE) -> Signer:
-    """Return who signs with ``key``, or with git's own signing key, after trying it; raises SetupError."""
-    listed = "site_config/allowed_signers"
+    """Test ``key``, or git's configured signing key, and return its signer; raises SetupError."""
+    signers_file = "site_config/allowed_signers"
     if not allowed.is_file():
         raise SetupError(
             _('没有这个文件；每行写：名称 namespaces="{namespace}" 公钥').format(namespace=namespace),
-            file=listed,
+            file=signers_file,
         )
     chosen = str(key) if key is not None else _configured_key(root)
     signature = Signer(chosen, "").sign(_PROBE, namespace)
-    with tempfile.TemporaryDirectory() as folder:
-        path = Path(folder) / "signature"
-        path.write_bytes(signature)
-        found = _keygen(("-Y", "find-principals", "-s", str(path), "-f", str(allowed)), b"")
-    names = found.stdout.decode("utf-8", "replace").split("\n")[0]
-    name = names.split(",")[0].strip() if found.returncode == 0 else ""
+    result = _find_principals(signature, allowed)
+    names = result.stdout.decode("utf-8", "replace").split("\n")[0]
+    name = names.split(",")[0].strip() if result.returncode == 0 else ""
     if not name:
-        problem = _cause(found) or _("签名所用的钥匙不在名单里")
-        raise SetupError(problem, file=listed)
+        problem = _cause(result) or _("签名所用的钥匙不在名单里")
+        raise SetupError(problem, file=signers_file)
     verdict = verify_signature(_PROBE, signature, name, allowed, namespace)
     if not verdict.holds:
-        raise SetupError(verdict.problem, file=listed)
+        raise SetupError(verdict.problem, file=signers_file)
     return Signer(chosen, name)
 
 
@@ -99,8 +96,8 @@ def verify_signature(
 ) -> Verdict:
     """Return whether ``signature`` is that of ``signer`` over ``content``, made for ``namespace``.
 
-    ``signer`` is the name that the content itself gives; who the signature says it is counts for nothing.
-    Keys are judged as they were at ``moment``, else as they are now.
+    ``signer`` is the name stated in the content; what the signature claims about itself is ignored. Keys must
+    be valid at ``moment``, by default now.
     """
     if not allowed.is_file():
         return Verdict(False, _("没有 site_config/allowed_signers，不能核对签名"))
@@ -110,33 +107,37 @@ def verify_signature(
         # In this machine's own time: ssh-keygen before 9.1 knows no other.
         at = moment.astimezone().strftime("verify-time=%Y%m%d%H%M%S") if moment is not None else ""
         options = ("-f", str(allowed), "-I", signer, "-n", namespace, "-s", str(path))
-        done = _keygen(("-Y", "verify", *options, *(("-O", at) if at else ())), content)
-    if done.returncode == 0:
+        result = _keygen(("-Y", "verify", *options, *(("-O", at) if at else ())), content)
+    if result.returncode == 0:
         return Verdict(True)
     unknown = _("签名不成立：不是「{signer}」签的，或不是签名文件").format(signer=signer)
-    said = _said(done)
-    is_expired = "key has expired" in said
+    output = _output(result)
+    is_expired = "key has expired" in output
     is_stranger = not is_expired and _is_unlisted(signature, allowed)
-    return Verdict(False, _cause(done) or unknown, is_stranger, is_expired)
+    return Verdict(False, _cause(result) or unknown, is_stranger, is_expired)
 
 
 def _is_unlisted(signature: bytes, allowed: Path) -> bool:
-    """Return whether this is a signature, by a key that the list holds under no name."""
+    """Return whether the signature is well-formed but made by a key that is not listed."""
+    result = _find_principals(signature, allowed)
+    output = _output(result)
+    return result.returncode != 0 and "no principal matched" in output and "couldn't parse" not in output
+
+
+def _find_principals(signature: bytes, allowed: Path) -> subprocess.CompletedProcess[bytes]:
     with tempfile.TemporaryDirectory() as folder:
         path = Path(folder) / "signature"
         path.write_bytes(signature)
-        done = _keygen(("-Y", "find-principals", "-s", str(path), "-f", str(allowed)), b"")
-    said = _said(done)
-    return done.returncode != 0 and "no principal matched" in said and "couldn't parse" not in said
+        return _keygen(("-Y", "find-principals", "-s", str(path), "-f", str(allowed)), b"")
 
 
-def _cause(done: subprocess.CompletedProcess[bytes]) -> str:
-    said = _said(done)
-    return _(next((problem for words, problem in _CAUSES if words in said), ""))
+def _cause(result: subprocess.CompletedProcess[bytes]) -> str:
+    output = _output(result)
+    return _(next((problem for words, problem in _CAUSES if words in output), ""))
 
 
-def _said(done: subprocess.CompletedProcess[bytes]) -> str:
-    return (done.stderr + done.stdout).decode("utf-8", "replace").lower()
+def _output(result: subprocess.CompletedProcess[bytes]) -> str:
+    return (result.stderr + result.stdout).decode("utf-8", "replace").lower()
 
 
 def _configured_key(root: Path) -> str:

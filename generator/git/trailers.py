@@ -1,4 +1,4 @@
-"""Trailers: what a commit message says of who drew up a change, who reviewed it, and why it was made."""
+"""Parses the commit trailers that say who prepared a change, who reviewed it, and why it was made."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ _ADDRESS = re.compile(r"<?[^\s<>@，。；、]+@[^\s<>@，。；、]+>?")
 class Trailers:
     """What the lines 更正原因:, 审核:, 编制: and 撤回原因: of a message say; "" where there is none.
 
-    They hold no e-mail address and no number that could be somebody's.
+    E-mail addresses and long numbers, which may be personal, are removed.
     """
 
     reason: str = ""
@@ -30,22 +30,22 @@ NO_TRAILERS = Trailers()
 
 
 def read_trailers(message: str) -> Trailers:
-    """Return the trailers of a commit message; a line that is indented goes on with the one before it."""
-    found: dict[str, list[str]] = {}
-    own: list[str] | None = None
+    """Return the trailers of a commit message; an indented line continues the previous one."""
+    values: dict[str, list[str]] = {}
+    current: list[str] | None = None
     for line in message.splitlines():
         match = _LINE.fullmatch(line)
         if match is not None:
-            own = found.setdefault(_FIELDS[match[1]], [])
-            own.append(presentable(match[2]))
-        elif own and line[:1].isspace() and line.strip():
-            own[-1] += presentable(line.strip())
+            current = values.setdefault(_FIELDS[match[1]], [])
+            current.append(presentable(match[2]))
+        elif current and line[:1].isspace() and line.strip():
+            current[-1] += presentable(line.strip())
         else:
-            own = None
-    return Trailers(**{name: "；".join(filter(None, texts)) for name, texts in found.items()})
+            current = None
+    return Trailers(**{name: "；".join(filter(None, texts)) for name, texts in values.items()})
 
 
 def presentable(text: str) -> str:
     """Return a text of a commit without e-mail addresses, long numbers or control characters."""
-    printed = "".join(mark for mark in text if mark.isprintable())
+    printed = "".join(character for character in text if character.isprintable())
     return mask_digits(_ADDRESS.sub("", printed)).strip()

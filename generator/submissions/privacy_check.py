@@ -1,6 +1,6 @@
-"""Privacy check: what is handed in is looked through for personal data before git sees any of it.
+"""Scans a submission for personal data before any of it reaches git.
 
-Commits made by plumbing run no hooks, so the guard that hooks would call is asked here.
+Plumbing commands run no hooks, so this module runs the scan that the hooks would run.
 """
 
 from __future__ import annotations
@@ -27,7 +27,7 @@ _ROLE_LENGTH = 40
 
 
 def validate_role(text: str) -> str:
-    """Return a role as it may stand in a commit; Refused for what is none."""
+    """Return a role fit for a commit; raises GitRefusedError for anything else, such as a name."""
     role = validate_line(text, _("经办角色"), longest=_ROLE_LENGTH)
     if not any(character.isalpha() for character in role) or set(role) & set("<>（）"):
         raise GitRefusedError(_("请写明经办的角色，例如「报账员」，不要写尖括号和括号。"))
@@ -37,14 +37,14 @@ def validate_role(text: str) -> str:
 
 
 def reason_of(text: str, *, is_required: bool = False) -> str:
-    """Return a reason as it may stand in a commit, "" where none is given and none is asked for."""
+    """Return a reason fit for a commit, or "" if it is empty and not required."""
     if not text.strip() and not is_required:
         return ""
     return validate_line(text, _("原因"), longest=LONGEST)
 
 
 def validate_line(text: str, what: str, *, longest: int = LONGEST) -> str:
-    """Return a line of text without space around it; Refused when empty, long, broken or personal."""
+    """Return the stripped line; raises GitRefusedError if it is empty, long, multi-line or personal."""
     line = text.strip()
     if not line:
         raise GitRefusedError(_("请填写{what}").format(what=what))
@@ -64,25 +64,25 @@ def validate_line(text: str, what: str, *, longest: int = LONGEST) -> str:
 def reject_personal_data(
     record_roots: RecordRoots, files: Mapping[str, bytes], message: str, day: date
 ) -> None:
-    """Raise Refused, naming the place and never the value, for personal data in files or a message.
+    """Raise GitRefusedError for personal data in ``files`` (content by display path) or ``message``.
 
-    ``files`` are bytes by shown path.
+    The error names the place, never the value.
     """
     config = record_roots.open()
     county = walk_county(config)
     allowances = load_allowances(config.root)
-    judge = LeakScanner(office_lines(office_phones(config, county)))
-    found: list[Leak] = []
+    scanner = LeakScanner(office_lines(office_phones(config, county)))
+    candidates: list[Leak] = []
     for name, content in files.items():
-        found += judge.judge_name(name)
-        found += judge.judge(name, read_file(name, content), is_content=True)
-    found += scan_message(message)
-    leaks = [leak for leak in allowances.keep(found, day) if leak.is_error]
+        candidates += scanner.judge_name(name)
+        candidates += scanner.judge(name, read_file(name, content), is_content=True)
+    candidates += scan_message(message)
+    leaks = [leak for leak in allowances.keep(candidates, day) if leak.is_error]
     if leaks:
-        raise GitRefusedError(_told(leaks))
+        raise GitRefusedError(_leak_message(leaks))
 
 
-def _told(leaks: list[Leak]) -> str:
+def _leak_message(leaks: list[Leak]) -> str:
     leak = leaks[0]
     wording = WORDING[f"private-{leak.kind}"]
     where = [leak.file or _("提交说明")]
@@ -91,7 +91,7 @@ def _told(leaks: list[Leak]) -> str:
     if leak.column:
         where.append(f"「{leak.column}」")
     where.append(place_words(leak.sheet, leak.where))
-    told = f"{' '.join(part for part in where if part)}：{_(wording.message)}。{_(wording.hint)}"
+    message = f"{' '.join(part for part in where if part)}：{_(wording.message)}。{_(wording.hint)}"
     if len(leaks) > 1:
-        told += _("（还有 {count} 处）").format(count=len(leaks) - 1)
-    return _("没有提交，里面有不该公开的个人信息。") + told
+        message += _("（还有 {count} 处）").format(count=len(leaks) - 1)
+    return _("没有提交，里面有不该公开的个人信息。") + message

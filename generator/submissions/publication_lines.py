@@ -1,4 +1,4 @@
-"""Publication lines: what a landing adds to the public root, lines of publications.csv and seals of lists."""
+"""Generates what an approval adds to the public root: register lines and list commitments."""
 
 from __future__ import annotations
 
@@ -39,22 +39,22 @@ def with_publication_lines(
     catalogue = record_roots.open().catalogue
     schema = catalogue.register.schema
     names = [column.name for column in schema.columns_of(())]
-    found: dict[Path, bytes] = {}
-    for held in tables:
-        if not held.sheet.register:
+    registers: dict[Path, bytes] = {}
+    for table in tables:
+        if not table.sheet.register:
             continue
-        path = record_roots.register_of(held.spot)
-        before = found.get(path, committed(path))
+        path = record_roots.register_of(table.spot)
+        before = registers.get(path, committed(path))
         before = None if before is None else kept_register(before, catalogue)
-        cells = dict(zip(names, csv_cells(held.sheet.register), strict=False))
+        cells = dict(zip(names, csv_cells(table.sheet.register), strict=False))
         if len(cells) != len(names):
             raise GitRefusedError(_("{path} 这一行不完整，没有收下").format(path=record_roots.shown(path)))
-        own = (held.spot.item.title, held.spot.item.name)
+        item_names = (table.spot.item.title, table.spot.item.name)
         attempts = [
             int(line["次"])
             for line in _lines(before)
-            if line.get("项目") in own
-            and line.get("期间") == held.spot.stem
+            if line.get("项目") in item_names
+            and line.get("期间") == table.spot.stem
             and (line.get("次") or "").isdecimal()
         ]
         kind = cells.get("类型", "")
@@ -70,8 +70,8 @@ def with_publication_lines(
             raise GitRefusedError(
                 _("{path} 的表头和规定的不一样，加不上这一行，请管理员先改正").format(path=shown)
             )
-        found[path] = content
-    return found
+        registers[path] = content
+    return registers
 
 
 def _lines(content: bytes | None) -> Iterator[dict[str, str]]:
@@ -82,43 +82,45 @@ def _lines(content: bytes | None) -> Iterator[dict[str, str]]:
 def without_lines(now: bytes, before: bytes, after: bytes) -> bytes | None:
     """Return a register without the lines by which ``after`` differs from ``before``.
 
-    None where one of them stands there no more as it was written.
+    Returns None if one of those lines has since been changed or removed.
     """
     lines = now.splitlines(keepends=True)
-    known = before.splitlines()
-    added = [line for line in after.splitlines() if line not in known]
+    old_lines = before.splitlines()
+    added = [line for line in after.splitlines() if line not in old_lines]
     for line in added:
-        place = next((i for i, own in enumerate(lines) if own.rstrip(b"\r\n") == line), None)
-        if place is None:
+        index = next((i for i, current in enumerate(lines) if current.rstrip(b"\r\n") == line), None)
+        if index is None:
             return None
-        del lines[place]
+        del lines[index]
     return b"".join(lines)
 
 
 def commitments_of(
     record_roots: RecordRoots, tables: Sequence[SubmittedVersions], committed: Callable[[Path], bytes | None]
 ) -> dict[Path, bytes]:
-    """Return the files that bind the lists among ``tables``: seals, and salts where there are none yet.
+    """Return the commitment file of each list of persons in ``tables``, and a salt where it has none.
 
-    What cannot be read is not sealed: it is held back, and ``cunwu check`` speaks of it.
+    An unreadable list gets no commitment: it is held back, and ``cunwu check`` reports it.
     """
-    found: dict[Path, bytes] = {}
+    files: dict[Path, bytes] = {}
     content = record_roots.bases()[0]
-    for held in tables:
-        spot = held.spot
-        if not spot.item.is_private or spot.path.suffix != ".csv":
+    for submitted in tables:
+        location = submitted.spot
+        if not location.item.is_private or location.path.suffix != ".csv":
             continue
-        reader = TableReader(spot.item.schema, hides_values=True)
-        table, findings = read_csv(held.ours, held.sheet.path, reader)
+        reader = TableReader(location.item.schema, hides_values=True)
+        table, findings = read_csv(submitted.ours, submitted.sheet.path, reader)
         if any(finding.is_error for finding in findings):
             continue
-        salt_path = spot.path.with_name(f"{spot.stem}{SALT_SUFFIX}")
+        salt_path = location.path.with_name(f"{location.stem}{SALT_SUFFIX}")
         before = committed(salt_path)
-        salt = read_salt(before, held.sheet.path) if before is not None else secrets.token_hex(_SALT_BYTES)
+        salt = (
+            read_salt(before, submitted.sheet.path) if before is not None else secrets.token_hex(_SALT_BYTES)
+        )
         if isinstance(salt, Finding):
             continue
         if before is None:
-            found[salt_path] = f"{salt}\n".encode("ascii")
-        seal_path = content / spot.folder / spot.item.name / f"{spot.stem}{SEAL_SUFFIX}"
-        found[seal_path] = commitment_text(commitment_of(table, salt)).encode()
-    return found
+            files[salt_path] = f"{salt}\n".encode("ascii")
+        commitment_path = content / location.folder / location.item.name / f"{location.stem}{SEAL_SUFFIX}"
+        files[commitment_path] = commitment_text(commitment_of(table, salt)).encode()
+    return files

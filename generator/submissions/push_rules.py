@@ -1,6 +1,4 @@
-"""Push rules: whether the commits that somebody wants to add are theirs to make, by the county's own
-lists.
-"""
+"""Checks whether a user may push certain commits, according to the county's list of people."""
 
 from __future__ import annotations
 
@@ -23,7 +21,7 @@ from generator.submissions.review_signatures import SIGNERS, unsigned_changes
 
 _COUNTY = "site_config/county.yaml"
 _SHORT = 7
-_SET_UP = ("site_config", "schemas", "mkdocs.yml")
+_CONFIG_PATHS = ("site_config", "schemas", "mkdocs.yml")
 
 
 def check_push(
@@ -31,14 +29,14 @@ def check_push(
 ) -> list[Finding]:
     """Return why the commits ``old``..``new`` of the repository ``top`` may not be added by ``user``.
 
-    ``user`` "" asks for the signatures alone. ``prefix`` is the county's folder below the top, with a slash
-    behind it. What ``is_proposed`` waits for its review and needs no second signature yet. Lists and
-    settings are those of ``old``, which was trusted, and of what follows only where a keeper changes them.
-    Raises SetupError where git fails or a list cannot be read.
+    With an empty ``user`` only signatures are checked. ``prefix`` is the county's folder in the repository,
+    with a trailing slash. A change that ``is_proposed`` awaits review and needs no second signature yet.
+    People and settings are read from the trusted commit ``old``; later versions count only where a keeper
+    changed them. Raises SetupError if git fails or a list cannot be read.
     """
     repository = Repository(top)
     tip = repository.find(new) if new.strip("0") else None
-    before = repository.find(old) if old.strip("0") else _main(repository, tip)
+    before = repository.find(old) if old.strip("0") else _branch_point(repository, tip)
     if before is None and old.strip("0"):
         raise SetupError(_("这个仓库里没有提交「{name}」").format(name=old))
     if tip is None:
@@ -46,10 +44,10 @@ def check_push(
             raise SetupError(_("这个仓库里没有提交「{name}」").format(name=new))
         return [Finding.of("push-rewrites", Place(PEOPLE), old=old[:_SHORT])]
     if before is None:
-        # The first push founds the county: there is nothing yet to judge it by.
+        # The first push creates the county, so there are no rules yet.
         return []
     rules = _rules_at(repository, before, prefix)
-    if rules is None or (is_proposed and not _says_anything(rules)):
+    if rules is None or (is_proposed and not _restricts_changes(rules)):
         return []
     findings: list[Finding] = []
     is_listed = rules.staff.is_listed
@@ -58,12 +56,12 @@ def check_push(
     purges = _new_purges(repository, before, tip, prefix)
     base = before
     if not _reaches(repository, tip, before) and old.strip("0"):
-        founded, problem = _after_purge(repository, before, tip, prefix, purges)
-        if not founded:
+        rewritten, problem = _after_purge(repository, before, tip, prefix, purges)
+        if not rewritten:
             code = "push-unproved" if purges else "push-rewrites"
             return [Finding.of(code, Place(FOLDER), old=before[:_SHORT], problem=problem)]
-        base = founded
-    if not _says_anything(rules):
+        base = rewritten
+    if not _restricts_changes(rules):
         return []
     commits = list_commits(top, tip, since=base)
     allowed = {name for path in purges for name in (path, f"{path}.sig")} if base != before else set()
@@ -79,22 +77,22 @@ def check_push(
 def has_rules(top: Path, commit: str, prefix: str = "") -> bool:
     """Return whether the county at ``commit`` says who may change what, or asks for signatures."""
     repository = Repository(top)
-    found = repository.find(commit)
-    rules = _rules_at(repository, found, prefix) if found else None
-    return rules is not None and _says_anything(rules)
+    commit_id = repository.find(commit)
+    rules = _rules_at(repository, commit_id, prefix) if commit_id else None
+    return rules is not None and _restricts_changes(rules)
 
 
-def _says_anything(rules: Permissions) -> bool:
+def _restricts_changes(rules: Permissions) -> bool:
     return rules.staff.is_listed or rules.needs_signed_commits or rules.needs_sign_off
 
 
-def _main(repository: Repository, tip: str | None) -> str | None:
-    """Return the commit by which a new branch is judged: where it leaves the main one."""
+def _branch_point(repository: Repository, tip: str | None) -> str | None:
+    """Return the commit whose rules apply to a new branch: its merge base with the main branch."""
     head = repository.find("HEAD")
     if head is None or tip is None:
         return head
-    meeting = git_output(repository.top, "merge-base", head, tip)
-    return meeting.split("\n")[0] if meeting else head
+    merge_base = git_output(repository.top, "merge-base", head, tip)
+    return merge_base.split("\n")[0] if merge_base else head
 
 
 def _rules_at(repository: Repository, commit: str, prefix: str) -> Permissions | None:
@@ -124,15 +122,15 @@ def _forbidden_changes(
 ) -> Iterator[Finding]:
     """Yield a finding for each file that ``user`` may not change, with the first commit that does."""
     places = [place for person in rules.staff.named(user) for place in person.places]
-    keeps = rules.staff.keeps(user)
-    told: set[str] = set()
+    is_keeper = rules.staff.keeps(user)
+    reported: set[str] = set()
     for commit_id, paths in _touched(repository, commits, span):
         for path in paths:
             place = rules.place_of(path)
-            is_own = keeps if not place else not folders_without_permission(places, (place,))
-            if is_own or path in allowed or path in told:
+            is_permitted = is_keeper if not place else not folders_without_permission(places, (place,))
+            if is_permitted or path in allowed or path in reported:
                 continue
-            told.add(path)
+            reported.add(path)
             code = "change-outside" if place else "change-setup"
             yield Finding.of(code, Place(path), user=user, commit=commit_id[:_SHORT])
 
@@ -140,9 +138,10 @@ def _forbidden_changes(
 def _touched(
     repository: Repository, commits: Sequence[Commit], span: tuple[str, str]
 ) -> Iterator[tuple[str, list[str]]]:
-    """Yield the files that each commit changes, oldest first, and last those of all of them together.
+    """Yield the files that each commit changes, oldest first, then those of the whole range.
 
-    A merge changes what it holds and none of its parents; what it drops shows in the whole.
+    A merge counts for the files that differ from all its parents. Changes that a merge drops show
+    up in the whole range.
     """
     for commit in reversed(commits):
         if len(commit.parents) > 1:
@@ -167,19 +166,19 @@ def _unsigned(repository: Repository, commits: Sequence[Commit], prefix: str) ->
 
 def _new_purges(repository: Repository, before: str, tip: str, prefix: str) -> list[str]:
     """Return the paths of the purge records that ``tip`` holds and ``before`` does not."""
-    known, found = (
+    old_records, new_records = (
         set(lines_of_git(repository.top, "ls-tree", "-r", "--name-only", commit, "--", f"{prefix}{FOLDER}/"))
         for commit in (before, tip)
     )
-    return sorted(path for path in found - known if path.endswith(".json"))
+    return sorted(path for path in new_records - old_records if path.endswith(".json"))
 
 
 def _after_purge(
     repository: Repository, before: str, tip: str, prefix: str, purges: Sequence[str]
 ) -> tuple[str, str]:
-    """Return the commit that a signed purge made of ``before``, "" with the reason where none did.
+    """Return the commit into which a signed purge rewrote ``before``, or "" and the reason.
 
-    Keys are those that were allowed before the purge; of the files, only those may differ that it names.
+    Only keys that were allowed before the purge count, and only files named in its record may differ.
     """
     allowed = repository.read([f"{before}:{prefix}{SIGNERS}"])[0]
     problem = ""
@@ -204,10 +203,10 @@ def _after_purge(
             problem = _("记录里没有写这次改写前的提交")
         else:
             named = {*record.paths, *record.removed}
-            loose = [name for name in repository.changes(before, after) if not _is_named(name, named)]
-            if not loose:
+            unlisted = [name for name in repository.changes(before, after) if not _is_named(name, named)]
+            if not unlisted:
                 return after, ""
-            problem = _("{path} 不在记录列出的文件里，却变了").format(path=loose[0])
+            problem = _("{path} 不在记录列出的文件里，却变了").format(path=unlisted[0])
     return "", problem
 
 
@@ -216,16 +215,16 @@ def _is_named(path: str, named: set[str]) -> bool:
 
 
 def require_sound_setup(top: Path, old: str, new: str, *, prefix: str = "") -> None:
-    """Raise SetupError where the settings at the commit ``new`` are broken, and ``old`` had others.
+    """Raise SetupError if ``old``..``new`` changes the configuration and leaves it broken.
 
-    What was broken before is not the fault of who pushes now. ``prefix`` is the county's folder below the
-    top, with a slash behind it.
+    A configuration that was already broken does not block the push. ``prefix`` is the county's folder in the
+    repository, with a trailing slash.
     """
     repository = Repository(top)
     before, tip = repository.find(old) if old.strip("0") else None, repository.find(new)
-    names = [f"{prefix}{name}" for name in _SET_UP]
-    listed = _files(top, tip, names) if tip is not None else {}
-    if not listed or (before is not None and _files(top, before, names) == listed):
+    names = [f"{prefix}{name}" for name in _CONFIG_PATHS]
+    listed = _config_files(top, tip, names) if tip is not None else {}
+    if not listed or (before is not None and _config_files(top, before, names) == listed):
         return
     with tempfile.TemporaryDirectory(prefix="cunwu-") as folder:
         root = Path(folder).resolve()
@@ -237,13 +236,13 @@ def require_sound_setup(top: Path, old: str, new: str, *, prefix: str = "") -> N
         content_root = load_section(root / "site_config/county.yaml", root).text("content", "content")
         place = (root / content_root).resolve()
         if place.is_relative_to(root):
-            # Records are judged table by table, and never stop a push.
+            # Records are checked table by table and never block a push.
             place.mkdir(parents=True, exist_ok=True)
             load_config(root, needs_private=False)
 
 
-def _files(top: Path, commit: str, names: list[str]) -> dict[str, tuple[str, str]]:
-    """Return mode and id of every file of the set-up at ``commit``, by its path."""
+def _config_files(top: Path, commit: str, names: list[str]) -> dict[str, tuple[str, str]]:
+    """Return the mode and blob id of every configuration file at ``commit``, by path."""
     listed = run_git(top, "ls-tree", "-r", "-z", commit, "--", *names).decode("utf-8", "surrogateescape")
-    found = (line.partition("\t") for line in listed.split("\0") if line)
-    return {path: (about.split()[0], about.split()[2]) for about, _tab, path in found}
+    entries = (line.partition("\t") for line in listed.split("\0") if line)
+    return {path: (metadata.split()[0], metadata.split()[2]) for metadata, _tab, path in entries}

@@ -1,4 +1,4 @@
-"""Record roots: the repositories and folders in which a county's records lie, and what a path means there."""
+"""Finds the repositories and plain folders that hold a county's records, and resolves paths in them."""
 
 from __future__ import annotations
 
@@ -19,18 +19,18 @@ from generator.privacy.require_private_root import require_private_root
 from generator.readers.record_path import parse_record_path
 
 _SUFFIXES = (".csv", ".yaml")
-_SETUP = ("site_config", "schemas")
+_CONFIG_FOLDERS = ("site_config", "schemas")
 
 
 @dataclass(frozen=True, slots=True)
 class RecordRoot:
-    """A folder with records: ``repository`` is None where git does not keep it."""
+    """A folder with records; ``repository`` is None if it is not under git."""
 
     folder: Path
     repository: Repository | None
 
     def name(self, path: Path) -> str:
-        """Return how this ground calls the file at ``path``."""
+        """Return ``path`` relative to this root."""
         return path.relative_to(self.folder).as_posix()
 
 
@@ -46,60 +46,58 @@ class TableLocation:
 
 
 class RecordRoots:
-    """All grounds of one county; ``main_repository`` is the repository of its settings, which holds every
-    slip.
-    """
+    """All record roots of one county."""
 
     def __init__(self, root: Path) -> None:
         self.root = Path(os.path.realpath(root))
-        self._promises: CountyConfig | None = None
-        self._mark: tuple[int, int] = (0, 0)
-        self._grounds: tuple[RecordRoot, ...] = ()
+        self._config: CountyConfig | None = None
+        self._loaded_stats: tuple[int, int] = (0, 0)
+        self._record_roots: tuple[RecordRoot, ...] = ()
         self._bases: tuple[Path, ...] = ()
 
     def refresh(self) -> None:
-        """Look again, before an act, whether the set-up has changed and where the records lie.
+        """Reload the configuration and the roots if the configuration files have changed.
 
-        Raises SetupError for a broken set-up, Refused where there is no repository to commit to.
+        Raises SetupError for a broken configuration, and GitRefusedError if there is no repository.
         """
-        mark = self._marked()
-        if self._promises is None or mark != self._mark:
+        stats = self._config_stats()
+        if self._config is None or stats != self._loaded_stats:
             config = load_config(self.root)
             require_private_root(config)
-            self._grounds = tuple(_record_roots(config))
+            self._record_roots = tuple(_find_roots(config))
             roots = (config.settings.content, config.settings.private_content)
             self._bases = tuple(Path(os.path.realpath(root)) for root in roots if root is not None)
-            self._promises, self._mark = config, mark
+            self._config, self._loaded_stats = config, stats
 
     def open(self) -> CountyConfig:
-        """Return the promises as they stood at the last look."""
-        if self._promises is None:
+        """Return the configuration as of the last refresh."""
+        if self._config is None:
             self.refresh()
-        assert self._promises is not None
-        return self._promises
+        assert self._config is not None
+        return self._config
 
     @property
     def main_repository(self) -> Repository:
-        """Return the repository that holds the slips."""
+        """Return the repository of the settings, whose commit messages record every submission."""
         self.open()
-        repository = self._grounds[0].repository
+        repository = self._record_roots[0].repository
         assert repository is not None
         return repository
 
     def all(self) -> tuple[RecordRoot, ...]:
-        """Return every ground, the carrier's first."""
+        """Return every record root, the main repository first."""
         self.open()
-        return self._grounds
+        return self._record_roots
 
     def of(self, path: Path) -> RecordRoot:
-        """Return the ground in which ``path`` lies; Refused for a path outside all of them."""
+        """Return the record root that contains ``path``; raises GitRefusedError if none does."""
         for record_root in sorted(self.all(), key=lambda record_root: -len(record_root.folder.parts)):
             if path.is_relative_to(record_root.folder):
                 return record_root
         raise GitRefusedError(_("{path} 不在本县的文件夹里").format(path=path.name))
 
     def real(self, path: Path) -> Path:
-        """Return ``path`` with the links of its folders followed, as grounds call it."""
+        """Return ``path`` with the symlinks among its folders resolved, as they are in record roots."""
         return Path(os.path.realpath(path.parent)) / path.name
 
     def bases(self) -> tuple[Path, ...]:
@@ -108,16 +106,16 @@ class RecordRoots:
         return self._bases
 
     def shown(self, path: Path) -> str:
-        """Return how findings name ``path``."""
+        """Return the display path of ``path``, the form that findings use."""
         for base in (self.root, *(base.parent for base in self.bases())):
             if path.is_relative_to(base):
                 return path.relative_to(base).as_posix()
         return path.name
 
     def spot(self, shown: str) -> TableLocation:
-        """Return the place of the table that is shown as ``shown``; Refused for what is no table's place.
+        """Return the location of the table with the display path ``shown``.
 
-        What comes from another machine is not believed: a path that leads elsewhere changes nothing here.
+        Paths may come from another machine, so GitRefusedError is raised for any that is not a table's.
         """
         config = self.open()
         for base in self.bases():
@@ -134,7 +132,7 @@ class RecordRoots:
         raise GitRefusedError(_("「{path}」不是本县公开内容的位置，没有收下").format(path=shown))
 
     def is_mapping(self, path: Path) -> bool:
-        """Return whether ``path`` is that of what was confirmed of sheets' layouts."""
+        """Return whether ``path`` is a mapping file, which stores the confirmed layouts of sheets."""
         base = self.root / MAPPINGS
         return path.suffix == ".yaml" and path.is_relative_to(base) and not is_outside(path, base)
 
@@ -142,17 +140,17 @@ class RecordRoots:
         """Return the register in which a table is entered."""
         return self.bases()[0] / spot.folder / "publications.csv"
 
-    def _marked(self) -> tuple[int, int]:
+    def _config_stats(self) -> tuple[int, int]:
         times = [
             entry.stat().st_mtime_ns
-            for name in _SETUP
+            for name in _CONFIG_FOLDERS
             for entry in (self.root / name).rglob("*.yaml")
             if entry.is_file()
         ]
         return len(times), max(times, default=0)
 
 
-def _record_roots(config: CountyConfig) -> Iterator[RecordRoot]:
+def _find_roots(config: CountyConfig) -> Iterator[RecordRoot]:
     """Yield the repository of the settings first, then the others and the folders without git."""
     settings = config.settings
     top = repository_root(config.root)
@@ -171,9 +169,9 @@ def _record_roots(config: CountyConfig) -> Iterator[RecordRoot]:
         if base is None:
             continue
         folder = Path(os.path.realpath(base))
-        own = repository_root(folder)
-        if own is None or (own in seen and is_ignored(own, folder)):
+        its_top = repository_root(folder)
+        if its_top is None or (its_top in seen and is_ignored(its_top, folder)):
             yield RecordRoot(folder, None)
-        elif own not in seen:
-            seen.add(own)
-            yield RecordRoot(own, Repository(own))
+        elif its_top not in seen:
+            seen.add(its_top)
+            yield RecordRoot(its_top, Repository(its_top))

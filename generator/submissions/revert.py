@@ -1,4 +1,4 @@
-"""Revert: what waits is returned or withdrawn, what landed is taken back by a commit of its own."""
+"""Rejects or withdraws a waiting submission, and reverts an approved one with a new commit."""
 
 from __future__ import annotations
 
@@ -41,147 +41,149 @@ _TRIES = 5
 
 
 class Revert:
-    """Takes submissions back; nothing that was handed in is lost by it."""
+    """Takes submissions back without losing their content."""
 
     def __init__(
         self, record_roots: RecordRoots, shelf: SubmissionContents, reviewers: Reviewers, approval: Approval
     ) -> None:
-        self._grounds, self._shelf = record_roots, shelf
-        self._reviewers, self._landing = reviewers, approval
+        self._record_roots, self._contents_store = record_roots, shelf
+        self._reviewers, self._approval = reviewers, approval
 
     def reject(
         self, number: str, reviewer: str, passphrase: str, reason: str, moment: datetime
     ) -> Submission:
         """Return a submission to the clerk with a reason, by a commit that the reviewer's key signs."""
-        why = reason_of(reason, is_required=True)
-        standing = self._waiting(number)
-        tables = self._landing.waiting_tables(standing)
-        person = self._reviewers.require(reviewer, [held.spot.folder for held in tables])
-        said = {REVIEWED: f"{person.role}（{person.name}）", RETURNED: why}
+        reason_text = reason_of(reason, is_required=True)
+        record = self._waiting(number)
+        tables = self._approval.waiting_tables(record)
+        person = self._reviewers.require(reviewer, [table.spot.folder for table in tables])
+        trailers = {REVIEWED: f"{person.role}（{person.name}）", RETURNED: reason_text}
         with self._reviewers.opened(reviewer, passphrase, moment) as key:
-            self._put_away(standing, "returned", _("退回"), said, CommitAuthor(person.role, moment), key)
-        return find_submission(self._grounds.main_repository, self._shelf, number).submission
+            self._archive(record, "returned", _("退回"), trailers, CommitAuthor(person.role, moment), key)
+        return find_submission(self._record_roots.main_repository, self._contents_store, number).submission
 
     def undo(
         self, number: str, role: str, reason: str, moment: datetime, reviewer: str = "", passphrase: str = ""
     ) -> Submission:
-        """Take back a landed submission by a commit that a reviewer's key signs, or withdraw one that waits.
+        """Revert an approved submission with a reviewer's signature, or withdraw a waiting one.
 
-        What waits is its maker's own; what is public needs a second person to go, as it did to come.
+        The author may withdraw alone. Reverting needs a second person, just as approving did.
         """
-        maker, why = CommitAuthor(validate_role(role), moment), reason_of(reason, is_required=True)
-        main_repository = self._grounds.main_repository
+        author, reason_text = CommitAuthor(validate_role(role), moment), reason_of(reason, is_required=True)
+        main_repository = self._record_roots.main_repository
         main_repository.branch()
-        standing = find_submission(main_repository, self._shelf, number)
-        if standing.submission.state in (SubmissionStatus.WAITING, SubmissionStatus.STALE):
-            said = {WITHDRAWN: why}
-            self._put_away(standing, "withdrawn", _("撤回"), said, maker, None)
-        elif standing.submission.state is SubmissionStatus.LANDED:
-            self._take_back_signed(standing, maker, why, reviewer, passphrase)
+        record = find_submission(main_repository, self._contents_store, number)
+        if record.submission.state in (SubmissionStatus.WAITING, SubmissionStatus.STALE):
+            trailers = {WITHDRAWN: reason_text}
+            self._archive(record, "withdrawn", _("撤回"), trailers, author, None)
+        elif record.submission.state is SubmissionStatus.LANDED:
+            self._revert_signed(record, author, reason_text, reviewer, passphrase)
         else:
             raise GitRefusedError(_("这份提交已经退回或撤回过了"))
-        return find_submission(main_repository, self._shelf, number).submission
+        return find_submission(main_repository, self._contents_store, number).submission
 
     def _waiting(self, number: str) -> SubmissionRecord:
-        self._grounds.main_repository.branch()
-        return find_submission(self._grounds.main_repository, self._shelf, number)
+        self._record_roots.main_repository.branch()
+        return find_submission(self._record_roots.main_repository, self._contents_store, number)
 
-    def _put_away(
+    def _archive(
         self,
-        standing: SubmissionRecord,
+        record: SubmissionRecord,
         kind: str,
         verb: str,
-        said: Mapping[str, str],
-        maker: CommitAuthor,
+        trailers: Mapping[str, str],
+        author: CommitAuthor,
         key: UnlockedKey | None,
     ) -> None:
-        """Move the submission's branches to where it is kept, in the carrier under a commit that says why."""
-        number, slip = standing.number, standing.slip
-        lines = {NUMBER: number, PREPARED: slip.get(PREPARED), REASON: slip.get(REASON), **said}
-        text = format_message(message_subject(verb, slip.sheets), slip.sheets, lines)
-        reject_personal_data(self._grounds, {}, text, maker.moment.date())
-        for record_root in reversed(self._grounds.all()):
+        """Archive the submission's branches; in the main repository, add a commit with the reason."""
+        number, message = record.number, record.slip
+        lines = {NUMBER: number, PREPARED: message.get(PREPARED), REASON: message.get(REASON), **trailers}
+        text = format_message(message_subject(verb, message.sheets), message.sheets, lines)
+        reject_personal_data(self._record_roots, {}, text, author.moment.date())
+        for record_root in reversed(self._record_roots.all()):
             repository = record_root.repository
-            own = repository.find(f"{WAITING}{number}") if repository is not None else None
-            if repository is None or own is None:
+            tip = repository.find(f"{WAITING}{number}") if repository is not None else None
+            if repository is None or tip is None:
                 continue
-            kept = own
-            if record_root.folder == self._grounds.main_repository.top:
-                kept = repository.commit(own, {}, text, maker, parents=(own,), key=key)
-            refs = [(done_ref(kind, number), kept, ""), (f"{WAITING}{number}", "", own)]
+            archived = tip
+            if record_root.folder == self._record_roots.main_repository.top:
+                archived = repository.commit(tip, {}, text, author, parents=(tip,), key=key)
+            refs = [(done_ref(kind, number), archived, ""), (f"{WAITING}{number}", "", tip)]
             if not repository.move(refs, number):
                 raise GitRefusedError(_("没有办成，另一个程序正在写这个仓库，请稍后再试"))
 
-    def _take_back_signed(
-        self, standing: SubmissionRecord, maker: CommitAuthor, why: str, reviewer: str, passphrase: str
+    def _revert_signed(
+        self, record: SubmissionRecord, author: CommitAuthor, reason_text: str, reviewer: str, passphrase: str
     ) -> None:
         if not reviewer:
             raise GitRefusedError(_("撤回已公开的内容，要有审核人签字。请选审核人，并由本人输入口令。"))
         person = self._reviewers.require(
-            reviewer, [self._grounds.spot(path).folder for path in standing.slip.paths]
+            reviewer, [self._record_roots.spot(path).folder for path in record.slip.paths]
         )
-        require_second_person(maker.role, person)
-        with self._reviewers.opened(reviewer, passphrase, maker.moment) as key:
-            self._take_back(standing, maker, why, ApprovalSignature(person, key, maker.moment))
+        require_second_person(author.role, person)
+        with self._reviewers.opened(reviewer, passphrase, author.moment) as key:
+            self._revert(record, author, reason_text, ApprovalSignature(person, key, author.moment))
 
-    def _take_back(
-        self, standing: SubmissionRecord, maker: CommitAuthor, why: str, signing: ApprovalSignature
+    def _revert(
+        self, record: SubmissionRecord, author: CommitAuthor, reason_text: str, signature: ApprovalSignature
     ) -> None:
-        number, slip, person = standing.number, standing.slip, signing.person
-        # Who asked for it and who signed it answer for taking it back, not those of the landing.
+        number, message, person = record.number, record.slip, signature.person
+        # The message names the roles that requested and signed the revert, not those of the approval.
         lines = {
             NUMBER: number,
-            HANDLED: maker.role,
-            PREPARED: maker.role,
+            HANDLED: author.role,
+            PREPARED: author.role,
             REVIEWED: f"{person.role}（{person.name}）",
-            WITHDRAWN: why,
+            WITHDRAWN: reason_text,
         }
-        text = format_message(message_subject(_("撤回公开"), slip.sheets), slip.sheets, lines)
-        reject_personal_data(self._grounds, {}, text, maker.moment.date())
-        plain = self._plain_tables(standing)
-        # Everything is looked at before anything is changed.
+        text = format_message(message_subject(_("撤回公开"), message.sheets), message.sheets, lines)
+        reject_personal_data(self._record_roots, {}, text, author.moment.date())
+        unversioned = self._unversioned_tables(record)
+        # Check every repository before changing any.
         plans = [
-            (record_root, *self._restored(record_root, number, standing))
-            for record_root in reversed(self._grounds.all())
+            (record_root, *self._restored(record_root, number, record))
+            for record_root in reversed(self._record_roots.all())
             if record_root.repository is not None
         ]
         for record_root, _tip, files in plans:
             assert record_root.repository is not None
             require_saved(record_root.repository, files)
         for record_root, tip, files in plans:
-            is_carrier = record_root.folder == self._grounds.main_repository.top
-            if not files and not is_carrier:
+            is_main_repository = record_root.folder == self._record_roots.main_repository.top
+            if not files and not is_main_repository:
                 continue
             repository = record_root.repository
             assert repository is not None
-            commit = repository.commit(tip, files, text, maker, parents=(tip,), key=signing.key)
+            commit = repository.commit(tip, files, text, author, parents=(tip,), key=signature.key)
             if not repository.move([(repository.branch(), commit, tip)], number):
                 raise GitRefusedError(_("没有撤回，另一个程序正在写这个仓库，请稍后再试"))
             repository.follow(list(files), tip)
-        for held in plain:
-            _restore_plain(held)
+        for table in unversioned:
+            _restore_unversioned(table)
 
     def _restored(
-        self, record_root: RecordRoot, number: str, standing: SubmissionRecord
+        self, record_root: RecordRoot, number: str, record: SubmissionRecord
     ) -> tuple[str, dict[str, bytes | None]]:
-        """Return the tip of a ground's main branch and the files that go back to what stood before."""
+        """Return the tip of a root's main branch, and the files as they were before the approval."""
         repository = record_root.repository
         assert repository is not None
         tip = repository.tip(repository.branch())
-        is_carrier = record_root.folder == self._grounds.main_repository.top
-        landed = standing.commit if is_carrier else merge_commit_of(record_root, number)
-        if landed is None:
+        is_main_repository = record_root.folder == self._record_roots.main_repository.top
+        merge = record.commit if is_main_repository else merge_commit_of(record_root, number)
+        if merge is None:
             return tip, {}
         names = [
             name
-            for name in repository.changes(f"{landed}^1", landed)
-            if not self._grounds.is_mapping(repository.top / name)
+            for name in repository.changes(f"{merge}^1", merge)
+            if not self._record_roots.is_mapping(repository.top / name)
         ]
-        asked = [f"{commit}:{name}" for name in names for commit in (f"{landed}^1", landed, tip)]
-        read = repository.read(asked)
+        blob_names = [f"{commit}:{name}" for name in names for commit in (f"{merge}^1", merge, tip)]
+        contents = repository.read(blob_names)
         files: dict[str, bytes | None] = {}
-        for name, before, after, now in zip(names, read[::3], read[1::3], read[2::3], strict=True):
-            shown = self._grounds.shown(repository.top / name)
+        for name, before, after, now in zip(
+            names, contents[::3], contents[1::3], contents[2::3], strict=True
+        ):
+            shown = self._record_roots.shown(repository.top / name)
             if name.endswith("/publications.csv") and now is not None and after is not None:
                 header = after.splitlines(keepends=True)[0]
                 files[name] = without_lines(now, before if before is not None else header, after)
@@ -199,24 +201,24 @@ class Revert:
                 files[name] = before
         return tip, files
 
-    def _plain_tables(self, standing: SubmissionRecord) -> list[SubmittedVersions]:
-        """Return the lists that landed in folders without git; Refused where one was changed since."""
-        if not any(sheet.is_apart for sheet in standing.slip.sheets):
+    def _unversioned_tables(self, record: SubmissionRecord) -> list[SubmittedVersions]:
+        """Return the approved lists in roots without git; raises GitRefusedError if one has changed."""
+        if not any(entry.is_apart for entry in record.slip.sheets):
             return []
-        read = self._shelf.read([(standing.number, standing.commit, standing.slip)])
-        if standing.number not in read:
+        contents = self._contents_store.read([(record.number, record.commit, record.slip)])
+        if record.number not in contents:
             raise GitRefusedError(_("这次公开的个人名单不在这台电脑上，请在审核的那台电脑上撤回"))
-        plain = [held for held in read[standing.number] if held.record_root.repository is None]
-        for held in plain:
-            if held.now != held.ours:
-                raise GitRefusedError(_("{path} 后来又改过，不能撤回这一次").format(path=held.sheet.path))
-        return plain
+        unversioned = [table for table in contents[record.number] if table.record_root.repository is None]
+        for table in unversioned:
+            if table.now != table.ours:
+                raise GitRefusedError(_("{path} 后来又改过，不能撤回这一次").format(path=table.sheet.path))
+        return unversioned
 
 
-def _restore_plain(held: SubmittedVersions) -> None:
-    """Put a list back where git keeps none; of a list that was new, the salt goes with it."""
-    if held.before is not None:
-        write_atomic(held.spot.path, held.before)
+def _restore_unversioned(table: SubmittedVersions) -> None:
+    """Restore a list in a root without git; a newly added list is deleted together with its salt."""
+    if table.before is not None:
+        write_atomic(table.spot.path, table.before)
         return
-    for suffix in (held.spot.path.suffix, SALT_SUFFIX):
-        Path(held.spot.path.with_name(f"{held.spot.stem}{suffix}")).unlink(missing_ok=True)
+    for suffix in (table.spot.path.suffix, SALT_SUFFIX):
+        Path(table.spot.path.with_name(f"{table.spot.stem}{suffix}")).unlink(missing_ok=True)

@@ -1,4 +1,4 @@
-"""Review signatures: whether what reaches the main branch was passed by a second person's key."""
+"""Checks that a second person signed every change of records on the main branch."""
 
 from __future__ import annotations
 
@@ -20,27 +20,27 @@ _REGISTER = "/publications.csv"
 def unsigned_changes(
     repository: Repository, commits: Sequence[Commit], rules: Permissions
 ) -> Iterator[Finding]:
-    """Yield what is wrong with the second signature under the records that ``commits`` change.
+    """Yield a finding for each change of records in ``commits`` without a valid second signature.
 
-    A commit counts when a listed reviewer signed it who answers for all it brings and did not draw it up;
-    what such a commit merges needs no signature of its own. A merge that nobody signed may add nothing, and
-    a withdrawal may only bring back what stood there. Lists are taken as they stood before each commit.
+    A commit is valid if its signer is a listed reviewer who covers all its records and is not its author. The
+    commits that it merges need no signature of their own. An unsigned merge may add nothing, and a revert may
+    only restore earlier content. People and keys are read from each commit's parent.
     """
-    brought: set[str] = set()
-    known = {commit.id: commit for commit in commits}
+    reviewed_ids: set[str] = set()
+    commits_by_id = {commit.id: commit for commit in commits}
     for commit in commits:
         reviewer = _reviewer(repository, commit, rules)
         if reviewer is not None and len(commit.parents) > 1:
-            brought |= _side(repository, commit) & set(known)
+            reviewed_ids |= _merged_ids(repository, commit) & set(commits_by_id)
     for commit in commits:
-        if commit.id in brought:
+        if commit.id in reviewed_ids:
             continue
         changed = _records(repository, commit, rules)
         if not changed:
             continue
         reviewer = _reviewer(repository, commit, rules)
         if reviewer is not None:
-            yield from _check_reviewed_merge(repository, commit, reviewer, changed, rules, known)
+            yield from _check_reviewed_merge(repository, commit, reviewer, changed, rules, commits_by_id)
         elif len(commit.parents) > 1:
             yield from (
                 Finding.of("merge-changed", Place(path), commit=commit.short)
@@ -74,24 +74,24 @@ def _check_reviewed_merge(
     reviewer: Person,
     changed: Mapping[str, Blob | None],
     rules: Permissions,
-    known: Mapping[str, Commit],
+    commits_by_id: Mapping[str, Commit],
 ) -> Iterator[Finding]:
     for path in sorted(changed):
         if folders_without_permission(reviewer.places, [rules.place_of(path) or "."]):
             facts = {"commit": commit.short, "reviewer": reviewer.role}
             yield Finding.of("sign-off-outside", Place(path), **facts)
             return
-    inner = [known[name] for name in _side(repository, commit) if name in known]
+    merged = [commits_by_id[name] for name in _merged_ids(repository, commit) if name in commits_by_id]
     signers = repository.read([f"{commit.parents[0]}:{rules.top}{SIGNERS}"])[0] if commit.parents else None
-    names = {repository.signer_of(one.id, signers or b"") for one in inner}
-    roles = {plain_role(one.trailers.prepared) for one in (commit, *inner)} - {""}
-    if reviewer.name in names or plain_role(reviewer.role) in roles or (not inner and not roles):
-        code = "sign-off-own" if inner or roles else "sign-off-missing"
+    names = {repository.signer_of(other.id, signers or b"") for other in merged}
+    roles = {plain_role(other.trailers.prepared) for other in (commit, *merged)} - {""}
+    if reviewer.name in names or plain_role(reviewer.role) in roles or (not merged and not roles):
+        code = "sign-off-own" if merged or roles else "sign-off-missing"
         yield Finding.of(code, Place(sorted(changed)[0]), commit=commit.short)
 
 
 def _reviewer(repository: Repository, commit: Commit, rules: Permissions) -> Person | None:
-    """Return the reviewer whose key signed a commit, by the lists that stood before it."""
+    """Return the reviewer who signed a commit, according to the lists in its first parent."""
     if not commit.parents:
         return None
     names = (f"{rules.top}{SIGNERS}", f"{rules.top}{PEOPLE}")
@@ -102,8 +102,8 @@ def _reviewer(repository: Repository, commit: Commit, rules: Permissions) -> Per
     return next((person for person in people_in(people) if person.name == name), None) if name else None
 
 
-def _side(repository: Repository, commit: Commit) -> set[str]:
-    """Return what a merge brings: the commits that its first parent does not reach."""
+def _merged_ids(repository: Repository, commit: Commit) -> set[str]:
+    """Return the commits that a merge adds to its first parent."""
     if len(commit.parents) < 2:
         return set()
     listed = git_output(repository.top, "rev-list", *commit.parents[1:], f"^{commit.parents[0]}")
@@ -111,24 +111,24 @@ def _side(repository: Repository, commit: Commit) -> set[str]:
 
 
 def _added_by_merge(repository: Repository, commit: Commit) -> list[str]:
-    """Return the files in which a merge holds something else than its sides' changes put together."""
+    """Return the files in which a merge differs from the combined changes of its parents."""
     if len(commit.parents) != 2:
         return sorted(repository.changes(commit.parents[0], commit.id))
     ours, theirs = commit.parents
     base = (git_output(repository.top, "merge-base", ours, theirs) or "").split("\n")[0]
     if not base:
         return sorted(repository.changes(ours, commit.id))
-    here, there = repository.changes(base, ours), repository.changes(base, theirs)
+    our_changes, their_changes = repository.changes(base, ours), repository.changes(base, theirs)
     result = repository.changes(base, commit.id)
     wrong = []
-    for path in sorted({*here, *there, *result}):
-        if path in here and path in there and here[path] != there[path]:
+    for path in sorted({*our_changes, *their_changes, *result}):
+        if path in our_changes and path in their_changes and our_changes[path] != their_changes[path]:
             is_joined = path.endswith(_REGISTER) and _is_joined(repository, commit, path)
             if not is_joined:
                 wrong.append(path)
             continue
-        expected = here[path] if path in here else there.get(path)
-        is_touched = path in here or path in there
+        expected = our_changes[path] if path in our_changes else their_changes.get(path)
+        is_touched = path in our_changes or path in their_changes
         if (path in result) != is_touched or (is_touched and result[path] != expected):
             wrong.append(path)
     return wrong
@@ -142,18 +142,18 @@ def _is_joined(repository: Repository, commit: Commit, path: str) -> bool:
 
 
 def _only_restores(repository: Repository, commit: Commit, changed: Mapping[str, Blob | None]) -> bool:
-    """Return whether a withdrawal brings back what once stood there, or takes lines out of a register."""
+    """Return whether a revert only restores earlier versions or removes lines from a register."""
     for path, blob in changed.items():
         if path.endswith(_REGISTER):
             before, now = repository.read([f"{name}:{path}" for name in (f"{commit.id}^", commit.id)])
             if not set((now or b"").splitlines()) <= set((before or b"").splitlines()):
                 return False
-        elif blob is not None and not _stood_there(repository, commit, path, blob):
+        elif blob is not None and not _is_earlier_version(repository, commit, path, blob):
             return False
     return True
 
 
-def _stood_there(repository: Repository, commit: Commit, path: str, blob: Blob) -> bool:
+def _is_earlier_version(repository: Repository, commit: Commit, path: str, blob: Blob) -> bool:
     listed = git_output(
         repository.top,
         *("log", "--format=", "--raw", "--no-abbrev", "--no-renames", "-m", commit.parents[0]),
@@ -163,5 +163,5 @@ def _stood_there(repository: Repository, commit: Commit, path: str, blob: Blob) 
 
 
 def plain_role(role: str) -> str:
-    """Return a role as it is compared: another width or a space makes nobody a second person."""
+    """Return a role normalised for comparison, so that width or spaces cannot fake a second person."""
     return "".join(unicodedata.normalize("NFKC", role).split())

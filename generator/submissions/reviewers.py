@@ -1,4 +1,4 @@
-"""Reviewers: who may sign off, their keys on this machine, and how a new one is enrolled."""
+"""Lists reviewers, unlocks their keys on this machine, and enrols new ones."""
 
 from __future__ import annotations
 
@@ -33,54 +33,56 @@ _TRIES, _PAUSE = 5, timedelta(minutes=1)
 
 
 class FailedAttempts:
-    """Counts wrong passphrases: five in a row, and a reviewer's key rests for a minute."""
+    """Counts wrong passphrases: five in a row block a reviewer's key for a minute."""
 
     def __init__(self) -> None:
-        self._wrong: dict[str, tuple[int, datetime]] = {}
+        self._failures: dict[str, tuple[int, datetime]] = {}
 
     def check(self, name: str, moment: datetime) -> None:
-        """Raise Refused while the key of ``name`` rests."""
-        count, last = self._wrong.get(name, (0, moment))
+        """Raise GitRefusedError while the key of ``name`` is blocked."""
+        count, last = self._failures.get(name, (0, moment))
         if count >= _TRIES and moment - last < _PAUSE:
             raise GitRefusedError(_("口令连错 {count} 次，请过一分钟再试").format(count=_TRIES))
         if count >= _TRIES:
-            self._wrong.pop(name, None)
+            self._failures.pop(name, None)
 
     def wrong(self, name: str, moment: datetime) -> GitRefusedError:
-        """Count a wrong passphrase and return what to say."""
-        count = self._wrong.get(name, (0, moment))[0] + 1
-        self._wrong[name] = (count, moment)
+        """Count a wrong passphrase and return the error to raise."""
+        count = self._failures.get(name, (0, moment))[0] + 1
+        self._failures[name] = (count, moment)
         left = _TRIES - count
         if left <= 0:
             return GitRefusedError(_("口令连错 {count} 次，请过一分钟再试").format(count=_TRIES))
         return GitRefusedError(_("口令不对，没有签署。还可以试 {count} 次").format(count=left))
 
     def right(self, name: str) -> None:
-        """Forget the wrong ones."""
-        self._wrong.pop(name, None)
+        """Reset the count after a correct passphrase."""
+        self._failures.pop(name, None)
 
 
 class Reviewers:
     """The reviewers of a county as its main branch lists them, and the keys that ``home`` keeps."""
 
     def __init__(self, record_roots: RecordRoots, home: Path) -> None:
-        self._grounds, self._keys = record_roots, home / "keys"
+        self._record_roots, self._keys = record_roots, home / "keys"
         self._attempts = FailedAttempts()
 
     def people(self) -> tuple[Person, ...]:
-        """Return who is listed on the main branch; raises SetupError for a broken list."""
-        return read_people(self._grounds.main_repository, self._name(FILE))
+        """Return the reviewers listed on the main branch; raises SetupError for a broken list."""
+        return read_people(self._record_roots.main_repository, self._repository_path(FILE))
 
     def reviewers(self) -> list[Reviewer]:
-        """Return them with whether their key lies on this machine."""
+        """Return the reviewers, noting for each whether their key is on this machine."""
         return [
-            Reviewer(person.name, person.role, person.places, self._key(person.name).is_file())
+            Reviewer(person.name, person.role, person.places, self._key_path(person.name).is_file())
             for person in self.people()
         ]
 
     def signers(self, commit: str) -> bytes:
         """Return the list of allowed signers that ``commit`` holds."""
-        return self._grounds.main_repository.read([f"{commit}:{self._name(SIGNERS)}"])[0] or b""
+        return (
+            self._record_roots.main_repository.read([f"{commit}:{self._repository_path(SIGNERS)}"])[0] or b""
+        )
 
     def require(self, name: str, folders: Iterable[str]) -> Person:
         """Return the reviewer ``name``, who must be listed for all ``folders`` and have a key here."""
@@ -91,10 +93,10 @@ class Reviewers:
         if outside:
             raise GitRefusedError(
                 _("{role}不负责{places}，不能审核这一份").format(
-                    role=person.role, places="、".join(self._named(outside))
+                    role=person.role, places="、".join(self._village_names(outside))
                 )
             )
-        if not self._key(name).is_file():
+        if not self._key_path(name).is_file():
             raise GitRefusedError(
                 _("这台电脑上没有{role}的签名钥匙，请在登记时用的那台电脑上审核").format(role=person.role)
             )
@@ -102,19 +104,19 @@ class Reviewers:
 
     @contextmanager
     def opened(self, name: str, passphrase: str, moment: datetime) -> Iterator[UnlockedKey]:
-        """Let the key of ``name`` sign until the end of the block; raises Refused for a wrong passphrase."""
+        """Unlock the key of ``name`` for the block; raises GitRefusedError for a wrong passphrase."""
         self._attempts.check(name, moment)
         if not passphrase or not _is_typable(passphrase):
             raise self._attempts.wrong(name, moment)
         try:
-            with unlocked(self._key(name), passphrase) as key:
+            with unlocked(self._key_path(name), passphrase) as key:
                 yield key
         except WrongPassphraseError:
             raise self._attempts.wrong(name, moment) from None
         self._attempts.right(name)
 
     def enrol(self, role: str, places: Sequence[str], passphrase: str, moment: datetime) -> Reviewer:
-        """Make a key for a reviewer, locked with their passphrase, and list its public half in a commit."""
+        """Create a passphrase-protected key for a reviewer, and commit its public key."""
         role = validate_role(role)
         self._require_places(places)
         if not _SHORTEST <= len(passphrase) <= _LONGEST or not _is_typable(passphrase):
@@ -123,15 +125,15 @@ class Reviewers:
                     shortest=_SHORTEST, longest=_LONGEST
                 )
             )
-        main_repository = self._grounds.main_repository
+        main_repository = self._record_roots.main_repository
         branch = main_repository.branch()
-        files = [self._name(FILE), self._name(SIGNERS)]
+        files = [self._repository_path(FILE), self._repository_path(SIGNERS)]
         require_saved(main_repository, files)
         person = Person(self._new_name(places), role, tuple(dict.fromkeys(places)))
-        key = self._key(person.name)
+        key = self._key_path(person.name)
         public = make_locked_key(key, person.name, passphrase)
         try:
-            old = _list(main_repository, branch, files, person, public, moment, self._grounds)
+            old = _commit_reviewer(main_repository, branch, files, person, public, moment, self._record_roots)
         except BaseException:
             key.unlink(missing_ok=True)
             key.with_name(f"{key.name}.pub").unlink(missing_ok=True)
@@ -140,16 +142,20 @@ class Reviewers:
         return Reviewer(person.name, role, person.places, has_key=True)
 
     def _require_places(self, places: Sequence[str]) -> None:
-        villages = walk_county(self._grounds.open()).villages
-        known = {EVERYWHERE, *(v.folder for v in villages), *(v.township for v in villages if v.township)}
+        villages = walk_county(self._record_roots.open()).villages
+        valid_places = {
+            EVERYWHERE,
+            *(v.folder for v in villages),
+            *(v.township for v in villages if v.township),
+        }
         if not places:
             raise GitRefusedError(_("请选这位审核人负责的村"))
         for place in places:
-            if not is_place(place) or place not in known:
+            if not is_place(place) or place not in valid_places:
                 raise GitRefusedError(_("没有「{place}」这个村或乡镇").format(place=place))
 
-    def _named(self, folders: Iterable[str]) -> list[str]:
-        names = {v.folder: v.name for v in walk_county(self._grounds.open()).villages}
+    def _village_names(self, folders: Iterable[str]) -> list[str]:
+        names = {v.folder: v.name for v in walk_county(self._record_roots.open()).villages}
         return sorted({names.get(folder, folder) for folder in folders})
 
     def _new_name(self, places: Sequence[str]) -> str:
@@ -157,27 +163,27 @@ class Reviewers:
         stem = "county" if place == EVERYWHERE else re.sub("[^a-z0-9]+", "-", place).strip("-")[:50]
         taken = {person.name for person in self.people()}
         taken |= _principals(self.signers("HEAD"))
-        # Two machines that enrol somebody at the same time must not give one name to two keys.
-        while (name := f"{stem}-{secrets.token_hex(2)}") in taken or self._key(name).exists():
+        # The suffix is random so that two machines enrolling at once do not give two keys one name.
+        while (name := f"{stem}-{secrets.token_hex(2)}") in taken or self._key_path(name).exists():
             continue
         return name
 
-    def _key(self, name: str) -> Path:
+    def _key_path(self, name: str) -> Path:
         return self._keys / name
 
-    def _name(self, file: str) -> str:
-        return (self._grounds.root / file).relative_to(self._grounds.main_repository.top).as_posix()
+    def _repository_path(self, file: str) -> str:
+        return (self._record_roots.root / file).relative_to(self._record_roots.main_repository.top).as_posix()
 
 
 def require_saved(repository: Repository, files: Iterable[str], shown: Callable[[str], str] = str) -> None:
-    """Raise Refused where any of ``files`` holds work that is not committed; ``shown`` is how it is named."""
+    """Raise GitRefusedError if any of ``files`` has uncommitted changes; ``shown`` formats its name."""
     dirty_paths = repository.dirty_paths(list(files))
     if dirty_paths:
         raise uncommitted_changes_error(map(shown, dirty_paths))
 
 
 def uncommitted_changes_error(files: Iterable[str]) -> GitRefusedError:
-    """Return the refusal to touch files in which somebody's work is not committed yet."""
+    """Return the error that refuses to overwrite files with uncommitted changes."""
     return GitRefusedError(
         _(
             "这些文件在这台电脑上有没提交的改动，不能覆盖，什么也没有动。请管理员先提交或还原，再来办：{files}"
@@ -192,7 +198,7 @@ def read_people(repository: Repository, name: str, commit: str = "HEAD") -> tupl
 
 
 def with_signer(before: bytes | None, name: str, public: str) -> bytes:
-    """Return the list of allowed signers with one line more; what stood in it stays."""
+    """Return the allowed_signers file with one line appended."""
     text = before or b""
     end = b"\r\n" if b"\r\n" in text else b"\n"
     return (
@@ -202,7 +208,7 @@ def with_signer(before: bytes | None, name: str, public: str) -> bytes:
     )
 
 
-def _list(
+def _commit_reviewer(
     main_repository: Repository,
     branch: str,
     files: Sequence[str],
@@ -211,7 +217,7 @@ def _list(
     moment: datetime,
     record_roots: RecordRoots,
 ) -> str:
-    """Write the commit on the main branch that lists a reviewer, and return the one before it."""
+    """Commit a new reviewer to the main branch, and return the previous tip."""
     text = f"{_('登记审核人')}：{person.role}\n\n{_('名称')}: {person.name}\n"
     for _try in range(_TRIES):
         tip = main_repository.tip(branch)

@@ -1,4 +1,4 @@
-"""Submission: what passes between the desk's pages and its office."""
+"""The values that the web app and the submission service exchange."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from generator.model.village import Village
 
 @dataclass(frozen=True, slots=True)
 class SubmittedTable:
-    """One table that is handed in: its place below the root, its bytes, and what it was drawn up against.
+    """One submitted table: its path, its content, and the version that it is based on.
 
     ``seen`` is the SHA-256 of the file that the clerk saw when the work began ("" where there was none).
     ``register`` holds the cells of its line in publications.csv by column, less the reviewer's, or is empty
@@ -32,9 +32,9 @@ class SubmittedTable:
 
 @dataclass(frozen=True, slots=True)
 class NewSubmission:
-    """What a clerk hands in with one press: tables, who prepared them (a role) and why they are corrected.
+    """The tables that a clerk submits together, with the clerk's role and the reason for a correction.
 
-    ``beside`` are other files that go with it (what was confirmed of a sheet's layout), by path.
+    ``beside`` holds the mapping files (confirmed layouts of sheets) that go with them, by path.
     """
 
     tables: tuple[SubmittedTable, ...]
@@ -44,21 +44,21 @@ class NewSubmission:
 
 
 class SubmissionStatus(StrEnum):
-    """How a submission stands."""
+    """The status of a submission."""
 
     WAITING = "waiting"  # for a second person
-    STALE = "stale"  # what it was drawn up against has changed since, or it was gone over
+    STALE = "stale"  # its base version has changed, or a newer submission replaces it
     LANDED = "landed"
     RETURNED = "returned"  # to the clerk, by a reviewer
-    UNDONE = "undone"  # taken back, before it had landed or after
+    UNDONE = "undone"  # withdrawn before approval, or reverted after it
 
 
 @dataclass(frozen=True, slots=True)
 class Submission:
-    """What was handed in: ``name`` is that of its branch, ``titles`` say in words what it holds.
+    """A stored submission: ``name`` is its branch, ``titles`` describe its tables.
 
-    ``paths`` are shown as findings name them; ``reviewer`` (a role) and ``commit`` are "" until it is signed
-    off. ``answer`` says why it was returned or undone; ``moment`` is when it came to stand as it does.
+    ``paths`` are display paths. ``reviewer`` (a role) and ``commit`` are "" until approval. ``answer`` is the
+    reason for a rejection or revert, and ``moment`` the time of the last change of status.
     """
 
     name: str
@@ -75,9 +75,9 @@ class Submission:
 
 @dataclass(frozen=True, slots=True)
 class Conflict:
-    """Why a table cannot simply be handed in or signed off: somebody else changed the same period.
+    """A table that cannot be submitted or approved, because another person changed the same period.
 
-    ``theirs`` is what stands there now, ``difference`` leads from theirs to ours; ``who`` is a role.
+    ``theirs`` is the current content, ``difference`` leads from theirs to ours, and ``who`` is a role.
     """
 
     path: str
@@ -92,8 +92,8 @@ class Conflict:
 class Reviewer:
     """A person who may sign off: ``name`` is the principal in site_config/allowed_signers.
 
-    ``places`` are the folders below content/ for which they may; ``has_key`` tells whether their key lies on
-    this machine.
+    ``places`` are the folders below content/ that they cover; ``has_key`` is true if their key is
+    on this machine.
     """
 
     name: str

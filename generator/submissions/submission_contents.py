@@ -1,4 +1,4 @@
-"""Submission contents: each table with what it was drawn up against and what stands there today."""
+"""Reads the base, submitted and current version of each table of a submission."""
 
 from __future__ import annotations
 
@@ -21,9 +21,9 @@ BRANCH = "desk/"
 
 @dataclass(frozen=True, slots=True)
 class SubmittedVersions:
-    """One table of a submission: ``before`` it was drawn up, what it brings, and what stands there ``now``.
+    """One table's base version (``before``), submitted version (``ours``) and current version (``now``).
 
-    ``name`` is the path below its ground.
+    ``sheet`` is its entry in the commit message, and ``name`` its path in the record root.
     """
 
     sheet: SubmittedTableEntry
@@ -36,11 +36,11 @@ class SubmittedVersions:
 
     @property
     def has_moved(self) -> bool:
-        """Return whether somebody else has changed the table since."""
+        """Return whether another person has changed the table since it was submitted."""
         return self.now not in (self.before, self.ours)
 
     def clash(self, who: str) -> Conflict:
-        """Return how it differs from what stands there now, which is the work of ``who`` (a role)."""
+        """Return the conflict with the current version, whose author has the role ``who``."""
         return Conflict(
             self.sheet.path,
             self.sheet.title,
@@ -52,7 +52,7 @@ class SubmittedVersions:
 
 
 def differing(spot: TableLocation, theirs: bytes | None, ours: bytes) -> RowsDiff:
-    """Return what leads from their rows to ours; nothing where either is no table."""
+    """Return the diff from their rows to ours; it is empty if either version is not a table."""
     schema = spot.item.schema
     after = parse_table_rows(ours, schema)
     before = parse_table_rows(theirs, schema) if theirs is not None else []
@@ -60,87 +60,96 @@ def differing(spot: TableLocation, theirs: bytes | None, ours: bytes) -> RowsDif
 
 
 class SubmissionContents:
-    """Reads and keeps what submissions hold; ``home`` keeps the lists of folders without git."""
+    """Reads and stores submitted tables; lists bound for a root without git are stored below ``home``."""
 
     def __init__(self, record_roots: RecordRoots, home: Path) -> None:
-        self._grounds, self._home = record_roots, home
+        self._record_roots, self._home = record_roots, home
 
     def read(
         self, wanted: Iterable[tuple[str, str, SubmissionMessage]]
     ) -> dict[str, list[SubmittedVersions]]:
-        """Return the tables of submissions by name, each asked for with its commit (in the carrier) and slip.
+        """Return the tables of submissions, by submission name.
 
-        A submission of which a list is missing on this machine, or leads astray, is left out.
+        ``wanted`` gives each name with its commit in the main repository and its message. A submission is
+        left out if one of its lists is missing on this machine or has an invalid path.
         """
-        found: dict[str, list[SubmittedVersions]] = {}
-        asked: dict[Path, list[tuple[str, SubmittedTableEntry, TableLocation, RecordRoot, str, str]]] = {}
+        tables_by_name: dict[str, list[SubmittedVersions]] = {}
+        requests_by_root: dict[
+            Path, list[tuple[str, SubmittedTableEntry, TableLocation, RecordRoot, str, str]]
+        ] = {}
         missing: set[str] = set()
-        for number, commit, slip in wanted:
-            found[number] = []
+        for number, commit, message in wanted:
+            tables_by_name[number] = []
             try:
-                for sheet in slip.sheets:
-                    spot = self._grounds.spot(sheet.path)
-                    record_root = self._grounds.of(spot.path)
-                    own = self.commit_in(record_root, number, commit)
-                    entry = (number, sheet, spot, record_root, record_root.name(spot.path), own)
-                    asked.setdefault(record_root.folder, []).append(entry)
+                for entry in message.sheets:
+                    location = self._record_roots.spot(entry.path)
+                    record_root = self._record_roots.of(location.path)
+                    tip = self.commit_in(record_root, number, commit)
+                    request = (number, entry, location, record_root, record_root.name(location.path), tip)
+                    requests_by_root.setdefault(record_root.folder, []).append(request)
             except GitRefusedError:
                 missing.add(number)
-        for entries in asked.values():
-            for (number, sheet, spot, record_root, name, _own), contents in zip(
-                entries, self._contents(entries), strict=True
+        for requests in requests_by_root.values():
+            for (number, entry, location, record_root, name, _tip), contents in zip(
+                requests, self._contents(requests), strict=True
             ):
                 before, ours, now = contents
-                if ours is None and sheet.is_nil:
+                if ours is None and entry.is_nil:
                     ours = b""
                 if ours is None:
                     missing.add(number)
                 else:
-                    found[number].append(SubmittedVersions(sheet, spot, record_root, name, before, ours, now))
-        for number, tables in found.items():
-            tables.sort(key=lambda held: held.sheet.path)
+                    tables_by_name[number].append(
+                        SubmittedVersions(entry, location, record_root, name, before, ours, now)
+                    )
+        for number, tables in tables_by_name.items():
+            tables.sort(key=lambda table: table.sheet.path)
             if not tables:
                 missing.add(number)
-        return {number: tables for number, tables in found.items() if number not in missing}
+        return {number: tables for number, tables in tables_by_name.items() if number not in missing}
 
     def commit_in(self, record_root: RecordRoot, number: str, commit: str) -> str:
-        """Return the commit of a submission in ``record_root``, given that of the carrier; Refused without
-        one.
+        """Return a submission's commit in ``record_root``, given its ``commit`` in the main repository.
+
+        Raises GitRefusedError if there is none.
         """
-        if record_root.repository is None or record_root.repository.top == self._grounds.main_repository.top:
+        if (
+            record_root.repository is None
+            or record_root.repository.top == self._record_roots.main_repository.top
+        ):
             return commit
         for ref in (f"{WAITING}{number}", *(done_ref(kind, number) for kind in ("returned", "withdrawn"))):
-            found = record_root.repository.find(ref)
-            if found is not None:
-                return found
-        landed = merge_commit_of(record_root, number)
-        if landed is None:
+            tip = record_root.repository.find(ref)
+            if tip is not None:
+                return tip
+        merge = merge_commit_of(record_root, number)
+        if merge is None:
             raise GitRefusedError(
                 _("这次提交里的个人名单不在这台电脑上，请在做提交的那台电脑上办理，或把名单的包也带来。")
             )
-        return landed
+        return merge
 
     def _contents(
-        self, entries: Sequence[tuple[str, SubmittedTableEntry, TableLocation, RecordRoot, str, str]]
+        self, requests: Sequence[tuple[str, SubmittedTableEntry, TableLocation, RecordRoot, str, str]]
     ) -> Iterator[tuple[bytes | None, bytes | None, bytes | None]]:
-        repository = entries[0][3].repository
+        repository = requests[0][3].repository
         if repository is None:
-            for number, _sheet, spot, _ground, name, _own in entries:
+            for number, _entry, location, _root, name, _tip in requests:
                 folder = self.folder_of(number)
-                yield _bytes(folder / "old" / name), _bytes(folder / "new" / name), _bytes(spot.path)
+                yield _bytes(folder / "old" / name), _bytes(folder / "new" / name), _bytes(location.path)
             return
         names = []
-        for _number, _sheet, _spot, _ground, name, own in entries:
-            names += [f"{own}^1:{name}", f"{own}:{name}", f"HEAD:{name}"]
+        for _number, _entry, _location, _root, name, tip in requests:
+            names += [f"{tip}^1:{name}", f"{tip}:{name}", f"HEAD:{name}"]
         read = repository.read(names)
         yield from zip(read[::3], read[1::3], read[2::3], strict=True)
 
     def folder_of(self, number: str) -> Path:
-        """Return where the lists of a submission are kept that belong in a folder without git."""
+        """Return the folder that stores a submission's lists for a root without git."""
         return self._home / "held" / number.removeprefix(BRANCH)
 
     def keep(self, number: str, name: str, old: bytes | None, new: bytes) -> None:
-        """Keep a list that waits for its folder, and what stood there before."""
+        """Store a waiting list and its base version."""
         folder = self.folder_of(number)
         for private in (self._home, self._home / "held"):
             private.mkdir(mode=0o700, parents=True, exist_ok=True)
@@ -158,12 +167,12 @@ def done_ref(kind: str, number: str) -> str:
 
 
 def merge_commit_of(record_root: RecordRoot, number: str) -> str | None:
-    """Return the commit by which a submission landed in ``record_root``, or None."""
+    """Return the merge commit that approved a submission in ``record_root``, or None."""
     assert record_root.repository is not None
     grep = f"--grep=提交编号: {number}"
-    for note in list_notes(record_root.repository.top, "-F", "--merges", grep, "-n", "5", "HEAD"):
-        if f"提交编号: {number}" in note.text.split("\n"):
-            return note.commit
+    for logged in list_notes(record_root.repository.top, "-F", "--merges", grep, "-n", "5", "HEAD"):
+        if f"提交编号: {number}" in logged.text.split("\n"):
+            return logged.commit
     return None
 
 

@@ -1,27 +1,25 @@
-"""Submission message: what stands in the message of a submission's commits, so that git alone holds its
-state.
-"""
+"""Writes and parses the commit messages of submissions, so that git alone stores their state."""
 
 from __future__ import annotations
 
 import csv
 import io
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from generator.importer.register_entry import NIL
 
 TABLE, LIST, TITLE, REGISTER = "表", "名单", "标题", "公开登记"
 NUMBER, PREPARED, REVIEWED, REASON, INSTEAD = "提交编号", "编制", "审核", "更正原因", "代替"
 RETURNED, WITHDRAWN, HANDLED = "退回原因", "撤回原因", "经办"
-_LINE = ": "
+_SEPARATOR = ": "
 
 
 @dataclass(frozen=True, slots=True)
 class SubmittedTableEntry:
-    """One table of a submission: its shown path, its title, and its line for the register ("" for none).
+    """One table of a submission: its display path, its title, and its register line ("" for none).
 
-    ``is_apart`` tells that its bytes lie in another repository or folder than the slip.
+    ``is_apart`` is true if the table is stored outside the main repository.
     """
 
     path: str
@@ -31,13 +29,16 @@ class SubmittedTableEntry:
 
     @property
     def is_nil(self) -> bool:
-        """Return whether it says that nothing happened, so that there is a line and no table."""
+        """Return whether this is a nil report, which has a register line and no table."""
         return bool(self.register) and NIL in csv_cells(self.register)
 
 
 @dataclass(frozen=True, slots=True)
 class SubmissionMessage:
-    """A message read back: its sheets and what its other lines say, the first of each name."""
+    """A parsed message: its tables (``sheets``) and the first trailer of each name (``said``).
+
+    ``instead`` names the submissions that this one replaces.
+    """
 
     subject: str
     sheets: tuple[SubmittedTableEntry, ...]
@@ -45,18 +46,18 @@ class SubmissionMessage:
     instead: tuple[str, ...] = ()
 
     def get(self, name: str) -> str:
-        """Return what the line called ``name`` says, "" where there is none."""
+        """Return the value of the trailer ``name``, or ""."""
         return self.said.get(name, "")
 
     @property
     def titles(self) -> tuple[str, ...]:
-        """Return the titles of the sheets."""
-        return tuple(sheet.title for sheet in self.sheets)
+        """Return the titles of the tables."""
+        return tuple(entry.title for entry in self.sheets)
 
     @property
     def paths(self) -> tuple[str, ...]:
-        """Return the shown paths of the sheets."""
-        return tuple(sheet.path for sheet in self.sheets)
+        """Return the display paths of the tables."""
+        return tuple(entry.path for entry in self.sheets)
 
     @property
     def reviewer(self) -> tuple[str, str]:
@@ -74,41 +75,39 @@ def message_subject(verb: str, sheets: Sequence[SubmittedTableEntry]) -> str:
 def format_message(
     subject: str, sheets: Sequence[SubmittedTableEntry], said: Mapping[str, str], instead: Sequence[str] = ()
 ) -> str:
-    """Return a message; lines that say nothing are left out."""
+    """Return a commit message; empty trailers are left out."""
     lines = [subject, ""]
-    lines += [f"{name}{_LINE}{text}" for name, text in said.items() if text]
-    lines += [f"{INSTEAD}{_LINE}{name}" for name in instead]
-    for sheet in sheets:
-        lines.append(f"{LIST if sheet.is_apart else TABLE}{_LINE}{sheet.path}")
-        lines.append(f"{TITLE}{_LINE}{sheet.title}")
-        if sheet.register:
-            lines.append(f"{REGISTER}{_LINE}{sheet.register}")
+    lines += [f"{name}{_SEPARATOR}{text}" for name, text in said.items() if text]
+    lines += [f"{INSTEAD}{_SEPARATOR}{name}" for name in instead]
+    for entry in sheets:
+        lines.append(f"{LIST if entry.is_apart else TABLE}{_SEPARATOR}{entry.path}")
+        lines.append(f"{TITLE}{_SEPARATOR}{entry.title}")
+        if entry.register:
+            lines.append(f"{REGISTER}{_SEPARATOR}{entry.register}")
     return "\n".join(lines) + "\n"
 
 
 def parse_message(text: str) -> SubmissionMessage:
-    """Return what a message says; of a commit that is none of the desk's, a slip without sheets."""
+    """Parse a commit message; one that belongs to no submission has no tables."""
     subject, _break, body = text.partition("\n")
-    sheets: list[SubmittedTableEntry] = []
-    said: dict[str, str] = {}
+    entries: list[SubmittedTableEntry] = []
+    trailers: dict[str, str] = {}
     instead: list[str] = []
     for line in body.split("\n"):
-        name, separator, value = line.partition(_LINE)
+        name, separator, value = line.partition(_SEPARATOR)
         if not separator:
             continue
         if name in (TABLE, LIST):
-            sheets.append(SubmittedTableEntry(value, value, is_apart=name == LIST))
-        elif name == TITLE and sheets:
-            last = sheets[-1]
-            sheets[-1] = SubmittedTableEntry(last.path, value, last.register, last.is_apart)
-        elif name == REGISTER and sheets:
-            last = sheets[-1]
-            sheets[-1] = SubmittedTableEntry(last.path, last.title, value, last.is_apart)
+            entries.append(SubmittedTableEntry(value, value, is_apart=name == LIST))
+        elif name == TITLE and entries:
+            entries[-1] = replace(entries[-1], title=value)
+        elif name == REGISTER and entries:
+            entries[-1] = replace(entries[-1], register=value)
         elif name == INSTEAD:
             instead.append(value)
         else:
-            said.setdefault(name, value)
-    return SubmissionMessage(subject, tuple(sheets), said, tuple(instead))
+            trailers.setdefault(name, value)
+    return SubmissionMessage(subject, tuple(entries), trailers, tuple(instead))
 
 
 def csv_line(cells: Sequence[str]) -> str:

@@ -1,6 +1,4 @@
-"""Submission service: what is handed in waits for a second person; what is signed off stands on the main
-branch.
-"""
+"""The web app's entry point to submissions: submit, approve, reject, revert and sync."""
 
 from __future__ import annotations
 
@@ -44,151 +42,152 @@ __all__ = [
 
 
 class SubmissionService:
-    """The office of one county folder; ``home`` keeps this machine's keys, never the repository.
+    """Handles the submissions of one county; keys are stored in ``home``, never in the repository.
 
-    Everything may raise Refused, in words for the person before it, and SetupError for a broken set-up.
+    Every method may raise GitRefusedError with a message for the user, and SetupError for a
+    broken configuration.
     """
 
     def __init__(self, root: Path, home: Path) -> None:
         self.root, self.home = root, home
-        self._grounds = RecordRoots(root)
-        self._shelf = SubmissionContents(self._grounds, home)
-        self._reviewers = Reviewers(self._grounds, home)
-        self._landing = Approval(self._grounds, self._shelf, self._reviewers)
-        self._undoing = Revert(self._grounds, self._shelf, self._reviewers, self._landing)
-        self._postings = Postings(self._grounds, self._shelf, self._reviewers)
-        self._carrying = Sync(self._grounds, self._reviewers, home)
-        # The desk serves several browsers at once; two acts in one repository wait for each other.
-        self._act = threading.RLock()
+        self._record_roots = RecordRoots(root)
+        self._contents_store = SubmissionContents(self._record_roots, home)
+        self._reviewers = Reviewers(self._record_roots, home)
+        self._approval = Approval(self._record_roots, self._contents_store, self._reviewers)
+        self._revert = Revert(self._record_roots, self._contents_store, self._reviewers, self._approval)
+        self._postings = Postings(self._record_roots, self._contents_store, self._reviewers)
+        self._sync = Sync(self._record_roots, self._reviewers, home)
+        # The web app serves several browsers at once, so operations on the repository take turns.
+        self._lock = threading.RLock()
 
     @contextmanager
-    def _acting(self) -> Iterator[None]:
-        with self._act:
-            self._grounds.refresh()
+    def _locked(self) -> Iterator[None]:
+        with self._lock:
+            self._record_roots.refresh()
             yield
 
     def hand_in(
         self, new_submission: NewSubmission, moment: datetime, *, over: Sequence[str] = ()
     ) -> Submission | tuple[Conflict, ...]:
-        """Keep what is handed in as a commit of its own branch, or return what it clashes with.
+        """Commit a submission on a branch of its own, or return its conflicts.
 
-        ``over`` are the shown paths whose clash the clerk has looked at and decided to go over.
+        ``over`` are the display paths whose conflict the clerk has seen and chosen to override.
         """
-        with self._acting():
-            delete_expired_copies(self._grounds, self._shelf, self.home)
-            return submit(self._grounds, self._shelf, new_submission, moment, over)
+        with self._locked():
+            delete_expired_copies(self._record_roots, self._contents_store, self.home)
+            return submit(self._record_roots, self._contents_store, new_submission, moment, over)
 
     def hand_in_each(
         self, parts: Sequence[NewSubmission], moment: datetime, *, over: Sequence[str] = ()
     ) -> list[Outcome]:
-        """Keep several parts as submissions of their own, and return what became of each."""
-        with self._acting():
-            delete_expired_copies(self._grounds, self._shelf, self.home)
-            return submit_each(self._grounds, self._shelf, parts, moment, over)
+        """Submit each part separately, and return the outcome of each."""
+        with self._locked():
+            delete_expired_copies(self._record_roots, self._contents_store, self.home)
+            return submit_each(self._record_roots, self._contents_store, parts, moment, over)
 
     def submissions(self) -> list[Submission]:
-        """Return what was handed in, newest first: waiting ones, then the last fifty that are done."""
-        self._grounds.refresh()
-        main_repository = self._grounds.main_repository
-        waiting = list_waiting(main_repository, self._shelf)
-        return [standing.submission for standing in (*waiting, *list_finished(main_repository))]
+        """Return the waiting submissions, then the last fifty finished ones, each newest first."""
+        self._record_roots.refresh()
+        main_repository = self._record_roots.main_repository
+        waiting = list_waiting(main_repository, self._contents_store)
+        return [record.submission for record in (*waiting, *list_finished(main_repository))]
 
     def tables_of(self, name: str) -> tuple[tuple[str, bytes | None, bytes], ...]:
-        """Return each table of a submission: its shown path, what stands there today, and what it brings."""
-        self._grounds.refresh()
-        standing = find_submission(self._grounds.main_repository, self._shelf, name)
-        read = self._shelf.read([(standing.number, standing.commit, standing.slip)])
-        return tuple((held.sheet.path, held.now, held.ours) for held in read.get(name, ()))
+        """Return the display path, current content and submitted content of each table of a submission."""
+        self._record_roots.refresh()
+        record = find_submission(self._record_roots.main_repository, self._contents_store, name)
+        tables = self._contents_store.read([(record.number, record.commit, record.slip)])
+        return tuple((table.sheet.path, table.now, table.ours) for table in tables.get(name, ()))
 
     def registers_of(self, name: str) -> dict[str, str]:
-        """Return by shown path the lines that a submission adds to registers, what the landing knows open."""
-        standing = find_submission(self._grounds.main_repository, self._shelf, name)
-        return {sheet.path: sheet.register for sheet in standing.slip.sheets if sheet.register}
+        """Return a submission's register lines by display path; cells that approval fills are empty."""
+        record = find_submission(self._record_roots.main_repository, self._contents_store, name)
+        return {entry.path: entry.register for entry in record.slip.sheets if entry.register}
 
     def reviewers(self) -> list[Reviewer]:
-        """Return who may sign off."""
-        self._grounds.refresh()
+        """Return the county's reviewers."""
+        self._record_roots.refresh()
         return self._reviewers.reviewers()
 
     def enrol(self, role: str, places: Sequence[str], passphrase: str, moment: datetime) -> Reviewer:
-        """Make a key for a reviewer, locked with their passphrase, and list its public half in a commit."""
-        with self._acting():
+        """Create a passphrase-protected key for a reviewer, and commit its public key."""
+        with self._locked():
             return self._reviewers.enrol(role, places, passphrase, moment)
 
     def sign_off(
         self, name: str, reviewer: str, passphrase: str, moment: datetime
     ) -> Submission | tuple[Conflict, ...]:
-        """Land a submission on the main branch by a commit that the reviewer's own key signs."""
-        with self._acting():
-            delete_expired_copies(self._grounds, self._shelf, self.home)
-            return self._landing.sign_off(name, reviewer, passphrase, moment)
+        """Merge a submission into the main branch with a commit that the reviewer signs."""
+        with self._locked():
+            delete_expired_copies(self._record_roots, self._contents_store, self.home)
+            return self._approval.sign_off(name, reviewer, passphrase, moment)
 
     def reject(self, name: str, reviewer: str, passphrase: str, reason: str, moment: datetime) -> Submission:
-        """Return a submission to the clerk with a reason; what it holds is kept."""
-        with self._acting():
-            return self._undoing.reject(name, reviewer, passphrase, reason, moment)
+        """Return a submission to the clerk with a reason; its content is archived."""
+        with self._locked():
+            return self._revert.reject(name, reviewer, passphrase, reason, moment)
 
     def undo(
         self, name: str, role: str, reason: str, moment: datetime, reviewer: str = "", passphrase: str = ""
     ) -> Submission:
-        """Take back a landed submission, which a reviewer signs, or withdraw one that waits."""
-        with self._acting():
-            return self._undoing.undo(name, role, reason, moment, reviewer, passphrase)
+        """Revert an approved submission with a reviewer's signature, or withdraw a waiting one."""
+        with self._locked():
+            return self._revert.undo(name, role, reason, moment, reviewer, passphrase)
 
     def add_posting(
         self, name: str, posting: Posting, reviewer: str, passphrase: str, moment: datetime
     ) -> None:
-        """Enter where and how long a landed submission hangs, which is mostly known after it has landed."""
-        with self._acting():
+        """Record where and when a submission was posted, which is usually known only after approval."""
+        with self._locked():
             self._postings.add(name, posting, reviewer, passphrase, moment)
 
     def unposted(self) -> frozenset[str]:
-        """Return the shown paths of what is public and whose register does not say yet where it hangs."""
-        self._grounds.refresh()
+        """Return the display paths of approved tables that have no posting date yet."""
+        self._record_roots.refresh()
         return self._postings.unposted()
 
     def push(self) -> str:
-        """Send the main branch and the waiting submissions on, and return in words what was sent."""
-        with self._acting():
-            return self._carrying.push()
+        """Push the main branch and the waiting submissions, and return a message for the user."""
+        with self._locked():
+            return self._sync.push()
 
     def unsent(self) -> frozenset[str] | None:
         """Return the commits that were not sent yet; None where there is nowhere to send them."""
-        self._grounds.refresh()
-        return self._carrying.unsent()
+        self._record_roots.refresh()
+        return self._sync.unsent()
 
     def unpublished(self) -> str:
-        """Return why the server did not publish what was sent last, "" where it did."""
-        return self._carrying.unpublished()
+        """Return why the server did not publish the last push, or "" if it did."""
+        return self._sync.unpublished()
 
     def bundle(self, folder: Path, today: date) -> tuple[Path, ...]:
-        """Write what the far side does not have yet as git bundles to carry, and return where."""
-        with self._acting():
-            return self._carrying.bundle(folder, today)
+        """Write the commits that the remote lacks as git bundles, and return their paths."""
+        with self._locked():
+            return self._sync.bundle(folder, today)
 
     def receive(self, bundle: Path) -> str:
-        """Take in a bundle that was carried here, and return in words what it held."""
-        with self._acting():
-            return self._carrying.receive(bundle)
+        """Import a bundle, and return a message about its contents."""
+        with self._locked():
+            return self._sync.receive(bundle)
 
 
 def delete_expired_copies(record_roots: RecordRoots, shelf: SubmissionContents, home: Path) -> None:
-    """Drop what is kept at home of lists that landed in folders without git and were dropped there since.
+    """Delete the copies in ``home`` of approved lists that have expired in a root without git.
 
-    There the list itself is the only copy that git does not keep: when its display is over and
-    ``cunwu privacy expire`` takes it away, the copies for taking it back go too.
+    These copies exist only to allow a revert, and must not outlive the list that ``cunwu
+    privacy expire`` removes.
     """
-    plain = [record_root for record_root in record_roots.all() if record_root.repository is None]
-    kept = home / "held"
-    if not plain or not kept.is_dir():
+    unversioned = [record_root for record_root in record_roots.all() if record_root.repository is None]
+    copies = home / "held"
+    if not unversioned or not copies.is_dir():
         return
-    for folder in sorted(kept.iterdir()):
+    for folder in sorted(copies.iterdir()):
         names = [path.relative_to(folder / "new") for path in (folder / "new").rglob("*") if path.is_file()]
-        if any((record_root.folder / name).exists() for record_root in plain for name in names):
+        if any((record_root.folder / name).exists() for record_root in unversioned for name in names):
             continue
         try:
-            standing = find_submission(record_roots.main_repository, shelf, f"{BRANCH}{folder.name}")
+            record = find_submission(record_roots.main_repository, shelf, f"{BRANCH}{folder.name}")
         except GitRefusedError:
             continue
-        if standing.submission.state is SubmissionStatus.LANDED:
+        if record.submission.state is SubmissionStatus.LANDED:
             shutil.rmtree(folder)

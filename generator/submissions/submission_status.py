@@ -1,4 +1,4 @@
-"""Submission status: how every submission stands, read from git alone."""
+"""Reads the status of every submission from git."""
 
 from __future__ import annotations
 
@@ -26,7 +26,10 @@ _SHOWN = 50
 
 @dataclass(frozen=True, slots=True)
 class SubmissionRecord:
-    """A submission with its commit in the carrier: the one handed in, or the one by which it landed."""
+    """A submission with its parsed message (``slip``) and its commit in the main repository.
+
+    The commit is the submitted one or, after approval, the merge.
+    """
 
     submission: Submission
     commit: str
@@ -34,103 +37,109 @@ class SubmissionRecord:
 
     @property
     def number(self) -> str:
-        """Return its name, that of its branch."""
+        """Return the submission's name, which is that of its branch."""
         return self.submission.name
 
 
 def list_waiting(repository: Repository, shelf: SubmissionContents) -> list[SubmissionRecord]:
-    """Return what waits for a second person, newest first; STALE where it can no longer simply land."""
+    """Return the submissions that await review, newest first; conflicting or replaced ones are STALE."""
     refs = (f"--no-merged={repository.branch()}", "--sort=-committerdate", f"{WAITING}{BRANCH}")
-    notes = [(note.ref.removeprefix(WAITING), note) for note in list_ref_commits(repository.top, *refs)]
-    slips = {number: parse_message(note.text) for number, note in notes}
-    gone_over = {name for slip in slips.values() for name in slip.instead}
-    held = shelf.read((number, note.commit, slips[number]) for number, note in notes)
-    found = []
-    for number, note in notes:
-        slip = slips[number]
-        if not slip.sheets:
+    commits = [
+        (logged.ref.removeprefix(WAITING), logged) for logged in list_ref_commits(repository.top, *refs)
+    ]
+    messages = {number: parse_message(logged.text) for number, logged in commits}
+    replaced = {name for message in messages.values() for name in message.instead}
+    tables = shelf.read((number, logged.commit, messages[number]) for number, logged in commits)
+    records = []
+    for number, logged in commits:
+        message = messages[number]
+        if not message.sheets:
             continue
-        is_stale = number in gone_over or any(table.has_moved for table in held.get(number, ()))
+        is_stale = number in replaced or any(table.has_moved for table in tables.get(number, ()))
         state = SubmissionStatus.STALE if is_stale else SubmissionStatus.WAITING
-        found.append(_submission_record(number, note, slip, state, note.commit))
-    return found
+        records.append(_submission_record(number, logged, message, state, logged.commit))
+    return records
 
 
 def list_finished(repository: Repository) -> Iterator[SubmissionRecord]:
-    """Yield the last submissions that landed, were undone, returned or withdrawn, newest first."""
+    """Yield the latest approved, reverted, rejected and withdrawn submissions, newest first."""
     grep = f"--grep={NUMBER}: {BRANCH}"
-    notes = list_notes(repository.top, "-F", grep, "-n", str(3 * _SHOWN), "HEAD")
-    found = list(_landed(notes))
-    for kind, said in (("returned", RETURNED), ("withdrawn", WITHDRAWN)):
+    commits = list_notes(repository.top, "-F", grep, "-n", str(3 * _SHOWN), "HEAD")
+    records = list(_approved(commits))
+    for kind, reason_trailer in (("returned", RETURNED), ("withdrawn", WITHDRAWN)):
         refs = (f"--count={_SHOWN}", "--sort=-committerdate", f"{DONE}{kind}/")
-        for note in list_ref_commits(repository.top, *refs):
-            slip = parse_message(note.text)
-            number = BRANCH + note.ref.removeprefix(f"{DONE}{kind}/")
-            if slip.sheets and note.parents:
+        for logged in list_ref_commits(repository.top, *refs):
+            message = parse_message(logged.text)
+            number = BRANCH + logged.ref.removeprefix(f"{DONE}{kind}/")
+            if message.sheets and logged.parents:
                 state = SubmissionStatus.RETURNED if kind == "returned" else SubmissionStatus.UNDONE
-                found.append(_submission_record(number, note, slip, state, note.parents[0], slip.get(said)))
-    found.sort(key=lambda standing: standing.submission.moment, reverse=True)
-    yield from found[:_SHOWN]
+                records.append(
+                    _submission_record(
+                        number, logged, message, state, logged.parents[0], message.get(reason_trailer)
+                    )
+                )
+    records.sort(key=lambda record: record.submission.moment, reverse=True)
+    yield from records[:_SHOWN]
 
 
 def find_submission(repository: Repository, shelf: SubmissionContents, number: str) -> SubmissionRecord:
-    """Return the submission called ``number``; Refused where there is none."""
-    for standing in list_waiting(repository, shelf):
-        if standing.number == number:
-            return standing
-    for standing in list_finished(repository):
-        if standing.number == number:
-            return standing
+    """Return the submission called ``number``; raises GitRefusedError if there is none."""
+    for record in list_waiting(repository, shelf):
+        if record.number == number:
+            return record
+    for record in list_finished(repository):
+        if record.number == number:
+            return record
     grep = f"--grep={NUMBER}: {number}"
-    notes = list_notes(repository.top, "-F", grep, "-n", "9", "HEAD")
-    for standing in _landed(note for note in notes if number in parse_message(note.text).get(NUMBER)):
-        if standing.number == number:
-            return standing
+    commits = list_notes(repository.top, "-F", grep, "-n", "9", "HEAD")
+    for record in _approved(logged for logged in commits if number in parse_message(logged.text).get(NUMBER)):
+        if record.number == number:
+            return record
     raise GitRefusedError(_("没有编号为「{number}」的提交").format(number=number))
 
 
-def _landed(notes: Iterator[CommitMessage]) -> Iterator[SubmissionRecord]:
-    undone: dict[str, tuple[CommitMessage, SubmissionMessage]] = {}
-    landed: dict[str, tuple[CommitMessage, SubmissionMessage]] = {}
-    for note in notes:
-        slip = parse_message(note.text)
-        number = slip.get(NUMBER)
-        if not slip.sheets or not number.startswith(BRANCH):
+def _approved(commits: Iterator[CommitMessage]) -> Iterator[SubmissionRecord]:
+    reverted: dict[str, tuple[CommitMessage, SubmissionMessage]] = {}
+    approved: dict[str, tuple[CommitMessage, SubmissionMessage]] = {}
+    for logged in commits:
+        message = parse_message(logged.text)
+        number = message.get(NUMBER)
+        if not message.sheets or not number.startswith(BRANCH):
             continue
-        if slip.get(WITHDRAWN):
-            undone.setdefault(number, (note, slip))
-        elif len(note.parents) == 2 and slip.get(REVIEWED):
-            landed.setdefault(number, (note, slip))
-    for number, (note, slip) in landed.items():
-        if number not in undone:
-            yield _submission_record(number, note, slip, SubmissionStatus.LANDED, note.commit)
+        if message.get(WITHDRAWN):
+            reverted.setdefault(number, (logged, message))
+        elif len(logged.parents) == 2 and message.get(REVIEWED):
+            approved.setdefault(number, (logged, message))
+    for number, (logged, message) in approved.items():
+        if number not in reverted:
+            yield _submission_record(number, logged, message, SubmissionStatus.LANDED, logged.commit)
             continue
-        back, said = undone[number]
-        standing = _submission_record(
-            number, note, slip, SubmissionStatus.UNDONE, note.commit, said.get(WITHDRAWN)
+        revert, revert_message = reverted[number]
+        record = _submission_record(
+            number, logged, message, SubmissionStatus.UNDONE, logged.commit, revert_message.get(WITHDRAWN)
         )
-        yield replace(standing, submission=replace(standing.submission, moment=back.moment))
+        yield replace(record, submission=replace(record.submission, moment=revert.moment))
 
 
 def _submission_record(
     number: str,
-    note: CommitMessage,
-    slip: SubmissionMessage,
+    logged: CommitMessage,
+    message: SubmissionMessage,
     state: SubmissionStatus,
     commit: str,
     answer: str = "",
 ) -> SubmissionRecord:
-    is_landed = len(note.parents) == 2
+    is_approved = len(logged.parents) == 2
     submission = Submission(
         name=number,
-        titles=slip.titles,
-        paths=slip.paths,
-        role=slip.get(PREPARED),
-        reason=slip.get(REASON),
-        moment=note.moment,
+        titles=message.titles,
+        paths=message.paths,
+        role=message.get(PREPARED),
+        reason=message.get(REASON),
+        moment=logged.moment,
         state=state,
-        reviewer=slip.reviewer[0],
-        commit=note.commit if is_landed else "",
+        reviewer=message.reviewer[0],
+        commit=logged.commit if is_approved else "",
         answer=answer,
     )
-    return SubmissionRecord(submission, commit, slip)
+    return SubmissionRecord(submission, commit, message)

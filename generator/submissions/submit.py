@@ -1,10 +1,10 @@
-"""Submit: what a clerk brings becomes a commit on a branch of its own, and waits."""
+"""Commits a clerk's tables on a branch of their own, where they wait for review."""
 
 from __future__ import annotations
 
 import hashlib
 from collections.abc import Collection, Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime
 from pathlib import Path
 
@@ -32,24 +32,24 @@ from generator.submissions.submission_message import (
 )
 from generator.submissions.submission_status import SubmissionRecord, list_waiting
 
-_LATER = ("次", "审核", "审核日")
+_FILLED_AT_APPROVAL = ("次", "审核", "审核日")
 
 
 @dataclass(frozen=True, slots=True)
 class _IncomingTable:
-    """A table with its place, and what stands there: committed, and in the folder."""
+    """A submitted table with its location and its current content, both committed and on disk."""
 
     table: SubmittedTable
-    spot: TableLocation
+    location: TableLocation
     record_root: RecordRoot
-    sheet: SubmittedTableEntry
+    entry: SubmittedTableEntry
     committed: bytes | None
-    lying: bytes | None
-    is_unclean: bool
+    on_disk: bytes | None
+    is_dirty: bool
 
     @property
     def name(self) -> str:
-        return self.record_root.name(self.spot.path)
+        return self.record_root.name(self.location.path)
 
 
 Outcome = Submission | tuple[Conflict, ...] | GitRefusedError
@@ -62,7 +62,7 @@ def submit(
     moment: datetime,
     over: Collection[str],
 ) -> Submission | tuple[Conflict, ...]:
-    """Keep what is handed in as a commit of its own branch, or return what it clashes with."""
+    """Commit a submission on a branch of its own, or return its conflicts."""
     (outcome,) = submit_each(record_roots, shelf, [new_submission], moment, over)
     if isinstance(outcome, GitRefusedError):
         raise outcome
@@ -76,9 +76,9 @@ def submit_each(
     moment: datetime,
     over: Collection[str],
 ) -> list[Outcome]:
-    """Return what became of each part: kept, clashing, or refused; one that is refused holds up no other.
+    """Submit each part and return its outcome; a refused part does not block the others.
 
-    What stands and what waits is read once for all of them.
+    The current files and the waiting submissions are read once for all parts.
     """
     main_repository = record_roots.main_repository
     main_repository.branch()
@@ -86,214 +86,210 @@ def submit_each(
     if not all(part.tables for part in parts):
         raise GitRefusedError(_("没有要提交的表"))
     tables = [(table, role) for part, role in zip(parts, roles, strict=True) for table in part.tables]
-    brought = {one.table.path: one for one in _incoming_tables(record_roots, tables)}
-    paths = {one.sheet.path for one in brought.values()}
-    standings = [one for one in list_waiting(main_repository, shelf) if paths & set(one.slip.paths)]
-    held = shelf.read((one.number, one.commit, one.slip) for one in standings)
-    waiting = [(one, held.get(one.number, [])) for one in standings]
+    incoming = {new.table.path: new for new in _incoming_tables(record_roots, tables)}
+    paths = {new.entry.path for new in incoming.values()}
+    overlapping = [other for other in list_waiting(main_repository, shelf) if paths & set(other.slip.paths)]
+    their_tables = shelf.read((other.number, other.commit, other.slip) for other in overlapping)
+    waiting = [(other, their_tables.get(other.number, [])) for other in overlapping]
     outcomes: list[str | tuple[Conflict, ...] | GitRefusedError] = []
     for part, role in zip(parts, roles, strict=True):
-        own = sorted((brought[table.path] for table in part.tables), key=lambda one: one.sheet.path)
+        part_tables = sorted((incoming[table.path] for table in part.tables), key=lambda new: new.entry.path)
         try:
             outcomes.append(
-                _submit(record_roots, shelf, part, own, waiting, CommitAuthor(role, moment), over)
+                _submit(record_roots, shelf, part, part_tables, waiting, CommitAuthor(role, moment), over)
             )
         except GitRefusedError as refused:
             outcomes.append(refused)
-    kept = {one.number: one.submission for one in list_waiting(main_repository, shelf)}
-    return [kept[outcome] if isinstance(outcome, str) else outcome for outcome in outcomes]
+    submissions = {record.number: record.submission for record in list_waiting(main_repository, shelf)}
+    return [submissions[outcome] if isinstance(outcome, str) else outcome for outcome in outcomes]
 
 
 def _submit(
     record_roots: RecordRoots,
-    shelf: SubmissionContents,
+    contents_store: SubmissionContents,
     new_submission: NewSubmission,
-    brought: Sequence[_IncomingTable],
+    incoming: Sequence[_IncomingTable],
     waiting: Sequence[tuple[SubmissionRecord, Sequence[SubmittedVersions]]],
-    maker: CommitAuthor,
+    author: CommitAuthor,
     over: Collection[str],
 ) -> str | tuple[Conflict, ...]:
-    """Return the name under which one part is kept, or what it clashes with."""
+    """Submit one part and return its name, or return its conflicts."""
     reason = reason_of(new_submission.reason)
-    paths = {one.sheet.path for one in brought}
-    waiting = [(standing, tables) for standing, tables in waiting if paths & set(standing.slip.paths)]
-    _refuse_same(brought, [tables for _standing, tables in waiting])
-    clashes = list(_clashes(brought, record_roots.main_repository))
-    instead = []
-    for standing, tables in waiting:
-        own = {held.sheet.path: held for held in tables}
-        met = [(one, own[one.sheet.path]) for one in brought if one.sheet.path in own]
-        differ = [(one, held) for one, held in met if held.ours != one.table.content]
-        clashes += [_over(one, held, standing.submission.role) for one, held in differ]
-        if met:
-            instead.append(standing.number)
-    open_clashes = tuple(clash for clash in clashes if clash.path not in over)
-    if open_clashes:
-        return open_clashes
-    sheets = [one.sheet for one in brought]
-    said = {PREPARED: maker.role, REASON: reason}
-    text = format_message(message_subject(_("待审核"), sheets), sheets, said, instead)
-    beside = _beside(record_roots, new_submission.beside)
-    files = {one.sheet.path: one.table.content for one in brought}
-    reject_personal_data(record_roots, files | beside, text, maker.moment.date())
-    return _keep(record_roots, shelf, brought, beside, text, maker)
+    paths = {new.entry.path for new in incoming}
+    waiting = [(record, tables) for record, tables in waiting if paths & set(record.slip.paths)]
+    _refuse_same(incoming, [tables for _record, tables in waiting])
+    conflicts = list(_conflicts(incoming))
+    replaced = []
+    for record, tables in waiting:
+        by_path = {theirs.sheet.path: theirs for theirs in tables}
+        shared = [(new, by_path[new.entry.path]) for new in incoming if new.entry.path in by_path]
+        differ = [(new, theirs) for new, theirs in shared if theirs.ours != new.table.content]
+        conflicts += [_conflict(new, theirs.ours, record.submission.role) for new, theirs in differ]
+        if shared:
+            replaced.append(record.number)
+    unresolved = tuple(conflict for conflict in conflicts if conflict.path not in over)
+    if unresolved:
+        return unresolved
+    entries = [new.entry for new in incoming]
+    trailers = {PREPARED: author.role, REASON: reason}
+    text = format_message(message_subject(_("待审核"), entries), entries, trailers, replaced)
+    mappings = _mapping_files(record_roots, new_submission.beside)
+    files = {new.entry.path: new.table.content for new in incoming}
+    reject_personal_data(record_roots, files | mappings, text, author.moment.date())
+    return _create_branches(record_roots, contents_store, incoming, mappings, text, author)
 
 
 def _incoming_tables(
     record_roots: RecordRoots, tables: Sequence[tuple[SubmittedTable, str]]
 ) -> list[_IncomingTable]:
-    found: list[_IncomingTable] = []
+    incoming: list[_IncomingTable] = []
     main_repository = record_roots.main_repository
     for table, role in tables:
         path = record_roots.real(table.path)
-        spot = record_roots.spot(record_roots.shown(path))
-        if (spot.folder, spot.item.name, spot.stem) != (table.village.folder, table.item, table.stem):
+        location = record_roots.spot(record_roots.shown(path))
+        if (location.folder, location.item.name, location.stem) != (
+            table.village.folder,
+            table.item,
+            table.stem,
+        ):
             raise GitRefusedError(
                 _("「{path}」不是这个村这一项这一期的位置").format(path=record_roots.shown(path))
             )
-        if any(one.spot.path == spot.path for one in found):
+        if any(new.location.path == location.path for new in incoming):
             raise GitRefusedError(_("同一期的表有两份：{path}").format(path=record_roots.shown(path)))
         record_root = record_roots.of(path)
         is_apart = record_root.repository is None or record_root.repository.top != main_repository.top
-        period, slug = read_stem(spot.stem)
-        title = f"{table.village.name} {spot.item.schemes.get(slug, spot.item.title)} {period.text}"
-        line = _line(record_roots, table, spot, role) if table.register else ""
-        sheet = SubmittedTableEntry(record_roots.shown(path), title, line, is_apart)
-        lying = path.read_bytes() if path.is_file() else None
-        if sheet.is_nil and lying is not None:
+        period, slug = read_stem(location.stem)
+        title = f"{table.village.name} {location.item.schemes.get(slug, location.item.title)} {period.text}"
+        line = _register_line(record_roots, table, location, role) if table.register else ""
+        entry = SubmittedTableEntry(record_roots.shown(path), title, line, is_apart)
+        on_disk = path.read_bytes() if path.is_file() else None
+        if entry.is_nil and on_disk is not None:
             raise GitRefusedError(_("{title}已经公开了内容，不能登记为「本期无」").format(title=title))
-        found.append(_IncomingTable(table, spot, record_root, sheet, lying, lying, False))
-    return _with_committed(found)
+        incoming.append(_IncomingTable(table, location, record_root, entry, on_disk, on_disk, False))
+    return _with_committed(incoming)
 
 
-def _with_committed(brought: list[_IncomingTable]) -> list[_IncomingTable]:
-    found = {one.sheet.path: one for one in brought}
-    for record_root in {one.record_root.folder: one.record_root for one in brought}.values():
+def _with_committed(incoming: list[_IncomingTable]) -> list[_IncomingTable]:
+    by_path = {new.entry.path: new for new in incoming}
+    for record_root in {new.record_root.folder: new.record_root for new in incoming}.values():
         if record_root.repository is None:
             continue
         record_root.repository.branch()
-        own = [one for one in brought if one.record_root.folder == record_root.folder]
-        contents = record_root.repository.read([f"HEAD:{one.name}" for one in own])
-        dirty_paths = set(record_root.repository.dirty_paths([one.name for one in own]))
-        for one, content in zip(own, contents, strict=True):
-            found[one.sheet.path] = _IncomingTable(
-                one.table, one.spot, one.record_root, one.sheet, content, one.lying, one.name in dirty_paths
-            )
-    return sorted(found.values(), key=lambda one: one.sheet.path)
+        in_root = [new for new in incoming if new.record_root.folder == record_root.folder]
+        contents = record_root.repository.read([f"HEAD:{new.name}" for new in in_root])
+        dirty_paths = set(record_root.repository.dirty_paths([new.name for new in in_root]))
+        for new, content in zip(in_root, contents, strict=True):
+            by_path[new.entry.path] = replace(new, committed=content, is_dirty=new.name in dirty_paths)
+    return sorted(by_path.values(), key=lambda new: new.entry.path)
 
 
-def _line(record_roots: RecordRoots, table: SubmittedTable, spot: TableLocation, role: str) -> str:
-    """Return the register's line, what only the landing knows left open."""
+def _register_line(
+    record_roots: RecordRoots, table: SubmittedTable, location: TableLocation, role: str
+) -> str:
+    """Return the register line, leaving empty the cells that approval fills."""
     columns = [column.name for column in record_roots.open().catalogue.register.schema.columns_of(())]
     unknown = [name for name in table.register if name not in columns]
     if unknown:
         raise GitRefusedError(_("公开登记簿没有「{name}」这一列").format(name=unknown[0]))
-    cells: dict[str, str] = {"项目": spot.item.title, "期间": spot.stem, "编制": role}
+    cells: dict[str, str] = {"项目": location.item.title, "期间": location.stem, "编制": role}
     cells |= {
         name: validate_line(text, f"「{name}」") for name, text in table.register.items() if text.strip()
     }
-    cells |= dict.fromkeys(_LATER, "")
+    cells |= dict.fromkeys(_FILLED_AT_APPROVAL, "")
     return csv_line([cells.get(name, "") for name in columns])
 
 
-def _refuse_same(brought: Sequence[_IncomingTable], waiting: Sequence[Sequence[SubmittedVersions]]) -> None:
-    ours = {one.sheet.path: (one.table.content, one.sheet.register) for one in brought}
+def _refuse_same(incoming: Sequence[_IncomingTable], waiting: Sequence[Sequence[SubmittedVersions]]) -> None:
+    ours = {new.entry.path: (new.table.content, new.entry.register) for new in incoming}
     for tables in waiting:
-        theirs = {held.sheet.path: (held.ours, held.sheet.register) for held in tables}
+        theirs = {table.sheet.path: (table.ours, table.sheet.register) for table in tables}
         if all(theirs.get(path) == given for path, given in ours.items()):
             raise GitRefusedError(_("同样的内容已经提交过，正在等待审核，不用再交"))
-    if all(one.committed == one.table.content and not one.sheet.register for one in brought):
+    if all(new.committed == new.table.content and not new.entry.register for new in incoming):
         raise GitRefusedError(_("和已经公开的内容完全一样，没有要提交的"))
 
 
-def _clashes(brought: Sequence[_IncomingTable], main_repository: Repository) -> Iterator[Conflict]:
-    for one in brought:
-        ours, seen = one.table.content, one.table.seen
-        standing = one.lying if one.is_unclean else one.committed
-        # Of a clean file git may write other line ends into the folder than it keeps.
-        known = {_sha(one.committed)} | (set() if one.is_unclean else {_sha(one.lying)})
-        if one.is_unclean and standing != ours:
-            yield _clash(one, standing, _("这台电脑上还没有提交的改动"))
-        elif seen not in known and one.committed != ours:
-            yield _clash(one, one.committed, _last_role(one))
+def _conflicts(incoming: Sequence[_IncomingTable]) -> Iterator[Conflict]:
+    for new in incoming:
+        ours, seen = new.table.content, new.table.seen
+        current = new.on_disk if new.is_dirty else new.committed
+        # An unchanged file may have other line ends on disk than in git.
+        digests = {_sha(new.committed)} | (set() if new.is_dirty else {_sha(new.on_disk)})
+        if new.is_dirty and current != ours:
+            yield _conflict(new, current, _("这台电脑上还没有提交的改动"))
+        elif seen not in digests and new.committed != ours:
+            yield _conflict(new, new.committed, last_role(new.record_root, new.name))
 
 
-def _clash(one: _IncomingTable, theirs: bytes | None, who: str) -> Conflict:
-    ours = one.table.content
-    return Conflict(one.sheet.path, one.sheet.title, who, theirs, ours, differing(one.spot, theirs, ours))
-
-
-def _over(one: _IncomingTable, held: SubmittedVersions, who: str) -> Conflict:
-    return _clash(one, held.ours, who)
+def _conflict(new: _IncomingTable, theirs: bytes | None, who: str) -> Conflict:
+    ours = new.table.content
+    return Conflict(new.entry.path, new.entry.title, who, theirs, ours, differing(new.location, theirs, ours))
 
 
 def last_role(record_root: RecordRoot, name: str) -> str:
-    """Return the role of who last changed a file, "" where that was no desk: a person is not named."""
+    """Return the role that last changed a file; "" outside the web app, where authors are real names."""
     if record_root.repository is None:
         return ""
-    for note in list_notes(record_root.repository.top, "-n", "1", "HEAD", "--", f":(top,literal){name}"):
-        return note.author if note.email.endswith("@desk.invalid") else ""
+    for logged in list_notes(record_root.repository.top, "-n", "1", "HEAD", "--", f":(top,literal){name}"):
+        return logged.author if logged.email.endswith("@desk.invalid") else ""
     return ""
-
-
-def _last_role(one: _IncomingTable) -> str:
-    return last_role(one.record_root, one.name)
 
 
 def _sha(content: bytes | None) -> str:
     return "" if content is None else hashlib.sha256(content).hexdigest()
 
 
-def _beside(record_roots: RecordRoots, files: Mapping[Path, bytes]) -> dict[str, bytes]:
-    found = {}
+def _mapping_files(record_roots: RecordRoots, files: Mapping[Path, bytes]) -> dict[str, bytes]:
+    mappings = {}
     for given, content in files.items():
         path = record_roots.real(given)
         if not record_roots.is_mapping(path):
             raise GitRefusedError(_("「{path}」不能随表提交").format(path=path.name))
-        found[record_roots.shown(path)] = content
-    return found
+        mappings[record_roots.shown(path)] = content
+    return mappings
 
 
-def _keep(
+def _create_branches(
     record_roots: RecordRoots,
-    shelf: SubmissionContents,
-    brought: Sequence[_IncomingTable],
-    beside: Mapping[str, bytes],
+    contents_store: SubmissionContents,
+    incoming: Sequence[_IncomingTable],
+    mappings: Mapping[str, bytes],
     text: str,
-    maker: CommitAuthor,
+    author: CommitAuthor,
 ) -> str:
-    """Commit in every ground that is touched, the slip's own last, and return the name of the branches."""
+    """Commit in every affected record root, the main repository last, and return the branch name."""
     main_repository = record_roots.main_repository
     files: dict[Path, dict[str, bytes]] = {}
-    for one in brought:
-        if not one.sheet.is_nil:
-            files.setdefault(one.record_root.folder, {})[one.name] = one.table.content
-    for shown, content in beside.items():
+    for new in incoming:
+        if not new.entry.is_nil:
+            files.setdefault(new.record_root.folder, {})[new.name] = new.table.content
+    for shown, content in mappings.items():
         record_root = record_roots.of(record_roots.root / shown)
         files.setdefault(record_root.folder, {})[record_root.name(record_roots.root / shown)] = content
-    commit = _commit(main_repository, files.get(main_repository.top, {}), text, maker)
-    first = brought[0].table
-    number = f"{BRANCH}{first.village.slug}-{first.item}-{maker.moment:%Y-%m-%d}-{commit[:7]}"
+    commit = _commit(main_repository, files.get(main_repository.top, {}), text, author)
+    first = incoming[0].table
+    number = f"{BRANCH}{first.village.slug}-{first.item}-{author.moment:%Y-%m-%d}-{commit[:7]}"
     for record_root in record_roots.all():
         if record_root.folder == main_repository.top or record_root.folder not in files:
             continue
         if record_root.repository is None:
-            for one in brought:
-                if one.record_root.folder == record_root.folder:
-                    shelf.keep(number, one.name, one.lying, one.table.content)
+            for new in incoming:
+                if new.record_root.folder == record_root.folder:
+                    contents_store.keep(number, new.name, new.on_disk, new.table.content)
             continue
-        own = _commit(record_root.repository, files[record_root.folder], text, maker)
-        _create(record_root.repository, number, own)
-    _create(main_repository, number, commit)
+        root_commit = _commit(record_root.repository, files[record_root.folder], text, author)
+        _create_branch(record_root.repository, number, root_commit)
+    _create_branch(main_repository, number, commit)
     return number
 
 
-def _commit(repository: Repository, files: Mapping[str, bytes], text: str, maker: CommitAuthor) -> str:
+def _commit(repository: Repository, files: Mapping[str, bytes], text: str, author: CommitAuthor) -> str:
     tip = repository.tip("HEAD")
-    return repository.commit(tip, files, text, maker, parents=(tip,))
+    return repository.commit(tip, files, text, author, parents=(tip,))
 
 
-def _create(repository: Repository, number: str, commit: str) -> None:
+def _create_branch(repository: Repository, number: str, commit: str) -> None:
     ref = f"{WAITING}{number}"
     if not repository.move([(ref, commit, "")], number) and repository.find(ref) != commit:
         raise GitRefusedError(_("没有交上去，另一个程序正在写这个仓库，请稍后再按一次"))

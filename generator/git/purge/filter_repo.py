@@ -1,7 +1,7 @@
-"""Filter repo: rewrites the history of the repository in which it is started.
+"""Rewrites a repository's history with git-filter-repo.
 
-It runs as a process of its own, since git-filter-repo works in the current folder and writes where it likes;
-what is to be removed comes in through a pipe, so that it stands in no command line, variable or file.
+It runs in a separate process, since git-filter-repo works in the current folder and writes where it likes.
+The values to remove arrive through a pipe, so they appear in no command line, variable or file.
 """
 
 from __future__ import annotations
@@ -19,7 +19,7 @@ from generator.messages import _
 from generator.model.finding import SetupError
 
 _OPTIONS = ("--force", "--partial", "--quiet", "--prune-empty", "never", "--prune-degenerate", "never")
-_NOTES = "filter-repo"
+_STATE_FOLDER = "filter-repo"
 
 
 def rewrite(root: Path, spellings: ValuePatterns, files: tuple[str, ...]) -> dict[str, str]:
@@ -27,21 +27,21 @@ def rewrite(root: Path, spellings: ValuePatterns, files: tuple[str, ...]) -> dic
 
     The values are replaced in texts, names and messages; ``files``, or all below a folder, are dropped.
     """
-    order = json.dumps({"values": spellings.values, "files": files})
+    request = json.dumps({"values": spellings.values, "files": files})
     # -P: nothing of the repository itself is ever imported.
     command = [sys.executable, "-P", "-m", "generator.git.purge.filter_repo"]
-    notes = Path(git_output(root, "rev-parse", "--absolute-git-dir") or root) / _NOTES
+    state_folder = Path(git_output(root, "rev-parse", "--absolute-git-dir") or root) / _STATE_FOLDER
     try:
-        # What an earlier run left would make it ask whether to go on from there.
-        _remove(notes)
-        done = run_program(command, content=order.encode(), folder=root)
-        if done.returncode:
-            problem = spellings.removed_from_text(done.stderr.decode("utf-8", "replace").strip())
+        # With an earlier run's files present, git-filter-repo would ask whether to continue that run.
+        _remove(state_folder)
+        result = run_program(command, content=request.encode(), folder=root)
+        if result.returncode:
+            problem = spellings.removed_from_text(result.stderr.decode("utf-8", "replace").strip())
             raise SetupError(_("git-filter-repo 出错：{problem}").format(problem=problem))
-        lines = (notes / "commit-map").read_text(encoding="ascii").split("\n")[1:]
+        lines = (state_folder / "commit-map").read_text(encoding="ascii").split("\n")[1:]
         return dict(line.split() for line in lines if line)
     finally:
-        _remove(notes)
+        _remove(state_folder)
 
 
 def _remove(folder: Path) -> None:
@@ -80,21 +80,21 @@ class _Names:
         return new.encode("utf-8", "surrogateescape")
 
 
-def _filter(spellings: ValuePatterns, files: tuple[str, ...]) -> None:
+def _filter(patterns: ValuePatterns, files: tuple[str, ...]) -> None:
     import git_filter_repo  # type: ignore[import-untyped]
 
     def tweak(blob: Any, _metadata: Any) -> None:
         if is_text(blob.data):
-            blob.data = spellings.removed_from(blob.data)
+            blob.data = patterns.removed_from(blob.data)
 
     options = git_filter_repo.FilteringOptions.parse_args(list(_OPTIONS))
-    names = _Names(spellings, files)
+    names = _Names(patterns, files)
     git_filter_repo.RepoFilter(
         options,
         filename_callback=names.new,
-        message_callback=spellings.removed_from,
-        name_callback=spellings.removed_from,
-        email_callback=spellings.removed_from,
+        message_callback=patterns.removed_from,
+        name_callback=patterns.removed_from,
+        email_callback=patterns.removed_from,
         blob_callback=tweak,
     ).run()
 

@@ -1,4 +1,4 @@
-"""Find value: where in a repository a value stands, in every object that it holds and in git's own notes."""
+"""Searches all objects of a repository, and git's own files, for leaked values."""
 
 from __future__ import annotations
 
@@ -20,14 +20,14 @@ _SHORT = 7
 
 @dataclass(frozen=True, slots=True)
 class SearchResult:
-    """Where the values stand; no name, place or count repeats one.
+    """Where the values occur; no field repeats a value.
 
-    ``texts`` and ``packed`` are paths with the commits that wrote such a version: in a text words can be
-    replaced, a packed file must go whole. ``files`` are those that were named to go, with their commits.
-    ``missing`` are those of them that never were. ``names`` are paths that bear a value themselves.
-    ``loose`` counts what no branch or tag reaches any more, ``notes`` are git's own files. ``unread`` are
-    packed files of which a part could not be looked into; ``shared`` are other paths at which the content
-    of ``files`` stands too. ``gone`` are the ids of the versions that ``files`` had, save the shared.
+    ``texts`` and ``packed`` map paths to the commits that wrote a value there: a text can be
+    edited, a packed file must be removed. ``files`` are the files requested for removal, with their
+    commits, and ``missing`` those that never existed. ``names`` are paths that contain a value.
+    ``loose`` counts unreachable objects, and ``notes`` are git's own files. ``unread`` are packed
+    files with an unreadable part. ``shared`` are other paths with the same content as ``files``;
+    ``gone`` are the blob ids of ``files`` that are not shared.
     """
 
     texts: Mapping[str, tuple[str, ...]]
@@ -59,14 +59,16 @@ class SearchResult:
 
 
 def survey(root: Path, spellings: ValuePatterns, files: tuple[str, ...], look: Look) -> SearchResult:
-    """Return where the values, and the files at the paths ``files``, stand in the repository at ``root``."""
+    """Return where the values, and the paths ``files``, occur in the repository at ``root``."""
     changes = list_changes(root, _EVERYTHING)
-    known = {change.blob for change in changes}
-    changes += [AddedBlob("", blob, path, False) for blob, path in list_all_blobs(root) if blob not in known]
+    committed_blobs = {change.blob for change in changes}
+    changes += [
+        AddedBlob("", blob, path, False) for blob, path in list_all_blobs(root) if blob not in committed_blobs
+    ]
     paths: dict[str, set[str]] = {}
     for change in changes:
         paths.setdefault(change.blob, set()).add(change.path)
-    found = _search(root, spellings, paths, look)
+    matches = _search(root, spellings, paths, look)
     reachable = frozenset(
         line.partition(" ")[0]
         for line in lines_of_git(root, "rev-list", "--objects", "--all", "--no-object-names")
@@ -74,24 +76,24 @@ def survey(root: Path, spellings: ValuePatterns, files: tuple[str, ...], look: L
     staying = [change for change in changes if not is_below(change.path, files)]
     leaving = [change for change in changes if is_below(change.path, files)]
     shared = {change.blob for change in leaving} & {change.blob for change in staying}
-    shown = spellings.removed_from_text
+    redact = spellings.removed_from_text
     return SearchResult(
-        texts=_by_path(staying, found.texts, shown),
-        packed=_by_path(staying, found.packed, shown),
-        files=_by_path(leaving, frozenset(paths), shown),
-        missing=tuple(shown(f) for f in files if not any(is_below(c.path, (f,)) for c in leaving)),
-        names=tuple(sorted({shown(c.path) for c in staying if spellings.stand_in_text(c.path)})),
-        messages=tuple(sorted(oid[:_SHORT] for oid in found.messages & reachable)),
-        loose=len((found.messages | found.texts | found.packed | found.trees) - reachable),
-        notes=tuple(_notes(root, spellings)),
-        unread=tuple(sorted({shown(change.path) for change in staying if change.blob in found.unread})),
-        shared=tuple(sorted({shown(change.path) for change in staying if change.blob in shared})),
+        texts=_by_path(staying, matches.texts, redact),
+        packed=_by_path(staying, matches.packed, redact),
+        files=_by_path(leaving, frozenset(paths), redact),
+        missing=tuple(redact(f) for f in files if not any(is_below(c.path, (f,)) for c in leaving)),
+        names=tuple(sorted({redact(c.path) for c in staying if spellings.stand_in_text(c.path)})),
+        messages=tuple(sorted(oid[:_SHORT] for oid in matches.messages & reachable)),
+        loose=len((matches.messages | matches.texts | matches.packed | matches.trees) - reachable),
+        notes=tuple(_git_files_with_value(root, spellings)),
+        unread=tuple(sorted({redact(change.path) for change in staying if change.blob in matches.unread})),
+        shared=tuple(sorted({redact(change.path) for change in staying if change.blob in shared})),
         gone=frozenset(change.blob for change in leaving) - shared,
     )
 
 
 @dataclass(slots=True)
-class _Found:
+class _MatchingObjects:
     texts: set[str] = field(default_factory=set)
     packed: set[str] = field(default_factory=set)
     unread: set[str] = field(default_factory=set)
@@ -99,58 +101,65 @@ class _Found:
     trees: set[str] = field(default_factory=set)
 
 
-def _search(root: Path, spellings: ValuePatterns, paths: Mapping[str, set[str]], look: Look) -> _Found:
-    found = _Found()
-    if not spellings.values:
-        return found
+def _search(
+    root: Path, patterns: ValuePatterns, paths: Mapping[str, set[str]], extract_texts: Look
+) -> _MatchingObjects:
+    matches = _MatchingObjects()
+    if not patterns.values:
+        return matches
     for oid, kind, content in list_objects(root):
         if kind != b"blob":
-            if spellings.stand_in(content):
-                (found.trees if kind == b"tree" else found.messages).add(oid)
+            if patterns.stand_in(content):
+                (matches.trees if kind == b"tree" else matches.messages).add(oid)
         elif is_text(content):
-            if spellings.stand_in(content):
-                found.texts.add(oid)
+            if patterns.stand_in(content):
+                matches.texts.add(oid)
         else:
-            _search_packed(oid, content, spellings, sorted(paths.get(oid, {""})), look, found)
-    return found
+            _search_packed(oid, content, patterns, sorted(paths.get(oid, {""})), extract_texts, matches)
+    return matches
 
 
 def _search_packed(
-    oid: str, content: bytes, spellings: ValuePatterns, names: list[str], look: Look, found: _Found
+    oid: str,
+    content: bytes,
+    patterns: ValuePatterns,
+    names: list[str],
+    extract_texts: Look,
+    matches: _MatchingObjects,
 ) -> None:
-    if spellings.stand_in(content):
-        found.packed.add(oid)
-    for text in look(names[0], content):
+    if patterns.stand_in(content):
+        matches.packed.add(oid)
+    for text in extract_texts(names[0], content):
         if text is None:
-            found.unread.add(oid)
-        elif oid not in found.packed and spellings.stand_in_text(text):
-            found.packed.add(oid)
+            matches.unread.add(oid)
+        elif oid not in matches.packed and patterns.stand_in_text(text):
+            matches.packed.add(oid)
 
 
 def list_objects(root: Path) -> Iterator[tuple[str, bytes, bytes]]:
     """Yield id, kind and bytes of every object that the repository stores, reachable or not."""
     with start_git(root, "cat-file", "--batch", "--batch-all-objects", "--unordered", "--buffer") as process:
         assert process.stdout is not None
-        while found := next_object(process.stdout):
-            yield found
+        while git_object := next_object(process.stdout):
+            yield git_object
 
 
 def _by_path(
-    changes: list[AddedBlob], blobs: set[str] | frozenset[str], shown: Callable[[str], str]
+    changes: list[AddedBlob], blobs: set[str] | frozenset[str], redact: Callable[[str], str]
 ) -> dict[str, tuple[str, ...]]:
     commits: dict[str, dict[str, None]] = {}
     for change in changes:
         if change.blob in blobs:
-            found = commits.setdefault(shown(change.path), {})
+            ids = commits.setdefault(redact(change.path), {})
             if change.commit:
-                found[change.commit[:_SHORT]] = None
-    return {path: tuple(found) for path, found in sorted(commits.items())}
+                ids[change.commit[:_SHORT]] = None
+    return {path: tuple(ids) for path, ids in sorted(commits.items())}
 
 
-def _notes(root: Path, spellings: ValuePatterns) -> Iterator[str]:
+def _git_files_with_value(root: Path, patterns: ValuePatterns) -> Iterator[str]:
     """Yield git's own files, other than its objects, that hold a value: logs, drafts, the index."""
     folder = Path(git_output(root, "rev-parse", "--absolute-git-dir") or root)
     objects = folder / "objects"
     for path in sorted(folder.rglob("*")):
-        if path.is_file() and not path.is_relative_to(objects) and spellings.stand_in(path.read_bytes()):
-            yield spellings.removed_from_text(path.relative_to(folder).as_posix())
+        if path.is_file() and not path.is_relative_to(objects) and patterns.stand_in(path.read_bytes()):
+            yield patterns.removed_from_text(path.relative_to(folder).as_posix())

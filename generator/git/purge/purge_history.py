@@ -1,6 +1,4 @@
-"""Purge history: a leaked value, or whole files, taken out of all that a repository holds, and a record of
-it.
-"""
+"""Removes a leaked value, or whole files, from a repository, and commits a record of the purge."""
 
 from __future__ import annotations
 
@@ -13,7 +11,7 @@ from generator.git.purge.filter_repo import rewrite
 from generator.git.purge.find_value import Look, SearchResult, survey
 from generator.git.purge.purge_record import FOLDER, PurgeRecord, write_record
 from generator.git.purge.value_patterns import ValuePatterns
-from generator.git.run_git import git_output, has_git, lines_of_git, run_git
+from generator.git.run_git import git_output, has_git, lines_of_git, must_git, run_git
 from generator.git.ssh_signatures import PURGE, Signer
 from generator.messages import _
 from generator.model.finding import SetupError
@@ -25,12 +23,12 @@ _UNFINISHED = ("MERGE_HEAD", "CHERRY_PICK_HEAD", "REVERT_HEAD", "rebase-merge", 
 
 
 class PurgeRefusedError(Exception):
-    """Something stands in the way of a purge; nothing was changed."""
+    """A purge cannot run; nothing was changed."""
 
 
 @dataclass(frozen=True, slots=True)
 class PurgeRequest:
-    """What is to be removed, and who answers for it: kind, role and reason are what the record says."""
+    """What to remove, and the kind, role and reason to state in the purge record."""
 
     spellings: ValuePatterns
     files: tuple[str, ...]
@@ -51,19 +49,19 @@ class PurgeResult:
 
 
 def require_fit(root: Path, spellings: ValuePatterns) -> None:
-    """Raise Refusal where the repository at ``root`` is in no state to be rewritten."""
+    """Raise PurgeRefusedError if the repository at ``root`` cannot be rewritten safely."""
     if not has_git():
         raise PurgeRefusedError(_("没有安装 git"))
     if git_output(root, "rev-parse", "--is-inside-work-tree") != "true":
         raise PurgeRefusedError(
             _("这里不是 git 的工作文件夹；服务器上的仓库请先克隆出来，在克隆里清除后再推送")
         )
-    for obstacle in (*_gaps(root), *_unsettled(root), *_unrewritable_refs(root, spellings)):
+    for obstacle in (*_gaps(root), *_unfinished_work(root), *_unrewritable_refs(root, spellings)):
         raise PurgeRefusedError(obstacle)
 
 
 def _gaps(root: Path) -> Iterator[str]:
-    """Yield what of the history is not here to be rewritten."""
+    """Yield a message for each way in which the local history is incomplete."""
     if git_output(root, "rev-parse", "--is-shallow-repository") != "false":
         yield _("这是浅克隆，历史不完整；请先运行 git fetch --unshallow")
     if lines_of_git(root, "config", "--get-regexp", r"^(extensions\.partialclone|remote\..*\.promisor)$"):
@@ -72,8 +70,8 @@ def _gaps(root: Path) -> Iterator[str]:
         yield _("这个仓库借用了别的仓库的内容（alternates），清除不到那里；请重新完整克隆")
 
 
-def _unsettled(root: Path) -> Iterator[str]:
-    """Yield what a person must finish first, since a rewrite would lose it or leave it out."""
+def _unfinished_work(root: Path) -> Iterator[str]:
+    """Yield a message for each piece of unfinished work that a rewrite would lose or miss."""
     if git_output(root, "symbolic-ref", "--quiet", "HEAD") is None:
         yield _("当前不在任何分支上；请先 git switch 到一个分支")
     if git_output(root, "rev-parse", "--verify", "--quiet", "HEAD") is None:
@@ -90,19 +88,19 @@ def _unsettled(root: Path) -> Iterator[str]:
         yield _("git 还不知道提交人是谁；请设置 user.name 和 user.email")
 
 
-def _unrewritable_refs(root: Path, spellings: ValuePatterns) -> Iterator[str]:
+def _unrewritable_refs(root: Path, patterns: ValuePatterns) -> Iterator[str]:
     """Yield the branches and tags that a rewrite cannot mend."""
     for line in lines_of_git(root, "for-each-ref", "--format=%(objecttype) %(*objecttype) %(refname:short)"):
         kinds, _space, name = line.rpartition(" ")
-        shown = spellings.removed_from_text(name)
-        if shown != name:
-            yield _("分支或标签的名称里就有要清除的内容，请先改名：{name}").format(name=shown)
+        redacted = patterns.removed_from_text(name)
+        if redacted != name:
+            yield _("分支或标签的名称里就有要清除的内容，请先改名：{name}").format(name=redacted)
         if {"blob", "tree"} & set(kinds.split()):
-            yield _("标签 {name} 指着的不是提交，改写不到；请先删去").format(name=shown)
+            yield _("标签 {name} 指着的不是提交，改写不到；请先删去").format(name=redacted)
 
 
 def require_reachable(found: SearchResult) -> None:
-    """Raise Refusal where words cannot be replaced, or a file that was named never was in the history."""
+    """Raise PurgeRefusedError if a value is inside a packed file, or a named file never existed."""
     if found.missing:
         raise PurgeRefusedError(_("历史中没有这个文件：{paths}").format(paths="、".join(found.missing)))
     if found.packed:
@@ -116,26 +114,26 @@ def require_reachable(found: SearchResult) -> None:
 def purge_history(
     root: Path, order: PurgeRequest, before: SearchResult, look: Look, signer: Signer | None
 ) -> PurgeResult:
-    """Rewrite the history at ``root``, look again, and commit a record of it; raises SetupError."""
-    head_before = run_git(root, "rev-parse", "HEAD").decode().strip()
+    """Rewrite the history at ``root``, rescan it, and commit a purge record; raises SetupError."""
+    head_before = must_git(root, "rev-parse", "HEAD")
     commits = {old: new for old, new in rewrite(root, order.spellings, order.files).items() if old != new}
-    _forget(root)
+    _prune(root)
     left = survey(root, order.spellings, order.files, look)
     stored = set(lines_of_git(root, "cat-file", "--batch-all-objects", "--batch-check=%(objectname)"))
     is_clean = left.is_empty and not (before.gone & stored)
-    shown = order.spellings.removed_from_text
+    redact = order.spellings.removed_from_text
     record = PurgeRecord(
         day=order.day,
         kind=order.kind,
-        role=shown(order.role),
-        reason=shown(order.reason),
+        role=redact(order.role),
+        reason=redact(order.reason),
         paths=tuple(sorted({*before.texts, *before.names})),
         removed=tuple(before.files),
         unread=before.unread,
         messages=len(before.messages),
         is_clean=is_clean,
         head_before=head_before,
-        head_after=run_git(root, "rev-parse", "HEAD").decode().strip(),
+        head_after=must_git(root, "rev-parse", "HEAD"),
         commits=commits,
         signer=signer.name if signer else "",
     )
@@ -167,8 +165,8 @@ def push_commands(root: Path) -> list[str]:
     return commands
 
 
-def _forget(root: Path) -> None:
-    """Drop what the old history left behind: logs, drafts, and every object that nothing reaches."""
+def _prune(root: Path) -> None:
+    """Delete the remains of the old history: reflogs, message drafts and unreachable objects."""
     folder = _git_folder(root)
     for name in (*_DRAFTS, *_BOOKMARKS):
         (folder / name).unlink(missing_ok=True)
@@ -181,8 +179,8 @@ def _commit(root: Path, names: list[str]) -> None:
     # The county's own hooks and settings must not keep the record out: the history is rewritten already.
     run_git(root, "add", "--force", "--", *names)
     message = _("清除历史中的个人信息，记录见 {name}").format(name=names[0])
-    plain = ("-c", "core.hooksPath=/dev/null", "-c", "commit.gpgSign=false")
-    run_git(root, *plain, "commit", "--quiet", "--no-verify", "--message", message, "--", *names)
+    no_hooks = ("-c", "core.hooksPath=/dev/null", "-c", "commit.gpgSign=false")
+    run_git(root, *no_hooks, "commit", "--quiet", "--no-verify", "--message", message, "--", *names)
 
 
 def _git_folder(root: Path) -> Path:

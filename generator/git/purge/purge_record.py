@@ -1,7 +1,7 @@
-"""Purge records: what was removed from a history, by whom and why, and never what it was.
+"""Purge records state who rewrote a history and why, but never the removed value.
 
-Old commit ids stay in the record, so that an authorised rewrite can be told from an unexplained one. Whoever
-knows the rest of a commit can test a guess against its old id: a value once leaked stays a leaked value.
+A record keeps the old commit ids, which distinguish an authorised rewrite from an unexplained one. A person
+who knows the rest of a commit can test guesses against its old id, so a leaked value stays leaked.
 """
 
 from __future__ import annotations
@@ -29,7 +29,7 @@ class PurgeRecord:
 
     ``paths`` are the files in which a value was replaced, ``removed`` those that were dropped whole,
     ``unread`` those that no program could look into. ``is_clean`` says that the rescan found nothing left.
-    ``commits`` maps every rewritten commit's old id to its new one. ``signer`` is "" when nobody signed.
+    ``commits`` maps every rewritten commit's old id to its new one. ``signer`` is "" if unsigned.
     """
 
     day: date
@@ -83,11 +83,10 @@ def list_records(root: Path) -> Iterator[Path]:
 
 
 def verify_record(path: Path, allowed: Path, moment: datetime | None = None) -> Verdict:
-    """Return whether the record at ``path`` bears the signature of the one it names.
+    """Return whether the record at ``path`` is signed by the signer that it names.
 
-    ``allowed`` is the list of allowed signers; take it from a revision that is trusted. Keys are judged as
-    they were at ``moment``, else as they are now. A record that names nobody does not hold: anyone could have
-    written it.
+    Take ``allowed``, the list of allowed signers, from a trusted revision. Keys must be valid at ``moment``,
+    by default now. A record without a signer fails, since anyone could have written it.
     """
     signer = read_purge_record(path).signer
     if not signer:

@@ -1,4 +1,4 @@
-"""Value patterns: the ways in which a leaked value may be written into a file, and its removal from there."""
+"""Finds and replaces a leaked value in every spelling and encoding that a file may use."""
 
 from __future__ import annotations
 
@@ -13,15 +13,15 @@ from generator.messages import N_
 
 REMOVED = N_("【已清除】")
 # What people put between the digits of a number or the characters of a name.
-_BETWEEN = "".join((" \t\u00a0\u3000\u200b\u200c\u200d\u2060\ufeff", "-‐‑‒–—―−－_＿.．·・•‧"))
+_SEPARATORS = "".join((" \t\u00a0\u3000\u200b\u200c\u200d\u2060\ufeff", "-‐‑‒–—―−－_＿.．·・•‧"))
 _BREAKS = "\r\n"
-_MOST_BETWEEN = 4
+_MOST_SEPARATORS = 4
 # A name of two characters may end one line and begin the next by chance; a long number may not.
 _LONG_ENOUGH_TO_WRAP = 8
 _SHORTEST, _SHORTEST_CHINESE = 5, 2
-_MARKS = {"utf-16-le": b"\xff\xfe", "utf-16-be": b"\xfe\xff"}
+_BOMS = {"utf-16-le": b"\xff\xfe", "utf-16-be": b"\xfe\xff"}
 # Archives, documents and images of which some, small or unpacked, hold no zero byte.
-_BOXES = (
+_BINARY_SIGNATURES = (
     b"PK\x03\x04",
     b"PK\x05\x06",
     b"\xd0\xcf\x11\xe0",
@@ -36,21 +36,21 @@ _PDF, _PDF_WINDOW = b"%PDF-", 1_024
 
 
 class ValueTooShortError(ValueError):
-    """A value of so few characters stands in many places by chance: removing it would destroy records."""
+    """A value is so short that it occurs by chance: removing it would destroy records."""
 
 
 @dataclass(frozen=True)
 class ValuePatterns:
-    """The values to be removed, as they are looked for; kept in memory, and never shown."""
+    """The normalised values to remove; they stay in memory and are never shown."""
 
     values: tuple[str, ...]
 
     @classmethod
     def of(cls, texts: Iterable[str]) -> ValuePatterns:
-        """Return the spellings of the values in ``texts``; raises TooShort."""
+        """Return the patterns for the values in ``texts``; raises ValueTooShortError."""
         values = []
         for text in texts:
-            value = _bare(text)
+            value = _normalise(text)
             if not value:
                 continue
             shortest = _SHORTEST if value.isascii() else _SHORTEST_CHINESE
@@ -60,11 +60,11 @@ class ValuePatterns:
         return cls(tuple(sorted(set(values))))
 
     def stand_in(self, content: bytes) -> bool:
-        """Return whether a value stands in ``content``, in any spelling and any encoding."""
+        """Return whether a value occurs in ``content``, in any spelling and any encoding."""
         return any(True for encoding in _ENCODINGS for _match in self._matches(content, encoding))
 
     def stand_in_text(self, text: str) -> bool:
-        """Return whether a value stands in ``text``, in any spelling."""
+        """Return whether a value occurs in ``text``, in any spelling."""
         return bool(self.values) and self.stand_in(text.encode("utf-8", "surrogateescape"))
 
     def removed_from(self, content: bytes) -> bytes:
@@ -91,7 +91,7 @@ class ValuePatterns:
             return
         position = 0
         while match := self._patterns[encoding].search(content, position):
-            # A match that begins inside a character is none.
+            # Ignore a match that begins inside a character.
             if match.start() % width:
                 position = match.start() + 1
                 continue
@@ -110,14 +110,18 @@ _ENCODINGS = ("utf-8", "gb18030", "utf-16-le", "utf-16-be")
 
 def is_text(content: bytes) -> bool:
     """Return whether words can be replaced in ``content`` without breaking it: no archive, image or PDF."""
-    if content.startswith(tuple(_MARKS.values())):
+    if content.startswith(tuple(_BOMS.values())):
         return True
-    return b"\0" not in content and not content.startswith(_BOXES) and _PDF not in content[:_PDF_WINDOW]
+    return (
+        b"\0" not in content
+        and not content.startswith(_BINARY_SIGNATURES)
+        and _PDF not in content[:_PDF_WINDOW]
+    )
 
 
 def _encodings_of(content: bytes) -> tuple[str, ...]:
-    for encoding, mark in _MARKS.items():
-        if content.startswith(mark):
+    for encoding, bom in _BOMS.items():
+        if content.startswith(bom):
             return (encoding,)
     try:
         content.decode("utf-8")
@@ -127,26 +131,26 @@ def _encodings_of(content: bytes) -> tuple[str, ...]:
     return ("utf-8",)
 
 
-def _bare(text: str) -> str:
+def _normalise(text: str) -> str:
     """Return a value as it is compared: half-width, capital, nothing between its characters."""
-    kept = unicodedata.normalize("NFKC", text).upper()
-    return "".join(character for character in kept if character not in _BETWEEN + _BREAKS + " ")
+    upper = unicodedata.normalize("NFKC", text).upper()
+    return "".join(character for character in upper if character not in _SEPARATORS + _BREAKS + " ")
 
 
 def _pattern(values: Iterable[str], encoding: str) -> bytes:
     """Return the pattern of all spellings of ``values``; a thousand of them cost little more than one."""
     long = [value for value in values if len(value) >= _LONG_ENOUGH_TO_WRAP]
     short = [value for value in values if len(value) < _LONG_ENOUGH_TO_WRAP]
-    wide, narrow = (_gaps(between, encoding) for between in (_BETWEEN + _BREAKS, _BETWEEN))
-    found = [_tree(some, gaps, encoding) for some, gaps in ((long, wide), (short, narrow)) if some]
-    return _either(found)
+    wide, narrow = (_gaps(between, encoding) for between in (_SEPARATORS + _BREAKS, _SEPARATORS))
+    tries = [_trie(group, gaps, encoding) for group, gaps in ((long, wide), (short, narrow)) if group]
+    return _either(tries)
 
 
 def _gaps(between: str, encoding: str) -> bytes:
-    return _either(_encoded(character, encoding) for character in between) + b"{0,%d}" % _MOST_BETWEEN
+    return _either(_encoded(character, encoding) for character in between) + b"{0,%d}" % _MOST_SEPARATORS
 
 
-def _tree(values: Iterable[str], gaps: bytes, encoding: str) -> bytes:
+def _trie(values: Iterable[str], gaps: bytes, encoding: str) -> bytes:
     """Return a pattern in which values that begin alike share their beginning."""
     by_first: dict[str, list[str]] = {}
     for value in values:
@@ -158,7 +162,7 @@ def _tree(values: Iterable[str], gaps: bytes, encoding: str) -> bytes:
         branch = gaps.join(_either(_forms(character, encoding)) for character in start)
         longer = [end for end in ends if end]
         if longer:
-            more = gaps + _tree(longer, gaps, encoding)
+            more = gaps + _trie(longer, gaps, encoding)
             branch += more if len(longer) == len(ends) else b"(?:%b)?" % more
         branches.append(branch)
     return _either(branches)
@@ -166,7 +170,7 @@ def _tree(values: Iterable[str], gaps: bytes, encoding: str) -> bytes:
 
 def _shared_start(values: list[str]) -> str:
     pairs = zip(min(values), max(values), strict=False)
-    return "".join(one for one, _other in takewhile(lambda pair: pair[0] == pair[1], pairs))
+    return "".join(character for character, _other in takewhile(lambda pair: pair[0] == pair[1], pairs))
 
 
 def _forms(character: str, encoding: str) -> Iterator[bytes]:
