@@ -6,12 +6,6 @@ import re
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, replace
 from pathlib import Path
-from xml.etree.ElementTree import Element
-
-from markdown import Markdown
-from markdown.extensions import Extension
-from markdown.extensions.toc import slugify_unicode
-from markdown.treeprocessors import Treeprocessor
 
 from generator.config.settings import Settings
 from generator.engine.assets import theme_files
@@ -42,7 +36,6 @@ _STYLE = "assets/manual.css"
 # Where a portal has the villagers' chapter. No item can have this address: names of items have no hyphen.
 READING = "dictionary/how-to-read/"
 _MARK = re.compile(r"^<!-- generated: ([a-z-]+) -->$", re.MULTILINE)
-_CHINESE = re.compile(r"[\u4e00-\u9fff]")
 
 
 @dataclass(frozen=True, slots=True)
@@ -81,37 +74,46 @@ def manual_files(root: Path, settings: Settings, references: Mapping[str, str]) 
 
 def _marked(chapter: Chapter) -> str:
     """Return the content of a chapter of the manual, whose pages are said to be Chinese."""
-    if _CHINESE.search(chapter.title):
+    if re.search(r"[\u4e00-\u9fff]", chapter.title):
         return chapter.content
     return f'<div lang="en">\n{chapter.content}\n</div>'
 
 
-def reading_pages() -> dict[str, Page]:
+def reading_pages() -> Mapping[str, Page]:
     """Return the villagers' chapter as a page of a portal, by the language in which it is written."""
     names = {SOURCE: "villagers"}
     names |= {path.suffixes[0][1:]: path.stem for path in sorted(FOLDER.glob("villagers.*.md"))}
-    return {code: _reading_page(code, name) for code, name in names.items()}
+    return _ReadingPages(names)
 
 
-def _reading_page(code: str, name: str) -> Page:
-    chapter = read_chapter(name, {})
-    # Where a portal speaks another language still, this page says which it is in.
-    content = f'<div lang="{code}">\n{chapter.content}\n</div>'
-    return Page(READING, chapter.title, chapter.summary, content)
+class _ReadingPages(Mapping[str, Page]):
+    """Converts a language's chapter when it is looked up; ``names`` are the chapters by language."""
+
+    def __init__(self, names: Mapping[str, str]) -> None:
+        self._names = names
+
+    def __getitem__(self, code: str) -> Page:
+        chapter = read_chapter(self._names[code], {})
+        # The page states its language: a portal without a translation shows the source's chapter.
+        content = f'<div lang="{code}">\n{chapter.content}\n</div>'
+        return Page(READING, chapter.title, chapter.summary, content)
+
+    def __iter__(self) -> Iterator[str]:
+        return iter(self._names)
+
+    def __len__(self) -> int:
+        return len(self._names)
 
 
 def read_chapter(name: str, references: Mapping[str, str]) -> Chapter:
     """Return the chapter ``name`` with its references filled in."""
+    # Loading Markdown is slow, and most builds convert no chapter.
+    from generator.engine.markdown_html import chapter_html
+
     text = (FOLDER / f"{name}.md").read_text(encoding="utf-8")
     url = url_of(name)
-    maker = Markdown(
-        extensions=["tables", "fenced_code", "sane_lists", "toc", _OurMarkup(url)],
-        extension_configs={"toc": {"slugify": slugify_unicode, "permalink": False}},
-        output_format="html",
-    )
-    content = maker.convert(_MARK.sub(lambda mark: references[mark[1]], text))
-    # Long commands are pushed sideways by a finger or, once they have the focus, by keys.
-    content = content.replace("<pre>", '<pre tabindex="0">')
+    filled = _MARK.sub(lambda marker: references[marker[1]], text)
+    content = chapter_html(filled, url, {chapter: url_of(chapter) for chapter in CHAPTERS})
     title = text.partition("\n")[0].removeprefix("# ").strip()
     summary = text.split("\n\n")[1].translate(_PLAIN)
     return Chapter(url, title, summary, content)
@@ -125,45 +127,3 @@ def url_of(name: str) -> str:
 def _pictures() -> Iterator[File]:
     for path in sorted(FOLDER.glob("*.svg")):
         yield File(path.name, path.read_bytes())
-
-
-class _OurMarkup(Extension):
-    """Lets links lead to pages instead of files, and tables become cards on a phone as all of ours do."""
-
-    def __init__(self, url: str) -> None:
-        super().__init__()
-        self._base = "../" * url.count("/")
-
-    def extendMarkdown(self, md: Markdown) -> None:
-        """Add what follows the reading of a text to ``md``."""
-        md.treeprocessors.register(_Links(md, self._base), "manual-links", 1)
-        md.treeprocessors.register(_Tables(md), "manual-tables", 0)
-
-
-class _Links(Treeprocessor):
-    def __init__(self, md: Markdown, base: str) -> None:
-        super().__init__(md)
-        self._base = base
-
-    def run(self, root: Element) -> None:
-        for link in root.iter("a"):
-            name, suffix, mark = link.get("href", "").partition(".md")
-            if suffix and name in CHAPTERS:
-                link.set("href", (self._base + url_of(name) or "./") + mark)
-        for place in root.iter("p"):
-            for picture in place.iter("img"):
-                picture.set("src", self._base + picture.get("src", ""))
-                place.set("tabindex", "0")
-
-
-class _Tables(Treeprocessor):
-    def run(self, root: Element) -> None:
-        for table in root.iter("table"):
-            table.set("class", "rows")
-            headings = ["".join(cell.itertext()) for cell in table.iter("th")]
-            for row in table.iterfind("tbody/tr"):
-                for at, cell in enumerate(row):
-                    if at == 0:
-                        cell.set("class", "lead")
-                    else:
-                        cell.set("data-label", headings[at])

@@ -14,7 +14,6 @@ import jinja2
 from jinja2.ext import Extension
 
 from generator.config.settings import Settings
-from generator.engine.css_trimmer import trim
 from generator.engine.mkdocs_config import (
     load_configuration,
     short_name,
@@ -99,6 +98,8 @@ class ThemeTemplate:
 
     def _trimmed(self, settings: Settings) -> Iterator[File]:
         """Yield Material's style sheets, cut down to what a page of ours shows of them."""
+        from generator.engine.css_trimmer import trim
+
         site = sample_site(settings)
         (probe,) = site.pages
         context = context_of(
@@ -157,9 +158,8 @@ def sample_site(settings: Settings) -> Site:
 
 def base_of(url: str, site_url: str) -> str:
     """Return the way from the page at ``url`` to the output folder, ending in "/"."""
-    if (
-        url == NOT_FOUND_PAGE and site_url
-    ):  # shown at any address, so only the full path finds the style sheet
+    # The 404 page is served at any address, so only an absolute path finds its style sheet.
+    if url == NOT_FOUND_PAGE and site_url:
         return urlsplit(site_url).path or "/"
     return "../" * url.count("/") or "./"
 

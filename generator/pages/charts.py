@@ -45,10 +45,10 @@ def bar_chart(
     longest = max((abs(value) for _label, value in entries), default=ZERO)
     if not longest:
         return None
-    bars = tuple(Bar(label, amount(value, places), _percent(abs(value), longest)) for label, value in entries)
+    bars = tuple(Bar(label, amount(value, places), bar_percent(value, longest)) for label, value in entries)
     return BarChart(title, tone, bars, note)
 
 
-def _percent(value: Decimal, longest: Decimal) -> int:
+def bar_percent(value: Decimal, longest: Decimal) -> int:
     """Return a bar's length; what is not nothing stays to be seen."""
-    return max(1, int(value * 100 / longest)) if value else 0
+    return max(1, int(abs(value) * 100 / longest)) if value else 0

@@ -5,7 +5,6 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
-from decimal import Decimal
 from functools import cache
 from itertools import repeat
 from operator import is_
@@ -158,7 +157,7 @@ def rows_html(
     if not len(table):
         nothing = escape(_("没有记录"))
         rows = [f'<tr><td class="lead" colspan="{len(form.fields)}">{nothing}</td></tr>\n']
-    head = f"<caption>{escape(caption)}</caption><thead><tr>{form.head}</tr></thead>"
+    head = f"<caption>{escape_html(caption)}</caption><thead><tr>{form.head}</tr></thead>"
     whole = "".join((f'<table class="rows">{head}<tbody>\n', *rows, "</tbody></table>"))
     return Markup(whole)  # noqa: S704 (every cell is escaped where its column is drawn)
 
@@ -230,14 +229,16 @@ def _printed(value: Any, *, is_listed: bool) -> str:
 
 def _as_texts(values: Sequence[Any], texts: Sequence[str], places: int | None) -> list[str] | None:
     """Return numbers as printed, from how they are written; None where that does not tell."""
-    if not are_plain_numbers(texts, places):
+    distinct = list(set(texts))  # rates, quantities and empty cells repeat
+    if not are_plain_numbers(distinct, places):
         return None
     if sum(map(is_, values, repeat(None))) != texts.count(""):
         return None
     if places is None:
         return list(texts)
     end = 4 + places if places else 3
-    return [f"{text[:-end]},{text[-end:]}" if len(text) > end else text for text in texts]
+    grouped = {text: f"{text[:-end]},{text[-end:]}" for text in distinct if len(text) > end}
+    return list(map(grouped.get, texts, texts) if grouped else texts)
 
 
 def are_plain_numbers(texts: Sequence[str], places: int | None) -> bool:
@@ -256,19 +257,13 @@ def _plain(places: int | None) -> re.Pattern[str]:
     return re.compile(rf"(?:{number}|)(?:\n{number}|\n)*")
 
 
-def _as_written(value: Decimal) -> str:
-    return f"{value:,f}"
-
-
 def format_cell(field: Field, value: Any) -> str:
     """Return one cell as plain text for people, not escaped."""
     if value is None:
         return ""
-    if field.is_numeric:
+    if field.is_numeric and (field.type != "integer" or field.unit):
         places = places_of(field)
-        if field.type == "integer" and not field.unit:
-            return translate_term(str(value)) if "enum" in field.constraints else str(value)
-        return _as_written(value) if places is None else f"{value:,.{places}f}"
+        return f"{value:,f}" if places is None else f"{value:,.{places}f}"
     return translate_term(str(value)) if "enum" in field.constraints else str(value)
 
 

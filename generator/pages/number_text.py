@@ -60,6 +60,11 @@ def plain_amount(value: Decimal) -> str:
     return f"{whole:,}" if value == whole else f"{value:,.2f}"
 
 
+def dialled_digits(phone: str) -> str:
+    """Return a phone number as it is dialled: digits and "+" only."""
+    return "".join(character for character in phone if character.isdigit() or character == "+")
+
+
 def size_text(size: int) -> str:
     """Return the size of a file as one says it: 12 KB, 3.4 MB; never nothing for what is there."""
     if size < _MEGA:

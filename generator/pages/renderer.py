@@ -14,7 +14,7 @@ from generator.messages import _, ngettext, translate_term
 from generator.messages.translate import spoken_language
 from generator.model.item import DisclosureItem
 from generator.model.spoken_references import spoken_row
-from generator.pages.number_text import day
+from generator.pages.number_text import day, dialled_digits
 from generator.pages.templating.escaping import no_break, small_suffix
 from generator.pages.templating.template_compiler import LocalisedBytecodeCache, TranslatingCodeGenerator
 from generator.pages.templating.template_sandbox import cache_for, environment_kind, template_error
@@ -138,5 +138,4 @@ def _is_page(target: str) -> bool:
 
 def tel_link(phone: str) -> Markup:
     """Return a phone number as the target of a call: digits only."""
-    digits = "".join(mark for mark in phone if mark.isdigit() or mark == "+")
-    return Markup(f"tel:{digits}")  # noqa: S704 (nothing but digits)
+    return Markup(f"tel:{dialled_digits(phone)}")  # noqa: S704 (nothing but digits)

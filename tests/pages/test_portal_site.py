@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import json
+import subprocess
+import sys
 
 import pytest
 
@@ -141,3 +143,13 @@ def test_the_page_of_codes_says_where_each_of_the_forty_four_is_and_what_account
 def test_the_dictionary_leads_to_the_page_of_codes_and_an_item_names_what_it_discloses(portal):
     assert "finance-codes/" in Parsed(page_at(portal, "dictionary/").content).values("href")[0]
     assert "收益总额、" in "".join(Parsed(page_at(portal, "dictionary/distribution/").content).texts("dd"))
+
+
+def test_markdown_is_loaded_only_when_the_villagers_chapter_is_looked_up():
+    code = (
+        "import sys; from generator.engine.manual import reading_pages; pages = reading_pages();"
+        "print('markdown' in sys.modules); pages['en']; print('markdown' in sys.modules)"
+    )
+    run = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, check=True)
+
+    assert run.stdout.split() == ["False", "True"]

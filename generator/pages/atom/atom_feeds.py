@@ -16,6 +16,7 @@ from generator.messages import _
 from generator.model.resource import Resource
 from generator.model.site import File, Page
 from generator.pages.search_index.village_search import searchable
+from generator.pages.templating.escaping import needs_escaping
 from generator.pages.village.correction_views import newest_reason
 from generator.pages.village_data import VillageData
 
@@ -177,4 +178,6 @@ def feed_file(
 
 
 def _safe(text: str) -> str:
+    if text.isprintable() and not needs_escaping(text):
+        return text
     return escape(_UNSAYABLE.sub("", text), quote=False).replace('"', "&quot;")

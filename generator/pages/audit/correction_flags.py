@@ -44,14 +44,9 @@ def flag_rules() -> dict[str, tuple[str, str]]:
 def correction_facts(book: VillageData) -> list[dict[str, Any]]:
     """Return the corrections of a village that ask for an explanation, as the audit board shows them."""
     times = Counter(correction.path for correction in book.corrections.entries)
-    posted = {
-        obligation.resource.path: obligation
-        for obligation in book.checked_village.obligations
-        if obligation.resource is not None
-    }
     facts = []
     for correction in book.corrections.entries:
-        obligation = posted.get(correction.path)
+        obligation = book.obligations.get(correction.path)
         flags = list(_flags(book, correction, obligation, times[correction.path]))
         if flags:
             view = correction_view(book, correction)

@@ -19,6 +19,7 @@ from generator.readers.frictionless_adapter import table_schema_descriptor
 from generator.readers.source_file import SEAL_SUFFIX
 
 COPY_SUFFIX = "-excel.csv"
+_JSON = json.JSONEncoder(ensure_ascii=False)
 _TEXTS: dict[tuple[int, tuple[str, ...]], tuple[TableSchema, str]] = {}
 
 
@@ -131,13 +132,13 @@ def _entry(
 
 def entry_line(described: Mapping[str, Any], schema: str) -> str:
     """Return a resource of a package as its line of JSON: what is said of it, then its ``schema`` (JSON)."""
-    return f'{json.dumps(described, ensure_ascii=False)[:-1]}, "schema": {schema}}}'
+    return f'{_JSON.encode(described)[:-1]}, "schema": {schema}}}'
 
 
 def package_text(described: Mapping[str, Any], lines: Iterable[str]) -> str:
     """Return a package as JSON, one resource a line: two versions of it can be compared line by line."""
     joined = ",\n".join(lines)
-    return f'{json.dumps(described, ensure_ascii=False)[:-1]}, "resources": [\n{joined}\n]}}\n'
+    return f'{_JSON.encode(described)[:-1]}, "resources": [\n{joined}\n]}}\n'
 
 
 def schema_text(schema: Any) -> str:

@@ -95,18 +95,16 @@ def portal_plan(
     of the whole county, where it has them; ``readings`` are the villagers' chapter of the manual, by
     language: what a language lacks is in the source's.
     """
-    language = spoken_language()
-    reading = readings.get(language.code if language is not None else SOURCE, readings.get(SOURCE))
     nav = _nav(townships, summaries)
     own = by_township(villages_of(summaries))
     compared = [remember(f"households {folder}", found, households_digest) for folder, found in own.items()]
     is_compared = any(compared)
-    doors = _doors(config, summaries, reading, downloads, is_compared=is_compared)
+    doors = partial(_doors, config, summaries, readings, downloads, is_compared=is_compared)
     parts = [
-        CachedPart("pages", nav, partial(_lasting_pages, config, renderer, reading)),
+        CachedPart("pages", nav, partial(_lasting_pages, config, renderer, readings)),
         CachedPart(
             "names",
-            (nav, names_fingerprint(summaries), townships, doors),
+            (nav, names_fingerprint(summaries), townships, is_compared, bool(downloads.files)),
             partial(_name_pages, config, townships, summaries, renderer, doors),
         ),
         *search_parts(townships, summaries, titles, main, remember),
@@ -172,8 +170,17 @@ def _placed_one(make: Callable[[], Page], prefix: str) -> Page:
     return placed_page(make(), "", prefix)
 
 
-def _lasting_pages(config: CountyConfig, renderer: Renderer, reading: Page | None) -> Iterator[LazyPage]:
+def _reading_page(readings: Mapping[str, Page]) -> Page | None:
+    """Return the villagers' chapter in the current language, or else in the source language."""
+    language = spoken_language()
+    return readings.get(language.code if language is not None else SOURCE) or readings.get(SOURCE)
+
+
+def _lasting_pages(
+    config: CountyConfig, renderer: Renderer, readings: Mapping[str, Page]
+) -> Iterator[LazyPage]:
     """Yield the pages that tell of no village."""
+    reading = _reading_page(readings)
     pages = [
         *([reading] if reading is not None else []),
         *dictionary_pages(config, renderer),
@@ -192,12 +199,12 @@ def _name_pages(
     townships: Sequence[Township],
     summaries: Sequence[Summary],
     renderer: Renderer,
-    doors: Sequence[MenuEntry],
+    doors: Callable[[], Sequence[MenuEntry]],
 ) -> Iterator[LazyPage]:
     """Yield the pages on which the villages stand by name."""
     names = names_parts(townships, summaries) if is_paged(summaries) else ()
     pages = [
-        _home(config, townships, summaries, renderer, doors),
+        _home(config, townships, summaries, renderer, doors()),
         county_search_page(config, townships, summaries, renderer, names),
         *names_pages(names, renderer),
     ]
@@ -249,7 +256,7 @@ def _nav(townships: Sequence[Township], summaries: Sequence[Summary]) -> tuple[N
 def _doors(
     config: CountyConfig,
     summaries: Sequence[Summary],
-    reading: Page | None,
+    readings: Mapping[str, Page],
     downloads: Downloads,
     *,
     is_compared: bool,
@@ -259,7 +266,7 @@ def _doors(
         MenuEntry(_("搜索"), _("找村名，找各村公开的标题"), search_url("")),
         MenuEntry(_("数据字典"), _("每张表每一列是什么意思"), DICTIONARY),
     ]
-    if reading is not None:
+    if (reading := _reading_page(readings)) is not None:
         doors.insert(1, MenuEntry(_("怎样看"), _("看懂账、颜色、提问、大字和朗读"), reading.url))
     if is_compared:
         doors.append(MenuEntry(_("每户多少钱"), _("和户数相近的村比，不排名次"), HOUSEHOLDS))

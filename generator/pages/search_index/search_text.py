@@ -15,6 +15,7 @@ from generator.model.site import Page
 from generator.model.table import Table
 from generator.pages.html_tables import format_cell, format_column
 from generator.pages.number_text import YUAN, day
+from generator.pages.village.article_jumps import is_rule_book
 from generator.privacy.person_names import is_person_heading
 
 # Where a line stands: nowhere in particular, or in the n-th table row, article or step of the page.
@@ -68,7 +69,7 @@ def document_texts(resource: Resource) -> Iterator[Group]:
     for table in resource.parts.values():
         if not len(table):
             continue
-        if _is_articles(table.schema):
+        if is_rule_book(table):
             yield ARTICLE, articles, list(_article_lines(table))
             articles += len(table)
         elif _is_steps(table.schema):
@@ -83,7 +84,7 @@ def published_rows(resource: Resource, table: Table) -> Iterator[Group]:
         return
     first = 0
     for part in resource.parts.values():
-        if len(part) and not _is_articles(part.schema) and not _is_steps(part.schema):
+        if len(part) and not is_rule_book(part) and not _is_steps(part.schema):
             yield ROW, first, searchable_rows(part)
             first += len(part)
 
@@ -139,10 +140,6 @@ def _cells(field: Field, table: Table) -> Sequence[str]:
         f"{field.name} {number}{unit}" if text.strip("0.") else ""
         for number, text in zip(format_column(field, table.column(field.name), texts), texts, strict=True)
     ]
-
-
-def _is_articles(schema: TableSchema) -> bool:
-    return schema.name_of("number") is not None and schema.name_of("text") is not None
 
 
 def _is_steps(schema: TableSchema) -> bool:

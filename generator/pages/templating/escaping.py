@@ -8,7 +8,6 @@ from functools import lru_cache
 
 from markupsafe import Markup, escape
 
-_MARKS = re.compile(r"[&<>'\"]")
 # What these are written as never holds one.
 _UNMARKED = (int, date)
 # A figure with its unit (12.3 万元), a date or a part of one (2026 年 3 月 5 日).
@@ -24,7 +23,7 @@ def escape_html(value: object) -> str:
     """
     # Nothing but text itself: a text that remembers what it was made of is told by ``escape``.
     if type(value) is str:
-        return escape(value) if _MARKS.search(value) else value
+        return escape(value) if needs_escaping(value) else value
     if type(value) is Markup:
         return value
     return str(value) if type(value) in _UNMARKED else escape(value)
@@ -32,7 +31,8 @@ def escape_html(value: object) -> str:
 
 def needs_escaping(text: str) -> bool:
     """Return whether ``text`` holds a mark that HTML knows, so that it cannot stand in a page as it is."""
-    return _MARKS.search(text) is not None
+    # Five plain searches are faster than one regular expression.
+    return "&" in text or "<" in text or ">" in text or "'" in text or '"' in text
 
 
 # Who signed and when is much the same in all villages. What is HTML already is no text that reads the same.

@@ -41,14 +41,20 @@ def jumps_to(articles: Sequence[Article], config: CountyConfig) -> tuple[tuple[i
 
 
 def _jumps(articles: Sequence[Article], config: CountyConfig) -> Iterator[tuple[int, str, str]]:
-    for number, (article, title, texts) in enumerate(articles, start=1):
-        text = "\n".join((title, *texts))
-        said: list[str] = []
-        known: set[str] = set()
-        for word, meant in config.everyday_words.items():
-            found = {each for each in (word, *meant) if each in text}
-            # Two words for the same thing say nothing more.
-            if not found <= known:
-                said.append(word)
-                known |= found
-        yield number, title or article, _("、").join(said[:_SAID])
+    texts = ["\n".join((title, *body)) for _heading, title, body in articles]
+    # Most terms occur in no article: one search of the whole rule book rules them out.
+    whole = "\n".join(texts)
+    terms = [
+        (word, term)
+        for word, synonyms in config.everyday_words.items()
+        for term in (word, *synonyms)
+        if term in whole
+    ]
+    for number, ((heading, title, _body), text) in enumerate(zip(articles, texts, strict=True), start=1):
+        # Of two everyday words for the same term only the first is shown.
+        word_by_term: dict[str, str] = {}
+        for word, term in terms:
+            if term in text:
+                word_by_term.setdefault(term, word)
+        words = list(dict.fromkeys(word_by_term.values()))
+        yield number, title or heading, _("、").join(words[:_SAID])

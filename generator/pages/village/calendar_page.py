@@ -143,6 +143,9 @@ def _text(text: str) -> str:
 
 def _folded(line: str) -> Iterator[str]:
     """Yield a content line in pieces that no reader needs to cut, never inside a character."""
+    if len(line.encode("utf-8")) <= _FOLD:
+        yield line
+        return
     piece, size = "", 0
     for mark in line:
         width = len(mark.encode("utf-8"))

@@ -43,8 +43,7 @@ def offices_of(book: VillageData) -> frozenset[str]:
 
 def newest_reason(book: VillageData, path: str) -> Iterator[tuple[str, str]]:
     """Yield day and reason of the newest correction of the record at ``path`` that states one."""
-    offices = offices_of(book)
     for correction in book.corrections.of(path):
         if correction.reason:
-            yield day(correction.day), redact_text(correction.reason, "", offices)
+            yield day(correction.day), redact_text(correction.reason, "", offices_of(book))
             return

@@ -11,6 +11,7 @@ from generator.model.list_commitment import COUNTED_UNITS, ListCommitment
 from generator.model.resource import Resource
 from generator.pages.number_text import amount, day, in_unit
 from generator.pages.public_table import Totals
+from generator.pages.templating.escaping import escape_html
 from generator.pages.village.summary_sentences import standard_words
 from generator.pages.village_data import VillageData
 
@@ -54,8 +55,10 @@ def until_notice(book: VillageData, resource: Resource) -> Markup:
     over = _("公示期已满（到 {day}为止），名单不再显示。手机上的日期不对的，请改好再打开。").format(
         day=day(end)
     )
-    notice = Markup('<p class="fix until" role="note" data-until="{}" data-over="{}">{}</p>\n')
-    return notice.format(end.isoformat(), over, until)
+    return Markup(  # noqa: S704 (both sentences are escaped)
+        f'<p class="fix until" role="note" data-until="{end}" data-over="{escape_html(over)}">'
+        f"{escape_html(until)}</p>\n"
+    )
 
 
 def over_sentence(start: date, end: date) -> str:

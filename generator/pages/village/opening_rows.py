@@ -24,7 +24,7 @@ def named_openings(table: Table, drawn: Mapping[str, Sequence[str]]) -> Mapping[
     telling = [column for column in accounts if len({column[row] for row in openings}) > 1]
     if not telling:
         return {}
-    cells = [*drawn.get(lead, format_column(table.schema.field_named(lead), names))]
+    cells = list(drawn[lead]) if lead in drawn else format_column(table.schema.field_named(lead), names)
     for row in openings:
         whose = " ".join(escape_html(translate_term(column[row])) for column in telling if column[row])
         cells[row] = _("{name}（{unit}）").format(name=cells[row], unit=whose) if whose else cells[row]

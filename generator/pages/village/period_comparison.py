@@ -10,8 +10,10 @@ from markupsafe import Markup
 from generator.messages import _, translate_term
 from generator.model.period import Period
 from generator.model.table import ZERO
+from generator.pages.charts import bar_percent
 from generator.pages.ledger_summary import LedgerSummary
 from generator.pages.number_text import amount
+from generator.pages.templating.escaping import escape_html
 
 _Sides = tuple[Decimal, Decimal]
 
@@ -33,18 +35,18 @@ def comparison_table(summaries: Sequence[LedgerSummary], entity: str, most: int)
     if not longest:
         return None
     newest = summaries[-1]
-    heads = Markup("").join(
-        Markup('<th scope="col" class="num">{}</th>').format(translate_term(side))
-        for side in (newest.income, newest.expense)
+    unit, income, expense = (
+        escape_html(translate_term(term)) for term in (newest.unit, newest.income, newest.expense)
     )
-    rows = Markup("").join(_row(period.title, pair, longest) for period, pair in reversed(shown))
+    rows = "".join(_row(period.title, pair, longest) for period, pair in reversed(shown))
     years = list(_years(sides))
     most_of_years = max((abs(value) for _title, pair in years for value in pair), default=ZERO) or longest
-    sums = Markup("").join(_row(title, pair, most_of_years) for title, pair in years)
-    head = Markup('<thead><tr><th scope="col">{}</th>{}</tr></thead>').format(
-        translate_term(newest.unit), heads
+    sums = "".join(_row(title, pair, most_of_years) for title, pair in years)
+    return Markup(  # noqa: S704 (headings and titles are escaped, the rest is numbers)
+        f'<table class="sheet over"><thead><tr><th scope="col">{unit}</th>'
+        f'<th scope="col" class="num">{income}</th><th scope="col" class="num">{expense}</th></tr></thead>'
+        f"<tbody>{rows}{sums}</tbody></table>"
     )
-    return Markup('<table class="sheet over">{}<tbody>{}{}</tbody></table>').format(head, rows, sums)
 
 
 def _years(sides: dict[Period, _Sides]) -> Iterator[tuple[str, _Sides]]:
@@ -64,18 +66,13 @@ def _years(sides: dict[Period, _Sides]) -> Iterator[tuple[str, _Sides]]:
         yield title, (sum((pair[0] for pair in pairs), ZERO), sum((pair[1] for pair in pairs), ZERO))
 
 
-def _months(period: Period) -> tuple[int, int]:
-    return period.start.month, period.end.month
+def _row(title: str, pair: _Sides, longest: Decimal) -> str:
+    income, expense = pair
+    cells = _cell("in", income, longest) + _cell("out", expense, longest)
+    return f'<tr><th scope="row">{escape_html(title)}</th>{cells}</tr>'
 
 
-def _row(title: str, pair: _Sides, longest: Decimal) -> Markup:
-    cells = Markup("").join(
-        _cell(tone, value, longest) for tone, value in zip(("in", "out"), pair, strict=True)
-    )
-    return Markup('<tr><th scope="row">{}</th>{}</tr>').format(title, cells)
-
-
-def _cell(tone: str, value: Decimal, longest: Decimal) -> Markup:
-    width = max(1, int(abs(value) * 100 / longest)) if value else 0
-    bar = Markup('<svg class="bar" aria-hidden="true"><rect width="{}%" height="100%"/></svg>').format(width)
-    return Markup('<td class="num {}">{}{}</td>').format(tone, amount(value), bar)
+def _cell(tone: str, value: Decimal, longest: Decimal) -> str:
+    width = bar_percent(value, longest)
+    bar = f'<svg class="bar" aria-hidden="true"><rect width="{width}%" height="100%"/></svg>'
+    return f'<td class="num {tone}">{amount(value)}{bar}</td>'

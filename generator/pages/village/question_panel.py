@@ -11,6 +11,7 @@ from generator.model.item import DisclosureItem
 from generator.model.resource import Resource
 from generator.model.spoken_references import reference_in, reference_of
 from generator.model.village import Contact
+from generator.pages.number_text import dialled_digits
 from generator.pages.village_data import VillageData
 
 
@@ -92,7 +93,7 @@ def _panel(
         contact=(translate_term(contact.title), contact.phone, translate_term(contact.hours))
         if contact
         else None,
-        sms=f"sms:{_dialled(asking.sms)}?body={quote(_('问'))}%20{reference}%20" if asking.sms else "",
+        sms=f"sms:{dialled_digits(asking.sms)}?body={quote(_('问'))}%20{reference}%20" if asking.sms else "",
         email=f"mailto:{asking.email}?subject={reference}" if asking.email else "",
         form=asking.form_for(reference),
         message=_message(book, contact, title, reference),
@@ -106,7 +107,3 @@ def _message(book: VillageData, contact: Contact | None, title: str, reference: 
         village=book.village.name, title=title, reference=reference
     )
     return f"{translate_term(contact.title)}{_('：')}{text}" if contact else text
-
-
-def _dialled(phone: str) -> str:
-    return "".join(mark for mark in phone if mark.isdigit() or mark == "+")

@@ -36,23 +36,26 @@ def _days(book: VillageData) -> Iterator[tuple[date, ListLink]]:
         # How long a list hangs is public; what its rows say is not, where the list is not at hand.
         is_shown = resource.path in book.tables
         for reminder in (one for one in resource.item.reminders if is_shown or not one.column):
-            for day, text in _told(book, resource, reminder):
+            for day, table, record in _reminder_days(book, resource, reminder):
                 if _is_now(reminder.kind, day, book.checked_village.as_of):
+                    text = _text(resource, reminder, table, record)
                     yield day, ListLink(text, _when(reminder.kind, day), None, book.resource_url(resource))
 
 
-def _told(book: VillageData, resource: Resource, reminder: Reminder) -> Iterator[tuple[date, str]]:
-    """Yield each day of a reminder with its text; without a column it is the last day of display."""
+def _reminder_days(
+    book: VillageData, resource: Resource, reminder: Reminder
+) -> Iterator[tuple[date, Table, Mapping[str, Any]]]:
+    """Yield each day of a reminder with its row; without a column it is the last day of display."""
     if not reminder.column:
         obligation = book.obligations.get(resource.path)
         if obligation is not None and obligation.display is not None and obligation.display.is_running:
-            yield obligation.display.end, _text(resource, reminder, resource.table, {})
+            yield obligation.display.end, resource.table, {}
         return
     table = resource.parts[reminder.part] if reminder.part else resource.table
     for record in table.records():
         day = record[reminder.column]
         if day is not None:
-            yield day, _text(resource, reminder, table, record)
+            yield day, table, record
 
 
 def _text(resource: Resource, reminder: Reminder, table: Table, record: Mapping[str, Any]) -> str:

@@ -27,7 +27,7 @@ from generator.pages.search_index.village_search import (
 from generator.pages.village.calendar_page import calendar_file, calendar_url, calendar_view
 from generator.pages.village.correction_pages import corrections_entry, corrections_page
 from generator.pages.village.expired_list import until_notice
-from generator.pages.village.home_page import home_view, resource_title
+from generator.pages.village.home_page import home_view
 from generator.pages.village.item_page import category_lines, item_view, rule_book_jumps
 from generator.pages.village.period_page import period_view
 from generator.pages.village.replaced_versions_list import replaced_file
@@ -179,8 +179,7 @@ def _items(book: VillageData, renderer: Renderer) -> Iterator[Page]:
 
 def _periods(book: VillageData, renderer: Renderer, published: Mapping[str, ResourceFiles]) -> Iterator[Page]:
     for resource in book.checked_village.package.resources:
-        found = published[resource.path]
-        yield _period(book, renderer, resource, found)
+        yield _period(book, renderer, resource, published[resource.path])
 
 
 def _period(book: VillageData, renderer: Renderer, resource: Resource, published: ResourceFiles) -> Page:
@@ -188,7 +187,7 @@ def _period(book: VillageData, renderer: Renderer, resource: Resource, published
     view = period_view(book, resource, published)
     content = renderer.content(renderer.template_for(resource.item), url, view=view)
     content = f"{until_notice(book, resource)}{content}"
-    title = resource_title(resource)
+    title = view.title
     description = view.sentences[0] if view.sentences else f"{book.village.name} {title}"
     is_passing = resource.item.is_private and resource.path in book.tables
     return Page(url, title, description, content, book.item_url(resource.item.name), is_passing)
