@@ -90,10 +90,13 @@ def _new(
     present = {(table.slug, flow.series) for table in sound for flow in carried_flows(table)}
     left = {account: closing for account, closing in closings.items() if account not in present}
     for table in sound:
-        carried = carried_lines(table)
-        for flow in carried_flows(table):
-            if not flow.opening or (table.slug, flow.series) in closings:
-                continue
+        new = [
+            flow
+            for flow in carried_flows(table)
+            if flow.opening and (table.slug, flow.series) not in closings
+        ]
+        carried = carried_lines(table) if new else ()
+        for flow in new:
             old = _same_money(flow, left)
             if old is not None:
                 known = closings.pop(old)

@@ -21,14 +21,12 @@ from generator.commands.common_options import (
     workers_option,
     write_report_parts,
 )
-from generator.git.queries import find_top
 from generator.git.repository_health import require_readable_head
 from generator.messages import N_, _
 from generator.reports.county_check import FindingDict, FindingStore, by_file, check_county
 from generator.reports.finding_json import finding_as_dict
 from generator.reports.finding_text import SHOWN_ALIKE, finding_lines
 from generator.reports.report_formats import REPORTS
-from generator.submissions.push_rules import check_push, has_rules, require_sound_setup
 
 
 @click.command()
@@ -153,6 +151,9 @@ def _escaped(text: str, extra: str = "") -> str:
 
 def permission_findings(root: Path, user: str, span: str, *, is_proposed: bool) -> list[dict[str, Any]]:
     """Return the findings on the commits in ``span``, written A..B, as ``user`` wants to add them."""
+    # Only --range needs these, and they load most of git/.
+    from generator.submissions.push_rules import check_push, require_sound_setup
+
     old, separator, new = span.rpartition("..")
     if not separator or not old:
         raise click.UsageError(_("--range 写成 A..B；A 全为 0 表示新分支"))
@@ -165,6 +166,8 @@ def permission_findings(root: Path, user: str, span: str, *, is_proposed: bool) 
 
 def permission_summary(root: Path, span: str, findings: list[dict[str, Any]]) -> str:
     """Return the last line of the report."""
+    from generator.submissions.push_rules import has_rules
+
     top, prefix = _placed(root)
     old = span.rpartition("..")[0]
     if findings:
@@ -176,6 +179,8 @@ def permission_summary(root: Path, span: str, findings: list[dict[str, Any]]) ->
 
 def _placed(root: Path) -> tuple[Path, str]:
     """Return the top of the repository around ``root``, and the path from there, with a slash behind it."""
+    from generator.git.queries import find_top
+
     top = find_top(root)
     if top is None:
         raise click.UsageError(_("{path} 不在 git 仓库里").format(path=root))

@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-import re
 from datetime import date
 
 from generator.model.credit_code import has_credit_check
+from generator.system.lazy_regex import lazy_regex
 
 # GB/T 2260: the first two digits of every division code that has ever been in ID numbers; 81–83 are the
 # residence permits of people from Hong Kong, Macao and Taiwan. 16–20 stay out: they begin dates and serials.
@@ -18,15 +18,15 @@ _PERMIT_REGIONS = ("81", "82", "83")
 _YEARS = range(1900, 2051)
 _MOD_11_2 = (7, 9, 10, 5, 8, 4, 2, 1, 6, 3, 7, 9, 10, 5, 8, 4, 2)
 _ORGANISATION = (3, 7, 9, 10, 5, 8, 4, 2)
-_CREDIT_PREFIX = re.compile("1[1239]|2[19]|3[1-59]|4[19]|5[1-59]|6[129]|7[129]|8[19]|9[123]|A[19]|N[1239]|Y1")
+_CREDIT_PREFIX = lazy_regex("1[1239]|2[19]|3[1-59]|4[19]|5[1-59]|6[129]|7[129]|8[19]|9[123]|A[19]|N[1239]|Y1")
 # Issuers whose cards the check digit alone may betray; the others want the absence of a document as well.
-_OWN_ISSUER = re.compile("62|9558|60|685800|690755|966666|984301|940")
-_OTHER_ISSUER = re.compile("4.{15}$|(?:5[1-5]|22|35).{14}$|(?:6[89]|9[08]).{14,17}$")
-_SHORT_AREA = re.compile("010|02[0-5789]")
-_LONG_AREA = re.compile("0[3-9]")
+_OWN_ISSUER = lazy_regex("62|9558|60|685800|690755|966666|984301|940")
+_OTHER_ISSUER = lazy_regex("4.{15}$|(?:5[1-5]|22|35).{14}$|(?:6[89]|9[08]).{14,17}$")
+_SHORT_AREA = lazy_regex("010|02[0-5789]")
+_LONG_AREA = lazy_regex("0[3-9]")
 _SUBSCRIBERS = frozenset("2345678")
 # The states from which almost all foreign residents come, as the permit of before 2023 printed them.
-_STATE = re.compile(
+_STATE = lazy_regex(
     "A(?:FG|RE|RG|US|UT)|B(?:EL|GD|RA)|C(?:AN|HE|HN|UB)|D(?:EU|NK)|E(?:GY|SP)|F(?:IN|RA)|G(?:BR|RC)|"
     "I(?:DN|ND|RL|RN|SR|TA)|JPN|K(?:AZ|HM|OR)|L(?:AO|KA)|M(?:MR|NG|YS)|N(?:GA|LD|OR|PL|ZL)|P(?:AK|HL|OL|RK|RT)|"
     "RUS|S(?:AU|GP|WE)|T(?:HA|UR)|U(?:KR|SA|ZB)|VNM|ZAF"

@@ -10,22 +10,23 @@ from collections.abc import Sequence
 from generator.privacy.check_digits import is_credit_code
 from generator.privacy.digit_runs import DigitRun
 from generator.privacy.number_labels import NumberLabel
+from generator.system.lazy_regex import lazy_regex
 
-_SPOKEN = re.compile(
+_SPOKEN = lazy_regex(
     r"(?:19|20)[0-9]{2}[-/.年][0-9]{1,2}(?:[-/.月][0-9]{1,2})?"
     r"|(?<![0-9])[0-9]{1,3}(?:,[0-9]{3}){1,6}(?![0-9])(?:\.[0-9]{1,4})?"
     r"|[0-9]{1,15}\.[0-9]{1,16}(?![0-9])"
     r"|(?<![0-9])[0-9]{1,2}:[0-9]{2}(?![0-9])"
     r"|[0-9]{1,15} ?(?:%|元|万|亩|户|人|公斤|斤|米|吨|年|月|日|号|岁|度|方|个|条|次|份|平)"
 )
-_CODE = re.compile(
+_CODE = lazy_regex(
     r"(?<![0-9A-Z])(?:[0-9A-F]{8}-[0-9A-F]{4}-[0-9A-F]{4}-[0-9A-F]{4}-[0-9A-F]{12}|[0-9A-F]{32,128})(?![0-9A-Z])"
     r"|(?<![0-9A-Z])[0-9A-HJ-NPQRTUWXY]{18}(?![0-9A-Z])"
 )
-_QUANTITY = re.compile(
+_QUANTITY = lazy_regex(
     r"\.[0-9]{1,2}(?![0-9])| ?(?:元|万|亩|户|人|年|月|笔|张|公里|米|平方)|,[0-9]{3}(?![0-9])"
 )
-_FAR_DECIMAL = re.compile(r"[0-9]{1,3}\.[0-9]{5,}")
+_FAR_DECIMAL = lazy_regex(r"[0-9]{1,3}\.[0-9]{5,}")
 
 
 def without_codes(text: str) -> str:
@@ -83,4 +84,4 @@ def is_in_hyphens(text: str, start: int) -> bool:
     return bool(_HYPHENED.search(before)) and not before.endswith("86-")
 
 
-_HYPHENED = re.compile("(?:[0-9]|(?<![A-Z])[A-Z]{1,3})[-/_]$")
+_HYPHENED = lazy_regex("(?:[0-9]|(?<![A-Z])[A-Z]{1,3})[-/_]$")

@@ -12,18 +12,19 @@ from generator.privacy.check_digits import PROVINCES
 from generator.privacy.leaks import Match, error
 from generator.privacy.normalise import MASK_MARKS, normalise
 from generator.privacy.number_labels import NumberLabel, label_before, label_of_heading
+from generator.system.lazy_regex import lazy_regex
 
 Where = TypeVar("Where", bound=Hashable)
 
-_TOKEN = re.compile(r"(?<![0-9A-Z*×])[0-9X*×](?:[ -]?[0-9X*×]){5,35}(?![0-9A-Z])")
+_TOKEN = lazy_regex(r"(?<![0-9A-Z*×])[0-9X*×](?:[ -]?[0-9X*×]){5,35}(?![0-9A-Z])")
 _SEEN = "[\u3400-\u4dbf\u4e00-\u9fff\U00020000-\U000323af]{0,2}"
-_NAME = re.compile(rf"\s*({_SEEN})(\*{{1,4}}|[×X]{{2,3}})({_SEEN})\s*")
-_HIDDEN = re.compile(r"[*×X]{2}|\*")
+_NAME = lazy_regex(rf"\s*({_SEEN})(\*{{1,4}}|[×X]{{2,3}})({_SEEN})\s*")
+_HIDDEN = lazy_regex(r"[*×X]{2}|\*")
 _MARKS = frozenset("*＊×xX" + MASK_MARKS)
 _TAIL_WORD = "(?:身份证|证件|身份)(?:号码?)?(?:的)?(?:后|末|最后|尾)(?:[四五六4-6])?(?:位数?|号|数)?"
-_TAIL = re.compile(rf"{_TAIL_WORD}[^0-9,;。\n]{{0,3}}(?P<seen>[0-9]{{3,5}}[0-9X])(?![0-9])")
-_TAIL_HEADING = re.compile(_TAIL_WORD)
-_BLANKED = re.compile(
+_TAIL = lazy_regex(rf"{_TAIL_WORD}[^0-9,;。\n]{{0,3}}(?P<seen>[0-9]{{3,5}}[0-9X])(?![0-9])")
+_TAIL_HEADING = lazy_regex(_TAIL_WORD)
+_BLANKED = lazy_regex(
     r"(?<![0-9])(?P<seen>(?:1[1-5]|2[1-3]|3[1-7]|4[1-6]|5[0-4]|6[1-5])[0-9]{4}(?:[0-9]{4}|"
     r"[0-9]{8})?([._#?-])\2{3,13}[0-9]{1,3}[0-9X])"
     r"(?![0-9])"

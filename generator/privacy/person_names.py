@@ -4,10 +4,10 @@ name.
 
 from __future__ import annotations
 
-import re
 from functools import lru_cache
 
 from generator.privacy.normalise import normalise
+from generator.system.lazy_regex import lazy_regex
 
 # With the rare characters that names are written with: 䶮, 𬱖.
 _HAN = "\u3400-\u4dbf\u4e00-\u9fff\U00020000-\U000323af"
@@ -46,20 +46,26 @@ _AFTER = (
     "同志|先生|女士|老人|大爷|大妈|奶奶|爷爷|夫妇|出生|生于|今年|现年|确诊|就读|年龄|突发|长期|"
     "癌|肿瘤|糖尿|高血压|白血|尿毒|心脏|残疾|重病|大病|住院|手术|脑|肺|肝|肾|瘫|失明|聋|精神|肢体|视力|听力"
 )
-_PERSON = re.compile(
+_PERSON = lazy_regex(
     rf"(?:^|(?<=[\s,;:。、()\x1f0-9])|(?:{_ROLES}) ?)(?!{_WORDS})"
     rf"(?P<name>(?:{_DOUBLE}|[{_SURNAMES}])(?:{_GIVEN}))(?<![村镇乡县市组社区队会局站所院校店厂])(?={_AFTER})"
 )
-_CELL = rf"(?:(?:{_DOUBLE}|[{_HAN}])(?:{_GIVEN})|[{_HAN}]{{2,8}}·[{_HAN}·]{{2,12}})"
-_NOT_NAMES = re.compile(
+_CELL = lazy_regex(rf"(?:(?:{_DOUBLE}|[{_HAN}])(?:{_GIVEN})|[{_HAN}]{{2,8}}·[{_HAN}·]{{2,12}})")
+_NOT_NAMES = lazy_regex(
     "[合小总]计|全村|全体|各[组户]|无|[村居]民|农户|老人|儿童|学生|其他|本村|(?:村)?集体|[村居]委会|户主|姓名"
 )
-_HEADING = re.compile(
+_HEADING = lazy_regex(
     "姓名|户主|申请人|享受人|受益人|领取人|领款人|当事人|监护人|患者|病人|家长|学生|儿童|老人|残疾人|"
     "被救助|被帮扶|"
     "(?:补助|救助|保障|帮扶|慰问|补贴|发放|资助)(?:对象|人)$|^村民$|^居民$|^名字$"
 )
-_NUMBER_HEADING = re.compile("人数|数量|金额|电话|号|证|数$")
+_SURNAME = f"(?:{_DOUBLE}|[{_SURNAMES}])"
+_OFFICE = "主任|书记|支书|会计|出纳|文书|组长|站长|所长|师傅|同志|先生|女士"
+_SIGNATURE = lazy_regex(
+    rf"(?:.*(?:员|长|{_OFFICE}|干部|代表)[\s:、]*)?(?!{_WORDS})"
+    rf"(?:{_SURNAME}(?:{_OFFICE})|{_SURNAME}[{_HAN}]{{1,2}}(?<![员会站所处室部组队村镇乡县市区委局院校店厂]))"
+)
+_NUMBER_HEADING = lazy_regex("人数|数量|金额|电话|号|证|数$")
 
 
 @lru_cache(maxsize=4096)
@@ -68,16 +74,10 @@ def is_person_heading(heading: str) -> bool:
     return bool(_HEADING.search(heading)) and not _NUMBER_HEADING.search(heading)
 
 
-@lru_cache(maxsize=1)
-def _cell() -> re.Pattern[str]:
-    # Most tables have no column of persons, and it takes 5 ms to compile.
-    return re.compile(_CELL)
-
-
 def is_person(text: str) -> bool:
     """Return whether a cell is the name of a person, whole or masked."""
     word = normalise(text.strip())
-    return bool(_cell().fullmatch(word)) and not _NOT_NAMES.fullmatch(word)
+    return bool(_CELL.fullmatch(word)) and not _NOT_NAMES.fullmatch(word)
 
 
 def named_persons(text: str) -> list[int]:
@@ -85,16 +85,6 @@ def named_persons(text: str) -> list[int]:
     return [match.start("name") for match in _PERSON.finditer(text)]
 
 
-@lru_cache(maxsize=1)
-def _signature() -> re.Pattern[str]:
-    surname = f"(?:{_DOUBLE}|[{_SURNAMES}])"
-    office = "主任|书记|支书|会计|出纳|文书|组长|站长|所长|师傅|同志|先生|女士"
-    return re.compile(
-        rf"(?:.*(?:员|长|{office}|干部|代表)[\s:、]*)?(?!{_WORDS})"
-        rf"(?:{surname}(?:{office})|{surname}[{_HAN}]{{1,2}}(?<![员会站所处室部组队村镇乡县市区委局院校店厂]))"
-    )
-
-
 def names_person(role: str) -> bool:
     """Return whether a text that should say what somebody is says who: 田某某, 报账员田某某, 田会计."""
-    return bool(_signature().fullmatch(normalise(role.strip())))
+    return bool(_SIGNATURE.fullmatch(normalise(role.strip())))

@@ -4,15 +4,15 @@ remove.
 
 from __future__ import annotations
 
-import re
 from bisect import bisect_right
 from collections.abc import Iterator
 from dataclasses import dataclass
 
 from generator.privacy.leaks import Match, warning
 from generator.privacy.person_names import named_persons
+from generator.system.lazy_regex import lazy_regex
 
-_HEALTH = re.compile(
+_HEALTH = lazy_regex(
     "高血压|糖尿病|癌|肿瘤|白血病|尿毒症|精神病|精神障碍|精神分裂|精神疾病|抑郁|艾滋|HIV|乙肝|丙肝|肝炎|"
     "肝硬化|肝病|肺结核|结核病|"
     "脑梗|脑溢血|脑出血|脑瘫|中风|偏瘫|瘫痪|截瘫|截肢|心脏病|冠心病|心梗|肾衰|肾病|透析|残障|智障|弱智|"
@@ -24,39 +24,39 @@ _HEALTH = re.compile(
     "梅毒|戒毒|吸毒|重疾|绝症|"
     "病情|病史|确诊"
 )
-_PUBLIC_HEALTH = re.compile(
+_PUBLIC_HEALTH = lazy_regex(
     "防治|预防|筛查|宣传|知识|讲座|义诊|体检|科普|培训|疫苗|接种|政策|保险|医保|报销比例"
 )
-_AGE = re.compile(
+_AGE = lazy_regex(
     r"(?<![0-9一二三四五六七八九十.])(?P<age>[0-9]{1,2}|[一二两三四五六七八九]|"
     r"十[一二三四五六七八九]?)[ 周]{0,2}"
     r"岁(?!以上|及以上|以下|至|到|-|~)"
 )
-_SCHOOL = re.compile(
+_SCHOOL = lazy_regex(
     r"(?:小学|中学|初中|高中|幼儿园|学校|职中|附小|附中|一中|二中|三中|实小|完小)[^。;\n]{0,8}?"
     r"(?:[0-9一二三四五六七八九]{1,2}年级|[初高][一二三]|[大中小]班|[0-9一二三四五六七八九()]{1,5}班)"
 )
-_CHILD = re.compile("孤儿|困境儿童|留守儿童|事实无人抚养|未成年|辍学|幼儿|婴儿|新生儿|弃婴|服刑人员子女")
-_AGE_HEADING = re.compile("年龄|岁数")
-_CLASS_HEADING = re.compile("班级|年级|就读|学校")
-_CLASS = re.compile("[年初高][级一二三]|[大中小]班|小学|中学|幼儿园")
+_CHILD = lazy_regex("孤儿|困境儿童|留守儿童|事实无人抚养|未成年|辍学|幼儿|婴儿|新生儿|弃婴|服刑人员子女")
+_AGE_HEADING = lazy_regex("年龄|岁数")
+_CLASS_HEADING = lazy_regex("班级|年级|就读|学校")
+_CLASS = lazy_regex("[年初高][级一二三]|[大中小]班|小学|中学|幼儿园")
 _BIRTH_WORD = "出生(?!医学|登记|人口|率|缺陷|申报)|(?<![产发])生日|(?<![产发])生于|出世|诞生|生辰"
-_BIRTH_HEADING = re.compile(_BIRTH_WORD)
+_BIRTH_HEADING = lazy_regex(_BIRTH_WORD)
 _YEAR = "(?:18|19|20)[0-9]{2}"
 _DAY = (
     rf"{_YEAR} ?(?:年 ?|[-/. ])[0-9]{{1,2}}(?: ?(?:月 ?|[-/. ])[0-9]{{1,2}} ?日?| ?月)?"
     rf"|{_YEAR}(?:0[1-9]|1[0-2])(?:[0-2][0-9]|3[01])?(?![0-9])"
     "|[一二][0-9〇零一二三四五六七八九]{3}年[一二三四五六七八九十]{1,2}月(?:[一二三四五六七八九十]{1,3}日)?"
 )
-_BIRTH_DAY = re.compile(rf"(?<![0-9])(?:{_DAY})")
-_BIRTH = re.compile(
+_BIRTH_DAY = lazy_regex(rf"(?<![0-9])(?:{_DAY})")
+_BIRTH = lazy_regex(
     rf"(?:{_BIRTH_WORD})[^0-9一二。;\n]{{0,8}}(?P<after>{_DAY})"
     rf"|(?<![0-9])(?P<before>{_DAY}) ?(?:出生(?!医学|登记|人口|率|缺陷|申报)|生(?=$|[,;。.、()的人\s]))"
 )
-_BIRTH_YEAR = re.compile(rf"\s*(?:{_YEAR}年?|[0-9]{{2}}[-/.年][0-9]{{1,2}}(?:[-/.月][0-9]{{1,2}}日?)?)\s*")
+_BIRTH_YEAR = lazy_regex(rf"\s*(?:{_YEAR}年?|[0-9]{{2}}[-/.年][0-9]{{1,2}}(?:[-/.月][0-9]{{1,2}}日?)?)\s*")
 _NUMBER = "[0-9一二三四五六七八九十]{1,5}"
 _NO_UNIT = "(?! ?[0-9.元万亩人户年平米:%])"
-_ROOM = re.compile(
+_ROOM = lazy_regex(
     rf"{_NUMBER} ?(?:栋|幢|号楼|座) ?(?:{_NUMBER} ?(?:单元|门|"
     rf"梯) ?)?(?:[一二三四五六七八九十0-9]{{1,2}}[楼层] ?)?"
     rf"[0-9]{{3,4}} ?(?:室|号(?!会议|办公|窗)|房)?{_NO_UNIT}"
@@ -64,16 +64,16 @@ _ROOM = re.compile(
     rf"|{_NUMBER} ?号院? ?{_NUMBER} ?(?:单元|号楼|栋|幢) ?[0-9]{{2,4}}"
     r"|(?<![0-9])[0-9]{1,3}-[0-9]{1,2}-[0-9]{3,4} ?室"
 )
-_DOOR = re.compile(
+_DOOR = lazy_regex(
     rf"(?:[组队社路街巷弄道村庄湾屯坪沟院里段]|胡同|小区|花园|新村|家园) ?{_NUMBER}(?:附{_NUMBER}|"
     rf"-[0-9]{{1,4}})? ?号"
     rf"(?:附{_NUMBER}号|之{_NUMBER})?"
     "(?! ?(?:门面|窗口|公告|文|令|井|机|桥|泵|池|塘|地块|车|线|杆|楼|院|至|到|-|~|、|房屋|票|样|会议|台|"
     "变|标|店|铺|厂|仓|摊))"
 )
-_HOME = re.compile("住址|家庭地址|家庭住址|现住|居住地|户籍地|家住|住在|住于|居住在|门牌|家庭所在")
-_HOME_HEADING = re.compile("住址|家庭|现住|居住|户籍|门牌|^地址$|详细地址|联系地址|通讯地址")
-_PUBLIC_PLACE = re.compile(
+_HOME = lazy_regex("住址|家庭地址|家庭住址|现住|居住地|户籍地|家住|住在|住于|居住在|门牌|家庭所在")
+_HOME_HEADING = lazy_regex("住址|家庭|现住|居住|户籍|门牌|^地址$|详细地址|联系地址|通讯地址")
+_PUBLIC_PLACE = lazy_regex(
     "中心|委员会|村委|居委|政府|办公|会议|服务站|窗口|学校|医院|卫生[室院]|活动室|公司|银行|派出所|法院|"
     "合作社|农家书屋|食堂|日间照料|"
     "阅览|大厅|仓库|门面"
@@ -115,6 +115,9 @@ class _Persons:
 
 def people_hits(text: str, heading: str, *, has_person: bool) -> Iterator[Match]:
     """Yield what a plain text tells about a person; ``has_person`` when the row or the column names one."""
+    # Unless its row or column gives it a meaning, every such fact takes a Chinese word.
+    if text.isascii() and not has_person and not _BIRTH_HEADING.search(heading):
+        return
     yield from _birth_hits(text, heading)
     persons = _Persons.of(text, everywhere=has_person)
     yield from _address_hits(text, heading, persons)

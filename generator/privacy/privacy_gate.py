@@ -5,8 +5,8 @@ data.
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Iterable, Sequence
-from dataclasses import dataclass, replace
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from dataclasses import replace
 from datetime import date
 from pathlib import Path
 
@@ -23,7 +23,6 @@ from generator.privacy.extractors.extract import read_file
 from generator.privacy.leak_scanner import LeakScanner
 from generator.privacy.leaks import Leak
 from generator.privacy.scan_folder import scan_entries
-from generator.privacy.scan_pictures import Picture, scan_pictures
 from generator.readers.find_files import County, VillageFiles
 from generator.readers.receipt_store import ReceiptFolder
 
@@ -91,6 +90,8 @@ class PrivacyGate:
         folder = self._promises.settings.receipts
         if folder is None:
             return []
+        from generator.privacy.scan_pictures import Picture, scan_pictures
+
         contacts = (contact for village in villages for contact in self._contacts_of(village))
         offices = office_lines([contact.phone for contact in contacts])
         paths = [folder / name for name in ReceiptFolder(folder).names()]
@@ -105,8 +106,9 @@ class PrivacyGate:
     def leaks_of_files(self, village: Village | None, files: Iterable[File]) -> list[Leak]:
         """Return what finished files show that must not get out; ``village`` None for the portal."""
         judge = LeakScanner(self._offices(village))
-        contacts = self._contacts_of(village)
-        links = list(dict.fromkeys(link for contact in contacts for link in _links_to(contact)))
+        # The village's own offices come first: most pages name no others.
+        contacts = [*(village.contacts if village else ()), *self._contacts_of(village)]
+        links = {link: _count_runs(link) for contact in contacts for link in _links_to(contact)}
         found: list[Leak] = []
         for file in files:
             if _may_leak(file.path, file.content, links):
@@ -153,27 +155,23 @@ def finding_of(leak: Leak) -> Finding:
     return Finding(f"private-{leak.kind}", place, message, _(hint), leak.severity)
 
 
-@dataclass(frozen=True, slots=True)
-class _Link:
-    """An office's number as our pages print it, with signs at both ends; ``runs`` are those it counts for."""
-
-    text: bytes
-    runs: int
+def _links_to(contact: Contact) -> tuple[bytes, bytes]:
+    """Return an office's number in the two forms that pages print, each with its delimiters."""
+    digits = "".join(char for char in contact.phone if char.isdigit() or char == "+")
+    return f'"tel:{digits}"'.encode(), f"> {contact.phone}<".encode()
 
 
-def _links_to(contact: Contact) -> tuple[_Link, _Link]:
-    digits = "".join(mark for mark in contact.phone if mark.isdigit() or mark == "+")
-    runs = len(digits.removeprefix("+")) // len(_RUN)
-    return _Link(f'"tel:{digits}"'.encode(), runs), _Link(f"> {contact.phone}<".encode(), runs)
-
-
-def _may_leak(path: str, content: bytes, links: Sequence[_Link]) -> bool:
+def _may_leak(path: str, content: bytes, links: Mapping[bytes, int]) -> bool:
+    """Return whether an output file needs the full scan; ``links`` maps office links to their digit runs."""
     if not path.endswith(_OWN_TEXTS):
         return True
     runs = _count_runs(content)
-    # Every page names an office to ask: where there is no run but its number, there is nothing to search.
-    is_strange = runs and runs != sum(content.count(link.text) * link.runs for link in links)
-    if is_strange and _has_long_run(_without(content, links)):
+    # Every page names an office. When office numbers account for all digit runs, there is nothing to search.
+    for link, runs_in_link in links.items():
+        if not runs:
+            break
+        runs -= content.count(link) * runs_in_link
+    if runs and _has_long_run(_without(content, links)):
         return True
     return _WIDE_DIGIT.search(content) is not None
 
@@ -187,7 +185,7 @@ def _has_long_run(content: bytes) -> bool:
     return any(_LONG_RUN.search(content, place.start(), place.end() + 1) for place in places)
 
 
-def _without(content: bytes, links: Sequence[_Link]) -> bytes:
+def _without(content: bytes, links: Iterable[bytes]) -> bytes:
     for link in links:
-        content = content.replace(link.text, b"")
+        content = content.replace(link, b"")
     return content

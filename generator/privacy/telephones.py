@@ -2,14 +2,13 @@
 
 from __future__ import annotations
 
-import re
-
 from generator.privacy.check_digits import is_landline, is_mobile
 from generator.privacy.digit_runs import FAR, NEAR, WEAK, WIDE
 from generator.privacy.false_positives import is_coordinate, is_dated_serial, is_in_hyphens, is_quantity
 from generator.privacy.identity_numbers import Numbers
 from generator.privacy.leaks import warning
 from generator.privacy.number_labels import NumberLabel
+from generator.system.lazy_regex import lazy_regex
 
 _MOBILE_SHAPES = frozenset(
     {
@@ -30,16 +29,16 @@ _MOBILE_SHAPES = frozenset(
 )
 _CLEAR_SHAPES = frozenset({(3, 4, 4), (3, 8), (7, 4), (3, 3, 5), (1, 10)})
 _COUNTRY = (("0086", 15), ("86", 13), ("0", 12), ("", 11))
-_CENTS = re.compile(r"\.[0-9]{2}(?![0-9])")
-_LETTERS_BEFORE = re.compile("[A-Z]{0,9}$")
-_LETTERS_AFTER = re.compile("[A-Z]{0,9}")
+_CENTS = lazy_regex(r"\.[0-9]{2}(?![0-9])")
+_LETTERS_BEFORE = lazy_regex("[A-Z]{0,9}$")
+_LETTERS_AFTER = lazy_regex("[A-Z]{0,9}")
 # Few letters beside eleven digits make a serial number, unless they say telephone; names are longer.
 _TELEPHONE_LETTERS = ("", "TEL", "WX", "VX", "V", "QQ", "T", "M", "P", "MOB", "PH", "X")
-_OFFICE = re.compile(
+_OFFICE = lazy_regex(
     "监督|举报|投诉|值班|值守|服务|办公|窗口|热线|中心|委员会|政府|派出所|农经站|[局办站所院科室]|公司|"
     "合作社|学校|村委|居委|咨询|报名"
 )
-_HOME = re.compile("宅电|家庭|家中|家里|本人|个人|户主|家属|亲属|先生|女士|同志")
+_HOME = lazy_regex("宅电|家庭|家中|家里|本人|个人|户主|家属|亲属|先生|女士|同志")
 _REACH = 24
 _OTHER_LABELS = (NumberLabel.ACCOUNT, NumberLabel.PASSPORT, NumberLabel.ID, NumberLabel.SOCIAL)
 _NO_LINE = (NumberLabel.DOCUMENT, NumberLabel.CREDIT, NumberLabel.PLACE)

@@ -17,16 +17,17 @@ from generator.readers.grid import Cell, Kind
 from generator.readers.header_names import digits_asked
 from generator.readers.normalise_label import normalise_label
 from generator.readers.units import measure_in, money_factor, unit_called
+from generator.system.lazy_regex import lazy_regex
 
-_LONG = re.compile(r"[0-9]{15}0+")
+_LONG = lazy_regex(r"[0-9]{15}0+")
 _LEAST_LONG = 16
 _TOTALS = ("合计", "小计", "总计", "其中")
-_DAYS_NAMED = re.compile("日|期|时间|年月|起止")
-_SERIAL = re.compile(r"[2-7][0-9]{4}")
-_DAY_LIKE = re.compile(r"[12][0-9]{3}-[01][0-9]")
-_DIGITS = re.compile(r"[0-9][0-9.,]*")
-_SPREAD = re.compile(r"(?<=[\u3400-\u9fff\uf900-\ufaff])\s+(?=[\u3400-\u9fff\uf900-\ufaff])")
-_YEAR = re.compile(r"[12][0-9]{3}年")
+_DAYS_NAMED = lazy_regex("日|期|时间|年月|起止")
+_SERIAL = lazy_regex(r"[2-7][0-9]{4}")
+_DAY_LIKE = lazy_regex(r"[12][0-9]{3}-[01][0-9]")
+_DIGITS = lazy_regex(r"[0-9][0-9.,]*")
+_SPREAD = lazy_regex(r"(?<=[\u3400-\u9fff\uf900-\ufaff])\s+(?=[\u3400-\u9fff\uf900-\ufaff])")
+_YEAR = lazy_regex(r"[12][0-9]{3}年")
 # A column of whole numbers that begins here holds years.
 _FIRST_YEAR = 1900
 _ONE = Decimal(1)

@@ -18,6 +18,13 @@ _COUNT = re.compile(r"0|[1-9][0-9]{0,6}")
 _KEYS = {"rows", "totals", "root"}
 # Seals of version 0.1 say less.
 _MORE = {"standard", "groups"}
+# The form that ``commitment_text`` writes; its quoted group names would send it through PyYAML.
+_SUM = re.compile(r'  "?(\w+)"?: "(.*)"\n')
+_SUMS = r'((?:  (?:\w{1,100}|"\w{1,100}"): "-?[0-9]+(?:\.[0-9]+)?"\n)+)'
+_AS_WRITTEN = re.compile(
+    rf'#[\w ，。]*\nrows: "({_COUNT.pattern})"\ntotals:\n{_SUMS}(?:standard:\n{_SUMS})?(?:groups:\n{_SUMS})?'
+    rf"root: ({_HEX.pattern})\n"
+)
 
 
 def read_commitment(
@@ -27,6 +34,9 @@ def read_commitment(
     text = decode_csv(content, file)
     if isinstance(text, Finding):
         return text
+    commitment = _read_as_written(text, content)
+    if commitment is not None:
+        return commitment
     document = parse_yaml(text)
     value = document.value
     if document.problems or not isinstance(value, dict) or not _KEYS <= set(value) <= _KEYS | _MORE:
@@ -40,6 +50,19 @@ def read_commitment(
     if not _COUNT.fullmatch(rows) or not _HEX.fullmatch(root):
         return Finding.of("seal-form", Place(file))
     return ListCommitment(int(rows), totals, root, content, standard, groups)
+
+
+def _read_as_written(text: str, content: bytes) -> ListCommitment | None:
+    """Return the commitment of a file in the form that ``commitment_text`` writes, else None."""
+    match = _AS_WRITTEN.fullmatch(text)
+    if match is None:
+        return None
+    rows, *blocks, root = match.groups("")
+    totals, standard, groups = (
+        {name: Decimal(amount) for name, amount in _SUM.findall(block)} for block in blocks
+    )
+    has_duplicate_key = len(totals) + len(standard) + len(groups) < "".join(blocks).count("\n")
+    return None if has_duplicate_key else ListCommitment(int(rows), totals, root, content, standard, groups)
 
 
 def _sums(entry: object) -> dict[str, Decimal] | None:

@@ -7,17 +7,18 @@ from collections.abc import Callable
 from dataclasses import dataclass
 
 from generator.model.item import Field
+from generator.system.lazy_regex import lazy_regex
 
 _HAN = "\u3400-\u4dbf\u4e00-\u9fff"
 # The sign of a lost character, and those that have a shape on one computer alone.
 _SIGNS = "\ufffd\ue000-\uf8ff\U000f0000-\U0010fffd"
 # What signs of lost characters, and memory that nobody filled, look like in GBK.
 _RUBBISH = "锟斤拷|烫烫烫|屯屯屯"
-_ASKING = re.compile(
+_ASKING = lazy_regex(
     "[吗呢么吧啊呀何哪谁几否啥咋怎]|多[少大久长高远]|没有?$|[了的]$|([\u4e00-\u9fff])[不没]\\1"
 )
-_MARKS = re.compile(rf"(?<=[{_HAN}])\?+|\?+(?=[{_HAN}])")
-_CLAUSE = re.compile(r"[\s,，。;；:：、!！()（）「」“”]")
+_MARKS = lazy_regex(rf"(?<=[{_HAN}])\?+|\?+(?=[{_HAN}])")
+_CLAUSE = lazy_regex(r"[\s,，。;；:：、!！()（）「」“”]")
 # Full-width marks too: a spreadsheet in Chinese takes them for its own. A minus is a number's, or a
 # dash; it is a formula's where a function, another program (DDE) or another sheet is called after it.
 _FORMULA = "[=+@\t\r＝＋＠]|[-－][^\n]*[(|!]"
@@ -35,7 +36,7 @@ UNSEEN = re.compile(
 )
 # What may stand in a number, a date or a heading without changing it: nothing that turns the direction of
 # reading, after which 12 is seen as 21.
-_EMPTY = re.compile(
+_EMPTY = lazy_regex(
     "[\x00-\x08\x0e-\x1f\x7f-\x84\x86-\x9f\xad\u180b-\u180e\u200b-\u200f\u202a\u202c\u202d\u2060-\u2066\u2068-\u206f"
     f"\ufe00-\ufe0f\ufeff\U000e0100-\U000e01ef{BLANKS}]"
 )
@@ -53,10 +54,10 @@ TRACE = (
 )
 
 
-_CERTAIN = re.compile(rf"[{_SIGNS}]|{_RUBBISH}")
+_CERTAIN = lazy_regex(rf"[{_SIGNS}]|{_RUBBISH}")
 
 
-_FOREIGN = re.compile(r"[^\x00-\x7f]{3,}")
+_FOREIGN = lazy_regex(r"[^\x00-\x7f]{3,}")
 
 
 # What an encoding was taken for, and which it was.
@@ -130,13 +131,13 @@ _NARROW = "###+"
 _CUT_NUMBER = r"[0-9](?:\.[0-9]+)?E\+[0-9]{2}|[0-9]{15}0+"
 
 
-_OF_DAYS = re.compile("日|期|时间|年月|月份|起止")
+_OF_DAYS = lazy_regex("日|期|时间|年月|月份|起止")
 
 
-_NUMBERED = re.compile(r"(?:号|编码|代码|批次|行次|门牌|地块)$")
+_NUMBERED = lazy_regex(r"(?:号|编码|代码|批次|行次|门牌|地块)$")
 
 
-_NUMBER_LIKE = re.compile(r"[^\W\d_]{0,3}[-A-Z0-9]*[0-9]")
+_NUMBER_LIKE = lazy_regex(r"[^\W\d_]{0,3}[-A-Z0-9]*[0-9]")
 
 
 def holds_numbers(field: Field) -> bool:

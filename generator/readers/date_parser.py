@@ -9,10 +9,11 @@ from decimal import Decimal
 
 from generator.readers.damaged_text import without_unseen
 from generator.readers.normalise_label import normalise_label
+from generator.system.lazy_regex import lazy_regex
 
-_FULL = re.compile(r"([12][0-9]{3})(?:年([0-9]{1,2})月([0-9]{1,2})[日号]?|([./-])([0-9]{1,2})\4([0-9]{1,2}))")
-_PACKED = re.compile(r"([12][0-9]{3})([01][0-9])([0-3][0-9])")
-_WITHOUT_YEAR = re.compile(r"([0-9]{1,2})月([0-9]{1,2})[日号]")
+_FULL = lazy_regex(r"([12][0-9]{3})(?:年([0-9]{1,2})月([0-9]{1,2})[日号]?|([./-])([0-9]{1,2})\4([0-9]{1,2}))")
+_PACKED = lazy_regex(r"([12][0-9]{3})([01][0-9])([0-3][0-9])")
+_WITHOUT_YEAR = lazy_regex(r"([0-9]{1,2})月([0-9]{1,2})[日号]")
 # What may stand behind a day: the day of the week and the time, in this order. Without a gap between them
 # 2026/10/200:00 could be the 2nd or the 20th.
 _WEEKDAY = r"(?:\s*\(?(?:星期|周|礼拜)[一二三四五六日天]\)?)?"
@@ -20,22 +21,22 @@ _CLOCK = (
     r"(?:[01]?[0-9]|2[0-3])(?::[0-5][0-9]){1,2}(?:\.[0-9]+)?|(?:[01]?[0-9]|2[0-3])[时点](?:[0-5]?[0-9]分?)?"
     r"(?:[0-5]?[0-9]秒)?"
 )
-_TIME = re.compile(
+_TIME = lazy_regex(
     rf"(?<=[0-9日号]){_WEEKDAY}(?:(?:\s+|T|(?<=[日号)一二三四五六天]))"
     rf"(?:(?:凌晨|早上|上午|中午|下午|傍晚|晚上|[AP]M)\s*)?(?:{_CLOCK})(?:\s*[AP]M|\+08:?00)?)?$",
     re.IGNORECASE,
 )
-_TORN = re.compile(r"[0-9]\s+[0-9]")
-_THREE_PARTS = re.compile(r"[12][0-9]{3}\s+[0-9]{2}\s+[0-9]{2}")
+_TORN = lazy_regex(r"[0-9]\s+[0-9]")
+_THREE_PARTS = lazy_regex(r"[12][0-9]{3}\s+[0-9]{2}\s+[0-9]{2}")
 # 20261012093000, as banks write a day and its time.
-_PACKED_TIME = re.compile(
+_PACKED_TIME = lazy_regex(
     r"([12][0-9]{3}[01][0-9][0-3][0-9])\s*(?:[01][0-9]|2[0-3])[0-5][0-9](?:[0-5][0-9])?"
 )
-_CHINESE_DAY = re.compile(
+_CHINESE_DAY = lazy_regex(
     r"(?:([一二][〇○零O0一二三四五六七八九]{3})年)?([一二三四五六七八九十]{1,3})月([一二三四五六七八九十廿卅]{1,3})[日号]?"
 )
 _DIGITS = str.maketrans("〇○零O一二三四五六七八九", "0000123456789")
-_MONTH = re.compile(r"([12][0-9]{3})(?:年([0-9]{1,2})月份?|[./-]([0-9]{1,2}))")
+_MONTH = lazy_regex(r"([12][0-9]{3})(?:年([0-9]{1,2})月份?|[./-]([0-9]{1,2}))")
 _EPOCH_1900, _EPOCH_1904 = date(1899, 12, 30), date(1904, 1, 1)
 # Serial numbers of the years in which anybody could disclose anything: others are a slip of the hand.
 _FIRST, _LAST = date(1950, 1, 1), date(2099, 12, 31)

@@ -10,13 +10,14 @@ from functools import cached_property
 from generator.config.forbidden_columns import personal_heading
 from generator.model.item import Field, TableSchema
 from generator.readers.normalise_label import normalise_label, plain_heading, without_brackets
+from generator.system.lazy_regex import lazy_regex
 
 SERIAL = ("序号", "编号", "序", "顺序号", "NO.", "No.", "NO", "No", "行次")
 VILLAGE = ("村", "村名", "行政村", "所属村", "村(社区)", "村社区", "村(居)", "村别", "村(社区)名称")
 _IDENTIFIERS = ("citizen-id", "account", "phone")
 _AMOUNT = ("金额", "数额", "金额(元)", "发生额", "金额数", "发生金额", "交易金额", "款额")
 # What forms have for those who sign and for the files, and no page shows: left out without a question.
-_UNSHOWN = re.compile(
+_UNSHOWN = lazy_regex(
     r"(?:经手|经办|承办|审批|审核|审查|批准|证明|验收|领款|领取|收款|付款|缴款|交款|报账|报销|记账|制单|制表|填表|复核"
     r"|稽核|出纳|会计|监督|监委会|村监会|理财小组|负责|主管|书记|主任|见证|保管|开票|登记|录入)(?:人|员|单位)?"
     r"(?:姓名|签字|签名|签章|意见|盖章|审核|审批|审签|代签)?"
@@ -25,9 +26,9 @@ _UNSHOWN = re.compile(
     r"|(?:对方|总账|明细|会计|一级|二级)?科目(?:编码|名称|代码|编号)?|对方(?:户名|名称|单位|账户名)|账页|页码|页数|核对|√|借贷方?向?|借或贷|方向"
     r"|是否(?:已)?(?:公开|审核|入账|核对|到账)|(?:发放|打款|到账)(?:状态|情况|方式)|录入时间|创建时间|更新时间"
 )
-_OF_OTHER_TIMES = re.compile("上年|去年|上期|上季|上月|往年|累计|计划|预算|应收|应付|应发|拖欠|尚欠")
+_OF_OTHER_TIMES = lazy_regex("上年|去年|上期|上季|上月|往年|累计|计划|预算|应收|应付|应发|拖欠|尚欠")
 # What may stand in brackets without changing what a column means; (上年) would.
-_NEUTRAL = re.compile(
+_NEUTRAL = lazy_regex(
     r"(?:单位:?)?(?:人民币)?(?:[十百千万亿]{0,2}元|[亩个人户月次份件条天时分元]|公顷|平方米|平米|m2|平方公里|小时|人次|工日|公斤|吨|%)"
     r"(?:/.{1,4})?|小写|必填|选填|签字|签名|盖章|公章|户主|姓名|全称|年月日|年[./-]?月(?:[./-]?日)?|[Yy]{4}.*|可不填|非必填|可空|可选|如有|自动(?:计算|生成)|勿填|不填|公式"
 )
@@ -52,7 +53,7 @@ _LEDGER = {
         "(?:款项|资金|收支|开支|经费)?(?:来源|事由|项目|内容)?[及和与、/]?(?:用途|事由|事项|摘要|说明)"
     ),
 }
-_CODE = re.compile(r"(?=[A-Z]|[0-9]{4}-)([A-Z]{1,2}-?)?([12][0-9]{3}-)?([0-9]{2,4})")
+_CODE = lazy_regex(r"(?=[A-Z]|[0-9]{4}-)([A-Z]{1,2}-?)?([12][0-9]{3}-)?([0-9]{2,4})")
 _SIGNED = ("收支金额", "收/支金额", "收支数额", "收支")
 _SIDE_HEADINGS = (
     "收支类型",
@@ -71,7 +72,7 @@ _SIDE_HEADINGS = (
     "借贷",
     "收支标志",
 )
-_DIGITS = re.compile(r"\[0-9\]\{([0-9]+)(?:,[0-9]+)?\}")
+_DIGITS = lazy_regex(r"\[0-9\]\{([0-9]+)(?:,[0-9]+)?\}")
 
 
 @dataclass(frozen=True, slots=True)

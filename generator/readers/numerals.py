@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-import re
 from decimal import Decimal
+
+from generator.system.lazy_regex import lazy_regex
 
 _DIGITS = {"1": "〇一二三四五六七八九", "2": "零壹贰叁肆伍陆柒捌玖"}
 _UNITS = {"1": ("", "十", "百", "千"), "2": ("", "拾", "佰", "仟")}
@@ -17,11 +18,11 @@ _VALUES = {
 }
 _DIGIT = "".join(_VALUES)
 # What stands before a sum and says nothing of it: 人民币（大写）：
-_LEAD = re.compile("^(?:人民币|大写|[（）(): ：￥¥])+")
+_LEAD = lazy_regex("^(?:人民币|大写|[（）(): ：￥¥])+")
 _ALIKE = str.maketrans("圆圓萬億正〇", "元元万亿整零")
 # Below 万; 拾元 is written for ten, without 壹.
-_SECTION = re.compile(f"(?:([{_DIGIT}])[仟千])?(?:([{_DIGIT}])[佰百])?(?:([{_DIGIT}]?)[拾十])?([{_DIGIT}])?")
-_CENTS = re.compile(f"零?(?:([{_DIGIT}零])角)?零?(?:([{_DIGIT}零])分)?零?")
+_SECTION = lazy_regex(f"(?:([{_DIGIT}])[仟千])?(?:([{_DIGIT}])[佰百])?(?:([{_DIGIT}]?)[拾十])?([{_DIGIT}])?")
+_CENTS = lazy_regex(f"零?(?:([{_DIGIT}零])角)?零?(?:([{_DIGIT}零])分)?零?")
 
 
 def chinese_digits(text: str, kind: str) -> str:

@@ -19,7 +19,6 @@ from generator.readers.csv_file import read_csv
 from generator.readers.document_file import read_document
 from generator.readers.find_files import VillageFiles, list_files
 from generator.readers.publications_file import read_register
-from generator.readers.resaved_values import read_saved_again
 from generator.readers.source_file import SourceFile
 from generator.readers.table_reader import TableReader
 
@@ -176,6 +175,9 @@ class PackageReader:
 
         Stock validators would refuse it all the same: one finding tells how to have it put right.
         """
+        # The parsers of spreadsheet cells are slow to load, and valid tables do not need them.
+        from generator.readers.resaved_values import read_saved_again
+
         saved = read_saved_again(content, item.schema)
         if saved is None:
             return table, findings

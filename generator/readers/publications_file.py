@@ -15,7 +15,6 @@ from generator.model.resource import Publication
 from generator.model.table import Table
 from generator.readers.csv_file import read_csv
 from generator.readers.date_parser import read_day, read_month
-from generator.readers.resaved_values import read_saved_again
 from generator.readers.table_reader import TableReader
 
 _MONTHS = ("Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec")
@@ -38,6 +37,9 @@ def read_register(
 
 def kept_register(content: bytes, catalogue: Catalogue) -> bytes:
     """Return the bytes of a register as they were before a spreadsheet saved it in its own way."""
+    # The parsers of spreadsheet cells are slow to load, and a valid register does not need them.
+    from generator.readers.resaved_values import read_saved_again
+
     names = _names(catalogue)
 
     def mend(cells: dict[str, str]) -> None:

@@ -2,20 +2,20 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterable
 
 from generator.model.item import TableSchema
 from generator.readers.damaged_text import without_unseen
+from generator.system.lazy_regex import lazy_regex
 
 _LIMIT = 30
 _HEADING_LIMIT = 60
 _PERSONAL_DIGITS = 11
 # A day and its time have as many digits as a telephone number; none of those begins like a year.
-_DAY = re.compile(r"\s*(?:19|20)[0-9]{2}[-/.年]?[01]?[0-9][-/.月]?[0-3]?[0-9]日?[\s:T0-9]{0,10}")
+_DAY = lazy_regex(r"\s*(?:19|20)[0-9]{2}[-/.年]?[01]?[0-9][-/.月]?[0-3]?[0-9]日?[\s:T0-9]{0,10}")
 _NAME_LENGTH = 4
-_OF_SHELLS = re.compile(r"[\s()&|;<>*?!$#~^%'`]")
-_HEADING_WORDS = re.compile(
+_OF_SHELLS = lazy_regex(r"[\s()&|;<>*?!$#~^%'`]")
+_HEADING_WORDS = lazy_regex(
     "姓名|名称|金额|数额|数量|单位|标准|面积|日期|时间|月份|年度|编号|序号|号码|备注|说明|类别|类型|项目|合计|累计|地址|电话"
     "|地点|次数|人数|户数|比例|单价|总价|状态|方式|来源|用途|余额|职务|岗位|职业|人口|人员|成员|关系|情况|性别|学历|民族"
     "|面貌|等级|年限|工龄|天数|工日|工时|开户|银行|账户|签字|签名|签章|领取|领款|联系|负责|所在|承包|发放|补贴|补助|内容|事由|原因"

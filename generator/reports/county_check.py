@@ -23,6 +23,7 @@ from generator.messages.translate import spoken_language
 from generator.model.finding import Finding
 from generator.model.resource import Package
 from generator.model.village import Township, Village
+from generator.privacy.leaks import Leak
 from generator.privacy.privacy_gate import PrivacyGate, finding_of
 from generator.privacy.require_private_root import require_private_root
 from generator.privacy.require_receipt_store import require_receipt_store
@@ -115,11 +116,10 @@ def check_county(
     require_private_root(config)
     require_receipt_store(config)
     county = walk_county(config)
-    villages = [village for village in county.villages if not below or _touches(village, config, below)]
-    guard = PrivacyGate(config, county.townships, as_of)
+    roots = _content_roots(config)
+    villages = [village for village in county.villages if not below or _touches(village, roots, below)]
     order = CheckJob(config, county.townships, as_of, spoken_language())
-    receipts = () if below else guard.leaks_of_receipts(county.villages, progress)
-    leaks = map(finding_of, (*guard.leaks_of_setup(), *guard.leaks_beside(county), *receipts))
+    leaks = map(finding_of, _leaks_outside_villages(county, order, below, progress))
     handed_on = _handed_on(county, villages, order)
     around = ([finding_as_dict(finding) for finding in (*county.findings, *leaks, *handed_on)], 0)
     findings, rows = FindingStore(), 0
@@ -128,6 +128,21 @@ def check_county(
         findings.add(finding for finding in found if not below or _is_below(finding["file"], below))
         rows += own
     return CheckResult(findings, len(villages), rows)
+
+
+def _leaks_outside_villages(
+    county: County, order: CheckJob, below: Sequence[str], progress: Callable[[int, int], None]
+) -> list[Leak]:
+    """Return the leaks in the configuration, in stray files and on receipts, unless ``below`` omits them."""
+    if below:
+        folders = [
+            f"{root}{village.folder}" for root in _content_roots(order.config) for village in county.villages
+        ]
+        if all(_is_below(path, folders) for path in below):
+            return []
+    gate = PrivacyGate(order.config, county.townships, order.as_of)
+    receipts = () if below else gate.leaks_of_receipts(county.villages, progress)
+    return [*gate.leaks_of_setup(), *gate.leaks_beside(county), *receipts]
 
 
 def _handed_on(county: County, asked: Sequence[Village], order: CheckJob) -> Iterator[Finding]:
@@ -161,14 +176,16 @@ def _look_through(desk: CheckWorker, village: Village) -> tuple[list[dict[str, A
         return [finding_as_dict(finding) for finding in (*checked_village.findings, *leaks)], rows
 
 
-def _touches(village: Village, config: CountyConfig, below: Sequence[str]) -> bool:
-    """Return whether anything of the village lies below one of the paths, in either root."""
-    roots = [config.settings.content, config.settings.private_content]
-    places = [
-        (root / village.folder).relative_to(config.root).as_posix()
-        for root in roots
-        if root is not None and root.is_relative_to(config.root)
-    ]
+def _content_roots(config: CountyConfig) -> list[str]:
+    """Return the path prefixes of the content roots that lie inside the county's folder."""
+    roots = filter(None, (config.settings.content, config.settings.private_content))
+    paths = [root.relative_to(config.root) for root in roots if root.is_relative_to(config.root)]
+    return ["".join(f"{part}/" for part in path.parts) for path in paths]
+
+
+def _touches(village: Village, roots: Sequence[str], below: Sequence[str]) -> bool:
+    """Return whether any file of the village can lie below one of the paths, in either root."""
+    places = [f"{root}{village.folder}" for root in roots]
     return any(_is_below(place, below) or _is_below(path, [place]) for place in places for path in below)
 
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from datetime import date
 
 import pytest
@@ -45,3 +46,16 @@ def test_an_identity_number_within_such_a_link_is_found(leaks):
     number = digits + "10X98765432"[sum(int(d) * w for d, w in zip(digits, weights, strict=True)) % 11]
 
     assert [leak.kind for leak in leaks(f'<a href="tel:{number}">{LINK}</a>')] == ["citizen-id"]
+
+
+def test_an_office_number_written_with_brackets_hides_no_number_beside_it():
+    config = load_config(ROOT)
+    county = walk_county(config)
+    village = county.village_named("qingshi")
+    village = replace(village, contacts=(replace(village.contacts[0], phone="(000)10010001"),))
+    page = LINK.replace(OFFICE, "(000)10010001") + "<p>139" + "12345678</p>"
+    gate = PrivacyGate(config, county.townships, date(2026, 10, 20))
+
+    leaks = gate.leaks_of_files(village, [File("qingshi/index.html", page.encode())])
+
+    assert [leak.kind for leak in leaks] == ["mobile"]

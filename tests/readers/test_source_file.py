@@ -101,3 +101,15 @@ def test_files_that_are_no_records_are_scanned_beside_the_listed_ones(root: Path
 
     assert leaks == gate.leaks_of_records(village)
     assert {leak.file for leak in leaks if leak.is_error} == {f"content/{VILLAGE}/{name}" for name in names}
+
+
+def test_checking_one_valid_record_loads_no_picture_or_spreadsheet_reader(root: Path):
+    code = f"""
+import datetime, pathlib, sys
+from generator.reports.county_check import check_county
+check_county(pathlib.Path(sys.argv[1]), as_of={AS_OF!r}, workers=1, below=["content/{VILLAGE}/finance"])
+print(*sys.modules)
+"""
+    modules = subprocess.check_output([sys.executable, "-c", code, root], text=True, cwd=ROOT).split()
+
+    assert {"PIL", "frictionless", "generator.readers.cell_parser"}.isdisjoint(modules)

@@ -5,16 +5,18 @@ from __future__ import annotations
 import re
 from collections.abc import Callable, Sequence
 
+from generator.system.lazy_regex import lazy_regex
+
 # Where a stretch begins that is judged by itself: a row of a table, a paragraph, an entry of a menu.
-_STRETCH = re.compile(
+_STRETCH = lazy_regex(
     r"(?=<(?:tr|p|li|h[1-6]|nav|aside|section|header|footer|table|thead|tbody|div|ul|ol|dl|dt|dd|figure|main"
     r"|head|body|meta|link|script|details|summary|label|form|svg|g|text)\b)"
 )
 _OPEN_ROW, _LINES = re.compile(r"<(?:tr|td|th)\b[^>]*>\s*\n"), 20
 # The proof on every page differs from page to page, and is nobody's number. Those of a manifest bear no name;
 # four letters tell them from a row of digits.
-_DIGEST = re.compile(r"sha256[\"': -]{0,4}[0-9a-f]{64}(?![0-9a-f])")
-_BARE_DIGEST = re.compile(r'"(?=(?:[0-9]*[a-f]){4})[0-9a-f]{64}"')
+_DIGEST = lazy_regex(r"sha256[\"': -]{0,4}[0-9a-f]{64}(?![0-9a-f])")
+_BARE_DIGEST = lazy_regex(r'"(?=(?:[0-9]*[a-f]){4})[0-9a-f]{64}"')
 _MOST, _TOGETHER = 1_000_000, 12
 
 

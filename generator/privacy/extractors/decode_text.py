@@ -6,11 +6,12 @@ import re
 from collections.abc import Iterator
 
 from generator.privacy.extractors.text_piece import Piece
+from generator.system.lazy_regex import lazy_regex
 
 _BOMS = ((b"\xef\xbb\xbf", "utf-8"), (b"\xff\xfe", "utf-16-le"), (b"\xfe\xff", "utf-16-be"))
 _SAMPLE, _SHORT_SAMPLE = 4_096, 512
-_COMMON = re.compile(r"[\t\n\r\x20-\x7e\xa0-\xff\u2010-\u2027\u3000-\u30ff\u4e00-\u9fff\uff00-\uffef]+")
-_CONTROL = re.compile(r"[\x00-\x08\x0e-\x1a\x1c-\x1f]")
+_COMMON = lazy_regex(r"[\t\n\r\x20-\x7e\xa0-\xff\u2010-\u2027\u3000-\u30ff\u4e00-\u9fff\uff00-\uffef]+")
+_CONTROL = lazy_regex(r"[\x00-\x08\x0e-\x1a\x1c-\x1f]")
 _TEXT_SHARE, _CONTROL_SHARE = 0.85, 0.02
 # What reads as a number or as words in any encoding that keeps ASCII; anything shorter names nobody.
 _ASCII_RUN = re.compile(rb"[\x20-\x7e]{6,}")

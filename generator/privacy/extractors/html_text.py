@@ -9,6 +9,7 @@ from dataclasses import dataclass, field
 from html import unescape
 
 from generator.privacy.extractors.text_piece import Extracted, Piece, Row
+from generator.system.lazy_regex import lazy_regex
 
 # Tags inside a line of text: a number goes on across them.
 _INLINE_NAMES = (
@@ -16,14 +17,14 @@ _INLINE_NAMES = (
     " tspan tt u var wbr"
 )
 _INLINE = frozenset(_INLINE_NAMES.split())
-_NAME = re.compile(r"[^\s/>]+")
+_NAME = lazy_regex(r"[^\s/>]+")
 # Possessive, and only from where a name begins: hostile tags must not be read twice.
-_ATTRIBUTE = re.compile(r"""(?<![^\s=<>"'/])([^\s=<>"'/]++)\s*+=\s*+(?:"([^"]*)"|'([^']*)'|([^\s"'>]++))""")
+_ATTRIBUTE = lazy_regex(r"""(?<![^\s=<>"'/])([^\s=<>"'/]++)\s*+=\s*+(?:"([^"]*)"|'([^']*)'|([^\s"'>]++))""")
 _OPAQUE = ("script", "style")
-_FIGURE = re.compile(r"[\d&*]")
-_DIGITS = re.compile(r"\d[\d -]{5}")
-_SPLIT = re.compile(rf"\d(?:</?(?:{'|'.join(_INLINE_NAMES.split())})\b[^<>]*>|<!--[^<>]*-->)+[\s-]?\d")
-_WRITTEN_DIGIT = re.compile(r"&#0*(?:x0*3\d|4[89]|5[0-7]|x0*ff1\d|6530[0-5]|6529[6-9])", re.IGNORECASE)
+_FIGURE = lazy_regex(r"[\d&*]")
+_DIGITS = lazy_regex(r"\d[\d -]{5}")
+_SPLIT = lazy_regex(rf"\d(?:</?(?:{'|'.join(_INLINE_NAMES.split())})\b[^<>]*>|<!--[^<>]*-->)+[\s-]?\d")
+_WRITTEN_DIGIT = lazy_regex(r"&#0*(?:x0*3\d|4[89]|5[0-7]|x0*ff1\d|6530[0-5]|6529[6-9])", re.IGNORECASE)
 
 
 def hides_numbers(text: str) -> bool:

@@ -6,12 +6,13 @@ import re
 from collections.abc import Iterator
 
 from generator.privacy.extractors.text_piece import Extracted, Piece
+from generator.system.lazy_regex import lazy_regex
 
 # A string that is never closed reaches to the end, so that no text is read twice.
-_TOKEN = re.compile(r'"((?:[^"\\]|\\.|\\\Z)*+)(?:"|\Z)(\s*+:)?|(-?\d[\d.eE+-]*)|([^\s"{}\[\],:]+)', re.DOTALL)
-_ESCAPE = re.compile(r'\\(?:u([0-9a-fA-F]{4})|(["\\/bfnrt]))')
+_TOKEN = lazy_regex(r'"((?:[^"\\]|\\.|\\\Z)*+)(?:"|\Z)(\s*+:)?|(-?\d[\d.eE+-]*)|([^\s"{}\[\],:]+)', re.DOTALL)
+_ESCAPE = lazy_regex(r'\\(?:u([0-9a-fA-F]{4})|(["\\/bfnrt]))')
 _SHORT = {"b": "\b", "f": "\f", "n": "\n", "r": "\r", "t": "\t"}
-_WRITTEN = re.compile(r"\\u[0-9a-fA-F]{4}")
+_WRITTEN = lazy_regex(r"\\u[0-9a-fA-F]{4}")
 
 
 def hides_letters(text: str) -> bool:

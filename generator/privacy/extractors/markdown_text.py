@@ -2,17 +2,17 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator
 
 from generator.privacy.extractors.html_text import hides_numbers, read_markup
 from generator.privacy.extractors.text_piece import Extracted, Piece, Row
+from generator.system.lazy_regex import lazy_regex
 
 # One pair of marks around a stretch of one line; stars that mask a number stand four together and stay.
-_EMPHASIS = re.compile(
+_EMPHASIS = lazy_regex(
     r"(?<!\*)(\*\*?)(?!\*)([^*\n]+)(?<!\*)\1(?!\*)|(?<!_)(__?)(?!_)([^_\n]+)(?<!_)\3(?!_)|`([^`\n]+)`|~~([^~\n]+)~~"
 )
-_RULER = re.compile(r"\s*+\|?\s*+:?-++:?\s*+(?:\|\s*+:?-++:?\s*+)*+\|?\s*+$")
+_RULER = lazy_regex(r"\s*+\|?\s*+:?-++:?\s*+(?:\|\s*+:?-++:?\s*+)*+\|?\s*+$")
 
 
 def read_markdown(text: str) -> Iterator[Extracted]:

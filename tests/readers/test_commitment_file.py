@@ -1,0 +1,27 @@
+"""A list commitment reads the same with and without the YAML parser."""
+
+from __future__ import annotations
+
+from decimal import Decimal
+
+from generator.model.list_commitment import ListCommitment
+from generator.readers.commitment_file import commitment_text, read_commitment
+
+GROUPS = {"一组": Decimal("10.50"), "二组": Decimal("-2")}
+COMMITMENT = ListCommitment(
+    12, {"金额": Decimal("8.50")}, "ab" * 32, standard={"亩": Decimal(1)}, groups=GROUPS
+)
+TEXT = commitment_text(COMMITMENT)
+
+
+def test_a_file_as_the_program_writes_it_needs_no_yaml_parser():
+    assert read_commitment(TEXT.encode(), "a.sealed.yaml", parse_yaml=None) == COMMITMENT
+
+
+def test_a_file_with_any_one_character_changed_reads_as_yaml_reads_it():
+    for index in range(len(TEXT)):
+        for char in ("", "一", "0", '"', " ", "\n"):
+            content = f"{TEXT[:index]}{char}{TEXT[index + 1 :]}".encode()
+
+            # A blank first line means nothing to YAML, and is not the form that the program writes.
+            assert read_commitment(content, "a") == read_commitment(b"\n" + content, "a"), content.decode()
