@@ -6,7 +6,9 @@ from collections.abc import Iterator, Mapping
 from typing import Any
 
 from generator.checks.check_context import CheckContext
+from generator.checks.check_options import PART, TEXT, CheckDefinition
 from generator.checks.quorum import EVERYBODY
+from generator.messages import N_
 from generator.model.finding import Finding, Place
 from generator.model.resource import Resource
 from generator.model.table import Table
@@ -49,6 +51,21 @@ def ballots(resource: Resource, options: Options, context: CheckContext) -> Iter
     yield from _votes(resource, options, valid)
     if "roll" in options:
         yield from _roll(resource, rounds, resource.parts[options["roll"]])
+
+
+BALLOTS_CHECK = CheckDefinition(
+    "ballots",
+    ballots,
+    title=N_("票数相符：有效票 ＋ 废票 ＝ 收回选票，收回不多于发出"),
+    mistake=N_("票数合不上：有效票加废票应等于收回的选票，没有的写 0"),
+    options={"rounds": PART, "seats": PART, "results": PART, "elected": TEXT, "roll": PART},
+    needs=("rounds", "seats", "results", "elected"),
+    part_roles={
+        "rounds": ("round", "registered", "voted", "issued", "returned", "valid", "invalid"),
+        "seats": ("round", "post", "seats"),
+        "results": ("round", "post", "votes", "outcome"),
+    },
+)
 
 
 def _round_counts(resource: Resource, rounds: Table, row: Row, line: int) -> Iterator[Finding]:

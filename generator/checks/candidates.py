@@ -7,6 +7,7 @@ from datetime import date
 
 from generator.checks.ballots import Race, Row, by_role, head_of, role_names
 from generator.checks.check_context import CheckContext, cited
+from generator.checks.check_options import PART, TEXT, TEXTS, CheckDefinition
 from generator.checks.election_articles import (
     Options,
     Rows,
@@ -16,7 +17,7 @@ from generator.checks.election_articles import (
 )
 from generator.checks.members import asked_number
 from generator.checks.quorum import ADDED_BY_VOTERS, RESIDENTS_REPRESENTATIVES
-from generator.messages import _
+from generator.messages import N_, _
 from generator.model.finding import Finding, Place
 from generator.model.resource import Resource
 
@@ -40,6 +41,34 @@ def contest(resource: Resource, options: Options, context: CheckContext) -> Iter
     yield from _again(resource, options, context, (races, rounds))
     yield from committees(resource, options, context, (rows, day))
     yield from ways(resource, options, context, rounds)
+
+
+CONTEST_CHECK = CheckDefinition(
+    "contest",
+    contest,
+    title=N_("候选人多于名额，得票多的当选，有妇女成员，另行选举合规"),
+    mistake=N_("候选人不多于名额，或得票多的没有写当选"),
+    options={
+        "rounds": PART,
+        "seats": PART,
+        "results": PART,
+        "committee": PART,
+        "without": TEXTS,
+        "first": TEXT,
+        "elected": TEXT,
+        "whole": TEXT,
+        "woman": TEXT,
+        "relative": TEXT,
+    },
+    needs=("rounds", "seats", "results", "first", "elected", "whole", "woman"),
+    rests_on="ballots",
+    part_roles={
+        "rounds": ("round", "date"),
+        "seats": ("round", "post", "seats"),
+        "results": ("round", "post", "candidate", "votes", "outcome"),
+        "committee": ("member",),
+    },
+)
 
 
 def _candidates(

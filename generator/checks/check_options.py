@@ -21,6 +21,7 @@ TEXT, TEXTS, COLUMN, COLUMNS, NUMBER, NUMBERS, PART, PART_COLUMN, WORDS = range(
 HEAD_NUMBER, PART_NUMBER, DATES, SHARE, DATE, ARTICLES = range(9, 15)
 # What a rule may hold about another item: its name, one of its parts, and columns of that.
 ITEM, OTHER_PART, OTHER_COLUMN, OTHER_COLUMNS, OTHER_NUMBER, OTHER_DATE, OTHER_WORDS = range(15, 22)
+OTHER_ITEM = {"item": ITEM, "other_part": OTHER_PART, "other_where": OTHER_WORDS}
 LISTS = (TEXTS, COLUMNS, NUMBERS)
 _VOTERS = ("registered", "voted", "issued", "returned", "valid", "invalid", "votes", "seats")
 _MEMBERS = ("members", "present", "yes", "no", "abstained", "signers", "eligible")
@@ -28,15 +29,16 @@ _MEMBERS = ("members", "present", "yes", "no", "abstained", "signers", "eligible
 
 @dataclass(frozen=True, slots=True)
 class CheckDefinition:
-    """One law: the property's name in a schema, its check, and what the schema must bring along.
+    """One check: its name in a schema, its function, its texts, and what the schema must provide.
 
-    ``options`` says what each option holds; ``needs`` are those that must be there, ``needs_with`` those
-    that one option asks for. ``roles`` are columns to be found by role, unless the option ``roles_unless``
-    is there; ``part_roles`` the same for the parts that options name, where every cell must be filled in.
-    A law that is a list of ``rules`` says the same of each rule in ``rule_options`` and ``rule_needs``, where
-    a|b asks for one of the two; ``part`` and ``where`` are understood by all of them.
-    One that ``looks_across`` is asked last, when the village's other tables have been judged.
-    Where the law that it ``rests_on`` is broken it is not asked: it would only say the same again.
+    ``title`` appears in the data dictionary; ``mistake``, the most common cause, in the clerk's guide.
+    ``options`` gives the kind of each option; ``needs`` lists the required ones, ``needs_with`` those that
+    another option requires. ``roles`` are required column roles, unless the option ``roles_unless`` is set.
+    ``part_roles`` are the required roles in the parts that options name; their columns must be ``required``.
+    A check stated as a list of ``rules`` uses ``rule_options`` and ``rule_needs`` instead, where a|b requires
+    either key; every rule also accepts ``part`` and ``where``.
+    A check that ``looks_across`` runs last, after the village's other tables have been checked.
+    A check is skipped when the check that it ``rests_on`` found an error, which it would only repeat.
     """
 
     name: str
@@ -51,6 +53,8 @@ class CheckDefinition:
     rule_options: Mapping[str, int] = field(default_factory=dict)
     rule_needs: tuple[str, ...] = ()
     looks_across: bool = False
+    title: str = ""
+    mistake: str = ""
 
 
 def require_statement(item: DisclosureItem, law: CheckDefinition, options: Mapping[str, Any]) -> None:

@@ -7,8 +7,10 @@ from dataclasses import dataclass, replace
 from itertools import groupby
 
 from generator.checks.balances import PeriodBalance, Series, carried_flows, series_prefix
+from generator.checks.check_options import COLUMNS, NUMBER, CheckDefinition
 from generator.checks.ledger_arithmetic import money
 from generator.checks.sides import carried_lines
+from generator.messages import N_
 from generator.model.finding import Finding, Place
 from generator.model.period import Period
 from generator.model.resource import Resource
@@ -68,6 +70,17 @@ def continuity(resources: Sequence[Resource], nil: Nil) -> Iterator[Finding]:
         if is_whole:
             yield from _missed(tables, closings, nil)
         before = period
+
+
+# A single table has nothing to check: ``check_sequence`` calls ``continuity`` with all periods.
+CONTINUITY_CHECK = CheckDefinition(
+    CONTINUITY,
+    lambda _resource, _options, _context: iter(()),
+    title=N_("上期期末结余 ＝ 本期期初结余，有钱的账户一个不少"),
+    mistake=N_("期初结余和上期期末不同：更正过上期的，本期也要随着改"),
+    options={"by": COLUMNS, "opening": NUMBER, "closing": NUMBER},
+    needs=("by", "opening", "closing"),
+)
 
 
 def _changed(table: Resource, closings: _Closings, nil: Nil) -> Iterator[Finding]:

@@ -10,8 +10,23 @@ from typing import Any
 
 from generator.checks.balances import series_prefix
 from generator.checks.check_context import CheckContext, cited, rows_where, rule_rows
+from generator.checks.check_options import (
+    ARTICLES,
+    COLUMN,
+    COLUMNS,
+    DATE,
+    NUMBER,
+    OTHER_COLUMN,
+    OTHER_COLUMNS,
+    OTHER_DATE,
+    OTHER_ITEM,
+    OTHER_NUMBER,
+    TEXT,
+    TEXTS,
+    CheckDefinition,
+)
 from generator.checks.ledger_arithmetic import money
-from generator.messages import _
+from generator.messages import N_, _
 from generator.model.finding import Finding, Place
 from generator.model.period import Period
 from generator.model.resource import Resource
@@ -44,6 +59,17 @@ def reference(resource: Resource, options: Options, context: CheckContext) -> It
                 yield Finding.of("reference-missing", place, **facts)
 
 
+REFERENCE_CHECK = CheckDefinition(
+    "reference",
+    reference,
+    title=N_("提到的别的记录确实有"),
+    mistake=N_("写法和另一张表不同，在那边找不到"),
+    rule_options={**OTHER_ITEM, "column": COLUMN, "to": OTHER_COLUMN},
+    rule_needs=("column", "item", "to"),
+    looks_across=True,
+)
+
+
 def cross_total(resource: Resource, options: Options, context: CheckContext) -> Iterator[Finding]:
     """Yield a finding where a sum here is not that of the other item's tables for the same period.
 
@@ -71,6 +97,26 @@ def cross_total(resource: Resource, options: Options, context: CheckContext) -> 
                 }
                 sums = {"stated": money(stated), "computed": money(computed)}
                 yield Finding.of("cross-total", place, period=resource.period.title, **facts, **sums)
+
+
+CROSS_TOTAL_CHECK = CheckDefinition(
+    "cross_total",
+    cross_total,
+    title=N_("和另一张表的合计一致"),
+    mistake=N_("合计和另一张表不一致：改了一张，没有改另一张"),
+    rule_options={
+        **OTHER_ITEM,
+        "of": NUMBER,
+        "by": COLUMNS,
+        "label": COLUMN,
+        "total": TEXT,
+        "other": OTHER_NUMBER,
+        "other_by": OTHER_COLUMNS,
+        "other_series": OTHER_COLUMNS,
+    },
+    rule_needs=("of", "item", "other"),
+    looks_across=True,
+)
 
 
 def sums_elsewhere(
@@ -176,6 +222,17 @@ def exclusive(resource: Resource, options: Options, context: CheckContext) -> It
                     yield Finding.of("exclusive", place, **facts)
 
 
+EXCLUSIVE_CHECK = CheckDefinition(
+    "exclusive",
+    exclusive,
+    title=N_("不能同时享受的没有同时出现"),
+    mistake=N_("同一人同时写进了不能同时享受的两项"),
+    rule_options={"columns": COLUMNS, "schemes": TEXTS},
+    rule_needs=("columns", "schemes"),
+    looks_across=True,
+)
+
+
 def _people(resource: Resource, rule: Mapping[str, Any]) -> Iterator[tuple[Key, int, Place]]:
     """Yield who stands on a list, on which line, and the cell that says so."""
     table, rows = rule_rows(resource, rule)
@@ -205,6 +262,17 @@ def precedes(resource: Resource, options: Options, context: CheckContext) -> Ite
                 facts = {"column": rule["column"], "date": own, "other": rule["other"], "other_date": day}
                 facts |= {"item": others[0].item.title, "basis": cited(article.citation)}
                 yield Finding.of("too-late", place, **facts)
+
+
+PRECEDES_CHECK = CheckDefinition(
+    "precedes",
+    precedes,
+    title=N_("早于应当早于的日子"),
+    mistake=N_("日期写得比应当早于的那一天还晚"),
+    rule_options={**OTHER_ITEM, "column": DATE, "other": OTHER_DATE, "articles": ARTICLES},
+    rule_needs=("column", "item", "other", "articles"),
+    looks_across=True,
+)
 
 
 def nearest(days: Sequence[date], day: date) -> date | None:

@@ -7,6 +7,17 @@ from datetime import date, timedelta
 from typing import Any
 
 from generator.checks.check_context import CheckContext, rule_rows
+from generator.checks.check_options import (
+    ARTICLES,
+    DATE,
+    DATES,
+    NUMBER,
+    PART,
+    PART_COLUMN,
+    TEXTS,
+    CheckDefinition,
+)
+from generator.messages import N_
 from generator.model.finding import Finding, Place
 from generator.model.resource import Resource
 from generator.model.table import Table
@@ -32,6 +43,16 @@ def date_order(resource: Resource, options: Options, context: CheckContext) -> I
                 previous = (name, day)
 
 
+DATE_ORDER_CHECK = CheckDefinition(
+    "date_order",
+    date_order,
+    title=N_("日期先后不颠倒"),
+    mistake=N_("日期前后颠倒，多半是月和日写错"),
+    rule_options={"dates": DATES},
+    rule_needs=("dates",),
+)
+
+
 def gaps(resource: Resource, options: Options, context: CheckContext) -> Iterator[Finding]:
     """Yield a warning where two steps lie closer together than the article in force on the later day asks."""
     for rule in options["rules"]:
@@ -42,6 +63,16 @@ def gaps(resource: Resource, options: Options, context: CheckContext) -> Iterato
                     facts = {"first": rule["from"], "second": rule["to"], "days": days, "least": least}
                     place = _place(resource, table, index, rule["from"])
                     yield Finding.of("gap-short", place, basis=article.citation, **facts)
+
+
+GAPS_CHECK = CheckDefinition(
+    "gaps",
+    gaps,
+    title=N_("两步之间隔够法定的天数"),
+    mistake=N_("两步之间的天数不够：请核对日期，确实不满的要说明原因"),
+    rule_options={"from": DATE, "to": DATE, "articles": ARTICLES},
+    rule_needs=("from", "to", "articles"),
+)
 
 
 def within(resource: Resource, options: Options, context: CheckContext) -> Iterator[Finding]:
@@ -65,6 +96,16 @@ def within(resource: Resource, options: Options, context: CheckContext) -> Itera
                     yield Finding.of("gap-long-workdays", place, days=workdays, most=most_workdays, **facts)
 
 
+WITHIN_CHECK = CheckDefinition(
+    "within",
+    within,
+    title=N_("两步之间没有超过规定的天数"),
+    mistake=N_("两步之间的天数超过规定：请核对日期，确实超过的要说明原因"),
+    rule_options={"from": DATE, "to": DATE, "articles": ARTICLES},
+    rule_needs=("from", "to", "articles"),
+)
+
+
 def terms(resource: Resource, options: Options, context: CheckContext) -> Iterator[Finding]:
     """Yield a warning where a term is longer than the years of the article in force when it began."""
     for rule in options["rules"]:
@@ -76,6 +117,16 @@ def terms(resource: Resource, options: Options, context: CheckContext) -> Iterat
                     facts = {"first": rule["from"], "second": rule["to"], "start": start, "end": end}
                     place = _place(resource, table, index, rule["to"])
                     yield Finding.of("term-long", place, years=years, basis=article.citation, **facts)
+
+
+TERMS_CHECK = CheckDefinition(
+    "terms",
+    terms,
+    title=N_("任期或期限没有超过规定的年数"),
+    mistake=N_("任期或期限写得比规定的长"),
+    rule_options={"from": DATE, "to": DATE, "articles": ARTICLES},
+    rule_needs=("from", "to", "articles"),
+)
 
 
 def in_period(resource: Resource, options: Options, context: CheckContext) -> Iterator[Finding]:
@@ -90,6 +141,16 @@ def in_period(resource: Resource, options: Options, context: CheckContext) -> It
                 if day is not None and not period.start <= day <= period.end:
                     place = _place(resource, table, index, name)
                     yield Finding.of("date-outside", place, column=name, date=day, period=period.title)
+
+
+IN_PERIOD_CHECK = CheckDefinition(
+    "in_period",
+    in_period,
+    title=N_("日期在本期里"),
+    mistake=N_("日期不在这一期里：写错了年月，或把上月的单据写进了本月"),
+    rule_options={"dates": DATES},
+    rule_needs=("dates",),
+)
 
 
 def ageing(resource: Resource, options: Options, context: CheckContext) -> Iterator[Finding]:
@@ -109,6 +170,17 @@ def ageing(resource: Resource, options: Options, context: CheckContext) -> Itera
             if due is not None and due < day and _is_open(table, index, rule):
                 place = _place(resource, table, index, rule["due"])
                 yield Finding.of("row-overdue", place, column=rule["due"], date=due)
+
+
+AGEING_CHECK = CheckDefinition(
+    "ageing",
+    ageing,
+    title=N_("到期的已经办结"),
+    mistake=N_("到期的事项没有写后来怎样"),
+    rule_options={"due": DATE, "open": NUMBER, "done": DATE},
+    rule_needs=("due", "open|done|where"),
+    looks_across=True,
+)
 
 
 def ageing_days(resource: Resource) -> set[date]:
@@ -186,3 +258,13 @@ def stages(resource: Resource, options: Mapping[str, Any], context: CheckContext
                 previous_date=dates[previous][0].isoformat(),
             )
         previous = stage
+
+
+STAGES_CHECK = CheckDefinition(
+    "stages",
+    stages,
+    title=N_("各步骤齐全，日期先后不颠倒"),
+    mistake=N_("漏了一步的日期，或者后一步写得比前一步早"),
+    options={"part": PART, "stage": PART_COLUMN, "date": PART_COLUMN, "order": TEXTS},
+    needs=("part", "stage", "date", "order"),
+)

@@ -10,6 +10,8 @@ from typing import Any
 
 from generator.checks.balances import books_of, flows_of, series_prefix
 from generator.checks.check_context import CheckContext
+from generator.checks.check_options import COLUMN, COLUMNS, NUMBER, NUMBERS, TEXT, WORDS, CheckDefinition
+from generator.messages import N_
 from generator.model.finding import Finding, Place
 from generator.model.item import TableSchema
 from generator.model.resource import Resource
@@ -46,6 +48,16 @@ def running_balance(resource: Resource, options: Options, context: CheckContext)
         )
 
 
+RUNNING_BALANCE_CHECK = CheckDefinition(
+    "running_balance",
+    running_balance,
+    title=N_("逐行核对结余：上一行结余 ＋ 收入 － 支出 ＝ 本行结余"),
+    mistake=N_("结余接不上：漏了一行、收入和支出写反，或改了金额没有改下面各行的结余"),
+    options={"by": COLUMNS, "transfers": WORDS},
+    roles=("income", "expense", "balance"),
+)
+
+
 def period_balance(resource: Resource, options: Options, context: CheckContext) -> Iterator[Finding]:
     """Yield a finding where opening + income − expense is not the closing."""
     schema = resource.table.schema
@@ -63,6 +75,29 @@ def period_balance(resource: Resource, options: Options, context: CheckContext) 
                 computed=money(computed),
                 stated=money(flow.closing),
             )
+
+
+PERIOD_BALANCE_CHECK = CheckDefinition(
+    "period_balance",
+    period_balance,
+    title=N_("上期结余 ＋ 收入 － 支出 ＝ 本期结余"),
+    mistake=N_("上期结余加收入减支出，不等于本期结余：四个数里有一个抄错"),
+    options={
+        "by": COLUMNS,
+        "kind": COLUMN,
+        "amount": NUMBER,
+        "label": COLUMN,
+        "total": TEXT,
+        "opening": TEXT,
+        "income": TEXT,
+        "expense": TEXT,
+        "closing": TEXT,
+    },
+    needs_with={"kind": ("amount", "label", "total", "opening", "income", "expense", "closing")},
+    roles=("opening", "income", "expense", "closing"),
+    roles_unless="kind",
+    rests_on="total",
+)
 
 
 def product(resource: Resource, options: Options, context: CheckContext) -> Iterator[Finding]:
@@ -95,6 +130,16 @@ def product(resource: Resource, options: Options, context: CheckContext) -> Iter
             computed=rounded,
             stated=stated,
         )
+
+
+PRODUCT_CHECK = CheckDefinition(
+    "product",
+    product,
+    title=N_("金额等于各项相乘"),
+    mistake=N_("数量、标准和金额乘不上：改了一个，没有改金额"),
+    options={"of": NUMBERS, "is": NUMBER},
+    needs=("of", "is"),
+)
 
 
 def _are_exact_products(columns: Sequence[Sequence[Any]], stated: Sequence[Any]) -> bool:
@@ -133,6 +178,16 @@ def total(resource: Resource, options: Options, context: CheckContext) -> Iterat
                 if amount != computed:
                     place = Place(resource.path, line, name)
                     yield Finding.of("total", place, stated=money(amount), computed=money(computed), **facts)
+
+
+TOTAL_CHECK = CheckDefinition(
+    "total",
+    total,
+    title=N_("合计等于各行相加"),
+    mistake=N_("合计写的和各行相加不同，或者漏了合计行"),
+    options={"by": COLUMNS, "label": COLUMN, "total": TEXT, "of": NUMBERS},
+    needs=("label", "total", "of"),
+)
 
 
 def _role(schema: TableSchema, role: str) -> str:

@@ -7,9 +7,10 @@ from typing import Any
 
 from generator.checks.ballots import by_role, head_of, role_names
 from generator.checks.check_context import CheckContext, cited
+from generator.checks.check_options import COLUMN, PART, TEXT, CheckDefinition
 from generator.checks.members import asked_number
 from generator.checks.quorum import BODIES, Body, mode_of, reaches, share_words
-from generator.messages import _
+from generator.messages import N_, _
 from generator.model.finding import Finding, Place
 from generator.model.resource import Resource
 from generator.model.table import Table
@@ -25,6 +26,34 @@ def majority(resource: Resource, options: Options, context: CheckContext) -> Ite
         yield from _winners(resource, options, context)
     if "votes" in options:
         yield from _meetings(resource, options, context)
+
+
+MAJORITY_CHECK = CheckDefinition(
+    "majority",
+    majority,
+    title=N_("人数和票数达到法定的多数"),
+    mistake=N_("得票没有过半却写了当选，或实到人数不够"),
+    options={
+        "rounds": PART,
+        "seats": PART,
+        "results": PART,
+        "votes": PART,
+        "first": TEXT,
+        "again": TEXT,
+        "elected": TEXT,
+        "households": TEXT,
+        "notice": COLUMN,
+        "urgent": COLUMN,
+        "is_urgent": TEXT,
+    },
+    needs_with={"rounds": ("results", "first", "elected"), "urgent": ("is_urgent",)},
+    rests_on="ballots",
+    part_roles={
+        "rounds": ("round", "date", "registered", "voted", "returned"),
+        "results": ("round", "votes", "outcome"),
+        "votes": ("body", "date", "members", "present", "yes", "no", "abstained"),
+    },
+)
 
 
 def _turnout(resource: Resource, options: Options, context: CheckContext) -> Iterator[Finding]:

@@ -6,8 +6,9 @@ from collections.abc import Iterator, Mapping
 from typing import Any
 
 from generator.checks.check_context import CheckContext, cited, rule_rows
+from generator.checks.check_options import ARTICLES, COLUMN, NUMBER, SHARE, TEXT, TEXTS, CheckDefinition
 from generator.checks.row_arithmetic import listed
-from generator.messages import _
+from generator.messages import N_, _
 from generator.model.finding import Finding, Place
 from generator.model.resource import Resource
 
@@ -46,6 +47,23 @@ def shares(resource: Resource, options: Options, context: CheckContext) -> Itera
                     yield Finding.of(code, place, share=share, basis=cited(basis), **facts)
 
 
+SHARES_CHECK = CheckDefinition(
+    "shares",
+    shares,
+    title=N_("同意的达到规定的份额"),
+    mistake=N_("同意的没有达到规定的份额：请核对票数和人数"),
+    rule_options={
+        "votes": NUMBER,
+        "of": NUMBER,
+        "articles": ARTICLES,
+        "at_least": SHARE,
+        "more_than": SHARE,
+        "basis": TEXT,
+    },
+    rule_needs=("votes", "of", "at_least|more_than|articles"),
+)
+
+
 def sizes(resource: Resource, options: Options, context: CheckContext) -> Iterator[Finding]:
     """Yield a warning where a body has fewer or more members than the article in force asks.
 
@@ -74,6 +92,16 @@ def sizes(resource: Resource, options: Options, context: CheckContext) -> Iterat
                     yield Finding.of("members-number", at, asked=asked_number(least, most, unit), **facts)
                 if article.number("odd") and size % 2 == 0:
                     yield Finding.of("members-odd", place, **facts)
+
+
+SIZES_CHECK = CheckDefinition(
+    "sizes",
+    sizes,
+    title=N_("人数在规定的范围里"),
+    mistake=N_("人数不在规定的范围里"),
+    rule_options={"number": NUMBER, "unit": TEXT, "articles": ARTICLES},
+    rule_needs=("articles", "part|number|where"),
+)
 
 
 def asked_number(least: int, most: int, unit: str) -> str:
@@ -113,3 +141,13 @@ def includes(resource: Resource, options: Options, context: CheckContext) -> Ite
                 least = _("达到 {share}").format(share=article.share) if article.share else _("有 1 人以上")
                 basis = cited(article.citation)
                 yield Finding.of("members-include", place, words=words, asked=least, basis=basis, **facts)
+
+
+INCLUDES_CHECK = CheckDefinition(
+    "includes",
+    includes,
+    title=N_("成员里有应当有的人"),
+    mistake=N_("成员里少了应当有的人，多半是这一列漏写"),
+    rule_options={"column": COLUMN, "words": TEXTS, "articles": ARTICLES},
+    rule_needs=("column", "words", "articles"),
+)

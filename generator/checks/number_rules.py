@@ -9,7 +9,9 @@ from typing import Any
 
 from generator.checks.balances import series_prefix
 from generator.checks.check_context import CheckContext, cited, rule_rows
+from generator.checks.check_options import ARTICLES, COLUMN, COLUMNS, NUMBER, NUMBERS, TEXT, CheckDefinition
 from generator.checks.ledger_arithmetic import money
+from generator.messages import N_
 from generator.model.finding import Finding, Place
 from generator.model.resource import Resource
 from generator.model.table import OF_WHICH, Table
@@ -38,6 +40,16 @@ def ratios(resource: Resource, options: Options, context: CheckContext) -> Itera
                 facts = {"target": rule["is"], "of_name": rule["of"], "base_name": rule["base"]}
                 values = {"of": money_or_count(part), "base": money_or_count(base)}
                 yield Finding.of("ratio", place, stated=stated, computed=f"{computed:f}", **facts, **values)
+
+
+RATIOS_CHECK = CheckDefinition(
+    "ratios",
+    ratios,
+    title=N_("百分数和平均数按人数重算"),
+    mistake=N_("百分数、平均数没有随人数改过来"),
+    rule_options={"is": NUMBER, "of": NUMBER, "base": NUMBER, "times": TEXT},
+    rule_needs=("is", "of", "base"),
+)
 
 
 def rounded(factors: Iterable[Decimal | int], divisor: Decimal | int, places: int) -> Decimal:
@@ -82,6 +94,16 @@ def of_which(resource: Resource, options: Options, context: CheckContext) -> Ite
                 yield Finding.of("of-which", place, series=prefix, **facts, **values)
 
 
+OF_WHICH_CHECK = CheckDefinition(
+    "of_which",
+    of_which,
+    title=N_("「其中」不超过全部"),
+    mistake=N_("「其中」各行加起来，比那一行还多"),
+    rule_options={"label": COLUMN, "of": NUMBERS, "by": COLUMNS},
+    rule_needs=("label", "of"),
+)
+
+
 def _wholes(
     table: Table, rows: Sequence[int], rule: Mapping[str, Any]
 ) -> Iterator[tuple[tuple[Any, ...], int, list[int]]]:
@@ -119,6 +141,16 @@ def in_words(resource: Resource, options: Options, context: CheckContext) -> Ite
                 yield Finding.of("sum-in-words", place, **facts)
 
 
+IN_WORDS_CHECK = CheckDefinition(
+    "in_words",
+    in_words,
+    title=N_("大写金额和数字一致"),
+    mistake=N_("大写金额和数字不一致"),
+    rule_options={"number": NUMBER, "words": COLUMN},
+    rule_needs=("number", "words"),
+)
+
+
 def budget(resource: Resource, options: Options, context: CheckContext) -> Iterator[Finding]:
     """Yield a warning where more was spent than planned."""
     for rule in options["rules"]:
@@ -133,6 +165,16 @@ def budget(resource: Resource, options: Options, context: CheckContext) -> Itera
                 yield Finding.of("budget-exceeded", place, **facts, **sums)
 
 
+BUDGET_CHECK = CheckDefinition(
+    "budget",
+    budget,
+    title=N_("没有超出计划或预算"),
+    mistake=N_("超出了计划或预算，没有写明原因"),
+    rule_options={"plan": NUMBER, "actual": NUMBER},
+    rule_needs=("plan", "actual"),
+)
+
+
 def not_negative(resource: Resource, options: Options, context: CheckContext) -> Iterator[Finding]:
     """Yield a finding where there is less than nothing of what can be held in a hand, such as cash."""
     for rule in options["rules"]:
@@ -142,6 +184,16 @@ def not_negative(resource: Resource, options: Options, context: CheckContext) ->
             if value is not None and value < 0:
                 place = Place(resource.path, table.line_of(index, rule["column"]), rule["column"])
                 yield Finding.of("not-negative", place, column=rule["column"], value=money(value))
+
+
+NOT_NEGATIVE_CHECK = CheckDefinition(
+    "not_negative",
+    not_negative,
+    title=N_("不会少于 0"),
+    mistake=N_("结余写成负数：收入和支出写反，或漏了一笔收入"),
+    rule_options={"column": NUMBER},
+    rule_needs=("column",),
+)
 
 
 def ceilings(resource: Resource, options: Options, context: CheckContext) -> Iterator[Finding]:
@@ -166,3 +218,13 @@ def ceilings(resource: Resource, options: Options, context: CheckContext) -> Ite
                     yield Finding.of(
                         "threshold-exceeded", place, column=rule["column"], basis=cited(basis), **facts
                     )
+
+
+CEILINGS_CHECK = CheckDefinition(
+    "ceilings",
+    ceilings,
+    title=N_("没有超过规定的数"),
+    mistake=N_("超过了规定的数，没有在备注里说明"),
+    rule_options={"column": NUMBER, "threshold": TEXT, "articles": ARTICLES},
+    rule_needs=("column", "threshold|articles"),
+)

@@ -7,7 +7,9 @@ from typing import Any
 
 from generator.checks.ballots import by_role, role_names
 from generator.checks.check_context import CheckContext, cited
+from generator.checks.check_options import PART, TEXT, CheckDefinition
 from generator.checks.quorum import reaches, share_words
+from generator.messages import N_
 from generator.model.finding import Finding, Place
 from generator.model.resource import Resource
 
@@ -66,3 +68,16 @@ def recall(resource: Resource, options: Options, context: CheckContext) -> Itera
                 facts = {key: row[key] for key in ("voted", "yes", "outcome")}
                 share, basis = share_words(article), cited(article.citation)
                 yield Finding.of("recall-result", place, share=share, basis=basis, **facts)
+
+
+RECALL_CHECK = CheckDefinition(
+    "recall",
+    recall,
+    title=N_("罢免的联名、参加投票和同意票达到法定的多数"),
+    mistake=N_("联名人数或同意票没有达到法定的多数，结果却写了通过"),
+    options={"part": PART, "representatives": TEXT, "passed": TEXT},
+    needs=("part", "representatives", "passed"),
+    part_roles={
+        "part": ("by", "asked", "signers", "eligible", "date", "registered", "voted", "yes", "outcome")
+    },
+)

@@ -7,31 +7,30 @@ from functools import lru_cache
 from itertools import groupby
 from typing import Any
 
-from generator.checks.ballots import ballots
-from generator.checks.candidates import contest
+from generator.checks import (
+    ballots,
+    candidates,
+    cross_table,
+    dates,
+    ledger_arithmetic,
+    majorities,
+    members,
+    number_rules,
+    recalls,
+    row_arithmetic,
+    row_rules,
+    sides,
+    terms_of_office,
+)
 from generator.checks.check_context import CheckContext
 from generator.checks.check_options import (
-    COLUMN,
-    COLUMNS,
-    NUMBER,
-    NUMBERS,
-    PART,
-    PART_COLUMN,
-    TEXT,
-    TEXTS,
-    WORDS,
     CheckDefinition,
     refuse,
     require_statement,
 )
-from generator.checks.continuity import CONTINUITY, Nil, continuity
-from generator.checks.dates import stages
+from generator.checks.continuity import CONTINUITY, CONTINUITY_CHECK, Nil, continuity
 from generator.checks.derived_cells import require_derivable
-from generator.checks.ledger_arithmetic import period_balance, product, running_balance, total
-from generator.checks.majorities import majority
-from generator.checks.recalls import recall
 from generator.checks.rule_options import require_rules
-from generator.checks.rule_registry import RULE_CHECKS
 from generator.config.schemas import Catalogue
 from generator.messages import _
 from generator.model.finding import Finding
@@ -39,104 +38,61 @@ from generator.model.item import DisclosureItem
 from generator.model.resource import Resource
 
 _BALANCES = ("running_balance", "period_balance")
-# Between periods it is ``check_sequence`` that asks.
-_CARRIED = CheckDefinition(
-    CONTINUITY,
-    lambda _resource, _options, _context: iter(()),
-    {"by": COLUMNS, "opening": NUMBER, "closing": NUMBER},
-    needs=("by", "opening", "closing"),
+# The checks that a schema states as a list of ``rules``.
+RULE_CHECKS: tuple[CheckDefinition, ...] = (
+    row_arithmetic.SUMS_CHECK,
+    row_arithmetic.LIMITS_CHECK,
+    row_arithmetic.COUNTS_CHECK,
+    row_arithmetic.PART_TOTALS_CHECK,
+    number_rules.RATIOS_CHECK,
+    number_rules.OF_WHICH_CHECK,
+    number_rules.IN_WORDS_CHECK,
+    number_rules.NOT_NEGATIVE_CHECK,
+    sides.SIDES_CHECK,
+    sides.REVERSALS_CHECK,
+    number_rules.BUDGET_CHECK,
+    number_rules.CEILINGS_CHECK,
+    dates.DATE_ORDER_CHECK,
+    dates.IN_PERIOD_CHECK,
+    dates.GAPS_CHECK,
+    dates.WITHIN_CHECK,
+    dates.TERMS_CHECK,
+    dates.AGEING_CHECK,
+    members.SHARES_CHECK,
+    members.SIZES_CHECK,
+    members.INCLUDES_CHECK,
+    row_rules.REQUIRES_CHECK,
+    row_rules.FORBIDDEN_CHECK,
+    row_arithmetic.DISTINCT_CHECK,
+    row_rules.REPEATED_CHECK,
+    row_rules.CONTINUOUS_CHECK,
+    row_rules.ASCENDING_CHECK,
+    row_rules.OVERLAPS_CHECK,
+    row_arithmetic.CREDIT_CODE_CHECK,
+    cross_table.REFERENCE_CHECK,
+    cross_table.CROSS_TOTAL_CHECK,
+    cross_table.EXCLUSIVE_CHECK,
+    cross_table.PRECEDES_CHECK,
+    terms_of_office.AHEAD_CHECK,
+    terms_of_office.SAME_TERM_CHECK,
+    terms_of_office.EACH_FOR_CHECK,
 )
-
+# The checks of a single table, in the order in which they run.
 ALL_CHECKS: tuple[CheckDefinition, ...] = (
-    CheckDefinition(
-        "running_balance",
-        running_balance,
-        {"by": COLUMNS, "transfers": WORDS},
-        roles=("income", "expense", "balance"),
-    ),
-    CheckDefinition(
-        "total",
-        total,
-        {"by": COLUMNS, "label": COLUMN, "total": TEXT, "of": NUMBERS},
-        needs=("label", "total", "of"),
-    ),
-    CheckDefinition(
-        "period_balance",
-        period_balance,
-        {
-            **{"by": COLUMNS, "kind": COLUMN, "amount": NUMBER, "label": COLUMN},
-            **{"total": TEXT, "opening": TEXT, "income": TEXT, "expense": TEXT, "closing": TEXT},
-        },
-        needs_with={"kind": ("amount", "label", "total", "opening", "income", "expense", "closing")},
-        roles=("opening", "income", "expense", "closing"),
-        roles_unless="kind",
-        rests_on="total",
-    ),
-    CheckDefinition("product", product, {"of": NUMBERS, "is": NUMBER}, needs=("of", "is")),
-    CheckDefinition(
-        "ballots",
-        ballots,
-        {"rounds": PART, "seats": PART, "results": PART, "elected": TEXT, "roll": PART},
-        needs=("rounds", "seats", "results", "elected"),
-        part_roles={
-            "rounds": ("round", "registered", "voted", "issued", "returned", "valid", "invalid"),
-            "seats": ("round", "post", "seats"),
-            "results": ("round", "post", "votes", "outcome"),
-        },
-    ),
-    CheckDefinition(
-        "majority",
-        majority,
-        {
-            **{"rounds": PART, "seats": PART, "results": PART, "votes": PART},
-            **{"first": TEXT, "again": TEXT, "elected": TEXT, "households": TEXT},
-            **{"notice": COLUMN, "urgent": COLUMN, "is_urgent": TEXT},
-        },
-        needs_with={"rounds": ("results", "first", "elected"), "urgent": ("is_urgent",)},
-        rests_on="ballots",
-        part_roles={
-            "rounds": ("round", "date", "registered", "voted", "returned"),
-            "results": ("round", "votes", "outcome"),
-            "votes": ("body", "date", "members", "present", "yes", "no", "abstained"),
-        },
-    ),
-    CheckDefinition(
-        "contest",
-        contest,
-        {
-            **{"rounds": PART, "seats": PART, "results": PART, "committee": PART, "without": TEXTS},
-            **{"first": TEXT, "elected": TEXT, "whole": TEXT, "woman": TEXT, "relative": TEXT},
-        },
-        needs=("rounds", "seats", "results", "first", "elected", "whole", "woman"),
-        rests_on="ballots",
-        part_roles={
-            "rounds": ("round", "date"),
-            "seats": ("round", "post", "seats"),
-            "results": ("round", "post", "candidate", "votes", "outcome"),
-            "committee": ("member",),
-        },
-    ),
-    CheckDefinition(
-        "recall",
-        recall,
-        {"part": PART, "representatives": TEXT, "passed": TEXT},
-        needs=("part", "representatives", "passed"),
-        part_roles={
-            "part": (
-                *("by", "asked", "signers", "eligible", "date", "registered", "voted"),
-                *("yes", "outcome"),
-            )
-        },
-    ),
-    CheckDefinition(
-        "stages",
-        stages,
-        {"part": PART, "stage": PART_COLUMN, "date": PART_COLUMN, "order": TEXTS},
-        needs=("part", "stage", "date", "order"),
-    ),
+    ledger_arithmetic.RUNNING_BALANCE_CHECK,
+    ledger_arithmetic.TOTAL_CHECK,
+    ledger_arithmetic.PERIOD_BALANCE_CHECK,
+    ledger_arithmetic.PRODUCT_CHECK,
+    ballots.BALLOTS_CHECK,
+    majorities.MAJORITY_CHECK,
+    candidates.CONTEST_CHECK,
+    recalls.RECALL_CHECK,
+    dates.STAGES_CHECK,
     *RULE_CHECKS,
 )
-_ORDER = {law.name: at for at, law in enumerate(ALL_CHECKS)}
+_BY_NAME = {check.name: check for check in (*ALL_CHECKS, CONTINUITY_CHECK)}
+CHECK_TITLES = {name: check.title for name, check in _BY_NAME.items()}
+CHECK_MISTAKES = {name: check.mistake for name, check in _BY_NAME.items()}
 
 
 def check_resource(resource: Resource, context: CheckContext, *, across: bool) -> Iterator[Finding]:
@@ -160,8 +116,7 @@ def check_resource(resource: Resource, context: CheckContext, *, across: bool) -
 @lru_cache(maxsize=256)
 def _stated(names: tuple[str, ...], across: bool) -> tuple[CheckDefinition, ...]:
     """Return the laws called ``names`` that look across tables, or those that do not, in their order."""
-    laws = [ALL_CHECKS[at] for at in sorted(_ORDER[name] for name in names if name in _ORDER)]
-    return tuple(law for law in laws if law.looks_across is across)
+    return tuple(check for check in ALL_CHECKS if check.name in names and check.looks_across is across)
 
 
 def check_sequence(resources: Sequence[Resource], nil: Nil) -> Iterator[Finding]:
@@ -179,13 +134,12 @@ def require_valid_checks(catalogue: Catalogue) -> None:
 
     Laws across items come last, so that a mistake is named in the schema that makes it.
     """
-    known = {law.name: law for law in ALL_CHECKS}
     for across in (False, True):
         for versions in catalogue.versions.values():
             for item in versions:
                 for name, options in item.laws.items():
-                    if across is (name in known and known[name].looks_across):
-                        _require_check(item, known.get(name), name, options, catalogue)
+                    if across is (name in _BY_NAME and _BY_NAME[name].looks_across):
+                        _require_check(item, _BY_NAME.get(name), name, options, catalogue)
     for versions in catalogue.versions.values():
         for item in versions:
             require_derivable(item)
@@ -201,7 +155,7 @@ def _require_check(
     if name == CONTINUITY:
         _require_continuity(item, options)
     elif law is None:
-        names = "、".join([*(known.name for known in ALL_CHECKS), CONTINUITY])
+        names = "、".join(_BY_NAME)
         refuse(item, name, _("没有这条规则，可以写的有：{names}").format(names=names))
     elif law.rule_options:
         require_rules(item, law, options, catalogue)
@@ -212,7 +166,7 @@ def _require_check(
 def _require_continuity(item: DisclosureItem, options: Mapping[str, Any]) -> None:
     """Balances are carried in the very series in which they run, or from one column into another."""
     if "opening" in options or "closing" in options:
-        require_statement(item, _CARRIED, options)
+        require_statement(item, CONTINUITY_CHECK, options)
         return
     balance = next((item.laws[name] for name in _BALANCES if name in item.laws), None)
     if balance is None:

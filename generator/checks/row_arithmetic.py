@@ -10,7 +10,18 @@ from collections.abc import Iterator, Mapping
 from typing import Any
 
 from generator.checks.check_context import CheckContext, rule_rows
+from generator.checks.check_options import (
+    COLUMN,
+    COLUMNS,
+    HEAD_NUMBER,
+    NUMBER,
+    NUMBERS,
+    PART_NUMBER,
+    TEXTS,
+    CheckDefinition,
+)
 from generator.checks.ledger_arithmetic import money
+from generator.messages import N_
 from generator.model.credit_code import has_credit_check
 from generator.model.finding import Finding, Place
 from generator.model.resource import Resource
@@ -46,6 +57,16 @@ def sums(resource: Resource, options: Options, context: CheckContext) -> Iterato
             yield Finding.of("sums", place, terms=terms, **facts)
 
 
+SUMS_CHECK = CheckDefinition(
+    "sums",
+    sums,
+    title=N_("同一行里，合计等于各项相加减"),
+    mistake=N_("同一行里合计和各项对不上：正负号写反、漏填一格最常见"),
+    rule_options={"is": NUMBER, "of": NUMBERS, "less": NUMBERS},
+    rule_needs=("is", "of"),
+)
+
+
 def _term(table: Table, name: str, index: int) -> str:
     value = table.column(name)[index]
     return f"{name} {money(ZERO if value is None else value)}"
@@ -65,6 +86,16 @@ def limits(resource: Resource, options: Options, context: CheckContext) -> Itera
                 yield Finding.of("limits", Place(resource.path, line, rule["less"]), **facts, **counts)
 
 
+LIMITS_CHECK = CheckDefinition(
+    "limits",
+    limits,
+    title=N_("部分不多于全部"),
+    mistake=N_("部分写得比全部还多：两格填颠倒了"),
+    rule_options={"less": NUMBER, "more": NUMBER},
+    rule_needs=("less", "more"),
+)
+
+
 def counts(resource: Resource, options: Options, context: CheckContext) -> Iterator[Finding]:
     """Yield a finding where a stated number is not that of the rows listed.
 
@@ -80,6 +111,16 @@ def counts(resource: Resource, options: Options, context: CheckContext) -> Itera
                 place = Place(resource.path, resource.table.line_of(index, rule["stated"]), rule["stated"])
                 facts = {"target": rule["stated"], "stated": stated, "part": listed(rule)}
                 yield Finding.of("counts", place, rows=len(rows), **facts)
+
+
+COUNTS_CHECK = CheckDefinition(
+    "counts",
+    counts,
+    title=N_("写的个数等于列出的条数"),
+    mistake=N_("写的个数和下面列出的条数不同"),
+    rule_options={"stated": HEAD_NUMBER, "by": COLUMNS},
+    rule_needs=("part", "stated"),
+)
 
 
 def part_totals(resource: Resource, options: Options, context: CheckContext) -> Iterator[Finding]:
@@ -98,6 +139,16 @@ def part_totals(resource: Resource, options: Options, context: CheckContext) -> 
                 yield Finding.of(
                     "part-totals", place, stated=money(stated), computed=money(computed), **facts
                 )
+
+
+PART_TOTALS_CHECK = CheckDefinition(
+    "part_totals",
+    part_totals,
+    title=N_("写的总数等于各行相加"),
+    mistake=N_("写的总数和下面各行相加不同"),
+    rule_options={"stated": HEAD_NUMBER, "of": PART_NUMBER},
+    rule_needs=("part", "stated", "of"),
+)
 
 
 def listed(rule: Mapping[str, Any]) -> str:
@@ -120,6 +171,16 @@ def distinct(resource: Resource, options: Options, context: CheckContext) -> Ite
                 seen.setdefault(cell, name)
 
 
+DISTINCT_CHECK = CheckDefinition(
+    "distinct",
+    distinct,
+    title=N_("应当分开的职责不由一人兼办"),
+    mistake=N_("应当分开办的两件事写成同一个人"),
+    rule_options={"columns": COLUMNS},
+    rule_needs=("columns",),
+)
+
+
 def credit_code(resource: Resource, options: Options, context: CheckContext) -> Iterator[Finding]:
     """Yield findings for unified credit codes with a wrong check mark or of another kind of body."""
     for rule in options["rules"]:
@@ -133,3 +194,13 @@ def credit_code(resource: Resource, options: Options, context: CheckContext) -> 
                 yield Finding.of("credit-code", place, value=code)
             elif rule.get("prefixes") and not code.startswith(tuple(rule["prefixes"])):
                 yield Finding.of("credit-code-kind", place, value=code, allowed="、".join(rule["prefixes"]))
+
+
+CREDIT_CODE_CHECK = CheckDefinition(
+    "credit_code",
+    credit_code,
+    title=N_("统一社会信用代码的校验位正确"),
+    mistake=N_("统一社会信用代码抄错：18 位，没有字母 I、O、S、V、Z"),
+    rule_options={"column": COLUMN, "prefixes": TEXTS},
+    rule_needs=("column",),
+)

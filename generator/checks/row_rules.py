@@ -13,8 +13,18 @@ from typing import Any
 
 from generator.checks.balances import series_prefix
 from generator.checks.check_context import CheckContext, cited, rule_rows
+from generator.checks.check_options import (
+    ARTICLES,
+    COLUMN,
+    COLUMNS,
+    DATE,
+    NUMBER,
+    NUMBERS,
+    TEXT,
+    CheckDefinition,
+)
 from generator.checks.ledger_arithmetic import money
-from generator.messages import _
+from generator.messages import N_, _
 from generator.model.finding import Finding, Place
 from generator.model.resource import Resource
 from generator.model.table import Table
@@ -50,6 +60,23 @@ def requires(resource: Resource, options: Options, context: CheckContext) -> Ite
                     yield Finding.of("required-when", place, column=name, reason=reason, basis=basis)
 
 
+REQUIRES_CHECK = CheckDefinition(
+    "requires",
+    requires,
+    title=N_("该填的填了"),
+    mistake=N_("该填的没有填：大额的、特别的要写明原因或哪次会议同意"),
+    rule_options={
+        "filled": COLUMNS,
+        "above_zero": NUMBERS,
+        "over": NUMBER,
+        "threshold": TEXT,
+        "articles": ARTICLES,
+        "basis": TEXT,
+    },
+    rule_needs=("filled|above_zero", "where|over|articles|basis"),
+)
+
+
 def _reason(table: Table, index: int, rule: Mapping[str, Any], limit: Decimal | None) -> str:
     """Return why something must be filled in here: what the row is about, or how much it exceeds."""
     if limit is not None and "over" in rule:
@@ -78,6 +105,16 @@ def forbidden(resource: Resource, options: Options, context: CheckContext) -> It
                 yield Finding.of("forbidden", place, value=table.column(column)[index], basis=basis)
 
 
+FORBIDDEN_CHECK = CheckDefinition(
+    "forbidden",
+    forbidden,
+    title=N_("没有不允许的事项"),
+    mistake=N_("写了按规定不应有的事项，没有说明依据"),
+    rule_options={"articles": ARTICLES},
+    rule_needs=("where", "articles"),
+)
+
+
 def repeated(resource: Resource, options: Options, context: CheckContext) -> Iterator[Finding]:
     """Yield a warning where a row says of the same thing what a row above said; the value is not repeated."""
     known: dict[tuple[int, tuple[str, ...]], Sequence[int]] = {}
@@ -104,6 +141,16 @@ def repeated(resource: Resource, options: Options, context: CheckContext) -> Ite
                 place = Place(resource.path, table.line_of(index, name), name)
                 told = "、".join(rule["columns"])
                 yield Finding.of("repeated", place, columns=told, line=table.line_of(first, name))
+
+
+REPEATED_CHECK = CheckDefinition(
+    "repeated",
+    repeated,
+    title=N_("没有重复登记"),
+    mistake=N_("同一笔登记了两次"),
+    rule_options={"columns": COLUMNS},
+    rule_needs=("columns",),
+)
 
 
 def _alike(table: Table, names: tuple[str, ...], rows: Sequence[int]) -> Sequence[int]:
@@ -145,6 +192,16 @@ def continuous(resource: Resource, options: Options, context: CheckContext) -> I
                     yield Finding.of("sequence-gap", place, column=name, missing=after - before - 1, **cells)
 
 
+CONTINUOUS_CHECK = CheckDefinition(
+    "continuous",
+    continuous,
+    title=N_("编号连续"),
+    mistake=N_("编号中间缺号：作废的号要在备注里说明"),
+    rule_options={"column": COLUMN, "by": COLUMNS},
+    rule_needs=("column",),
+)
+
+
 # Vouchers are numbered alike in every village.
 @lru_cache(maxsize=4_096)
 def _numbered(cell: str) -> tuple[str, int] | None:
@@ -178,6 +235,16 @@ def ascending(resource: Resource, options: Options, context: CheckContext) -> It
                 yield Finding.of("not-ascending", place, column=rule["column"], line=line, **facts)
 
 
+ASCENDING_CHECK = CheckDefinition(
+    "ascending",
+    ascending,
+    title=N_("按先后排列"),
+    mistake=N_("没有按先后排列，多半是日期写错"),
+    rule_options={"column": COLUMN, "by": COLUMNS},
+    rule_needs=("column",),
+)
+
+
 def overlaps(resource: Resource, options: Options, context: CheckContext) -> Iterator[Finding]:
     """Yield a warning where the same thing is given away twice for the same days, both ends included.
 
@@ -200,3 +267,13 @@ def overlaps(resource: Resource, options: Options, context: CheckContext) -> Ite
                     thing = series_prefix(things[index], table.schema, rule)
                     yield Finding.of("overlap", place, thing=thing, start=start, line=line)
                 latest = max(latest, (start, end, index), key=lambda entry: entry[1])
+
+
+OVERLAPS_CHECK = CheckDefinition(
+    "overlaps",
+    overlaps,
+    title=N_("期限不重叠"),
+    mistake=N_("同一样东西的期限重叠"),
+    rule_options={"by": COLUMNS, "from": DATE, "to": DATE},
+    rule_needs=("by", "from", "to"),
+)

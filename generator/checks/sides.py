@@ -7,7 +7,9 @@ from typing import Any
 
 from generator.checks.balances import books_of, flows_of
 from generator.checks.check_context import CheckContext, rows_where, rule_rows
+from generator.checks.check_options import COLUMNS, NUMBER, TEXTS, WORDS, CheckDefinition
 from generator.checks.ledger_arithmetic import money
+from generator.messages import N_
 from generator.model.finding import Finding, Place
 from generator.model.resource import Resource
 
@@ -26,6 +28,16 @@ def sides(resource: Resource, options: Options, context: CheckContext) -> Iterat
         for opening in OPENINGS:
             if opening in rule:
                 yield from _late_openings(resource, rule[opening])
+
+
+SIDES_CHECK = CheckDefinition(
+    "sides",
+    sides,
+    title=N_("收入和支出各用自己的类别，结转只在第一行"),
+    mistake=N_("收入写了支出的类别，或支出写了收入的类别；「上月结转」写在了中间"),
+    rule_options={"opening": WORDS, "carried": WORDS, "income": WORDS, "expense": WORDS},
+    rule_needs=("opening|carried|income|expense",),
+)
 
 
 def _in_balance(resource: Resource, rows: Sequence[int]) -> Sequence[int]:
@@ -100,3 +112,13 @@ def reversals(resource: Resource, options: Options, context: CheckContext) -> It
                     "told_in": "、".join(rule["told_in"]),
                 }
                 yield Finding.of("reversal-untold", place, **facts)
+
+
+REVERSALS_CHECK = CheckDefinition(
+    "reversals",
+    reversals,
+    title=N_("负数写明冲销哪一笔"),
+    mistake=N_("写了负数，没有说明冲销哪一笔"),
+    rule_options={"column": NUMBER, "told_in": COLUMNS, "words": TEXTS},
+    rule_needs=("column", "told_in", "words"),
+)

@@ -9,7 +9,9 @@ from itertools import accumulate
 from typing import Any
 
 from generator.checks.check_context import CheckContext, cited, rows_where, rule_rows
+from generator.checks.check_options import ARTICLES, DATE, NUMBER, OTHER_DATE, OTHER_ITEM, CheckDefinition
 from generator.checks.cross_table import nearest
+from generator.messages import N_
 from generator.model.finding import Finding, Place
 from generator.model.resource import Resource
 
@@ -40,6 +42,24 @@ def same_term(resource: Resource, options: Options, context: CheckContext) -> It
                 place = Place(resource.path, table.line_of(index, rule["to"]), rule["to"])
                 facts = {"column": rule["to"], "end": end, "item": held[2], "other_end": held[1]}
                 yield Finding.of("term-differs", place, basis=cited(article.citation), **facts)
+
+
+SAME_TERM_CHECK = CheckDefinition(
+    "same_term",
+    same_term,
+    title=N_("任期与本届同时届满"),
+    mistake=N_("补选的任期写得超过本届届满的那一天"),
+    rule_options={
+        **OTHER_ITEM,
+        "from": DATE,
+        "to": DATE,
+        "articles": ARTICLES,
+        "other_from": OTHER_DATE,
+        "other_to": OTHER_DATE,
+    },
+    rule_needs=("from", "to", "item", "other_from", "other_to", "articles"),
+    looks_across=True,
+)
 
 
 def _longer(first: Term, second: Term) -> Term:
@@ -93,6 +113,23 @@ def ahead(resource: Resource, options: Options, context: CheckContext) -> Iterat
                     yield Finding.of("too-late", place, basis=cited(article.citation), **facts)
 
 
+AHEAD_CHECK = CheckDefinition(
+    "ahead",
+    ahead,
+    title=N_("比那一天早够法定的天数"),
+    mistake=N_("提前的天数不够"),
+    rule_options={
+        **OTHER_ITEM,
+        "column": DATE,
+        "other": OTHER_DATE,
+        "until": OTHER_DATE,
+        "articles": ARTICLES,
+    },
+    rule_needs=("column", "item", "other", "articles"),
+    looks_across=True,
+)
+
+
 def _days_before(rule: Mapping[str, Any], context: CheckContext) -> dict[date, date]:
     """Return each day of the other step, and from when on the rule is silent about it."""
     ends: dict[date, date] = {}
@@ -123,3 +160,13 @@ def each_for(resource: Resource, options: Options, context: CheckContext) -> Ite
                     yield Finding.of(
                         "each-for", place, base=base, least=least, most=most, basis=basis, **facts
                     )
+
+
+EACH_FOR_CHECK = CheckDefinition(
+    "each_for",
+    each_for,
+    title=N_("每个代表所代表的户数在规定的范围里"),
+    mistake=N_("代表人数和户数不相配"),
+    rule_options={"number": NUMBER, "base": NUMBER, "articles": ARTICLES},
+    rule_needs=("number", "base", "articles"),
+)

@@ -2,14 +2,15 @@
 
 from __future__ import annotations
 
-from generator.checks.registry import ALL_CHECKS
+from generator.checks.registry import ALL_CHECKS, CHECK_TITLES
 from generator.config.county_config import load_config
-from generator.pages.portal.check_descriptions import CHECK_TITLES, check_descriptions
+from generator.pages.portal.check_descriptions import check_descriptions
 from tests.sample import ROOT
 
 
 def test_every_law_has_a_title():
     assert sorted(CHECK_TITLES) == sorted([*(law.name for law in ALL_CHECKS), "continuity"])
+    assert all(CHECK_TITLES.values())
 
 
 def test_a_rule_is_told_with_its_columns_and_its_article():

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 import pytest
 
+from generator.checks.registry import CHECK_MISTAKES, CHECK_TITLES
 from generator.config.county_config import CountyConfig
 from generator.importer.excel_output.example_rows import example_rows
-from generator.pages.portal.check_descriptions import CHECK_TITLES
 from generator.pages.portal.dictionary_pages import KIND_TITLES
-from generator.pages.portal.guide_page import CHECK_MISTAKES, guide_page, mistake_lines
+from generator.pages.portal.guide_page import guide_page, mistake_lines
 from generator.pages.portal.portal_site import portal_site
 from generator.pages.renderer import Renderer
 from tests.pages.drawing import page_at
@@ -28,6 +28,7 @@ def guide(config: CountyConfig, renderer: Renderer, name: str) -> Parsed:
 
 def test_every_law_has_a_mistake_of_its_own_in_words():
     assert set(CHECK_MISTAKES) == set(CHECK_TITLES)
+    assert all(CHECK_MISTAKES.values())
     assert len(set(CHECK_MISTAKES.values())) == len(CHECK_MISTAKES)
 
 
