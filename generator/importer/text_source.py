@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import dataclass, field
+from dataclasses import dataclass
 
 from generator.importer.open_file import open_workbook
 from generator.messages import _
 from generator.privacy.extractors.decode_text import decode_or_none
 from generator.privacy.extractors.text_piece import Limits
-from generator.privacy.extractors.xml_parts import parse_xml
+from generator.privacy.extractors.word_text import WordParagraph, parse_word_part
 from generator.privacy.extractors.zip_reader import UnpackError, ZipMembers
 
 _BODY = "word/document.xml"
@@ -89,12 +89,6 @@ def _cell(text: str, day: object) -> str:
     return str(day) if day is not None else text.strip()
 
 
-@dataclass(slots=True)
-class _OpenTable:
-    rows: list[list[str]] = field(default_factory=list)
-    cell: list[str] = field(default_factory=list)
-
-
 def _word_blocks(name: str, content: bytes) -> tuple[Block, ...]:
     try:
         package = ZipMembers(content, Limits())
@@ -105,57 +99,10 @@ def _word_blocks(name: str, content: bytes) -> tuple[Block, ...]:
         raise SourceError(_("「{name}」坏了，或加了密码。请另存一份再放。").format(name=name)) from None
 
 
-def _body(content: bytes) -> list[Block]:
-    """Return the text as it is read on paper: what was deleted, and what only commands a field, is none."""
-    found: list[Block] = []
-    tables: list[_OpenTable] = []
-    parts: list[str] = []
-    is_writing = is_numbered = False
-
-    def start(tag: str, attributes: dict[str, str]) -> None:
-        nonlocal is_writing, is_numbered
-        is_writing = tag == "t"
-        if tag == "p":
-            is_numbered = False
-        elif tag == "numId":
-            is_numbered = (
-                next((value for key, value in attributes.items() if key.endswith("val")), "0") != "0"
-            )
-        elif tag == "tbl":
-            tables.append(_OpenTable())
-        elif tag == "tr" and tables:
-            tables[-1].rows.append([])
-        elif tag == "tab":
-            parts.append(" ")
-        elif tag in ("br", "cr"):
-            parts.append("\n")
-
-    def end(tag: str) -> None:
-        nonlocal is_writing
-        is_writing = False
-        if tag == "p":
-            text = "".join(parts).strip()
-            parts.clear()
-            if tables:
-                tables[-1].cell.append(text)
-            else:
-                found.extend(
-                    Paragraph(line.strip(), is_numbered) for line in text.split("\n") if line.strip()
-                )
-        elif tag == "tc" and tables and tables[-1].rows:
-            tables[-1].rows[-1].append(" ".join(filter(None, tables[-1].cell)))
-            tables[-1].cell = []
-        elif tag == "tbl" and tables:
-            table = tables.pop()
-            rows = tuple(tuple(row) for row in table.rows if any(row))
-            if tables:
-                tables[-1].cell += [" ".join(filter(None, row)) for row in rows]
-            elif rows:
-                found.append(TextTable(rows))
-
-    def text(written: str) -> None:
-        if is_writing:
-            parts.append(written)
-
-    parse_xml(content, start, end, text)
-    return found
+def _body(content: bytes) -> Iterator[Block]:
+    for block in parse_word_part(content, as_printed=True):
+        if isinstance(block, WordParagraph):
+            lines = map(str.strip, block.text.split("\n"))
+            yield from (Paragraph(line, block.is_numbered) for line in lines if line)
+        elif rows := tuple(tuple(row) for row in block.rows if any(row)):
+            yield TextTable(rows)
