@@ -20,7 +20,6 @@ from generator.commands.common_options import (
 from generator.commands.import_report import report_facts, report_lines
 from generator.config.county_config import CountyConfig, load_config, printable
 from generator.git.server_user import require_owner
-from generator.importer.excel_output.annotated_workbook import marked_copy
 from generator.importer.import_results import ImportReport
 from generator.importer.import_tables import ImportOptions
 from generator.importer.import_tables import import_tables as import_files
@@ -31,7 +30,6 @@ from generator.model.period import read_stem
 from generator.readers.find_files import walk_county
 from generator.readers.header_names import ColumnMapping
 from generator.readers.source_file import read_bytes
-from generator.reports.report_formats import REPORTS
 from generator.system.atomic_write import write_atomic
 
 
@@ -121,13 +119,14 @@ def import_sheets(
 
 def _render_report(report: ImportReport, form: str, *, is_dry: bool) -> str:
     """Return the report in the requested format."""
-    facts = report_facts(report)
     if form == "json":
-        return json.dumps(facts, ensure_ascii=False, indent=1) + "\n"
+        return json.dumps(report_facts(report), ensure_ascii=False, indent=1) + "\n"
     lines = list(report_lines(report, is_dry=is_dry))
-    if form in REPORTS:
-        return REPORTS[form](facts["findings"], _("导入表格"), lines[-1])
-    return "".join(f"{line}\n" for line in lines)
+    if form == "text":
+        return "".join(f"{line}\n" for line in lines)
+    from generator.reports.report_formats import REPORTS
+
+    return REPORTS[form](report_facts(report)["findings"], _("导入表格"), lines[-1])
 
 
 def _given_identity(
@@ -182,6 +181,9 @@ def require_outside(folder: Path, config: CountyConfig) -> None:
 
 def write_annotated(files: Sequence[Path], report: ImportReport, folder: Path) -> Iterator[Path]:
     """Write an annotated copy of each file that has findings and yield its path; overwrites nothing."""
+    # Loaded here: openpyxl takes longer to load than a whole import takes to run.
+    from generator.importer.excel_output.annotated_workbook import marked_copy
+
     remarks = report.all_remarks()
     for path in files:
         name = printable(path.name)

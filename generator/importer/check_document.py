@@ -25,6 +25,7 @@ from generator.privacy.detect_personal_data import detect
 from generator.privacy.extractors.extract import read_file
 from generator.privacy.leak_scanner import LeakScanner
 from generator.readers.find_files import County
+from generator.readers.package_reader import PackageReader
 
 
 @dataclass(frozen=True, slots=True)
@@ -55,7 +56,7 @@ def check_document(draft: DocumentDraft, config: CountyConfig, as_of: date, coun
     elif target.state == DIFFERENT:
         imported.state = REPLACED
     if imported.is_sound:
-        lines = package_with(draft.village, (), (), config).publications
+        lines = PackageReader(config).read_publications(draft.village)
         imported.entry = entry_for(
             table,
             lines,

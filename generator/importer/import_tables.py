@@ -5,8 +5,10 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date
+from functools import cache
 from pathlib import Path
 
+from generator.checks.derived_cells import complete_package
 from generator.config.county_config import CountyConfig, printable
 from generator.importer.added_columns import completed
 from generator.importer.cell_edits import with_edits
@@ -16,7 +18,7 @@ from generator.importer.import_results import HELD, REPLACED, EmptyPeriod, Impor
 from generator.importer.import_target import DIFFERENT, NEW, SAME, is_outside, target_of
 from generator.importer.join_tables import joined_tables
 from generator.importer.keep_receipts import with_kept_receipts
-from generator.importer.last_balances import closings_after, closings_in, packages_in, rows_in
+from generator.importer.last_balances import closings_after, closings_in, rows_in
 from generator.importer.mapping_file import confirmed_path
 from generator.importer.open_file import open_workbook
 from generator.importer.parsed_table import ParsedTable
@@ -36,6 +38,7 @@ from generator.importer.saved_mappings import SavedMappings
 from generator.importer.shorten_records import shorten_table
 from generator.importer.table_identity import CountyIndex, GivenIdentity
 from generator.model.finding import Finding, Place
+from generator.model.resource import Package
 from generator.model.village import Village
 from generator.ocr.reader import use_models
 from generator.privacy.allowlist import load_allowances
@@ -83,7 +86,9 @@ def import_tables(
     county = walk_county(config) if county is None else county
     mappings = SavedMappings(config, wishes.confirmed)
     hides = _hider(public_phone_numbers(None, county.townships, config))
-    packages = packages_in(config)
+    # Each village is read once, and only on demand: nothing is written before the last check.
+    read_package = cache(PackageReader(config).read_package)
+    packages = cache(lambda village: complete_package(read_package(village)))
     context = ImportContext(
         CountyIndex(config.catalogue.versions, county.villages),
         mappings.of,
@@ -126,7 +131,7 @@ def import_tables(
     added = [columns for draft in drafts for columns in draft.added]
     records = [record for draft in drafts for record in draft.records]
     report.books = {file: completed(book, added, records) for file, book in report.books.items()}
-    _check(report, county, config, as_of, hides)
+    _check(report, county, config, as_of, hides, read_package)
     report.confirmed = _confirmed_files(report, config, mappings)
     if wishes.writes:
         _write(report, config)
@@ -202,7 +207,7 @@ def _add_empty_period(
         finding = Finding.of("register-contradiction", Place(file), file=target.shown)
         report.remarks.append((file, CellFinding(finding, draft.sheet)))
         return
-    lines = PackageReader(config).read_package(draft.village).publications
+    lines = PackageReader(config).read_publications(draft.village)
     entry = entry_for(draft, lines, is_correction=False, config=config, hides=hides)
     if entry is None or not draft.is_sound:
         return
@@ -219,7 +224,12 @@ def _hold(table: ImportedTable, finding: Finding) -> None:
 
 
 def _check(
-    report: ImportReport, county: County, config: CountyConfig, as_of: date, hides: Callable[[str], bool]
+    report: ImportReport,
+    county: County,
+    config: CountyConfig,
+    as_of: date,
+    hides: Callable[[str], bool],
+    read_package: Callable[[Village], Package],
 ) -> None:
     """Scan the drafts for personal data, then run the ordinary checks on the sound ones."""
     allowances = load_allowances(config.root)
@@ -230,13 +240,9 @@ def _check(
             if remark.finding.is_error:
                 table.hidden.add((index, column))
                 table.state = HELD
-    by_village: dict[str, list[ImportedTable]] = {}
-    for table in report.placed:
-        if table.is_sound:
-            by_village.setdefault(table.draft.village.slug, []).append(table)
-    for group in by_village.values():
+    for village, group in _sound_by_village(report).items():
         pairs = [(table.draft, table.target) for table in group]
-        package, findings, redundant = check_drafts(group[0].draft.village, pairs, config, as_of)
+        package, findings, redundant = check_drafts(village, pairs, config, as_of, read_package(village))
         for table, remarks in zip(group, findings, strict=True):
             table.remarks += remarks
             if not any(remark.finding.is_error for remark in table.remarks):
@@ -252,6 +258,14 @@ def _check(
             entry = entry_for(table.draft, lines, is_correction=is_correction, config=config, hides=hides)
             if entry is not None:
                 _register(table, entry, config)
+
+
+def _sound_by_village(report: ImportReport) -> dict[Village, list[ImportedTable]]:
+    tables: dict[Village, list[ImportedTable]] = {}
+    for table in report.placed:
+        if table.is_sound:
+            tables.setdefault(table.draft.village, []).append(table)
+    return tables
 
 
 def _is_unreadable(remark: CellFinding) -> bool:
@@ -291,17 +305,8 @@ def _confirmed_files(
     report: ImportReport, config: CountyConfig, mappings: SavedMappings
 ) -> dict[Path, bytes]:
     files = {}
-    for village, items in _items_by_village([table for table in report.placed if table.is_sound]):
-        text = mappings.file_with_new(village, items)
+    for village, tables in _sound_by_village(report).items():
+        text = mappings.file_with_new(village, {table.draft.item.name for table in tables})
         if text is not None:
             files[confirmed_path(config.root, village.folder)] = text.encode()
     return files
-
-
-def _items_by_village(tables: Sequence[ImportedTable]) -> list[tuple[Village, list[str]]]:
-    by_slug: dict[str, tuple[Village, list[str]]] = {}
-    for table in tables:
-        _village, items = by_slug.setdefault(table.draft.village.slug, (table.draft.village, []))
-        if table.draft.item.name not in items:
-            items.append(table.draft.item.name)
-    return list(by_slug.values())

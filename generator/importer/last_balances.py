@@ -4,17 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
 from decimal import Decimal
-from functools import cache
 
 from generator.checks.derived_amounts import closing_amounts
-from generator.checks.derived_cells import complete_package
-from generator.config.county_config import CountyConfig
 from generator.importer.parsed_table import EarlierRows, ParsedTable
 from generator.model.item import DisclosureItem
 from generator.model.period import Period
 from generator.model.resource import Package
 from generator.model.village import Village
-from generator.readers.package_reader import PackageReader
 
 Series = tuple[str, ...]
 # Returns each account's balance before a period, given village, ledger and period.
@@ -44,12 +40,6 @@ def closings_after(found: Sequence[tuple[str, ParsedTable]], closings: Closings)
         return balances
 
     return after
-
-
-def packages_in(config: CountyConfig) -> Callable[[Village], Package]:
-    """Return a lookup of a village's package, which reads each village once and only on demand."""
-    reader = PackageReader(config)
-    return cache(lambda village: complete_package(reader.read_package(village)))
 
 
 def rows_in(read: Callable[[Village], Package]) -> EarlierRows:

@@ -8,12 +8,9 @@ from pathlib import PurePath
 
 from generator.importer.cell_findings import CellFinding
 from generator.importer.picture_sheet import FORM, is_picture, read_picture_grids
-from generator.importer.xlsx_details import read_structure
-from generator.importer.xlsx_package import usual_parts
 from generator.messages import N_, _
 from generator.model.finding import Finding, FindingError, Place
 from generator.privacy.extractors.text_piece import DAMAGED, ENCRYPTED, TOO_LARGE, Limits
-from generator.privacy.extractors.xlsx_parts import MAIN
 from generator.privacy.extractors.zip_reader import UnpackError, ZipMembers
 from generator.readers.grid import XML_LIMIT, Cell, Grid, Kind, Workbook, WorkbookTooLargeError
 from generator.readers.text_file import TextProblem, is_plausible, read_text_grid
@@ -133,6 +130,10 @@ def _open_xls(content: bytes, file: str) -> Workbook:
 
 
 def _open_zip(content: bytes, file: str) -> Workbook:
+    from generator.importer.xlsx_details import read_structure
+    from generator.importer.xlsx_package import usual_parts
+    from generator.privacy.extractors.xlsx_parts import MAIN
+
     package = ZipMembers(content, Limits(unpacked_bytes=XML_LIMIT))
     names = package.names
     if _is_ods(package):

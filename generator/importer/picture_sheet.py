@@ -5,11 +5,9 @@ from __future__ import annotations
 from generator.messages import _
 from generator.model.finding import FindingError
 from generator.ocr.reader import PictureUnreadableError, cut_out, read_picture, why_not
-from generator.ocr.table_cells import Cells, table_cells
 from generator.ocr.text_lines import PictureText
 from generator.privacy.clean_receipt import ReceiptRejectedError, form_of
-from generator.privacy.extractors.pdf_text import scanned_pages
-from generator.readers.grid import BLANK, Cell, Grid, SeenCell, text_cell
+from generator.readers.grid import BLANK, Grid, SeenCell, text_cell
 
 FORM = "picture"
 PAGE_LIMIT = 40
@@ -43,6 +41,9 @@ def read_picture_grids(content: bytes, name: str) -> tuple[Grid, ...]:
 
 
 def _pages(content: bytes) -> list[bytes]:
+    # Loaded here: every import calls is_picture, and few read a PDF.
+    from generator.privacy.extractors.pdf_text import scanned_pages
+
     pages = scanned_pages(content, PAGE_LIMIT + 1)
     if len(pages) > PAGE_LIMIT:
         raise PictureRefusedError("picture-pages", limit=PAGE_LIMIT)
@@ -62,6 +63,8 @@ def piece_of(content: bytes, number: int, cell: SeenCell) -> bytes:
 
 
 def _grid(text: PictureText, name: str) -> Grid:
+    from generator.ocr.table_cells import table_cells
+
     rows = table_cells(text)
     width = max((max(row, default=0) for row in rows), default=0) + 1
     seen = {
@@ -71,8 +74,8 @@ def _grid(text: PictureText, name: str) -> Grid:
         for number, row in enumerate(rows)
         for column, cell in row.items()
     }
-    return Grid(name, tuple(_cells(row, width) for row in rows), seen=seen)
-
-
-def _cells(row: Cells, width: int) -> tuple[Cell, ...]:
-    return tuple(text_cell(row[column].text) if column in row else BLANK for column in range(width))
+    cells = tuple(
+        tuple(text_cell(row[column].text) if column in row else BLANK for column in range(width))
+        for row in rows
+    )
+    return Grid(name, cells, seen=seen)

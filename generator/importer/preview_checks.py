@@ -76,14 +76,19 @@ def private_remarks(
 
 
 def check_drafts(
-    village: Village, drafts: Sequence[tuple[ParsedTable, TargetFile]], config: CountyConfig, as_of: date
+    village: Village,
+    drafts: Sequence[tuple[ParsedTable, TargetFile]],
+    config: CountyConfig,
+    as_of: date,
+    package: Package | None = None,
 ) -> tuple[Package, list[list[CellFinding]], Mapping[str, frozenset[tuple[str, int]]]]:
     """Return the village's current package, each draft's findings, and the redundant cells by path.
 
     All drafts are checked together. A finding's place and message name the rows of the clerk's sheet.
     Redundant cells can be derived from others and are to be left empty.
+    ``package`` is the village's package when the caller has read it already.
     """
-    package = PackageReader(config).read_package(village)
+    package = package or PackageReader(config).read_package(village)
     paths = {target.shown for _draft, target in drafts}
     untouched = [resource for resource in package.resources if resource.path not in paths]
     old = {resource.path: resource for resource in package.resources}
