@@ -27,7 +27,7 @@ from generator.importer.table_identity import GivenIdentity
 from generator.messages import N_, _
 from generator.model.finding import Finding
 from generator.model.period import read_stem
-from generator.readers.find_files import walk_county
+from generator.readers.find_files import County, walk_county
 from generator.readers.header_names import ColumnMapping
 from generator.readers.source_file import read_bytes
 from generator.system.atomic_write import write_atomic
@@ -94,7 +94,8 @@ def import_sheets(
     """Import ``files`` and print what became of them; exit 1 when anything is an error."""
     require_owner(root)
     config = load_config(root)
-    identity = _given_identity(config, item, village, period, slug, sheet)
+    county = walk_county(config)
+    identity = _given_identity(config, county, item, village, period, slug, sheet)
     options = ImportOptions(
         identity,
         _given_mapping(mappings, constants),
@@ -108,7 +109,7 @@ def import_sheets(
     if mark is not None:
         require_outside(mark, config)
     sources = ((path.name, read_bytes(str(path), path.name)) for path in files)
-    report = import_files(sources, config, options, effective_date(as_of, config.settings.as_of))
+    report = import_files(sources, config, options, effective_date(as_of, config.settings.as_of), county)
     write_report(_render_report(report, form, is_dry=dry_run), output)
     if mark is not None:
         for written in write_annotated(files, report, mark):
@@ -130,11 +131,11 @@ def _render_report(report: ImportReport, form: str, *, is_dry: bool) -> str:
 
 
 def _given_identity(
-    config: CountyConfig, item: str, village: str, period: str, slug: str, sheet: str
+    config: CountyConfig, county: County, item: str, village: str, period: str, slug: str, sheet: str
 ) -> GivenIdentity:
     """Return the table identity that the options give; raises UsageError for an unknown item or village."""
     name = resolve_item(config.catalogue, item).name if item else ""
-    given_village = resolve_village(walk_county(config), village) if village else None
+    given_village = resolve_village(county, village) if village else None
     given_period, period_slug = resolve_stem(period) if period else (None, "")
     slug = slug or period_slug
     if slug:
@@ -181,7 +182,7 @@ def require_outside(folder: Path, config: CountyConfig) -> None:
 
 def write_annotated(files: Sequence[Path], report: ImportReport, folder: Path) -> Iterator[Path]:
     """Write an annotated copy of each file that has findings and yield its path; overwrites nothing."""
-    # Loaded here: openpyxl takes longer to load than a whole import takes to run.
+    # Loaded here: only --mark needs openpyxl, which is slow to load.
     from generator.importer.excel_output.annotated_workbook import marked_copy
 
     remarks = report.all_remarks()

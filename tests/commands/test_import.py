@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import json
+import subprocess
+import sys
 from pathlib import Path
 
 import pytest
@@ -45,6 +47,28 @@ def test_a_clerk_hands_over_a_sheet_and_sees_where_it_went(root, sheet):
     assert "公开登记簿：财务收支,2026-03,1,公开,报账员,村务监督委员会" in done.stdout
     assert "没有发现问题" in done.stdout
     assert (root / MARCH).is_file()
+
+
+@pytest.mark.parametrize("suffix", ["csv", "xlsx"])
+def test_an_import_reads_each_file_once_and_loads_no_library_for_other_formats(root, sheet, suffix):
+    cunwu("import", sheet, "--root", root)
+    source = root / MARCH if suffix == "csv" else sheet
+    program = """
+import sys
+from generator.cli import verbs
+opened = []
+sys.addaudithook(lambda event, arguments: event == "open" and opened.append(str(arguments[0])))
+verbs(standalone_mode=False)
+heavy = {"openpyxl", "numpy", "PIL", "pypdf", "xlrd"} & set(sys.modules)
+print(*heavy, *(sum(p.endswith(name) for p in opened) for name in ("xi/village.yaml", "xi/publications.csv")))
+"""
+    arguments = ["import", source, "--root", root, "--village", "溪口村", "--item", "finance"]
+
+    done = subprocess.run(
+        [sys.executable, "-c", program, *arguments], capture_output=True, text=True, check=True
+    )
+
+    assert done.stdout.splitlines()[-1] == "1 1"
 
 
 def test_the_check_is_content_with_what_was_imported(root, sheet):
