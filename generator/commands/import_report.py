@@ -163,20 +163,20 @@ def _difference_lines(imported: ImportedTable) -> Iterator[str]:
     schema = imported.draft.item.schema
     names = [column.name for column in schema.fields]
 
-    def told(row: Row) -> str:
+    def row_text(row: Row) -> str:
         keys = schema.primary_key or (names[0],)
         if imported.draft.item.is_private:
             return "，".join(row[names.index(key)] for key in keys)
         return ",".join(row)
 
     for sign, rows in (("+", changes.added), ("-", changes.removed)):
-        yield from (f"  {sign} {told(row)}" for row in rows[:_SHOWN_ROWS])
+        yield from (f"  {sign} {row_text(row)}" for row in rows[:_SHOWN_ROWS])
         if len(rows) > _SHOWN_ROWS:
             yield "  " + _("{sign} 还有 {count} 行").format(sign=sign, count=len(rows) - _SHOWN_ROWS)
     for before, after in changes.changed[:_SHOWN_ROWS]:
         columns = [name for name, old, new in zip(names, before, after, strict=True) if old != new]
         if imported.draft.item.is_private:
-            yield "  ~ " + told(after) + "：" + "、".join(columns)
+            yield "  ~ " + row_text(after) + "：" + "、".join(columns)
         else:
             pairs = zip(names, before, after, strict=True)
             yield "  ~ " + "，".join(f"{name} {old}→{new}" for name, old, new in pairs if old != new)

@@ -13,10 +13,9 @@ from generator.importer.document_yaml import DocumentText, document_text, fields
 from generator.importer.import_results import HELD, REPLACED, ImportedTable, ImportReport
 from generator.importer.import_target import DIFFERENT, NEW, SAME, TargetFile, is_outside
 from generator.importer.parsed_table import ParsedTable
-from generator.importer.preview_checks import StagedTable, package_with, public_phone_numbers
+from generator.importer.preview_checks import StagedTable, leak_finding, package_with, public_phone_numbers
 from generator.importer.register_entry import entry_for
-from generator.messages import WORDING, _
-from generator.model.finding import Finding, Place, Severity
+from generator.model.finding import Place
 from generator.model.item import DisclosureItem
 from generator.model.period import Period
 from generator.model.village import Village
@@ -89,11 +88,7 @@ def _leak_findings(
         target.shown, read_file(target.shown, document.content), is_content=True
     )
     for leak in load_allowances(config.root).keep(leaks, day):
-        wording = WORDING[f"private-{leak.kind}"]
-        place = Place(target.shown, leak.line, leak.column)
-        finding = Finding(
-            f"private-{leak.kind}", place, _(wording.message), _(wording.hint), Severity(leak.severity)
-        )
+        finding = leak_finding(leak, Place(target.shown, leak.line, leak.column))
         yield CellFinding(finding, cell=document.field_at(leak.line, leak.column, item))
 
 

@@ -61,19 +61,18 @@ def fill_gaps(
     lacking = {column.name: column for column in plan.added.values()}
     places = {column.name: place for place, column in reversed(plan.added.items())}
     records = reading.records
-    if records:
-        if "running_balance" in item.laws:
-            put_in_order(reading, plan, item, speaker)
-        _fill_series(records, lacking, item, around, spellings, speaker, reading)
-        for column in lacking.values():
-            if column.role in ("entity", "category") and "running_balance" not in item.laws:
-                _fill_constant(records, column, around, spellings, speaker, reading)
-        _fill_categories(records, item, speaker, reading, lacking)
-        on_sheet = {column.field.name for block in plan.blocks for column in block.columns} - set(lacking)
-        reading.remarks += [
-            speaker.remark("sheet-amount-reckoned", None, places.get(name), under=name, column=name)
-            for name in reckon_amounts(records, item, on_sheet)
-        ]
+    if "running_balance" in item.laws:
+        put_in_order(reading, plan, item, speaker)
+    _fill_series(records, lacking, item, around, spellings, speaker, reading)
+    for column in lacking.values():
+        if column.role in ("entity", "category") and "running_balance" not in item.laws:
+            _fill_constant(records, column, around, spellings, speaker, reading)
+    _fill_categories(records, item, speaker, reading, lacking)
+    on_sheet = {column.field.name for block in plan.blocks for column in block.columns} - set(lacking)
+    reading.remarks += [
+        speaker.remark("sheet-amount-reckoned", None, places.get(name), under=name, column=name)
+        for name in reckon_amounts(records, item, on_sheet)
+    ]
     computed = item.schema.name_of("balance") if "running_balance" in item.laws else None
     for name in lacking:
         if name != computed and not any(record.cells[name] for record in records):
@@ -215,9 +214,8 @@ def _fill_categories(
             )
     if filled:
         code = "sheet-categories" if kind in lacking else "sheet-categories-blank"
-        totals = {"column": kind, "count": filled}
         place = _added_place(records[0], kind)
-        reading.remarks.append(speaker.remark(code, None, place, under=kind, **totals))
+        reading.remarks.append(speaker.remark(code, None, place, under=kind, column=kind, count=filled))
 
 
 def _side(record: Record, item: DisclosureItem) -> str:

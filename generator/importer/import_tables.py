@@ -85,7 +85,11 @@ def import_tables(
     use_models(config.settings.ocr_models)
     county = walk_county(config) if county is None else county
     mappings = SavedMappings(config, wishes.confirmed)
-    hides = _hider(public_phone_numbers(None, county.townships, config))
+    offices = public_phone_numbers(None, county.townships, config)
+
+    def hides(text: str) -> bool:
+        return bool(detect(text, offices=offices))
+
     # Each village is read once, and only on demand: nothing is written before the last check.
     read_package = cache(PackageReader(config).read_package)
     packages = cache(lambda village: complete_package(read_package(village)))
@@ -147,13 +151,6 @@ def _edited_books(book: Workbook, wishes: ImportOptions) -> Iterator[tuple[Workb
         return
     for grid in book.grids:
         yield replace(book, grids=(grid,)), wishes.sheets.get((book.file, grid.name), wishes.asked)
-
-
-def _hider(offices: frozenset[str]) -> Callable[[str], bool]:
-    def hides(text: str) -> bool:
-        return bool(detect(text, offices=offices))
-
-    return hides
 
 
 def _renamed_accounts(config: CountyConfig) -> dict[str, str]:

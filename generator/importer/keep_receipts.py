@@ -10,12 +10,12 @@ from generator.config.county_config import CountyConfig
 from generator.importer.cell_findings import CellFinding
 from generator.importer.import_target import path_of
 from generator.importer.parsed_table import ParsedTable
+from generator.importer.receipt_changes import key_of, moved_finding
 from generator.importer.row_records import Record
 from generator.importer.table_csv import Row, parse_table_rows
 from generator.model.finding import Finding, Place
 from generator.model.item import TableSchema
 from generator.readers.amounts import is_plain_decimal
-from generator.readers.grid import cell_name
 
 # The roles by which a person recognises a payment: if one changes, the receipt may belong to another row.
 _IDENTIFYING_ROLES = ("date", "lead", "income", "expense", "amount", "voucher")
@@ -44,7 +44,7 @@ def with_kept_receipts(draft: ParsedTable, config: CountyConfig) -> tuple[Parsed
         return draft, []
     records, moved = [], []
     for record in draft.records:
-        before = old.pop(_key_of(record.cells, schema), None)
+        before = old.pop(key_of(schema, record.cells), None)
         if before is None:
             records.append(record)
             continue
@@ -64,11 +64,7 @@ def _filled_rows(
     places = [names.index(name) for name in columns]
     for row in rows:
         if any(row[place] for place in places):
-            yield _key_of(dict(zip(names, row, strict=True)), schema), row
-
-
-def _key_of(cells: Mapping[str, str], schema: TableSchema) -> tuple[str, ...]:
-    return tuple(cells.get(name, "") for name in schema.primary_key)
+            yield key_of(schema, dict(zip(names, row, strict=True))), row
 
 
 def _moved_findings(
@@ -79,10 +75,7 @@ def _moved_findings(
     identifying = [name for role in _IDENTIFYING_ROLES if (name := schema.name_of(role)) is not None]
     changed = [name for name in identifying if not _is_same(before[name], record.cells.get(name, ""))]
     if changed:
-        place = Place("", record.row + 1, column)
-        facts = {"key": "、".join(_key_of(before, schema)), "columns": "、".join(changed)}
-        finding = Finding.of("sheet-receipts-moved", place, **facts)
-        yield CellFinding(finding, draft.sheet, cell_name(record.row, None))
+        yield moved_finding(draft, record, column, changed)
 
 
 def _is_same(text: str, other: str) -> bool:

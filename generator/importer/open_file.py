@@ -217,11 +217,11 @@ def unscrambled(grids: tuple[Grid, ...]) -> tuple[Grid, ...] | None:
 
 
 def _repair_grid(grid: Grid, repaired: dict[str, str]) -> Grid:
-    def right(cell: Cell) -> Cell:
+    def repair(cell: Cell) -> Cell:
         return replace(cell, text=repaired[cell.text]) if cell.text in repaired else cell
 
     return replace(
-        grid, name=_repair_text(grid.name) or grid.name, rows=[list(map(right, r)) for r in grid.rows]
+        grid, name=_repair_text(grid.name) or grid.name, rows=[list(map(repair, r)) for r in grid.rows]
     )
 
 

@@ -67,12 +67,14 @@ def private_remarks(
             leak = Leak(target.shown, hit.kind, hit.severity, index + 2, names[position])
             if not list(allowances.keep([leak], day)):
                 continue
-            wording = WORDING[f"private-{hit.kind}"]
-            place = Place("", record.row + 1, names[position])
-            finding = Finding(
-                f"private-{hit.kind}", place, _(wording.message), _(wording.hint), Severity(hit.severity)
-            )
+            finding = leak_finding(leak, Place("", record.row + 1, names[position]))
             yield _cell_finding(finding, draft, index, names[position]), index, names[position]
+
+
+def leak_finding(leak: Leak, place: Place) -> Finding:
+    """Return the finding for a leak in a draft."""
+    code = f"private-{leak.kind}"
+    return Finding(code, place, _(WORDING[code].message), _(WORDING[code].hint), Severity(leak.severity))
 
 
 def check_drafts(

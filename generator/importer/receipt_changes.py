@@ -37,8 +37,11 @@ class ReceiptChange:
 
 def row_words(schema: TableSchema, cells: Mapping[str, str]) -> tuple[str, ...]:
     """Return a row's identifying cells: date, purpose and amounts, or else its key."""
-    names = [name for role in _IDENTIFYING_ROLES if (name := schema.name_of(role)) is not None]
-    return tuple(cells.get(name, "") for name in names or schema.primary_key)
+    return tuple(cells.get(name, "") for name in _identifying_columns(schema))
+
+
+def _identifying_columns(schema: TableSchema) -> Sequence[str]:
+    return [name for role in _IDENTIFYING_ROLES if (name := schema.name_of(role))] or schema.primary_key
 
 
 def key_of(schema: TableSchema, cells: Mapping[str, str]) -> tuple[str, ...]:
@@ -72,7 +75,7 @@ def with_new_receipts(
         cell = receipts_text(_applied(record.cells.get(column, ""), row_changes)) if row_changes else ""
         records.append(replace(record, cells={**record.cells, column: cell}) if row_changes else record)
         if any(not edit.is_taken and edit.words != row_words(schema, record.cells) for edit in row_changes):
-            remarks.append(_moved_finding(draft, record, key, column))
+            remarks.append(moved_finding(draft, record, column, _identifying_columns(schema)))
     for key, row_changes in by_key.items():
         if not all(edit.is_taken for edit in row_changes):
             gone = Finding.of("sheet-receipts-gone", Place(shown), key="、".join(key))
@@ -89,9 +92,8 @@ def _applied(cell: str, changes: Sequence[ReceiptChange]) -> list[Receipt]:
     return receipts
 
 
-def _moved_finding(draft: ParsedTable, record: Record, key: Sequence[str], column: str) -> CellFinding:
-    schema = draft.item.schema
-    names = [name for role in _IDENTIFYING_ROLES if (name := schema.name_of(role)) is not None]
-    facts = {"key": "、".join(key), "columns": "、".join(names or schema.primary_key)}
+def moved_finding(draft: ParsedTable, record: Record, column: str, changed: Sequence[str]) -> CellFinding:
+    """Return the finding that a row has receipts in ``column`` although its ``changed`` columns differ."""
+    facts = {"key": "、".join(key_of(draft.item.schema, record.cells)), "columns": "、".join(changed)}
     finding = Finding.of("sheet-receipts-moved", Place("", record.row + 1, column), **facts)
     return CellFinding(finding, draft.sheet, cell_name(record.row, None))

@@ -304,6 +304,6 @@ def _village_of_table(
     try:
         return village_of(directory, sheet.asked, texts), None
     except UnidentifiedTableError as error:
-        if error.code in ("sheet-village-conflict",):
+        if error.code == "sheet-village-conflict":
             raise
         return None, error

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import csv
 import io
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass
 from datetime import date
 from pathlib import Path
@@ -80,8 +80,12 @@ def _iso(day: date | None) -> str:
 
 def register_line_text(entry: DraftRegisterLine) -> str:
     """Return the line as CSV, without a line ending."""
+    return _csv_line(entry.cells.values())
+
+
+def _csv_line(cells: Iterable[str]) -> str:
     buffer = io.StringIO(newline="")
-    csv.writer(buffer, lineterminator="").writerow(entry.cells.values())
+    csv.writer(buffer, lineterminator="").writerow(cells)
     return buffer.getvalue()
 
 
@@ -115,6 +119,4 @@ def with_line(before: bytes | None, line: str, schema: TableSchema) -> bytes | N
 def _widened(line: str, header: Sequence[str], names: Sequence[str]) -> str:
     """Return a line with an empty cell for each optional column that the register has."""
     cells = dict(zip(header, next(csv.reader([line])), strict=True))
-    buffer = io.StringIO(newline="")
-    csv.writer(buffer, lineterminator="").writerow([cells.get(name, "") for name in names])
-    return buffer.getvalue()
+    return _csv_line(cells.get(name, "") for name in names)

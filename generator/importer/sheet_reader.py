@@ -11,6 +11,7 @@ from generator.importer.cell_findings import FindingFactory, SkippedCells
 from generator.importer.footers import read_footer
 from generator.importer.group_names import GroupNames
 from generator.importer.header_rows import TableBlock
+from generator.importer.last_balances import series_columns
 from generator.importer.map_columns import ColumnPlan
 from generator.importer.row_kinds import (
     RowKind,
@@ -145,7 +146,7 @@ def _read_block(desk: ReadContext, table: SheetTable, block: TableBlock, number:
     fields = {column.field.name: column.field for column in block.columns if column.field.is_numeric}
     fields = {name: column for name, column in fields.items() if digits_asked(column) == 0}
     sums = RunningTotals(fields)
-    series_names = _series_names(desk.item)
+    series_names = series_columns(desk.item)
     kinds = _row_kinds(desk, table, block)
     last = max((row for row, kind in kinds.items() if kind is RowKind.RECORD), default=-1)
     month = ""
@@ -211,11 +212,6 @@ def _row_kinds(desk: ReadContext, table: SheetTable, block: TableBlock) -> dict[
 def _besides_serials(desk: ReadContext, block: TableBlock, row: int) -> list[Cell]:
     cells = desk.grid.rows[row]
     return [cells[place] for place in range(block.first, block.last + 1) if place not in block.serials]
-
-
-def _series_names(item: DisclosureItem) -> Sequence[str]:
-    by = item.laws.get("running_balance", {}).get("by", ())
-    return [name for name in by if isinstance(name, str)]
 
 
 def _leave_out(desk: ReadContext, row: int, kind: RowKind, *, is_below: bool) -> None:

@@ -144,19 +144,19 @@ def _explain_errors(app: Flask) -> None:
         assert isinstance(error, HTTPException)
         return _error_page(error.code or 500)
 
-    def crossed(_error: Exception) -> Response:
+    def stale_form(_error: Exception) -> Response:
         return _error_page(400)
 
-    def gone(_error: Exception) -> Response:
+    def upload_gone(_error: Exception) -> Response:
         return _error_page(404)
 
-    def bad(error: Exception) -> Response:
+    def bad_form(error: Exception) -> Response:
         return _error_page(422, _("请改一下再提交"), str(error))
 
     def refused(error: Exception) -> Response:
         return _error_page(409, _("没有办成"), str(error))
 
-    def set_up(error: Exception) -> Response:
+    def setup_error(error: Exception) -> Response:
         return _error_page(
             503, _("县里的设置有误"), _("{problem}。请告诉县里的技术人员。").format(problem=error)
         )
@@ -170,9 +170,9 @@ def _explain_errors(app: Flask) -> None:
         return _error_page(500, _("出了问题"), advice)
 
     app.register_error_handler(HTTPException, http)
-    app.register_error_handler(CSRFError, crossed)
-    app.register_error_handler(UploadNotFoundError, gone)
-    app.register_error_handler(BadFormError, bad)
+    app.register_error_handler(CSRFError, stale_form)
+    app.register_error_handler(UploadNotFoundError, upload_gone)
+    app.register_error_handler(BadFormError, bad_form)
     app.register_error_handler(GitRefusedError, refused)
-    app.register_error_handler(SetupError, set_up)
+    app.register_error_handler(SetupError, setup_error)
     app.register_error_handler(Exception, bug)

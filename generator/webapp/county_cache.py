@@ -47,23 +47,14 @@ class CountyCache:
     def _current_stats(self) -> Iterator[tuple[str, int, int]]:
         for name in ("schemas", "site_config"):
             for folder, _folders, files in os.walk(self._root / name):
-                yield from _stats(folder, sorted(files))
+                yield from (_stat(f"{folder}/{file}") for file in sorted(files))
         if self._snapshot is not None:
             content = self._snapshot.config.settings.content
             for township in [".", *(entry.folder for entry in self._snapshot.county.townships)]:
-                yield from _stats(str(content), [township, f"{township}/township.yaml"])
+                yield _stat(f"{content}/{township}")
+                yield _stat(f"{content}/{township}/township.yaml")
             for village in self._snapshot.county.villages:
-                yield from _stats(str(content), [f"{village.folder}/village.yaml"])
-
-
-def _stats(folder: str, names: list[str]) -> Iterator[tuple[str, int, int]]:
-    # Paths stay strings: a county has hundreds of villages, and this runs on every request.
-    for name in names:
-        try:
-            stat = os.stat(f"{folder}/{name}")  # noqa: PTH116
-            yield (f"{folder}/{name}", stat.st_mtime_ns, stat.st_size)
-        except OSError:
-            yield (f"{folder}/{name}", 0, 0)
+                yield _stat(f"{content}/{village.folder}/village.yaml")
 
 
 def village_stats(village: Village, config: CountyConfig) -> FileStats:
@@ -71,9 +62,13 @@ def village_stats(village: Village, config: CountyConfig) -> FileStats:
     listing = list_files(village, config)
     files = [*listing.files, *listing.seals]
     files += [file for file in (listing.publications, listing.village_file) if file is not None]
-    return tuple(stat for file in files for stat in _stats(*_parted(file.path)))
+    return tuple(_stat(file.path) for file in files)
 
 
-def _parted(path: str) -> tuple[str, list[str]]:
-    folder, _slash, name = path.replace(os.sep, "/").rpartition("/")
-    return folder, [name]
+def _stat(path: str) -> tuple[str, int, int]:
+    # Paths stay strings: a county has hundreds of villages, and this runs on every request.
+    try:
+        stat = os.stat(path)  # noqa: PTH116
+    except OSError:
+        return path, 0, 0
+    return path, stat.st_mtime_ns, stat.st_size

@@ -145,21 +145,23 @@ def _document_changes(location: TablePath, before: bytes | None, after: bytes) -
 def describe_diff(title: str, shown: str, item: DisclosureItem, found: RowsDiff) -> TableChanges:
     """Return a difference in words."""
     rows = list(_rows(item, found))
-    parts = [
-        text.format(count=count)
-        for text, count in (
-            (_("改 {count} 行"), len(found.changed)),
-            (_("加 {count} 行"), len(found.added)),
-            (_("少 {count} 行"), len(found.removed)),
-        )
-        if count
-    ]
+    parts = change_counts(found)
     if found.is_reordered:
         parts.append(_("各行相同，先后不同"))
     summary = "，".join(parts) or _("内容相同")
     return TableChanges(
         title, shown, summary, tuple(rows[:SHOWN]), max(0, len(rows) - SHOWN), item.is_private
     )
+
+
+def change_counts(diff: RowsDiff) -> list[str]:
+    """Return how many rows are changed, added and removed, each in words unless there are none."""
+    texts = {
+        _("改 {count} 行"): diff.changed,
+        _("加 {count} 行"): diff.added,
+        _("少 {count} 行"): diff.removed,
+    }
+    return [text.format(count=len(rows)) for text, rows in texts.items() if rows]
 
 
 def _rows(item: DisclosureItem, diff: RowsDiff) -> Iterator[RowChangeView]:

@@ -17,7 +17,7 @@ from generator.webapp.sheet_view import allowed_words
 
 _DAY = re.compile(r"[0-9]{4}-[0-9]{2}-[0-9]{2}")
 _BLANK_ROWS, _MORE_ROWS = 1, 5
-Told = Mapping[str, Sequence[CellFinding]]
+FindingsByField = Mapping[str, Sequence[CellFinding]]
 
 
 @dataclass(frozen=True, slots=True)
@@ -87,18 +87,18 @@ def document_view(
     return DocumentView(head, lists, tuple(map(_message, rest)), tuple(wrong))
 
 
-def _list(part: str, schema: TableSchema, fields: Mapping[str, str], by_field: Told, blank: int) -> ListView:
+def _list(
+    part: str, schema: TableSchema, fields: Mapping[str, str], by_field: FindingsByField, blank: int
+) -> ListView:
     filled = rows_of(fields, part)
     rows = []
     for number, row in enumerate([*filled, *({} for _row in range(blank))]):
         title = _("{list}第 {number} 行").format(list=translate_term(schema.title or part), number=number + 1)
-        findings = {name: by_field.get(name, ()) for name in (f"{part}.{number}",)}
+        row_findings = by_field.get(f"{part}.{number}", ())
         cells = []
         for place, column in enumerate(schema.fields):
             name = field_name(part, number, column.name)
-            cell_findings = {
-                name: [*(findings[f"{part}.{number}"] if place == 0 else ()), *by_field.get(name, ())]
-            }
+            cell_findings = {name: [*(row_findings if place == 0 else ()), *by_field.get(name, ())]}
             cells.append(
                 _field(
                     column,
@@ -119,13 +119,13 @@ def _list(part: str, schema: TableSchema, fields: Mapping[str, str], by_field: T
     )
 
 
-def _field(field: Field, name: str, text: str, by_field: Told, title: str) -> FieldView:
+def _field(field: Field, name: str, text: str, by_field: FindingsByField, title: str) -> FieldView:
     remarks = by_field.get(name, ())
     choices = allowed_words(field)
     kind = "text"
     if choices:
         kind = "choice"
-    elif field.type == "date" and (not text or _is_day(text)):
+    elif field.type == "date" and (not text or _DAY.fullmatch(text)):
         kind = "date"
     elif field.is_numeric:
         kind = "number"
@@ -143,10 +143,6 @@ def _field(field: Field, name: str, text: str, by_field: Told, title: str) -> Fi
         says=tuple(map(_message, remarks)),
         is_wrong=any(remark.finding.is_error for remark in remarks),
     )
-
-
-def _is_day(text: str) -> bool:
-    return _DAY.fullmatch(text) is not None
 
 
 def _help(field: Field, kind: str) -> str:

@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-from generator.messages import N_, _
+from generator.importer.excel_output.annotated_workbook import sheet_hint
+from generator.messages import N_
 from generator.model.finding import Finding
 
 # {rest} is what the ordinary hint lists after its last colon.
@@ -47,7 +48,4 @@ _HINTS: Mapping[str, str] = {
 
 def hint_of(finding: Finding) -> str:
     """Return what to do about a finding, in terms of the page that the clerk looks at."""
-    template = _HINTS.get(finding.code)
-    if template is None:
-        return finding.hint
-    return _(template).format(rest=finding.hint.rpartition("：")[2].partition("；")[0])
+    return sheet_hint(finding, _HINTS)

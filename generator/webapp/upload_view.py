@@ -11,6 +11,7 @@ from generator.importer.import_results import HELD, REPLACED, ImportedTable
 from generator.importer.import_target import NEW, SAME
 from generator.messages import N_, _
 from generator.readers.grid import Grid, parse_cell_name
+from generator.webapp.diff_view import change_counts
 from generator.webapp.hints import hint_of
 from generator.webapp.import_cache import ImportedUpload
 from generator.webapp.sheet_view import allowed_words
@@ -95,15 +96,7 @@ def _table(table: ImportedTable, given_up: Container[str]) -> TableView:
     state = _(title)
     if table.target.shown in given_up:
         state, kind = _("已经交了，或不交了"), "same"
-    diff = table.target.difference
-    detail = ""
-    if table.state == REPLACED:
-        counts = (
-            (_("改 {count} 行"), len(diff.changed)),
-            (_("加 {count} 行"), len(diff.added)),
-            (_("少 {count} 行"), len(diff.removed)),
-        )
-        detail = "，".join(text.format(count=count) for text, count in counts if count)
+    detail = "，".join(change_counts(table.target.difference)) if table.state == REPLACED else ""
     title = " ".join(
         (draft.village.name, draft.period.title, draft.item.schemes.get(draft.slug, draft.item.title))
     )

@@ -259,9 +259,9 @@ def is_of_sheet(remark: CellFinding) -> bool:
     return remark.finding.code not in _NOT_IN_SHEET
 
 
-def sheet_hint(finding: Finding) -> str:
-    """Return what to do about a finding in the sheet."""
-    template = _HINTS.get(finding.code)
+def sheet_hint(finding: Finding, hints: Mapping[str, str] = _HINTS) -> str:
+    """Return what to do about a finding: its entry in ``hints``, else its ordinary hint."""
+    template = hints.get(finding.code)
     if template is None:
         return finding.hint
     return _(template).format(rest=finding.hint.rpartition("：")[2].partition("；")[0])

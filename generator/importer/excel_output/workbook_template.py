@@ -52,7 +52,7 @@ def template_bytes(item: DisclosureItem, *, village: str, period: str) -> bytes:
     fields = item.schema.filled_in
     last = column_name(len(fields) - 1)
     example = example_rows(item)[0]
-    _title_rows(sheet, item, template_title(item, village, period), last)
+    _title_rows(sheet, template_title(item, village, period), last)
     for place, column in enumerate(fields, start=1):
         _heading(sheet.cell(HEADING_ROW, place), column, item.schema)
         _example(sheet.cell(EXAMPLE_ROW, place), example[column.name], is_first=place == 1)
@@ -63,11 +63,11 @@ def template_bytes(item: DisclosureItem, *, village: str, period: str) -> bytes:
             validation.add(f"{letters}{FIRST_ROW}:{letters}{LAST_ROW}")
             sheet.add_data_validation(validation)
     sheet.row_dimensions[HEADING_ROW].height = 32
-    _set_up_page(sheet, last)
+    _set_up_page(sheet)
     return to_reproducible_bytes(book)
 
 
-def _title_rows(sheet: Any, item: DisclosureItem, title: str, last: str) -> None:
+def _title_rows(sheet: Any, title: str, last: str) -> None:
     guide = _("从示例行的下一行填起，一行一笔；鼠标停在列名上有说明，黄色的列必填；示例行导入时不收。")
     rows = ((TITLE_ROW, title, 16, True), (GUIDE_ROW, guide, 10, False))
     for row, text, size, is_bold in rows:
@@ -187,7 +187,7 @@ def _number_validation(column: Field) -> DataValidation:
     )
 
 
-def _set_up_page(sheet: Any, last: str) -> None:
+def _set_up_page(sheet: Any) -> None:
     """Set the frozen panes, the print layout and the sheet protection."""
     sheet.freeze_panes = f"A{EXAMPLE_ROW}"
     sheet.page_setup.orientation = "landscape"

@@ -32,10 +32,6 @@ def read_biff(content: bytes) -> Iterator[Extracted]:
     except UnpackError as problem:
         yield unreadable(problem.reason)
         return
-    yield from _book_pieces(book)
-
-
-def _book_pieces(book: Book) -> Iterator[Extracted]:
     used: set[str] = set()
     for old in book.sheets():
         sheet = _sheet(old)

@@ -74,9 +74,7 @@ def hand_in(key: str) -> AnyResponse:
         flash(_("这一份已经交了，或者丢弃了。"))
         return redirect(url_for("home.show"))
     form = parse_submission_form(request.form)
-    if request.form.get("version", "") != str(imported.work.version):
-        return apply_edit(desk, key, _with_form, url_for("submit.show", key=key))
-    if request.form.get("act") == "look":
+    if request.form.get("version", "") != str(imported.work.version) or request.form.get("act") == "look":
         return apply_edit(desk, key, _with_form, url_for("submit.show", key=key))
     problem = _form_problem(imported, form)
     if problem:

@@ -9,7 +9,7 @@
     });
   });
 
-  // What takes more than a moment says so, and a second press is not sent.
+  // A slow request shows that it is running, and a second click is not sent.
   document.addEventListener("submit", function (event) {
     if (event.defaultPrevented) return;
     var pressed = event.submitter;
@@ -28,7 +28,7 @@
     });
   });
   document.querySelectorAll("[data-back]").forEach(function (link) {
-    // What was typed on the page before is still there.
+    // Going back keeps the input of the previous page.
     link.addEventListener("click", function (event) {
       if (window.history.length > 1) { event.preventDefault(); window.history.back(); }
     });
@@ -38,7 +38,7 @@
   if (drop) {
     drop.classList.add("scripted");
     var chooser = drop.querySelector("input[type=file]"), zone = drop.querySelector(".zone"), told = drop.querySelector("[data-zone]");
-    // With the files chosen, nothing is left to say: they are looked at without another press.
+    // Choosing files sends the form at once: it needs no other input.
     var take = function () {
       if (!chooser.files.length) return;
       told.textContent = Array.from(chooser.files, function (file) { return file.name; }).join("、");
@@ -59,7 +59,7 @@
     });
   }
 
-  // What is typed into a long form is kept every few seconds, so that a closed window loses nothing.
+  // A long form is saved every few seconds, so that a closed window loses nothing.
   var long = document.querySelector("form.document"), waits = null;
   if (long && window.fetch) {
     long.addEventListener("input", function (event) {
@@ -78,7 +78,7 @@
     }).catch(function () { waits = null; });
   }
 
-  // Two touches on a picture, at opposite corners, are one more place to be black.
+  // Two touches on a picture, at opposite corners, add one area to black out.
   document.querySelectorAll("[data-cover]").forEach(function (card) {
     var picture = card.querySelector("svg"), list = card.querySelector(".bars"), corner = null;
     function draw(left, top, right, bottom) {
