@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import ast
+from collections import Counter
 from collections.abc import Iterator
 from functools import cache
 from pathlib import Path
@@ -175,3 +176,17 @@ def test_no_module_is_long_and_each_says_what_it_is():
 
     assert {name: count for name, count in lines.items() if count > LONGEST} == {}
     assert [name for name in MODULES if not ast.get_docstring(tree_of(name))] == []
+
+
+def test_no_two_modules_have_the_same_name():
+    names = Counter(path.stem for path in MODULES.values() if path.stem != "__init__")
+
+    assert [name for name, count in names.items() if count > 1] == []
+
+
+def test_no_two_classes_have_the_same_name():
+    names = Counter(
+        node.name for name in MODULES for node in ast.walk(tree_of(name)) if isinstance(node, ast.ClassDef)
+    )
+
+    assert [name for name, count in names.items() if count > 1] == []
