@@ -34,7 +34,6 @@ _DATA_MODULES = {
     "submissions/posting.py",
     "exports/sqlite_export.py",
     "engine/poster_pdf.py",
-    "diff/file_diff.py",
     "git/trailers.py",
     "readers/publications_file.py",
     "pages/public_table.py",

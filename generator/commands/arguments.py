@@ -1,6 +1,4 @@
-"""Arguments: the village, item and period that a command line means, or a refusal that says how to write
-it.
-"""
+"""Resolves the village, item and period named on a command line, or explains how to write them."""
 
 from __future__ import annotations
 
@@ -16,22 +14,22 @@ from generator.readers.find_files import County
 
 def resolve_village(county: County, name: str) -> Village:
     """Return the village called ``name`` (slug, code or a name that only one has); raises UsageError."""
-    found = county.village_named(name)
-    if found is None:
+    village = county.village_named(name)
+    if village is None:
         raise click.UsageError(
             _("找不到村「{village}」，请用网址名、12 位代码或不重名的村名").format(village=name)
         )
-    return found
+    return village
 
 
 def resolve_township(county: County, name: str) -> str:
     """Return the folder of the township called ``name`` (name or folder); raises UsageError."""
-    known = {t.folder: t.folder for t in county.townships} | {t.name: t.folder for t in county.townships}
-    if name not in known:
+    folders = {t.folder: t.folder for t in county.townships} | {t.name: t.folder for t in county.townships}
+    if name not in folders:
         raise click.UsageError(
-            _("找不到乡镇「{township}」，可以写：{known}").format(township=name, known="、".join(known))
+            _("找不到乡镇「{township}」，可以写：{known}").format(township=name, known="、".join(folders))
         )
-    return known[name]
+    return folders[name]
 
 
 def resolve_item(catalogue: Catalogue, wanted: str, covered: Period | None = None) -> DisclosureItem:
@@ -40,19 +38,19 @@ def resolve_item(catalogue: Catalogue, wanted: str, covered: Period | None = Non
     Raises UsageError.
     """
     versions = catalogue.versions
-    titles = {version.title: name for name, found in versions.items() for version in found}
+    titles = {version.title: name for name, items in versions.items() for version in items}
     name = titles.get(wanted, wanted)
     item = None
     if name in versions:
         item = catalogue.governing(name, covered) if covered else versions[name][-1]
     if item is None:
-        known = "、".join(sorted(versions))
-        raise click.UsageError(_("没有公开项目「{item}」，可以写：{known}").format(item=wanted, known=known))
+        names = "、".join(sorted(versions))
+        raise click.UsageError(_("没有公开项目「{item}」，可以写：{known}").format(item=wanted, known=names))
     return item
 
 
 def resolve_stem(stem: str) -> tuple[Period, str]:
-    """Return the period and the slug that a stem ("2026-09-21--water") says; raises UsageError."""
+    """Return the period and the slug of a stem such as "2026-09-21--water"; raises UsageError."""
     try:
         return read_stem(stem)
     except ValueError:
@@ -60,11 +58,11 @@ def resolve_stem(stem: str) -> tuple[Period, str]:
 
 
 def resolve_period(text: str) -> Period:
-    """Return the period that ``text`` says, without a slug; raises UsageError."""
-    covered, slug = resolve_stem(text)
+    """Return the period in ``text``, which must have no slug; raises UsageError."""
+    period, slug = resolve_stem(text)
     if slug:
         raise _no_period(text)
-    return covered
+    return period
 
 
 def require_applicable(item: DisclosureItem, village: Village | None, covered: Period | None) -> None:

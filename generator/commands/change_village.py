@@ -1,4 +1,4 @@
-"""Change village: villages that merge, split, get another name or go to another township."""
+"""cunwu village: merges, splits, renames or moves villages."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ _into_option = click.option(
 
 @click.group()
 def change_village() -> None:
-    """Hold the changes of villages together."""
+    """Group the commands that change villages."""
 
 
 @change_village.command(
@@ -42,10 +42,10 @@ def change_village() -> None:
 @_day_option
 @root_option
 def merge(olds: tuple[str, ...], into: tuple[str, ...], first: date, root: Path) -> None:
-    """Close several villages, or one that another takes in, and say who goes on."""
+    """Close one or more villages and name their successor."""
     if len(into) != 1:
         raise click.UsageError(_("合并成一个村：--into 只写一次；分成几个用 cunwu village split"))
-    _succeed(root, olds, into, "", first)
+    _replace_villages(root, olds, into, "", first)
 
 
 @change_village.command(
@@ -56,10 +56,10 @@ def merge(olds: tuple[str, ...], into: tuple[str, ...], first: date, root: Path)
 @_day_option
 @root_option
 def split(old: str, into: tuple[str, ...], first: date, root: Path) -> None:
-    """Close a village, and say which go on."""
+    """Close a village and name its successors."""
     if len(into) < 2:
         raise click.UsageError(_("拆分要写至少两个 --into"))
-    _succeed(root, (old,), into, "", first)
+    _replace_villages(root, (old,), into, "", first)
 
 
 @change_village.command(
@@ -71,10 +71,10 @@ def split(old: str, into: tuple[str, ...], first: date, root: Path) -> None:
 @_day_option
 @root_option
 def move(old: str, township: str, into: tuple[str, ...], first: date, root: Path) -> None:
-    """Close a village in its township, and let it go on in another, under an address of its own there."""
+    """Close a village and create its successor, with a new address, in another township."""
     if len(into) != 1 or "=" not in into[0]:
         raise click.UsageError(_("划归后是一个新的网址：--into 写一次，写成 网址名=名称=代码"))
-    _succeed(root, (old,), into, township, first)
+    _replace_villages(root, (old,), into, township, first)
 
 
 @change_village.command(help=N_("改名或换代码：网址不变，原来的代码仍然通到这里"))
@@ -85,59 +85,63 @@ def move(old: str, township: str, into: tuple[str, ...], first: date, root: Path
 def rename(old: str, name: str, code: str, root: Path) -> None:
     """Give a village another name, another code or both."""
     config = load_config(root)
-    place = resolve_village(walk_county(config), old)
+    village = resolve_village(walk_county(config), old)
     try:
-        files = renamed(config, place, name.strip(), code.strip())
+        files = renamed(config, village, name.strip(), code.strip())
     except ChangeError as error:
         raise click.UsageError(str(error)) from None
     _write(config, files)
     if name:
-        click.echo(_("{old}改名为{new}，网址 {slug}/ 不变").format(old=place.name, new=name, slug=place.slug))
+        click.echo(
+            _("{old}改名为{new}，网址 {slug}/ 不变").format(old=village.name, new=name, slug=village.slug)
+        )
     if code:
-        click.echo(_("代码由 {old} 换成 {new}，原来的代码仍然通到这里").format(old=place.code, new=code))
-    _say_server()
+        click.echo(_("代码由 {old} 换成 {new}，原来的代码仍然通到这里").format(old=village.code, new=code))
+    _print_next_steps()
 
 
-def _succeed(root: Path, olds: Sequence[str], into: Sequence[str], township: str, first: date) -> None:
+def _replace_villages(
+    root: Path, olds: Sequence[str], into: Sequence[str], township: str, first: date
+) -> None:
     config = load_config(root)
     county = walk_county(config)
     closing = [resolve_village(county, old) for old in olds]
     folder = resolve_township(county, township) if township else closing[0].township
-    news = [_beginning(text, folder) for text in into if "=" in text]
+    new_villages = [_parse_new_village(text, folder) for text in into if "=" in text]
     existing = [resolve_village(county, text) for text in into if "=" not in text]
     try:
-        files = close_and_succeed(config, county, closing, news, existing, first)
+        files = close_and_succeed(config, county, closing, new_villages, existing, first)
     except ChangeError as error:
         raise click.UsageError(str(error)) from None
     _write(config, files)
-    names = "、".join([*(new.name for new in news), *(one.name for one in existing)])
-    for one in closing:
-        told = _("{old}（{slug}/）自 {day} 起由{names}接续：记录、网址和二维码都保留，到期的公开不再催")
-        click.echo(told.format(old=one.name, slug=one.slug, day=first, names=names))
-    for new in news:
+    names = "、".join([*(new.name for new in new_villages), *(village.name for village in existing)])
+    for village in closing:
+        message = _("{old}（{slug}/）自 {day} 起由{names}接续：记录、网址和二维码都保留，到期的公开不再催")
+        click.echo(message.format(old=village.name, slug=village.slug, day=first, names=names))
+    for new in new_villages:
         path = config.shown(config.settings.content / new.township / new.slug)
         click.echo(_("已新建{name}：{path}，网址 {slug}/").format(name=new.name, path=path, slug=new.slug))
     click.echo(_("新的村第一期账的上期结余，照抄旧村最后一期的本期结余，备注写明是哪个村哪一期"))
-    _say_server()
+    _print_next_steps()
 
 
 def _write(config: CountyConfig, files: Mapping[Path, bytes]) -> None:
-    wrong = write_changes(config, files)
-    if wrong:
+    errors = write_changes(config, files)
+    if errors:
         raise click.UsageError(
-            _("没有改，改了会有错：{problem}").format(problem=f"{wrong[0].message}。{wrong[0].hint}")
+            _("没有改，改了会有错：{problem}").format(problem=f"{errors[0].message}。{errors[0].hint}")
         )
     for path in files:
         click.echo(_("已写 {path}").format(path=config.shown(path)))
 
 
-def _say_server() -> None:
+def _print_next_steps() -> None:
     click.echo(
         _("请看一遍 git diff 再提交；名单（people.yaml）要改的一起改，再重写服务器配置：cunwu server-config")
     )
 
 
-def _beginning(text: str, township: str) -> NewVillage:
+def _parse_new_village(text: str, township: str) -> NewVillage:
     parts = [part.strip() for part in text.split("=")]
     if len(parts) != 3 or not all(parts):
         raise click.UsageError(_("--into 写成 网址名=名称=12 位代码，例如 qingzhu=青竹村=999901203000"))

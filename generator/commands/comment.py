@@ -1,4 +1,4 @@
-"""cunwu comment: what a check found, as one comment below a merge request that is brought up to date."""
+"""cunwu comment: posts or updates the findings of a check as one comment on a merge request."""
 
 from __future__ import annotations
 
@@ -19,19 +19,19 @@ from generator.reports.report_formats import MARKER
 
 HOSTS = ("github", "gitea", "gitlab")
 _SECONDS = 30
-# GitHub takes 65,536 letters in one comment, and of a longer one nothing.
-_MOST = 65_000
+# GitHub rejects comments longer than 65,536 characters.
+_LENGTH_LIMIT = 65_000
 _PER_PAGE, _MOST_PAGES = 100, 50
-_Ask = Callable[[str, str, Mapping[str, str] | None], Any]
+_Request = Callable[[str, str, Mapping[str, str] | None], Any]
 
 
 class CommentError(Exception):
-    """Why the host did not take the comment, in words; never with the token."""
+    """The host did not accept the comment; the message never contains the token."""
 
 
 @dataclass(frozen=True, slots=True)
 class MergeRequest:
-    """A merge request: on which ``host``, below which address of its interface, and its ``number``."""
+    """A merge request: its ``host``, the base URL of that host's API, its repository and its number."""
 
     host: str
     api: str
@@ -62,9 +62,9 @@ class MergeRequest:
 @click.option("--repository", required=True, help=N_("仓库：组织/名称，GitLab 也可以写项目编号"))
 @click.option("--number", required=True, type=click.IntRange(1), help=N_("合并请求的编号"))
 def comment(file: Path, host: str, api: str, repository: str, number: int) -> None:
-    """Put FILE (cunwu check --format markdown) below a merge request; CUNWU_TOKEN is the key.
+    """Post FILE (from cunwu check --format markdown) on a merge request, using CUNWU_TOKEN.
 
-    A comment that cannot be written stops nothing: what was found stands in the log too.
+    A failure to post does not fail the pipeline, since the findings are in its log too.
     """
     token = os.environ.get("CUNWU_TOKEN", "")
     if not file.is_file():
@@ -85,44 +85,46 @@ def comment(file: Path, host: str, api: str, repository: str, number: int) -> No
 
 
 def put_comment(thread: MergeRequest, text: str, token: str) -> bool:
-    """Write ``text`` below the merge request, over the comment of before; return whether there was one.
+    """Post ``text`` on the merge request, replacing our earlier comment; return whether there was one.
 
-    The first line of ``text`` is the mark by which the comment is found again. Raises CommentError.
+    The first line of ``text`` is the marker that identifies the comment. Raises CommentError.
     """
-    if len(text) > _MOST:
-        text = text[:_MOST].rpartition("\n")[0] + "\n\n" + _("还有没列出的，见流程的日志。") + "\n"
-    ask = _asker(thread.host, token)
-    number = _former(thread, text.partition("\n")[0], ask)
+    if len(text) > _LENGTH_LIMIT:
+        text = text[:_LENGTH_LIMIT].rpartition("\n")[0] + "\n\n" + _("还有没列出的，见流程的日志。") + "\n"
+    request = _api_client(thread.host, token)
+    number = _earlier_comment(thread, text.partition("\n")[0], request)
     if number is None:
-        ask("POST", thread.comments, {"body": text})
+        request("POST", thread.comments, {"body": text})
         return False
-    ask("PUT" if thread.host == "gitlab" else "PATCH", thread.comment(number), {"body": text})
+    request("PUT" if thread.host == "gitlab" else "PATCH", thread.comment(number), {"body": text})
     return True
 
 
-def _former(thread: MergeRequest, mark: str, ask: _Ask) -> int | None:
-    """Return the number of our own comment; whoever quotes it further down in theirs is not meant."""
+def _earlier_comment(thread: MergeRequest, marker: str, request: _Request) -> int | None:
+    """Return the id of the comment that starts with the marker; one that quotes it later does not count."""
     for page in range(1, _MOST_PAGES + 1):
-        found = ask("GET", f"{thread.comments}?per_page={_PER_PAGE}&limit={_PER_PAGE}&page={page}", None)
-        if not isinstance(found, list):
+        comments = request(
+            "GET", f"{thread.comments}?per_page={_PER_PAGE}&limit={_PER_PAGE}&page={page}", None
+        )
+        if not isinstance(comments, list):
             raise CommentError(_("{host} 的回答看不懂").format(host=thread.host))
-        for entry in found:
-            if str(entry.get("body", "")).startswith(mark):
+        for entry in comments:
+            if str(entry.get("body", "")).startswith(marker):
                 return int(entry["id"])
-        # Gitea gives all of them at once, and the same again on the next page.
-        if len(found) < _PER_PAGE or thread.host == "gitea":
+        # Gitea ignores paging and returns all comments every time.
+        if len(comments) < _PER_PAGE or thread.host == "gitea":
             return None
     return None
 
 
-def _asker(host: str, token: str) -> _Ask:
+def _api_client(host: str, token: str) -> _Request:
     headers = {"Content-Type": "application/json", "Accept": "application/json", "User-Agent": "cunwu"}
     if host == "gitlab":
         headers["PRIVATE-TOKEN"] = token
     else:
         headers["Authorization"] = f"token {token}" if host == "gitea" else f"Bearer {token}"
 
-    def ask(method: str, address: str, body: Mapping[str, str] | None) -> Any:
+    def request(method: str, address: str, body: Mapping[str, str] | None) -> Any:
         content = None if body is None else json.dumps(body).encode()
         if not address.startswith(("http://", "https://")):
             raise CommentError(_("接口地址要以 https:// 开头"))
@@ -134,4 +136,4 @@ def _asker(host: str, token: str) -> _Ask:
         except (OSError, ValueError):
             raise CommentError(_("连不上 {host}，或回答看不懂").format(host=host)) from None
 
-    return ask
+    return request

@@ -1,4 +1,4 @@
-"""cunwu diff: what differs between two states of the records, row by row."""
+"""cunwu diff: compares two snapshots of the records, row by row."""
 
 from __future__ import annotations
 
@@ -102,7 +102,7 @@ def diff(
     output: Path | None,
     action: str | None,
 ) -> None:
-    """Print what differs between two states; exit 1 when a table could not be compared."""
+    """Print the diff of two snapshots; exit 1 if a table could not be compared."""
     if action in ("install", "uninstall"):
         _set_driver(root, action)
     elif action == "textconv":
@@ -140,29 +140,31 @@ def _compared(root: Path, names: tuple[str, ...], periods: tuple[str, str] | Non
     content = config.settings.content
     villages = {village.folder: village.name for village in walk_county(config).villages}
     with BlobReader(content) as reader:
-        states = SnapshotResolver(config, reader)
+        resolver = SnapshotResolver(config, reader)
         if periods is not None:
-            asked = states.asked(names, 1)
-            comparison = compare_periods(asked.states[0], config, villages, periods, asked.below)
+            arguments = resolver.asked(names, 1)
+            comparison = compare_periods(arguments.states[0], config, villages, periods, arguments.below)
             if not comparison.looked_at:
                 raise click.UsageError(
                     _("没有哪一项同时有 {first} 和 {second} 两期").format(first=periods[0], second=periods[1])
                 )
             return comparison
-        asked = states.asked(names, 2)
-        if len(asked.states) < 2:
+        arguments = resolver.asked(names, 2)
+        if len(arguments.states) < 2:
             raise click.UsageError(
                 _("「{name}」不是提交、标签、日期（2026-06-30），也不是文件夹").format(name=names[0])
             )
-        before, after = asked.states
+        before, after = arguments.states
         renamed = _renamed(config, before, after)
-        found = compare_states(before, after, config, villages, below=asked.below, renamed=renamed)
+        snapshot_diff = compare_states(
+            before, after, config, villages, below=arguments.below, renamed=renamed
+        )
     reads_history = bool(before.commit or after.commit)
-    return replace(found, is_shallow=reads_history and is_shallow(content))
+    return replace(snapshot_diff, is_shallow=reads_history and is_shallow(content))
 
 
 def _renamed(config: CountyConfig, before: Snapshot, after: Snapshot) -> dict[str, str]:
-    """Return the renamed files, which only git can tell."""
+    """Return the renamed files; renames are detected only between two commits."""
     if not (before.commit and after.commit):
         return {}
     content = config.settings.content

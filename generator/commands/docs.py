@@ -1,4 +1,4 @@
-"""cunwu docs: the manual of the installed version, as pages of the same look as every site."""
+"""cunwu docs: writes the installed version's manual as a site."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ from generator.messages.record_findings import RECORDS
 from generator.messages.verification_findings import VERIFICATION
 
 _EXAMPLES = Path(__file__).parents[1] / "manual" / "examples.json"
-# In an example, the spot at which the finding stands.
+# The key of an example that holds the finding's place.
 PLACE = "@"
 GROUPS: Mapping[str, Mapping[str, Wording]] = {
     "findings-records": RECORDS,
@@ -35,7 +35,7 @@ GROUPS: Mapping[str, Mapping[str, Wording]] = {
     "findings-authority": PERMISSIONS,
 }
 _SEVERITIES = {"error": N_("错误"), "warning": N_("提醒")}
-# What Markdown would take for its own.
+# Characters that Markdown treats as markup.
 _SIGNS = re.compile(r"([\\`*_{}\[\]#+!|])")
 
 
@@ -68,7 +68,7 @@ PROGRAM = "cunwu"
 
 def commands_reference(verbs: click.Group) -> str:
     """Return Markdown on each verb below ``verbs``, those of groups too; hidden options are left out."""
-    return "\n".join(_told(verbs))
+    return "\n".join(_command_sections(verbs))
 
 
 def commands_of(group: click.Group, path: str = PROGRAM) -> Iterator[tuple[str, click.Command]]:
@@ -84,11 +84,11 @@ def commands_of(group: click.Group, path: str = PROGRAM) -> Iterator[tuple[str, 
 
 
 def options_of(command: click.Command) -> list[click.Option]:
-    """Return the options of ``command`` that are for people."""
-    return [one for one in command.params if isinstance(one, click.Option) and not one.hidden]
+    """Return the options of ``command`` that are not hidden."""
+    return [param for param in command.params if isinstance(param, click.Option) and not param.hidden]
 
 
-def _told(verbs: click.Group) -> Iterator[str]:
+def _command_sections(verbs: click.Group) -> Iterator[str]:
     for path, command in commands_of(verbs):
         usage = " ".join(command.collect_usage_pieces(click.Context(command)))
         yield f"## {path}\n\n{command.help}\n\n```text\n{path} {usage}\n```\n"
@@ -106,9 +106,9 @@ def _line(option: click.Option) -> str:
 
 @cache
 def examples() -> Mapping[str, Mapping[str, str]]:
-    """Return for each code the facts of one made-up case; ``PLACE`` is where it stands, where that helps."""
-    found: dict[str, dict[str, str]] = json.loads(_EXAMPLES.read_bytes())
-    return found
+    """Return the facts of one made-up case for each finding code, with an optional ``PLACE``."""
+    by_code: dict[str, dict[str, str]] = json.loads(_EXAMPLES.read_bytes())
+    return by_code
 
 
 def findings_references() -> dict[str, str]:
@@ -122,8 +122,8 @@ def _table(codes: Mapping[str, Wording]) -> Iterator[str]:
         facts = examples()[code]
         place, severity = facts.get(PLACE, ""), _(_SEVERITIES[wording.severity])
         message, hint = (_text(_(words).format_map(facts)) for words in (wording.message, wording.hint))
-        spot = f"{_text(place)}<br>" if place else ""
-        yield f'| <code id="{code}">{code}</code> {severity} | {spot}{message} | {hint} |'
+        prefix = f"{_text(place)}<br>" if place else ""
+        yield f'| <code id="{code}">{code}</code> {severity} | {prefix}{message} | {hint} |'
 
 
 def _text(words: str) -> str:

@@ -1,4 +1,4 @@
-"""cunwu doctor: whether this machine can go on publishing by itself, in one list with what to do."""
+"""cunwu doctor: checks whether this machine can keep publishing unattended, and says what to fix."""
 
 from __future__ import annotations
 
@@ -33,18 +33,18 @@ _SHOWN = {GOOD: N_("好"), DOUBTFUL: N_("留意"), BAD: N_("要改")}
 )
 @click.option("--format", "form", type=click.Choice(["text", "json"]), default="text", help=N_("输出格式"))
 def doctor(folder: Path, certificates: tuple[Path, ...], form: str) -> None:
-    """Look at the server whose repository, or at the county whose files, lie in FOLDER; exit 1 on a fault."""
+    """Examine the server repository or the county in FOLDER; exit 1 on a fault."""
     owner = owner_of(folder)
     if owner is not None and os.geteuid() == 0 and owner.uid != 0:
-        # git reads nobody else's repository, and what counts is what its owner can do.
-        named = [word for path in certificates for word in ("--certificate", str(path))]
-        words = ["-P", "-m", "generator.cli", "doctor", str(folder), *named, "--format", form]
-        raise SystemExit(run_as(owner, [sys.executable, *words]))
+        # Rerun as the owner: git refuses other users' repositories, and the owner's rights are what counts.
+        options = [word for path in certificates for word in ("--certificate", str(path))]
+        arguments = ["-P", "-m", "generator.cli", "doctor", str(folder), *options, "--format", form]
+        raise SystemExit(run_as(owner, [sys.executable, *arguments]))
     readings = list(examine(_places(folder, certificates), datetime.now(UTC), version("cunwu")))
     is_good = all(reading.state != BAD for reading in readings)
     if form == "json":
-        told = {"good": is_good, "readings": [asdict(reading) for reading in readings]}
-        click.echo(json.dumps(told, ensure_ascii=False, indent=1))
+        report = {"good": is_good, "readings": [asdict(reading) for reading in readings]}
+        click.echo(json.dumps(report, ensure_ascii=False, indent=1))
     else:
         for reading in readings:
             line = "。".join(text for text in (reading.told, reading.advice) if text)

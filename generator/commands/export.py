@@ -37,19 +37,19 @@ def export(target: Path, form: str, root: Path, as_of: date | None) -> None:
     from generator.exports.export_county import export_county
 
     day = effective_date(as_of, settings_without_lists(root).as_of)
-    done = export_county(root, target, form, as_of=day)
+    result = export_county(root, target, form, as_of=day)
     click.echo(
         _("已导出 {villages} 个村（含乡镇、县）共 {rows} 行到 {folder}").format(
-            villages=done.villages, rows=done.rows, folder=target
+            villages=result.villages, rows=result.rows, folder=target
         )
     )
     click.echo(_("补贴、救助等名单不在其中"))
-    if done.held:
-        click.echo(_("{count} 张待更正的表没有导出，见 periods 表").format(count=done.held))
-    if done.withheld:
+    if result.held:
+        click.echo(_("{count} 张待更正的表没有导出，见 periods 表").format(count=result.held))
+    if result.withheld:
         click.echo(
             _("含有不该公开的个人信息，没有导出：{villages}。先运行 cunwu check").format(
-                villages="、".join(done.withheld)
+                villages="、".join(result.withheld)
             ),
             err=True,
         )

@@ -1,4 +1,4 @@
-"""What git calls for each table of a ``git diff``: its rows, old against new, in our words."""
+"""The diff driver and the textconv filter that ``git diff`` runs for tables."""
 
 from __future__ import annotations
 
@@ -25,14 +25,14 @@ _NOTHING = Path("/dev/null")
 
 
 def driver_commands(root: Path) -> tuple[str, str]:
-    """Return how git calls this program: for the rows that differ, and for all rows of a table."""
-    # -P keeps a folder called generator in somebody's repository from being run.
+    """Return the shell commands of the diff driver and of the textconv filter."""
+    # -P stops Python from importing a folder called generator from the repository.
     program = f"{shlex.quote(sys.executable)} -P -m generator.cli diff"
     return f"{program} --root {shlex.quote(str(root))} --driver --", f"{program} --textconv --"
 
 
 def print_table_diff(arguments: tuple[str, ...], root: Path) -> None:
-    """Print how a table differs, as git asks a driver: path, old file, id, mode, new file, id, mode …
+    """Print a table's diff, given git's driver arguments: path, old file, id, mode, new file, id, mode …
 
     Where rows cannot be matched, lines are shown instead, after the reason.
     """
@@ -59,7 +59,7 @@ def print_table_diff(arguments: tuple[str, ...], root: Path) -> None:
 
 
 def _shown(path: str, config: CountyConfig) -> str:
-    """Return a path as findings name it; git tells it from the top of the repository."""
+    """Return the display path for a path that git gives relative to the repository's top."""
     top = git_output(config.settings.content, "rev-parse", "--show-toplevel")
     return config.shown(Path(top) / path) if top else path
 
@@ -72,7 +72,7 @@ def print_rows(file: Path) -> None:
 
 
 def _lines(content: bytes | None) -> Iterator[str]:
-    """Yield the rows of a table as text; what is no table, as its own lines."""
+    """Yield the rows of a table as text, or the raw lines if the content is not a table."""
     if content is None:
         return
     try:
@@ -85,8 +85,8 @@ def _lines(content: bytes | None) -> Iterator[str]:
         return
     yield "| ".join(table.columns)
     for row in table.rows():
-        told = zip(table.columns, row, strict=True)
-        yield " | ".join(f"{name} {cell}" for name, cell in told if cell)
+        cells = zip(table.columns, row, strict=True)
+        yield " | ".join(f"{name} {cell}" for name, cell in cells if cell)
 
 
 def _content(name: str) -> bytes | None:

@@ -1,4 +1,4 @@
-"""cunwu init: a county's own repository, with everything it needs and nothing of the engine's source."""
+"""cunwu init: creates a county's repository, complete but without the engine's source."""
 
 from __future__ import annotations
 
@@ -64,20 +64,20 @@ def init(
     requirement: str,
     sample: bool,
 ) -> None:
-    """Found a repository in DIR and say what comes next."""
+    """Create a repository in DIR and print the next steps."""
     require_empty(folder)
-    is_asked = any((code, name, townships, start, private))
-    if sample and is_asked:
+    has_options = any((code, name, townships, start, private))
+    if sample and has_options:
         raise click.UsageError(_("--sample 是虚构的县，不能和 --code、--name、--township 等一起写"))
     answers = _answers(code, name, townships, start, is_demo=sample)
     installed = version("cunwu")
     engine = EngineVersion(installed, requirement_for(requirement, installed), hosts or HOSTS)
-    apart = (private or folder.with_name(f"{folder.name}-private")).absolute()
-    if answers is not None and apart.resolve().is_relative_to(folder):
+    private_folder = (private or folder.with_name(f"{folder.name}-private")).absolute()
+    if answers is not None and private_folder.resolve().is_relative_to(folder):
         raise click.UsageError(_("不公开的名单不能放在公开的仓库里面，请用 --private 另给一个文件夹"))
-    shown = _shown(apart / "content", folder)
+    shown = _shown(private_folder / "content", folder)
     if answers is not None:
-        create_private_repository(apart)
+        create_private_repository(private_folder)
     message = _("建立{county}的公开仓库").format(county=answers.name if answers else _("演示县"))
     commit = create_repository(folder, county_files(answers, engine, shown), message, driver_commands(folder))
     config = load_config(folder)
@@ -95,19 +95,19 @@ def init(
     )
     if not is_pinned(engine.requirement):
         click.echo(unpinned())
-    _say_next(folder, apart, is_demo=answers is None)
+    _print_next_steps(folder, private_folder, is_demo=answers is None)
 
 
 def _answers(
     code: str | None, name: str | None, townships: tuple[str, ...], start: date | None, *, is_demo: bool
 ) -> CountyAnswers | None:
-    """Return what was answered by options or at the terminal; None asks for the made-up county."""
-    is_asked = any((code, name, townships))
-    if is_demo or (not is_asked and not sys.stdin.isatty()):
+    """Return the answers from the options or the terminal; None selects the sample county."""
+    has_options = any((code, name, townships))
+    if is_demo or (not has_options and not sys.stdin.isatty()):
         return None
     first = start or date.today().replace(day=1)
     try:
-        if is_asked:
+        if has_options:
             if not code or not name:
                 raise click.UsageError(_("--code 和 --name 要一起写"))
             county, listed = county_code(code), list[TownshipAnswer]()
@@ -120,24 +120,24 @@ def _answers(
 
 
 def _wizard(start: date) -> CountyAnswers:
-    """Ask at the terminal, again where an answer does not do."""
+    """Prompt for the answers, repeating a question after an invalid answer."""
     click.echo(_("建立县的公开仓库，只问三件事。写错了可以再写，按 Ctrl+C 退出，什么也不会留下。"))
-    code = click.prompt(_("1. 县的区划代码（6 位或 12 位）"), value_proc=_asked(county_code))
-    name = click.prompt(_("2. 县的名称"), value_proc=_asked(_name))
+    code = click.prompt(_("1. 县的区划代码（6 位或 12 位）"), value_proc=_with_usage_errors(county_code))
+    name = click.prompt(_("2. 县的名称"), value_proc=_with_usage_errors(_name))
     click.echo(_("3. 各乡镇、街道，一行一个，写成「清溪镇=999901000000」；写完直接按回车"))
     townships: list[TownshipAnswer] = []
     while text := click.prompt(f"   {len(townships) + 1}", default="", show_default=False).strip():
         try:
-            found = township_answer(text, code, townships)
+            township = township_answer(text, code, townships)
         except AnswerError as error:
             click.echo(f"   {error}")
             continue
-        townships.append(found)
-        click.echo(_("   {name}，代码 {code}，文件夹 {folder}").format(**_facts(found)))
+        townships.append(township)
+        click.echo(_("   {name}，代码 {code}，文件夹 {folder}").format(**_facts(township)))
     return CountyAnswers(code, name, tuple(townships), start)
 
 
-def _asked(read: Callable[[str], str]) -> Callable[[str], str]:
+def _with_usage_errors(read: Callable[[str], str]) -> Callable[[str], str]:
     def answer(text: str) -> str:
         try:
             return read(text)
@@ -164,7 +164,7 @@ def _shown(path: Path, folder: Path) -> str:
     return f"../{path.relative_to(folder.parent).as_posix()}" if beside else path.as_posix()
 
 
-def _say_next(folder: Path, private: Path, *, is_demo: bool) -> None:
+def _print_next_steps(folder: Path, private: Path, *, is_demo: bool) -> None:
     click.echo(_("已装好钩子：有个人信息的提交和推送会被拦下"))
     if is_demo:
         click.echo(

@@ -58,25 +58,25 @@ def install_server(
     workplace = work or repository.with_name(f"{stem}-work") / stem
     if name and os.geteuid() == 0 and name != "root":
         user = find_user(name)
-        # A folder that holds anything else is nobody's to give away.
+        # Never change the owner of a folder that holds unrelated files.
         _require_repository(repository)
         require_target(target)
         if work is not None and work.exists() and any(work.iterdir()) and not (work / ".git").exists():
             raise SetupError(_("{folder} 里有别的东西。请给一个空文件夹").format(folder=work))
         give_folders(user, (repository, target, work or workplace.parent))
-        words = (repository, target, "--work", workplace, "--user", name)
+        arguments = (repository, target, "--work", workplace, "--user", name)
         options = (*(("--alarm", alarm) if alarm is not None else ()), *(["--no-rules"] if no_rules else ()))
         forced = ("--force",) if force else ()
-        # As that user, so that nothing below its folders is root's.
+        # Rerun as that user, so that root owns nothing in these folders.
         program = (sys.executable, "-P", "-m", "generator.cli", "install-server")
-        code = run_as(user, [*program, *map(str, words), *options, *forced])
+        code = run_as(user, [*program, *map(str, arguments), *options, *forced])
         if code:
             raise SystemExit(code)
         if no_night:
             return
         job = NightlyJob(repository, repository / "hooks" / NIGHT, name)
-        is_run_by = Path("/run/systemd/system").is_dir()
-        path = job.install(Path("/etc"), datetime.now().astimezone(), has_systemd=is_run_by)
+        has_systemd = Path("/run/systemd/system").is_dir()
+        path = job.install(Path("/etc"), datetime.now().astimezone(), has_systemd=has_systemd)
         click.echo(_("每天北京时间 4:17 由 {user} 发布一次：{path}").format(user=name, path=path))
         return
     if name and find_user(name).uid != os.geteuid():
@@ -89,7 +89,7 @@ def install_server(
 
 
 def _require_repository(folder: Path) -> None:
-    """Raise SetupError where ``folder`` holds something, and that is no repository for pushes."""
+    """Raise SetupError if ``folder`` is neither empty nor a bare repository."""
     if folder.exists() and any(folder.iterdir()) and not (folder / "HEAD").exists():
         raise SetupError(_("{folder} 不是接收推送的仓库（bare）").format(folder=folder))
 

@@ -1,4 +1,4 @@
-"""cunwu items: every disclosure item, what guards it and whom it serves."""
+"""cunwu items: lists every disclosure item with its checks and institutions."""
 
 from __future__ import annotations
 
@@ -20,8 +20,8 @@ from generator.model.item import DisclosureItem
 def items(root: Path, form: str) -> None:
     """List the catalogue, newest version of each item."""
     config = load_config(root)
-    every = (*config.catalogue.latest(), config.catalogue.register)
-    facts = [item_facts(item, config) for item in sorted(every, key=lambda item: item.name)]
+    all_items = (*config.catalogue.latest(), config.catalogue.register)
+    facts = [item_facts(item, config) for item in sorted(all_items, key=lambda item: item.name)]
     if form == "json":
         click.echo(json.dumps(facts, ensure_ascii=False, indent=1))
         return
@@ -33,7 +33,7 @@ def items(root: Path, form: str) -> None:
 
 
 def item_facts(item: DisclosureItem, config: CountyConfig) -> dict[str, Any]:
-    """Return what is known of an item; ``due`` is the profile's rule, or "" where it sets none."""
+    """Return an item's description as plain values; ``due`` is the profile's rule, or ""."""
     rule = config.profile.rule_for(item.name, item.cadence)
     return {
         "name": item.name,

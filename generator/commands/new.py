@@ -25,7 +25,7 @@ from generator.system.atomic_write import write_atomic
 @click.argument("period")
 @root_option
 def new(village: str, item: str, period: str, root: Path) -> None:
-    """Write the header (or the document's outline) where its path says what it is."""
+    """Write a table's header, or a document's outline, at the record's path."""
     require_owner(root)
     config = load_config(root)
     place = resolve_village(walk_county(config), village)
@@ -45,7 +45,7 @@ def new(village: str, item: str, period: str, root: Path) -> None:
 
 
 def blank_form(item: DisclosureItem) -> str:
-    """Return the header of a table, or the outline of a document with examples as remarks."""
+    """Return the header of a table, or the outline of a document with examples as comments."""
     if not item.is_document:
         buffer = io.StringIO(newline="")
         csv.writer(buffer, lineterminator="\n").writerow([field.name for field in item.schema.columns_of(())])

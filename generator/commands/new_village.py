@@ -24,7 +24,7 @@ from generator.system.atomic_write import write_atomic
 @click.option("--kind", type=click.Choice(["village", "community"]), default="village", help=N_("村或社区"))
 @root_option
 def new_village(township: str, slug: str, name: str, code: str, kind: str, root: Path) -> None:
-    """Write village.yaml and an empty register; refuse what would not be read again."""
+    """Write village.yaml and an empty register; remove them again if they are invalid."""
     require_owner(root)
     config = load_config(root)
     county = walk_county(config)
@@ -36,21 +36,23 @@ def new_village(township: str, slug: str, name: str, code: str, kind: str, root:
     if path.exists():
         raise click.UsageError(_("{path} 已经存在").format(path=path))
     start = config.settings.disclosure_start.isoformat()
-    about = f'slug: {slug}\nname: {name}\ncode: "{code}"\nkind: {kind}\nvalid_from: "{start}"\ncontacts: []\n'
+    village_yaml = (
+        f'slug: {slug}\nname: {name}\ncode: "{code}"\nkind: {kind}\nvalid_from: "{start}"\ncontacts: []\n'
+    )
     header = ",".join(field.name for field in config.catalogue.register.schema.columns_of(()))
     try:
-        write_atomic(path / "village.yaml", about.encode())
+        write_atomic(path / "village.yaml", village_yaml.encode())
         write_atomic(path / "publications.csv", f"{header}\n".encode())
     except OSError:
-        # Half a village would be in the way of the next try.
+        # A half-written village would block the next attempt.
         shutil.rmtree(path, ignore_errors=True)
         raise
-    refused = [
+    findings = [
         f for f in walk_county(config).findings if f.place.file.startswith(path.relative_to(root).as_posix())
     ]
-    if refused:
+    if findings:
         for file in path.iterdir():
             file.unlink()
         path.rmdir()
-        raise click.UsageError(f"{refused[0].message}。{refused[0].hint}")
+        raise click.UsageError(f"{findings[0].message}。{findings[0].hint}")
     click.echo(_("已新建 {path}，请补上联系电话，再用 cunwu new 建表").format(path=path))

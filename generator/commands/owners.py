@@ -1,4 +1,4 @@
-"""cunwu owners: who must agree to which change, as the code host reads it."""
+"""cunwu owners: writes the code host's file of who must approve which changes."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ from generator.readers.find_files import walk_county
 @root_option
 @output_option
 def owners(form: str, root: Path, output: Path | None) -> None:
-    """Write the owners of each village's files; places in the list that are nowhere are told."""
+    """Write the owners of each village's files; exit 1 if people.yaml names an unknown place."""
     config = load_config(root)
     county = walk_county(config)
     staff = load_staff(root)

@@ -50,9 +50,9 @@ def poster(
         for finding in posters.leaks:
             click.echo(f"  {line_with_file(finding)}", err=True)
         raise SystemExit(1)
-    known = {name for item in posters.book.shown_items() for name in (item.name, item.title)}
+    item_names = {name for item in posters.book.shown_items() for name in (item.name, item.title)}
     for name in items:
-        if name not in known:
+        if name not in item_names:
             raise click.UsageError(_("这个村没有公开项目「{item}」").format(item=name))
     if not settings.site_url:
         click.echo(_("site_config/county.yaml 没有填 site_url（网站地址），张贴页上没有二维码"), err=True)

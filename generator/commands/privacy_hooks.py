@@ -1,4 +1,4 @@
-"""cunwu privacy install-hook: git asks the guard before each commit, a server before each push."""
+"""cunwu privacy install-hook: scans for personal data before each commit or, on a server, each push."""
 
 from __future__ import annotations
 
@@ -19,13 +19,13 @@ from generator.messages import N_, _
     "--force", is_flag=True, help=N_("换掉已有的钩子（原来的改名留着，不再运行）；不加则两个都运行")
 )
 def install_hook(path: Path, server: bool, force: bool) -> None:
-    """Write the hooks of the repository around ``path`` and say what became of those before."""
+    """Install the hooks of the repository around ``path``, and report on any previous hooks."""
     for hook in install_hooks(path, is_server=server, force=force):
         click.echo(hook_line(hook))
 
 
 def hook_line(hook: InstalledHook) -> str:
-    """Return in words what became of a hook."""
+    """Return the message that reports a hook's installation."""
     name = hook.path
     if not hook.is_new:
         return _("{name} 已经装好，没有变化").format(name=name)

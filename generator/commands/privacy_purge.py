@@ -71,34 +71,34 @@ def purge(
 ) -> None:
     """Explain what a purge would do, or with --yes do it and leave a record."""
     try:
-        spellings = _read_spellings(root, bool(files), ask, value_from)
+        patterns = _read_patterns(root, bool(files), ask, value_from)
         paths = tuple(_path_in_repository(file) for file in files)
-        _require_plain_names(paths, spellings)
-        obstacle = _obstacle(root, spellings)
+        _require_plain_names(paths, patterns)
+        obstacle = _obstacle(root, patterns)
         if obstacle and (yes or git_output(root, "rev-parse", "--is-inside-work-tree") != "true"):
             raise PurgeRefusedError(obstacle)
-        found = survey(root, spellings, paths, embedded_texts)
-        if found.is_empty and not paths:
-            _say(_unread_lines(found))
+        matches = survey(root, patterns, paths, embedded_texts)
+        if matches.is_empty and not paths:
+            _print_lines(_unread_lines(matches))
             click.echo(_("仓库的历史、提交说明和 git 自己的文件里都没有找到，什么也没有改"))
             return
-        _say(_found_lines(found))
+        _print_lines(_found_lines(matches))
         if not yes:
-            _say(_plan_lines(found, obstacle))
+            _print_lines(_plan_lines(matches, obstacle))
             return
-        require_reachable(found)
-        order = _order(spellings, paths, kind, role, reason)
+        require_reachable(matches)
+        request = _purge_request(patterns, paths, kind, role, reason)
         signer = None if unsigned else find_signer(root, key, root / ALLOWED)
-        outcome = purge_history(root, order, found, embedded_texts, signer)
+        outcome = purge_history(root, request, matches, embedded_texts, signer)
     except PurgeRefusedError as refusal:
         click.echo(_("没有执行，什么也没有改：{problem}").format(problem=refusal), err=True)
         raise SystemExit(1) from None
-    _say(_outcome_lines(root, outcome, signer))
+    _print_lines(_outcome_lines(root, outcome, signer))
     if not outcome.is_clean:
         raise SystemExit(1)
 
 
-def _read_spellings(root: Path, has_files: bool, ask: bool, value_from: str | None) -> ValuePatterns:
+def _read_patterns(root: Path, has_files: bool, ask: bool, value_from: str | None) -> ValuePatterns:
     if value_from == "-" or (value_from is None and not has_files and not ask and not sys.stdin.isatty()):
         text = sys.stdin.buffer.read()
     elif value_from is not None:
@@ -113,21 +113,21 @@ def _read_spellings(root: Path, has_files: bool, ask: bool, value_from: str | No
     else:
         return ValuePatterns(())
     try:
-        spellings = ValuePatterns.of(text.decode("utf-8-sig").splitlines())
+        patterns = ValuePatterns.of(text.decode("utf-8-sig").splitlines())
     except UnicodeDecodeError:
         raise PurgeRefusedError(_("要清除的内容应当是 UTF-8 文字")) from None
     except ValueTooShortError:
         raise PurgeRefusedError(
             _("要清除的内容太短，会误伤别处：数字和字母至少 5 个，汉字至少 2 个")
         ) from None
-    if not spellings.values:
+    if not patterns.values:
         raise PurgeRefusedError(_("没有给出要清除的内容"))
-    return spellings
+    return patterns
 
 
-def _obstacle(root: Path, spellings: ValuePatterns) -> str:
+def _obstacle(root: Path, patterns: ValuePatterns) -> str:
     try:
-        require_fit(root, spellings)
+        require_fit(root, patterns)
     except PurgeRefusedError as refusal:
         return str(refusal)
     return ""
@@ -141,80 +141,82 @@ def _path_in_repository(file: str) -> str:
     return "/".join(parts)
 
 
-def _require_plain_names(paths: tuple[str, ...], spellings: ValuePatterns) -> None:
-    judge = LeakScanner()
+def _require_plain_names(paths: tuple[str, ...], patterns: ValuePatterns) -> None:
+    scanner = LeakScanner()
     for path in paths:
-        if any(leak.is_error for leak in judge.judge_name(spellings.removed_from_text(path))):
+        if any(leak.is_error for leak in scanner.judge_name(patterns.removed_from_text(path))):
             raise PurgeRefusedError(
                 _("要移除的文件名里就有个人信息，会写进记录；请把那段内容也作为要清除的内容给出（--ask）")
             )
 
 
-def _order(
-    spellings: ValuePatterns, paths: tuple[str, ...], kind: str | None, role: str | None, reason: str | None
+def _purge_request(
+    patterns: ValuePatterns, paths: tuple[str, ...], kind: str | None, role: str | None, reason: str | None
 ) -> PurgeRequest:
     missing = [name for name, text in (("--kind", kind), ("--role", role), ("--reason", reason)) if not text]
     if missing:
         raise PurgeRefusedError(_("请写明 {options}，要写进记录").format(options="、".join(missing)))
     assert kind and role and reason
-    said = f"{role}\n{reason}"
-    if spellings.stand_in_text(said) or any(leak.is_error for leak in scan_message(said)):
+    statement = f"{role}\n{reason}"
+    if patterns.stand_in_text(statement) or any(leak.is_error for leak in scan_message(statement)):
         raise PurgeRefusedError(_("--role 或 --reason 里有个人信息；记录是公开的，请换个说法"))
-    return PurgeRequest(spellings, paths, kind, role, reason, date.today())
+    return PurgeRequest(patterns, paths, kind, role, reason, date.today())
 
 
-def _say(lines: Iterator[str]) -> None:
+def _print_lines(lines: Iterator[str]) -> None:
     for line in lines:
         click.echo(line)
 
 
-def _found_lines(found: SearchResult) -> Iterator[str]:
-    """Yield where the value stands, by path and abbreviated commit."""
+def _found_lines(matches: SearchResult) -> Iterator[str]:
+    """Yield where the value occurs, by path and abbreviated commit."""
     yield _("找到的地方：{files} 个文件、{messages} 条提交说明，由 {commits} 个提交写入").format(
-        files=len({*found.texts, *found.packed, *found.files, *found.names}),
-        messages=len(found.messages),
-        commits=len(found.commits),
+        files=len({*matches.texts, *matches.packed, *matches.files, *matches.names}),
+        messages=len(matches.messages),
+        commits=len(matches.commits),
     )
-    yield from _path_lines(found.texts, _("替换其中的字"))
-    yield from _path_lines(found.files, _("整个移除"))
-    yield from _path_lines(found.packed, _("压缩或二进制文件，改不了其中的字，要用 --file 整个移除"))
-    for name in found.names:
+    yield from _path_lines(matches.texts, _("替换其中的字"))
+    yield from _path_lines(matches.files, _("整个移除"))
+    yield from _path_lines(matches.packed, _("压缩或二进制文件，改不了其中的字，要用 --file 整个移除"))
+    for name in matches.names:
         yield "  " + _("文件名：{name}").format(name=name)
-    if found.messages:
-        yield "  " + _("提交或标签的说明、署名：{commits}").format(commits=_some(found.messages))
-    if found.loose:
-        yield "  " + _("不在任何分支上、但仍留在仓库里的旧内容：{count} 处").format(count=found.loose)
-    if found.notes:
-        yield "  " + _("git 自己的文件：{files}").format(files="、".join(found.notes))
-    if found.shared:
-        yield "  " + _("与要移除的文件内容相同、会留下来的：{files}").format(files="、".join(found.shared))
-    yield from _unread_lines(found)
+    if matches.messages:
+        yield "  " + _("提交或标签的说明、署名：{commits}").format(commits=_first_commits(matches.messages))
+    if matches.loose:
+        yield "  " + _("不在任何分支上、但仍留在仓库里的旧内容：{count} 处").format(count=matches.loose)
+    if matches.notes:
+        yield "  " + _("git 自己的文件：{files}").format(files="、".join(matches.notes))
+    if matches.shared:
+        yield "  " + _("与要移除的文件内容相同、会留下来的：{files}").format(files="、".join(matches.shared))
+    yield from _unread_lines(matches)
 
 
 def _path_lines(places: Mapping[str, tuple[str, ...]], what: str) -> Iterator[str]:
     for path, commits in places.items():
         yield "  " + _("{path}（提交 {commits}）：{what}").format(
-            path=path, commits=_some(commits), what=what
+            path=path, commits=_first_commits(commits), what=what
         )
 
 
-def _unread_lines(found: SearchResult) -> Iterator[str]:
-    if found.unread:
-        yield _("无法检查，请人工核对，有问题的用 --file 移除：{files}").format(files="、".join(found.unread))
+def _unread_lines(matches: SearchResult) -> Iterator[str]:
+    if matches.unread:
+        yield _("无法检查，请人工核对，有问题的用 --file 移除：{files}").format(
+            files="、".join(matches.unread)
+        )
 
 
-def _some(commits: tuple[str, ...]) -> str:
+def _first_commits(commits: tuple[str, ...]) -> str:
     shown = "、".join(commits[:_SHOWN_COMMITS]) or _("没有")
     if len(commits) > _SHOWN_COMMITS:
         shown += _(" 等 {count} 个").format(count=len(commits))
     return shown
 
 
-def _plan_lines(found: SearchResult, obstacle: str) -> Iterator[str]:
+def _plan_lines(matches: SearchResult, obstacle: str) -> Iterator[str]:
     """Yield what will be done and what people must do afterwards."""
     yield ""
     yield _("加上 --yes 会做这些（现在什么也没有改）：")
-    if found.texts or found.names or found.messages:
+    if matches.texts or matches.names or matches.messages:
         yield _(
             "  1. 改写全部分支和标签的历史，把它换成{removed}，包括中间有空格、短横、全角数字的写法"
         ).format(removed=REMOVED)
@@ -225,11 +227,11 @@ def _plan_lines(found: SearchResult, obstacle: str) -> Iterator[str]:
         "  3. 提交一份签名的记录 purges/日期-序号.json：何时、由哪个角色、为什么、哪些文件、新旧提交号对照"
     )
     yield _("     记录里没有被清除的内容；受影响的提交编号都会改变，提交和标签上原有的签名会失效")
-    if found.packed:
+    if matches.packed:
         yield _("  还差一步：上面要整个移除的文件，先各加一项 --file")
     if obstacle:
         yield _("  现在还不能执行：{problem}").format(problem=obstacle)
-    for file in found.missing:
+    for file in matches.missing:
         yield _("  注意：历史中没有 {path}").format(path=file)
     yield ""
     yield _("执行以前：请所有人先把改动推送上来、停止提交，并运行 git fetch --all 取齐全部分支")

@@ -1,4 +1,4 @@
-"""Privacy seal: lists of persons are bound while they are there, and dropped in time."""
+"""cunwu privacy seal, expire and withhold: commit to lists of persons, and remove them in time."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ _SALT_BYTES = 32
 @click.command(help=N_("给每份个人名单写下承诺（户数、合计和加盐的校验值），期满删除名单以后仍可核对"))
 @root_option
 def seal(root: Path) -> None:
-    """Seal every private list that is not sealed as it stands, and say which."""
+    """Write a commitment for every list of persons that has no current one, and list them."""
     from generator.config.county_config import load_config
     from generator.privacy.expire_lists import commit_to_lists
     from generator.readers.find_files import walk_county
@@ -52,11 +52,11 @@ def expire(root: Path, as_of: date | None, dry_run: bool) -> None:
     config = load_config(root)
     day = effective_date(as_of, config.settings.as_of)
     removed = 0
-    for forgotten in expire_lists(config, walk_county(config), day, keeps_files=dry_run):
+    for expired in expire_lists(config, walk_county(config), day, keeps_files=dry_run):
         removed += 1
         click.echo(
             _("{title}：{rows} 行，公示到 {until} → {path}").format(
-                title=forgotten.title, rows=forgotten.rows, until=forgotten.shown_until, path=forgotten.path
+                title=expired.title, rows=expired.rows, until=expired.shown_until, path=expired.path
             )
         )
     if not removed:
@@ -72,7 +72,7 @@ def expire(root: Path, as_of: date | None, dry_run: bool) -> None:
 @click.argument("site", type=click.Path(exists=True, file_okay=False, path_type=Path), default="site")
 @root_option
 def withhold(site: Path, root: Path) -> None:
-    """Take the files that show persons for some days out of SITE, which others may read longer than that."""
+    """Remove the files that show persons from SITE, since a copy of it may outlive their display."""
     from generator.builder.jobs import manifest_path
     from generator.config.county_config import load_config
     from generator.publish.private_pages import files_with_persons
@@ -82,7 +82,7 @@ def withhold(site: Path, root: Path) -> None:
     for path in list(files_with_persons(site, passing_lists(load_config(root)))):
         path.unlink()
         for name in path.relative_to(site).parts:
-            # By another time of a village's manifest the next build sees that pages are missing.
+            # The manifest's new modification time shows the next build that pages are missing.
             manifest = site / manifest_path(name)
             if manifest.is_file():
                 manifest.touch()

@@ -1,4 +1,4 @@
-"""cunwu reproduce: make a published site anew from the commit that it names, and say where the two differ."""
+"""cunwu reproduce: rebuilds a published site from its commit, and lists the differences."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ from generator.model.receipt import stored_name
 from generator.publish.private_pages import differs_by_lists, is_list_file
 
 _SHOWN = 50
-_PASSING = N_("只因名单不同：那时在公示，现在已过期或不在手上")
+_CAUSED_BY_LIST = N_("只因名单不同：那时在公示，现在已过期或不在手上")
 _DIGEST = re.compile("[0-9a-f]{64}")
 MISSING, EXTRA, DIFFERENT = "missing", "extra", "different"
 _KINDS = {
@@ -42,7 +42,7 @@ _KINDS = {
 
 @dataclass(frozen=True, slots=True)
 class SiteMismatch:
-    """A file that is not in the site made anew, only there, or not the same."""
+    """A file that is missing from the rebuilt site, exists only there, or differs."""
 
     path: str
     kind: str
@@ -54,7 +54,7 @@ class SiteMismatch:
 @root_option
 @workers_option
 def reproduce(commit: str, site: Path, root: Path, workers: int | None) -> None:
-    """Build COMMIT as on the day that SITE's manifest states; exit 1 when a file comes out otherwise."""
+    """Build COMMIT as of the day in SITE's manifest; exit 1 if a file differs."""
     published = _manifest_of(site)
     if "as_of" not in published.facts:
         raise SetupError(_("清单里没有判断日，不能重做"), file=MANIFEST)
@@ -67,20 +67,22 @@ def reproduce(commit: str, site: Path, root: Path, workers: int | None) -> None:
         tempfile.TemporaryDirectory() as work,
         worktree(top, commit, Path(work) / "county") as county,
     ):
-        place = county / root.relative_to(top)
-        _restore_private_files(place, Path(work).resolve(), site, load_settings(root, needs_private=False))
+        checkout = county / root.relative_to(top)
+        _restore_private_files(checkout, Path(work).resolve(), site, load_settings(root, needs_private=False))
         places = BuildPaths(Path(work) / "site", Path(work) / "site-audit", Path(work) / "build" / "state")
-        report = run_build(place, places, as_of=day, workers=workers or os.cpu_count() or 1)
+        report = run_build(checkout, places, as_of=day, workers=workers or os.cpu_count() or 1)
         if report.failures:
             raise SetupError(_("{name} 没有生成，不能重做").format(name=report.failures[0].name))
         mismatches = list(compare_sites(_files_of(site), _files_of(places.site)))
-        lists = {item.name for item in load_config(place).catalogue.latest() if item.is_private}
-        passing = [one for one in mismatches if _is_passing(one, lists, site, places.site)]
-    _tell(mismatches, passing, commit, day)
+        lists = {item.name for item in load_config(checkout).catalogue.latest() if item.is_private}
+        by_lists = [
+            mismatch for mismatch in mismatches if _is_caused_by_list(mismatch, lists, site, places.site)
+        ]
+    _print_mismatches(mismatches, by_lists, commit, day)
 
 
 def _require_commit(top: Path, commit: str) -> None:
-    """Raise SetupError where the repository holds no such commit, and say why it may not."""
+    """Raise SetupError if the repository lacks the commit, with a hint for shallow clones."""
     if resolve_commit(top, commit) is not None:
         return
     problem = _("这个仓库里没有版本 {commit}").format(commit=commit)
@@ -89,17 +91,17 @@ def _require_commit(top: Path, commit: str) -> None:
     raise SetupError(problem)
 
 
-def _restore_private_files(place: Path, work: Path, site: Path, own: Settings) -> None:
-    """Put beside the checked-out records what lies in no public history.
+def _restore_private_files(checkout: Path, work: Path, site: Path, current: Settings) -> None:
+    """Add to the checkout the files that are not in the public history.
 
-    Lists that are still held come from the private root of the county's ``own`` settings, where there is
-    one; receipts from ``site``: their names say what they hold. Nothing is put outside ``work``.
+    Unexpired lists come from the private root of the ``current`` settings, if any. Receipts come from
+    ``site``, where they are named by their digest. Nothing is written outside ``work``.
     """
-    settings = load_settings(place, needs_private=False)
+    settings = load_settings(checkout, needs_private=False)
     private, receipts = settings.private_content, settings.receipts
     if private is not None and private.resolve().is_relative_to(work) and not private.exists():
-        if own.private_content is not None and own.private_content.is_dir():
-            shutil.copytree(own.private_content, private, ignore=shutil.ignore_patterns(".git"))
+        if current.private_content is not None and current.private_content.is_dir():
+            shutil.copytree(current.private_content, private, ignore=shutil.ignore_patterns(".git"))
         else:
             private.mkdir(parents=True)
     if receipts is None or not receipts.resolve().is_relative_to(work):
@@ -108,37 +110,42 @@ def _restore_private_files(place: Path, work: Path, site: Path, own: Settings) -
         name = path.rpartition("/")[2]
         digest, _dot, kind = name.partition(".")
         if "/receipts/" in path and _DIGEST.fullmatch(digest) and (site / path).is_file():
-            goal = receipts / stored_name(digest, kind)
-            goal.parent.mkdir(parents=True, exist_ok=True)
-            goal.write_bytes((site / path).read_bytes())
+            destination = receipts / stored_name(digest, kind)
+            destination.parent.mkdir(parents=True, exist_ok=True)
+            destination.write_bytes((site / path).read_bytes())
 
 
-def _is_passing(one: SiteMismatch, lists: set[str], site: Path, anew: Path) -> bool:
-    """Return whether a mismatch comes of a list that is dropped when its display is over."""
-    if is_list_file(one.path, lists):
+def _is_caused_by_list(mismatch: SiteMismatch, lists: set[str], site: Path, rebuilt: Path) -> bool:
+    """Return whether a mismatch is caused by a list of persons, which expires after its display."""
+    if is_list_file(mismatch.path, lists):
         return True
-    return one.kind == DIFFERENT and differs_by_lists(
-        one.path, lists, lambda path: (site / path).read_bytes(), lambda path: (anew / path).read_bytes()
+    return mismatch.kind == DIFFERENT and differs_by_lists(
+        mismatch.path,
+        lists,
+        lambda path: (site / path).read_bytes(),
+        lambda path: (rebuilt / path).read_bytes(),
     )
 
 
-def _tell(mismatches: list[SiteMismatch], passing: list[SiteMismatch], commit: str, day: date) -> None:
-    others = [one for one in mismatches if one not in passing]
+def _print_mismatches(
+    mismatches: list[SiteMismatch], by_lists: list[SiteMismatch], commit: str, day: date
+) -> None:
+    others = [mismatch for mismatch in mismatches if mismatch not in by_lists]
     for mismatch in others[:_SHOWN]:
         click.echo(f"{mismatch.path}：{_KINDS[mismatch.kind]}")
     if len(others) > _SHOWN:
         click.echo(_("还有 {count} 处没有列出").format(count=len(others) - _SHOWN))
-    if passing:
-        for mismatch in passing[:_SHOWN]:
-            click.echo(_("{path}：{what}").format(path=mismatch.path, what=_(_PASSING)))
+    if by_lists:
+        for mismatch in by_lists[:_SHOWN]:
+            click.echo(_("{path}：{what}").format(path=mismatch.path, what=_(_CAUSED_BY_LIST)))
         click.echo(
             _("名单类的 {count} 个文件不同：名单不在公开的历史里，公示期满后已经删去，只能核对承诺").format(
-                count=len(passing)
+                count=len(by_lists)
             )
         )
-    told = _("一个字节都不差") if not others else _("有 {count} 个文件不同").format(count=len(others))
+    verdict = _("一个字节都不差") if not others else _("有 {count} 个文件不同").format(count=len(others))
     click.echo(
-        _("从版本 {commit} 按 {day} 重做：{told}").format(commit=commit, day=day.isoformat(), told=told)
+        _("从版本 {commit} 按 {day} 重做：{told}").format(commit=commit, day=day.isoformat(), told=verdict)
     )
     if others:
         raise SystemExit(1)

@@ -35,7 +35,7 @@ def serve(root: Path, as_of: date | None, port: int) -> None:
         print_report(report, time.monotonic() - started)
 
     def rebuild_or_say_why() -> None:
-        # Half-written settings are normal while somebody is typing: the server stays up.
+        # Half-written settings are normal during editing, so the server stays up.
         try:
             rebuild()
         except SetupError as error:

@@ -67,24 +67,24 @@ def upgrade(folder: Path, applies: bool, shows_diff: bool, requirement: str, sho
             "已从 {old} 版升级到 {new} 版，改了 {count} 个文件。请看一遍 git diff，再 git add 和 git commit"
         ).format(old=plan.old.engine, new=plan.new.engine, count=taken)
     )
-    # A schema that the county kept may not fit the new engine: better said now than at the next push.
+    # A schema that the county kept may not fit the new engine: report that now, not at the next push.
     load_config(folder)
 
 
 def _shorten(folder: Path, *, applies: bool) -> None:
-    """Leave out of the records what follows from other cells, or say of how many files that is true."""
-    found = dict(shorten_county(load_config(folder, needs_private=False)))
-    for path, content in found.items() if applies else ():
+    """Empty the derived cells of all records, or only count the files that have any."""
+    shortened = dict(shorten_county(load_config(folder, needs_private=False)))
+    for path, content in shortened.items() if applies else ():
         write_atomic(folder / path, content)
     if applies:
-        told = _("清空了 {count} 个文件里算得出的格子。请运行 cunwu check，再 git commit")
+        message = _("清空了 {count} 个文件里算得出的格子。请运行 cunwu check，再 git commit")
     else:
-        told = _("有 {count} 个文件写着算得出的结余、合计。现在什么也没有改；加上 --apply 才改")
-    click.echo(told.format(count=len(found)))
+        message = _("有 {count} 个文件写着算得出的结余、合计。现在什么也没有改；加上 --apply 才改")
+    click.echo(message.format(count=len(shortened)))
 
 
 def unpinned() -> str:
-    """Return what to do where nobody knows the hash of the engine's own wheel."""
+    """Return the advice for when the digest of the engine's wheel is unknown."""
     return _(
         "程序自己的指纹还不知道（不是从安装包装的），推送后的流程装到它会停下："
         "拿到 cunwu-….whl，运行 cunwu upgrade --engine cunwu-….whl --apply，再提交"
@@ -94,14 +94,14 @@ def unpinned() -> str:
 def _lines(plan: Upgrade, *, shows_diff: bool) -> Iterator[str]:
     if plan.old.engine != plan.new.engine:
         yield _("程序：{old} → {new}").format(old=plan.old.engine, new=plan.new.engine)
-    for fate, title in _TITLES.items():
-        steps = [step for step in plan.steps if step.fate is fate]
+    for action, title in _TITLES.items():
+        steps = [step for step in plan.steps if step.fate is action]
         if steps:
             yield _("{title}（{count} 个文件）：").format(title=_(title), count=len(steps))
         for step in steps:
-            came, went = step.counts()
-            yield f"  {step.path}  +{came} −{went}"
-            if shows_diff and fate is not FileAction.GONE:
+            added, removed = step.counts()
+            yield f"  {step.path}  +{added} −{removed}"
+            if shows_diff and action is not FileAction.GONE:
                 yield from _diff(step)
 
 

@@ -16,7 +16,7 @@ from generator.messages import N_, _
 @root_option
 @output_option
 def words(language: str, missing: bool, root: Path, output: Path | None) -> None:
-    """Write the county's catalogue of LANGUAGE, with all that is translated already, or look through it."""
+    """Write the county's catalogue for LANGUAGE with existing translations, or list the missing ones."""
     from generator.config.county_config import load_config
     from generator.config.po_export import po_text, state_of
 
@@ -36,7 +36,7 @@ def words(language: str, missing: bool, root: Path, output: Path | None) -> None
     click.echo(_summary(language, state.known, len(state.missing)))
 
 
-def _summary(language: str, known: int, missing: int) -> str:
+def _summary(language: str, translated: int, missing: int) -> str:
     return _("{language}：共 {count} 条，已译 {known} 条，还缺 {missing} 条").format(
-        language=language, count=known + missing, known=known, missing=missing
+        language=language, count=translated + missing, known=translated, missing=missing
     )

@@ -1,3 +1,4 @@
-"""A county's configuration, read once and frozen: schemas, statutes, due dates, settings, people,
-translations; the only door to PyYAML.
+"""A county's configuration, read once and frozen; the only door to PyYAML.
+
+It covers schemas, statutes, due dates, settings, people and translations.
 """

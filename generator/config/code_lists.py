@@ -1,4 +1,4 @@
-"""Code lists: the items of the rule of 2011 and the accounts of the system of 2024, as data of the set-up."""
+"""Loads the code lists: the disclosures that the 2011 rule requires, and the 2024 chart of accounts."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ _ROUND_BRACKETS = str.maketrans("（）", "()")
 
 @dataclass(frozen=True, slots=True)
 class RequiredDisclosure:
-    """One thing that collective finance has to disclose, and where it is.
+    """One matter that collective finance must disclose, and the items that disclose it.
 
     ``number`` counts within its class and is 0 in a class without numbers; ``items`` disclose it,
     ``categories`` are the words under which the ledger books it.
@@ -30,7 +30,7 @@ class RequiredDisclosure:
 
 @dataclass(frozen=True, slots=True)
 class Account:
-    """One account: its code, its name, its class, the names that it bore before."""
+    """One account: its code, name, class and former names."""
 
     code: str
     name: str
@@ -40,7 +40,7 @@ class Account:
 
 @dataclass(frozen=True, slots=True)
 class RetiredAccount:
-    """An account that is no more and lives on in several: which of them, a bookkeeper has to say."""
+    """An abolished account that was split into several; a bookkeeper must choose among them."""
 
     name: str
     successors: tuple[str, ...]
@@ -76,17 +76,17 @@ def _key(name: str) -> str:
 def load_codes(root: Path, catalogue: Catalogue) -> CodeLists:
     """Return the lists in ``schemas/codes``; a county without these files has none of them."""
     folder = root / "schemas" / "codes"
-    found = NO_CODES
+    codes = NO_CODES
     if (folder / "disclosure_items_2011.yaml").is_file():
-        found = _with_disclosures(load_section(folder / "disclosure_items_2011.yaml", root), catalogue)
+        codes = _with_disclosures(load_section(folder / "disclosure_items_2011.yaml", root), catalogue)
     if (folder / "accounts_2024.yaml").is_file():
-        found = _with_accounts(found, load_section(folder / "accounts_2024.yaml", root))
-    return found
+        codes = _with_accounts(codes, load_section(folder / "accounts_2024.yaml", root))
+    return codes
 
 
 def _with_disclosures(section: Section, catalogue: Catalogue) -> CodeLists:
     source, groups = section.text("source"), _groups(section)
-    found: dict[tuple[str, int, str], RequiredDisclosure] = {}
+    disclosures: dict[tuple[str, int, str], RequiredDisclosure] = {}
     for entry in section.sections("entries"):
         disclosure = RequiredDisclosure(
             group=entry.choice("class", tuple(groups)),
@@ -98,11 +98,13 @@ def _with_disclosures(section: Section, catalogue: Catalogue) -> CodeLists:
         entry.close()
         _require_known(disclosure, entry, catalogue)
         key = (disclosure.group, disclosure.number, "" if disclosure.number else disclosure.title)
-        if key in found:
+        if key in disclosures:
             entry.fail(_("「{name}」写了两次").format(name=disclosure.title), "title")
-        found[key] = disclosure
+        disclosures[key] = disclosure
     section.close()
-    return CodeLists(disclosures=tuple(found.values()), disclosure_groups=groups, disclosure_source=source)
+    return CodeLists(
+        disclosures=tuple(disclosures.values()), disclosure_groups=groups, disclosure_source=source
+    )
 
 
 def _groups(section: Section) -> dict[str, str]:
@@ -111,9 +113,9 @@ def _groups(section: Section) -> dict[str, str]:
 
 
 def _require_known(disclosure: RequiredDisclosure, entry: Section, catalogue: Catalogue) -> None:
-    """Raise SetupError for an item that nobody has, or a category that none of the items books."""
-    known = {*catalogue.versions, catalogue.register.name}
-    missing = [item for item in disclosure.items if item not in known]
+    """Raise SetupError for an unknown item, or a category that none of the items has."""
+    item_names = {*catalogue.versions, catalogue.register.name}
+    missing = [item for item in disclosure.items if item not in item_names]
     if missing or not disclosure.items:
         entry.fail(_("没有公开项目「{item}」").format(item="、".join(missing)), "items")
     booked = {word for item in disclosure.items for word in _categories(item, catalogue)}
@@ -149,7 +151,7 @@ def _with_accounts(codes: CodeLists, section: Section) -> CodeLists:
 
 def _accounts(section: Section, groups: Mapping[str, str], names: set[str]) -> dict[str, Account]:
     """Return the accounts by code."""
-    found: dict[str, Account] = {}
+    accounts: dict[str, Account] = {}
     for entry in section.sections("accounts"):
         account = Account(
             code=entry.text("code"),
@@ -158,11 +160,11 @@ def _accounts(section: Section, groups: Mapping[str, str], names: set[str]) -> d
             formerly=entry.texts("formerly"),
         )
         entry.close()
-        if account.code in found:
+        if account.code in accounts:
             entry.fail(_("「{name}」写了两次").format(name=account.code), "code")
         _claim(names, entry, account.name, *account.formerly)
-        found[account.code] = account
-    return found
+        accounts[account.code] = account
+    return accounts
 
 
 def _retired(section: Section, accounts: Mapping[str, Account], names: set[str]) -> Iterator[RetiredAccount]:
@@ -184,7 +186,7 @@ def _lines(section: Section, accounts: Mapping[str, Account], names: set[str]) -
 
 
 def _claim(names: set[str], entry: Section, *claimed: str) -> None:
-    """Raise SetupError when a name, be it an old one, already stands for something else."""
+    """Add names to ``names``; raises SetupError if one, current or former, is already taken."""
     for name in claimed:
         if _key(name) in names:
             entry.fail(_("「{name}」写了两次").format(name=name), "name")
@@ -192,8 +194,8 @@ def _claim(names: set[str], entry: Section, *claimed: str) -> None:
 
 
 def _names_at(entry: Section, key: str, accounts: Mapping[str, Account]) -> tuple[str, ...]:
-    found = entry.texts(key)
-    unknown = [code for code in found if code not in accounts]
-    if unknown or not found:
+    codes = entry.texts(key)
+    unknown = [code for code in codes if code not in accounts]
+    if unknown or not codes:
         entry.fail(_("没有科目「{code}」").format(code="、".join(unknown)), key)
-    return tuple(accounts[code].name for code in found)
+    return tuple(accounts[code].name for code in codes)

@@ -1,4 +1,4 @@
-"""Code owners: the county's lists of people, as code hosts read them."""
+"""Writes the county's list of people as a CODEOWNERS file, or as GitLab approval rules."""
 
 from __future__ import annotations
 
@@ -15,15 +15,15 @@ FORMS = ("github", "gitlab", "gitea", "gitlab-rules")
 def code_owners(staff: People, content: str, form: str, titles: dict[str, str] | None = None) -> str:
     """Return who must agree to a change of which files, for the code host that ``form`` names.
 
-    Those who review a place own it; the keepers own all the rest. Only who has an account on the host can
-    be named. ``content`` is the content root below the repository's top, ``titles`` the names of places.
-    "gitlab-rules" are the approval rules as GitLab's interface takes them, one for each place.
+    Reviewers own the places that they review, and keepers own the rest. Only people with an account on the
+    host are listed. ``content`` is the content root's path in the repository, ``titles`` the names of places.
+    "gitlab-rules" gives one approval rule per place, in the form of GitLab's API.
     """
-    named = titles or {}
+    place_titles = titles or {}
     if form == "gitlab-rules":
-        return _rules(staff, named)
+        return _rules(staff, place_titles)
     lines = [f"# {_('由 cunwu owners 根据 site_config/people.yaml 写成，不要手工改')}"]
-    for title, folder, people in _areas(staff, named):
+    for title, folder, people in _areas(staff, place_titles):
         owners = " ".join(f"@{account}" for account in _accounts(people))
         if not owners:
             lines.append(f"# {_('{title}：名单里没有人有账号').format(title=title)}")
@@ -35,7 +35,7 @@ def code_owners(staff: People, content: str, form: str, titles: dict[str, str] |
 
 
 def _areas(staff: People, titles: dict[str, str]) -> Iterator[tuple[str, str, Sequence[Person]]]:
-    """Yield what is owned apart, the widest first: the last line that fits a file is the one that counts."""
+    """Yield each area with its owners, the widest first, since the last matching line wins."""
     yield _("设置和发布流程"), "", staff.keepers
     places = {place for person in staff.reviewers for place in person.places}
     for place in sorted(places, key=lambda place: (place != EVERYWHERE, place.count("/"), place)):

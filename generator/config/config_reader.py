@@ -1,4 +1,4 @@
-"""Config reader: mappings of a set-up file, read key by key, so that every mistake names its file and key."""
+"""Reads a configuration file key by key, so that every mistake names its file, line and key."""
 
 from __future__ import annotations
 
@@ -19,9 +19,9 @@ _CHINESE_QUOTES = re.compile("[“”‘’＂＇]")
 _DASH = re.compile("[-－—–−•·](?![0-9])")
 
 
-# The set-up is read again with every press at the desk: what was read of a text once is known. Nobody changes
-# what a Section hands out.
-_known = lru_cache(maxsize=256)(read_yaml)
+# The web app reloads the configuration often, so parsed texts are cached. Callers must not modify the values
+# that a Section returns.
+_read_yaml_cached = lru_cache(maxsize=256)(read_yaml)
 
 
 def load_section(path: Path, root: Path) -> Section:
@@ -30,7 +30,7 @@ def load_section(path: Path, root: Path) -> Section:
 
 
 def read_config_text(path: Path, root: Path) -> tuple[str, str]:
-    """Return how the set-up file ``path`` is named, and its text; raises SetupError."""
+    """Return the display path and the text of a configuration file; raises SetupError."""
     shown = path.relative_to(root).as_posix() if path.is_relative_to(root) else path.as_posix()
     try:
         return decode_text(shown, path.read_bytes())
@@ -41,9 +41,9 @@ def read_config_text(path: Path, root: Path) -> tuple[str, str]:
 
 
 def decode_text(shown: str, content: bytes) -> tuple[str, str]:
-    """Return ``shown`` and the text of a set-up file's bytes; raises SetupError."""
+    """Return the display path ``shown`` and the decoded ``content``; raises SetupError."""
     try:
-        # Lines end as they do for a file that is opened as text.
+        # Normalise line ends, as opening a file in text mode does.
         return shown, content.decode("utf-8-sig").replace("\r\n", "\n").replace("\r", "\n")
     except UnicodeDecodeError:
         raise _unreadable(shown) from None
@@ -54,8 +54,8 @@ def _unreadable(shown: str) -> SetupError:
 
 
 def section_of(shown: str, text: str) -> Section:
-    """Return the mapping in ``text``, which ``shown`` names; raises SetupError when it is broken."""
-    document = _known(text)
+    """Return the mapping in ``text``; raises SetupError, naming the file ``shown``, if it is broken."""
+    document = _read_yaml_cached(text)
     if document.problems:
         problem = document.problems[0]
         wording = WORDING[problem.code]
@@ -68,7 +68,7 @@ def section_of(shown: str, text: str) -> Section:
 
 
 class Section:
-    """One mapping inside a set-up file; reading a key marks it as known, ``close`` refuses the others."""
+    """One mapping in a configuration file; ``close`` rejects every key that was not read."""
 
     def __init__(self, file: str, document: YamlText, path: tuple[str | int, ...]) -> None:
         self.file = file
@@ -78,7 +78,7 @@ class Section:
         for step in path:
             value = value.get(step, "") if isinstance(value, dict) else value[step]
         self._value: Any = {} if value == "" else value
-        self._known: set[str] = set()
+        self._read_keys: set[str] = set()
 
     def __contains__(self, key: str) -> bool:
         return isinstance(self._value, dict) and key in self._value
@@ -95,7 +95,7 @@ class Section:
         raise SetupError(problem, file=self.file, line=self._document.line_of(*path), key=shown)
 
     def _take(self, key: str) -> Any:
-        self._known.add(key)
+        self._read_keys.add(key)
         return self._value.get(key)
 
     def text(self, key: str, default: str | None = None) -> str:
@@ -114,7 +114,7 @@ class Section:
         return value
 
     def texts(self, key: str) -> tuple[str, ...]:
-        """Return the list of texts at ``key``; nothing there is the empty list."""
+        """Return the list of texts at ``key``, empty if the key is absent."""
         value = self._take(key)
         if value is None or value == "":
             return ()
@@ -123,7 +123,7 @@ class Section:
         return tuple(value)
 
     def flag(self, key: str, *, default: bool = False) -> bool:
-        """Return the yes or no at ``key``."""
+        """Return the boolean at ``key``."""
         value = self.text(key, "true" if default else "false")
         if value not in ("true", "false"):
             self.fail(_("只能写 true 或 false"), key)
@@ -177,8 +177,8 @@ class Section:
         return values
 
     def section(self, key: str) -> Section:
-        """Return the mapping at ``key``; nothing there is an empty mapping."""
-        self._known.add(key)
+        """Return the mapping at ``key``, empty if the key is absent."""
+        self._read_keys.add(key)
         child = Section(self.file, self._document, (*self._path, key))
         if not isinstance(child._value, dict):
             child.fail(_("应当是「名称: 内容」的写法"))
@@ -209,11 +209,11 @@ class Section:
         return tuple(self._value)
 
     def plain(self, key: str) -> Any:
-        """Return whatever stands at ``key``: text, lists and mappings of text."""
+        """Return the unchecked value at ``key``: text, or lists and mappings of text."""
         return self._take(key)
 
     def close(self) -> None:
-        """Refuse keys that nobody asked for: a typing mistake must not pass unseen."""
-        unknown = [key for key in self._value if key not in self._known]
+        """Raise SetupError for a key that was never read, so that a typo does not go unnoticed."""
+        unknown = [key for key in self._value if key not in self._read_keys]
         if unknown:
             self.fail(_("不认识「{key}」，请检查是否写错").format(key=unknown[0]), unknown[0])

@@ -1,4 +1,4 @@
-"""County config: everything the set-up says, loaded together and checked against itself."""
+"""Loads a county's whole configuration, and checks the references between its parts."""
 
 from __future__ import annotations
 
@@ -41,8 +41,8 @@ def load_institutions(root: Path, catalogue: Catalogue) -> tuple[Institution, ..
     if not path.is_file():
         return ()
     section = load_section(path, root)
-    known = {*catalogue.versions, catalogue.register.name}
-    found: dict[int, Institution] = {}
+    item_names = {*catalogue.versions, catalogue.register.name}
+    by_row: dict[int, Institution] = {}
     for entry in section.sections("institutions"):
         institution = Institution(
             row=entry.integer("row"),
@@ -52,14 +52,14 @@ def load_institutions(root: Path, catalogue: Catalogue) -> tuple[Institution, ..
             checks=entry.texts("checks"),
         )
         entry.close()
-        missing = [item for item in institution.items if item not in known]
+        missing = [item for item in institution.items if item not in item_names]
         if missing or not institution.items:
             entry.fail(_("没有公开项目「{item}」").format(item="、".join(missing)), "items")
-        if institution.row in found:
+        if institution.row in by_row:
             entry.fail(_("第 {row} 行写了两次").format(row=institution.row), "row")
-        found[institution.row] = institution
+        by_row[institution.row] = institution
     section.close()
-    return tuple(found[row] for row in sorted(found))
+    return tuple(by_row[row] for row in sorted(by_row))
 
 
 _LONG_NUMBER = re.compile(r"[0-9]{11,}[0-9Xx]?")
@@ -67,10 +67,10 @@ _LONG_NUMBER = re.compile(r"[0-9]{11,}[0-9Xx]?")
 
 @dataclass(frozen=True, slots=True)
 class CountyConfig:
-    """Settings, disclosure items, law, profile, institutions and languages of one county.
+    """Settings, disclosure items, statutes, profile, institutions and languages of one county.
 
-    ``languages`` are those of its pages, the main one first; none where there is only the source.
-    ``everyday_words`` tell by what people say which words of records mean it.
+    ``languages`` are those of its pages, the main one first; empty if it uses only the source language.
+    ``everyday_words`` map colloquial words to the words that records use.
     """
 
     root: Path
@@ -85,12 +85,12 @@ class CountyConfig:
     everyday_words: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
 
     def kept_items(self) -> list[tuple[str, tuple[DisclosureItem, ...]]]:
-        """Return name and versions of the items that villages of this county are asked for."""
-        kept = self.settings.items
-        return [entry for entry in self.catalogue.versions.items() if not kept or entry[0] in kept]
+        """Return the name and versions of each item that this county's villages must disclose."""
+        chosen = self.settings.items
+        return [entry for entry in self.catalogue.versions.items() if not chosen or entry[0] in chosen]
 
     def shown(self, path: Path) -> str:
-        """Return how findings name ``path``: below the root, else below the name of its content root."""
+        """Return the display path that findings use: relative to the root or a content root's parent."""
         for base in (
             self.root,
             self.settings.content.parent,
@@ -102,17 +102,17 @@ class CountyConfig:
 
 
 def printable(name: str) -> str:
-    """Return a file name that can be printed: it need not be UTF-8, what is printed must be."""
+    """Return a file name with any bytes that are not UTF-8 replaced, so that it can be printed."""
     return name if name.isascii() else name.encode("utf-8", "surrogateescape").decode("utf-8", "replace")
 
 
 def mask_digits(name: str) -> str:
-    """Return a file name as reports tell it: a long number in it may be somebody's, and is not repeated."""
+    """Return a file name with long numbers masked, since they may be personal data."""
     return _LONG_NUMBER.sub(lambda match: "*" * len(match[0]), name)
 
 
 def load_config(root: Path, *, needs_private: bool = True) -> CountyConfig:
-    """Return what the set-up below ``root`` says; raises SetupError at the first mistake.
+    """Return the configuration below ``root``; raises SetupError at the first mistake.
 
     Without ``needs_private`` the private root may be missing, as it is in an auditor's clone: the county is
     read as if it had none.
@@ -121,24 +121,24 @@ def load_config(root: Path, *, needs_private: bool = True) -> CountyConfig:
     if settings.private_content is not None and not settings.private_content.is_dir():
         settings = replace(settings, private_content=None, lacks_lists=True)
     catalogue = load_catalogue(root, settings.categories)
-    law = load_statutes(root, settings.profile)
+    statutes = load_statutes(root, settings.profile)
     workdays = load_workdays(root)
     profile = load_profile(root, settings.profile, settings.suggested_days, workdays)
     for item in (catalogue.register, *(i for versions in catalogue.versions.values() for i in versions)):
         for keys in item.basis.values():
-            law.require(keys, item.source, "disclosure.basis")
+            statutes.require(keys, item.source, "disclosure.basis")
         for name, options in item.laws.items():
             for cited in cited_articles(options):
-                law.require(cited, item.source, f"disclosure.laws.{name}")
-    law.require((rule.basis for rule in profile.due.values()), profile.source, "due")
-    law.require((rule.basis for rule in profile.items.values()), profile.source, "items")
-    law.require((rule.basis for rule in profile.national.values()), profile.source, "items")
+                statutes.require(cited, item.source, f"disclosure.laws.{name}")
+    statutes.require((rule.basis for rule in profile.due.values()), profile.source, "due")
+    statutes.require((rule.basis for rule in profile.items.values()), profile.source, "items")
+    statutes.require((rule.basis for rule in profile.national.values()), profile.source, "items")
     for name in profile.items:
         if name not in catalogue.versions:
             raise SetupError(_("没有公开项目「{item}」").format(item=name), file=profile.source, key="items")
     for key, names in (("items", settings.items), ("doors", settings.doors)):
         for name in names:
-            # A county may do without an item that stands in front where nothing was chosen.
+            # The default doors may name items that this county does not have.
             if name not in catalogue.versions and names is not DOORS:
                 raise SetupError(
                     _("没有公开项目「{item}」").format(item=name), file="site_config/county.yaml", key=key
@@ -148,7 +148,7 @@ def load_config(root: Path, *, needs_private: bool = True) -> CountyConfig:
         root,
         settings,
         catalogue,
-        law,
+        statutes,
         profile,
         workdays,
         load_institutions(root, catalogue),
@@ -159,7 +159,7 @@ def load_config(root: Path, *, needs_private: bool = True) -> CountyConfig:
 
 
 def cited_articles(options: Mapping[str, Any]) -> Iterator[Sequence[str]]:
-    """Yield the articles, a list for each kind of village, that the rules of a law cite."""
+    """Yield the articles that the rules of a check cite, one list per kind of village."""
     rules = options.get("rules")
     for rule in rules if isinstance(rules, list) else ():
         articles = rule.get("articles") if isinstance(rule, dict) else None
@@ -168,27 +168,27 @@ def cited_articles(options: Mapping[str, Any]) -> Iterator[Sequence[str]]:
 
 
 def _require_thresholds(settings: Settings, catalogue: Catalogue) -> None:
-    """Raise SetupError for a threshold of the county that no schema asks for: most likely misspelt."""
+    """Raise SetupError for a threshold that no schema uses, since it is most likely misspelt."""
     items = [item for versions in catalogue.versions.values() for item in versions]
-    rules = [rule for item in items for law in item.laws.values() for rule in law.get("rules", ())]
-    asked = sorted({rule["threshold"] for rule in rules if isinstance(rule, dict) and "threshold" in rule})
+    rules = [rule for item in items for check in item.laws.values() for rule in check.get("rules", ())]
+    used = sorted({rule["threshold"] for rule in rules if isinstance(rule, dict) and "threshold" in rule})
     for name in settings.thresholds:
-        if name not in asked:
+        if name not in used:
             problem = _("没有哪个项目用到「{name}」，可以写的有：{allowed}")
             raise SetupError(
-                problem.format(name=name, allowed="、".join(asked)),
+                problem.format(name=name, allowed="、".join(used)),
                 file="site_config/county.yaml",
                 key=f"thresholds.{name}",
             )
 
 
 def load_everyday_words(root: Path) -> Mapping[str, tuple[str, ...]]:
-    """Return by what is said the words that mean it; a county without the file has none.
+    """Return the words that records use for each colloquial word.
 
-    They stand in ``schemas/codes/everyday_words.yaml``.
+    They come from ``schemas/codes/everyday_words.yaml``, which is optional.
     """
     path = root / "schemas" / "codes" / "everyday_words.yaml"
     if not path.is_file():
         return {}
     section = load_section(path, root)
-    return {said: section.texts(said) for said in section.names()}
+    return {word: section.texts(word) for word in section.names()}

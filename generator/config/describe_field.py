@@ -1,4 +1,4 @@
-"""Describe field: what a column is to be filled with, in words that a clerk understands."""
+"""Describes, for clerks, what to write in a column."""
 
 from __future__ import annotations
 
@@ -8,12 +8,12 @@ from generator.messages import N_, _, translate_term
 from generator.model.item import Field, TableSchema
 from generator.model.receipt import ROLE
 
-# What the remarks of a blank form begin with; they may stay where they are when the form is filled in.
+# The beginnings of a blank form's comments, which a clerk may leave in the filled form.
 REQUIRED, ALLOWED, EXAMPLE = N_("必填"), N_("只能写 {allowed}"), N_("例如 {example}")
 
 
 def remark_of(field: Field) -> str:
-    """Return what a blank form says beside a field, "" for nothing."""
+    """Return the comment that a blank form has beside a field, or ""."""
     notes = [_(REQUIRED)] if field.is_required else []
     if "enum" in field.constraints:
         notes.append(_(ALLOWED).format(allowed="、".join(field.constraints["enum"])))
@@ -23,7 +23,7 @@ def remark_of(field: Field) -> str:
 
 
 def is_remark(text: str) -> bool:
-    """Return whether a text after a # is what a blank form says beside a field."""
+    """Return whether a comment comes from a blank form."""
     starts = (_(word).partition("{")[0] for word in (REQUIRED, ALLOWED, EXAMPLE))
     return text.startswith(tuple(f"# {start}" for start in starts))
 

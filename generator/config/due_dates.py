@@ -1,4 +1,4 @@
-"""Due dates: when each disclosure is due, counted in days or in working days."""
+"""Computes when each disclosure is due, in days or in working days."""
 
 from __future__ import annotations
 
@@ -72,16 +72,16 @@ class DueDate:
 
     @property
     def is_binding(self) -> bool:
-        """Return whether lateness may be spoken of at all: a verified rule sets this day."""
+        """Return whether a verified rule sets this day; only then can a disclosure be called late."""
         return bool(self.basis)
 
 
 @dataclass(frozen=True, slots=True)
 class Profile:
-    """A province's rules, by cadence, and by item where it has a rule for one matter alone.
+    """A province's due-date rules, by cadence and by item.
 
-    ``national`` are the nation's rules by item, which the province's own rule for the item goes before.
-    ``suggested_days`` is the county's wish where no rule speaks.
+    ``national`` holds the national rules by item; the province's rule for an item takes precedence.
+    ``suggested_days`` is the county's suggestion where no rule applies.
     """
 
     name: str
@@ -115,13 +115,13 @@ class Profile:
 
 
 def load_profile(root: Path, name: str, suggested_days: int, workdays: Workdays = NO_WORKDAYS) -> Profile:
-    """Return ``site_config/profiles/<name>.yaml``, the nation's rules by item beneath the province's.
+    """Return the profile in ``site_config/profiles/<name>.yaml``, with the national rules as fallback.
 
     The empty name is a county whose province has no rules that could be verified.
     """
     national = _read(root, NATIONAL).items if (root / _path(NATIONAL)).exists() else {}
-    own = _read(root, name) if name else Profile("", {}, {}, 0, "site_config/county.yaml")
-    return replace(own, suggested_days=suggested_days, national=national, workdays=workdays)
+    provincial = _read(root, name) if name else Profile("", {}, {}, 0, "site_config/county.yaml")
+    return replace(provincial, suggested_days=suggested_days, national=national, workdays=workdays)
 
 
 def _path(name: str) -> str:

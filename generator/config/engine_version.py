@@ -1,4 +1,4 @@
-"""Engine version: for which version of the program a county's repository was made."""
+"""Reads and compares the engine version that a county's repository was made for."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ def engine_of(root: Path) -> str:
 
 
 def is_older(engine: str, other: str) -> bool:
-    """Return whether version ``engine`` is older than ``other``; one that is "" is neither."""
+    """Return whether version ``engine`` is older than ``other``; False if either is ""."""
     return bool(engine and other) and _numbers(engine) < _numbers(other)
 
 

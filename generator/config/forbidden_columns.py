@@ -1,4 +1,4 @@
-"""Forbidden columns: what no list may carry, whatever a form asks for, and how names may be shown."""
+"""Recognises column headings for personal data, which no schema may have."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from generator.model.item import DisclosureItem
 
 NAMES_DURING = ("full", "mask")
 NAMES_AFTER = ("totals", "mask")
-# Headings of identifiers: no table of ours holds them, an importer drops them, a check refuses them.
+# Headings of identifiers: no table may have them; the importer drops them and checks refuse them.
 _IDENTIFIERS: tuple[tuple[str, re.Pattern[str]], ...] = (
     ("citizen-id", re.compile(r"身份证|证件号|公民身份|残疾证号|户口号|户口簿号|居住证号|护照号")),
     (
@@ -31,9 +31,9 @@ _SENSITIVE: tuple[tuple[str, re.Pattern[str]], ...] = (
 
 
 def personal_heading(heading: str, *, of_persons: bool) -> str:
-    """Return the kind of personal data that a column so headed holds, or "".
+    """Return the kind of personal data that a column with this heading holds, or "".
 
-    Of lists ``of_persons`` also what would tell why somebody is on them.
+    With ``of_persons``, headings that would reveal why a person is listed count too.
     """
     heading = re.sub(r"[\s　（(].*$", "", heading.strip()) or heading
     for kind, pattern in (*_IDENTIFIERS, *(_SENSITIVE if of_persons else ())):

@@ -1,4 +1,4 @@
-"""Item rules: what a schema may say of optional columns, receipts, and the things in its rows."""
+"""Validates a schema's optional columns, its receipts column and its ``things`` rule."""
 
 from __future__ import annotations
 
@@ -11,11 +11,11 @@ from generator.model.receipt import ROLE
 
 
 def load_things(disclosure: Section, schema: TableSchema, *, is_private: bool) -> ThingRule | None:
-    """Return what an item says of its things; raises SetupError for a column that it does not have."""
+    """Return an item's ``things`` rule; raises SetupError if it names an unknown column."""
     if "things" not in disclosure:
         return None
     if is_private:
-        # The page of a thing stays, and the names of a list do not.
+        # A thing's page is permanent, while the names on a list of persons expire.
         disclosure.fail(_("列个人的项目（private: true）不写这一条"), "things")
     section = disclosure.section("things")
     steps = section.section("steps")
@@ -46,7 +46,7 @@ def load_things(disclosure: Section, schema: TableSchema, *, is_private: bool) -
 
 
 def require_optional(section: Section, fields: Sequence[Field], primary_key: Collection[str]) -> None:
-    """Raise SetupError for a column that may be absent and yet must be filled in, or for odd receipts."""
+    """Raise SetupError for an optional column that must be filled in, or an invalid receipts column."""
     for field in fields:
         if field.is_optional and (field.is_required or field.constraints.get("unique")):
             problem = _("「{key}」这一列可以没有（optional），就不能写 required 或 unique")
@@ -54,10 +54,10 @@ def require_optional(section: Section, fields: Sequence[Field], primary_key: Col
         if field.is_optional and field.name in primary_key:
             problem = _("「{key}」这一列可以没有（optional），不能作主键")
             section.fail(problem.format(key=field.name), "primaryKey")
-    found = [field for field in fields if field.role == ROLE]
-    if len(found) > 1:
+    receipt_fields = [field for field in fields if field.role == ROLE]
+    if len(receipt_fields) > 1:
         section.fail(_("一张表只能有一列票据（role: receipts）"), "fields")
-    for field in found:
+    for field in receipt_fields:
         if field.type != "string" or not field.is_optional or field.constraints:
             problem = _("票据（role: receipts）这一列要写 type: string 和 optional: true，不写 constraints")
             section.fail(problem, "fields")

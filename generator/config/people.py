@@ -1,4 +1,4 @@
-"""People: who may hand in, sign off or change the set-up, and for which places (site_config/people.yaml)."""
+"""Loads site_config/people.yaml: who may submit, approve or configure, and for which places."""
 
 from __future__ import annotations
 
@@ -22,10 +22,10 @@ _REVIEWERS, _EDITORS, _KEEPERS = "reviewers", "editors", "keepers"
 
 @dataclass(frozen=True, slots=True)
 class Person:
-    """Who is listed: ``name`` is that of the key in site_config/allowed_signers, ``role`` what is shown.
+    """A listed person: ``name`` identifies their key in allowed_signers, ``role`` is shown on pages.
 
-    ``places`` are folders below the content root, "." for all of them; ``accounts`` the names by which the
-    code host knows this person or team, without the mark @.
+    ``places`` are folders below the content root, "." for all. ``accounts`` are the person's or team's names
+    on the code host, without the @.
     """
 
     name: str
@@ -34,13 +34,13 @@ class Person:
     accounts: tuple[str, ...] = ()
 
     def covers(self, folder: str) -> bool:
-        """Return whether this person answers for what the village in ``folder`` discloses."""
+        """Return whether this person is responsible for the village in ``folder``."""
         return not folders_without_permission(self.places, (folder,))
 
 
 @dataclass(frozen=True, slots=True)
 class People:
-    """Everybody who is listed: ``editors`` hand in, ``reviewers`` sign off, ``keepers`` keep the set-up."""
+    """All listed people: ``editors`` submit, ``reviewers`` approve, ``keepers`` change the configuration."""
 
     reviewers: tuple[Person, ...] = ()
     editors: tuple[Person, ...] = ()
@@ -48,14 +48,14 @@ class People:
 
     @property
     def is_listed(self) -> bool:
-        """Return whether the county says who may change what: reviewers alone only sign off."""
+        """Return whether the county restricts who may change what; listing only reviewers does not."""
         return bool(self.editors or self.keepers)
 
     def named(self, user: str) -> tuple[Person, ...]:
         """Return every entry of ``user``, who is known by name or by an account of the code host."""
         account = user.removeprefix("@")
         everybody = (*self.editors, *self.reviewers, *self.keepers)
-        return tuple(one for one in everybody if one.name == user or account in one.accounts)
+        return tuple(person for person in everybody if person.name == user or account in person.accounts)
 
     def keeps(self, user: str) -> bool:
         """Return whether ``user`` may change schemas and settings."""
@@ -63,21 +63,20 @@ class People:
 
 
 def folders_without_permission(places: Iterable[str], folders: Iterable[str]) -> list[str]:
-    """Return those of the villages' ``folders`` for which nobody with these ``places`` answers.
+    """Return the village ``folders`` that none of ``places`` covers.
 
-    This is the one rule of who may change or sign off what: the desk, the server and the files for code
-    hosts all follow it.
+    This is the only permission rule: the web app, the server and the code-owner files all use it.
     """
-    own = tuple(places)
+    permitted = tuple(places)
     return [
         folder
         for folder in folders
-        if not any(place in (EVERYWHERE, folder) or folder.startswith(f"{place}/") for place in own)
+        if not any(place in (EVERYWHERE, folder) or folder.startswith(f"{place}/") for place in permitted)
     ]
 
 
 def load_staff(root: Path) -> People:
-    """Return everybody listed below ``root``, nobody where there is no list; raises SetupError."""
+    """Return the people listed below ``root``, none if there is no file; raises SetupError."""
     path = root / FILE
     if not path.is_file():
         return People()
@@ -85,7 +84,7 @@ def load_staff(root: Path) -> People:
 
 
 def people_in(content: bytes) -> tuple[Person, ...]:
-    """Return the reviewers that the bytes of a list name; raises SetupError for a broken one."""
+    """Return the reviewers in the content of a people.yaml; raises SetupError if it is broken."""
     return _staff(section_of(*decode_text(FILE, content))).reviewers
 
 
@@ -99,12 +98,12 @@ def _staff(section: Section) -> People:
 
 
 def _people(section: Section, name: str) -> Iterator[Person]:
-    known: set[str] = set()
+    names: set[str] = set()
     for entry in section.sections(name):
         person = _person(entry, needs_places=name != _KEEPERS)
-        if person.name in known:
+        if person.name in names:
             entry.fail(_("「{name}」重复了").format(name=person.name), "name")
-        known.add(person.name)
+        names.add(person.name)
         yield person
 
 
@@ -132,7 +131,7 @@ def is_place(text: str) -> bool:
 
 
 def with_person(before: bytes | None, person: Person) -> bytes:
-    """Return the list with one reviewer more; what stood in it, comments too, stays as it is."""
+    """Return people.yaml with one reviewer appended; the rest, including comments, is unchanged."""
     places = ", ".join(json.dumps(place) for place in person.places)
     role = json.dumps(person.role, ensure_ascii=False)
     line = f"  - {{name: {person.name}, role: {role}, places: [{places}]}}\n"

@@ -1,4 +1,4 @@
-"""Permissions: to which place a file of the county belongs, and what the county asks of a change."""
+"""Maps a file to the village or office that owns it, and loads the county's rules for changes."""
 
 from __future__ import annotations
 
@@ -16,9 +16,9 @@ _LEAST_PARTS = 3
 
 @dataclass(frozen=True, slots=True)
 class Permissions:
-    """What holds for changes of one county: who is listed, where records lie, and which keys are asked for.
+    """A county's rules for changes: its people, its content roots, and the signatures that it requires.
 
-    ``roots`` are the content roots, as paths from the top of the repository, only those that lie inside it.
+    ``roots`` are the content roots inside the repository, as paths from its top.
     """
 
     staff: People
@@ -28,17 +28,17 @@ class Permissions:
     needs_sign_off: bool = False
 
     def place_of(self, path: str) -> str:
-        """Return the folder of the village, or the office, to which a file belongs; "" for the set-up.
+        """Return the folder of the village or office that owns a file; "" for a configuration file.
 
         A township's own files are its office's, "qingxi/_township".
         """
         for root in self.roots:
             if path.startswith(f"{root}/"):
                 return _place(path.removeprefix(f"{root}/").split("/"))
-        remembered = f"{self.top}{MAPPINGS}/"
-        if path.startswith(remembered) and path.endswith(".yaml"):
-            # What was confirmed of a village's sheets lies in <township>/<village>.yaml.
-            return path.removeprefix(remembered).removesuffix(".yaml")
+        mappings = f"{self.top}{MAPPINGS}/"
+        if path.startswith(mappings) and path.endswith(".yaml"):
+            # A village's confirmed sheet layouts are stored in <township>/<village>.yaml.
+            return path.removeprefix(mappings).removesuffix(".yaml")
         return ""
 
 
@@ -52,14 +52,14 @@ def _place(parts: list[str]) -> str:
 
 
 def load_rules(root: Path, top: str = "") -> Permissions:
-    """Return the rules that the set-up below ``root`` states; raises SetupError.
+    """Return the permissions configured below ``root``; raises SetupError.
 
-    ``top`` is the path of the county's root from the top of its repository, with a slash behind it. Nothing
-    but settings and lists is read: they may come from a commit whose records are not there.
+    ``top`` is the county's folder in its repository, with a trailing slash. Only settings and people are
+    read, since they may come from a commit whose records are not checked out.
     """
     section = load_section(root / "site_config" / "county.yaml", root)
-    named = (section.text("content", "content"), section.text("private_content", ""))
-    roots = (posixpath.normpath(f"{top}{name}") for name in named if name)
+    configured = (section.text("content", "content"), section.text("private_content", ""))
+    roots = (posixpath.normpath(f"{top}{name}") for name in configured if name)
     return Permissions(
         load_staff(root),
         top,

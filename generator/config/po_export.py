@@ -1,4 +1,4 @@
-"""PO export: a .po file of everything that a county's pages can say, for one language."""
+"""Exports all of a county's messages and terms as a .po file for one language."""
 
 from __future__ import annotations
 
@@ -25,8 +25,8 @@ from generator.messages import _
 from generator.model.finding import SetupError
 from generator.model.item import DisclosureItem, TableSchema
 
-# Floors of the program whose words stand on no page: a translator of pages comes to these last.
-_BEHIND = ("generator/commands/", "generator/webapp/", "generator/submissions/", "generator/cli.py")
+# Messages from these modules appear on no page, so they come last in the file.
+_OFF_PAGE = ("generator/commands/", "generator/webapp/", "generator/submissions/", "generator/cli.py")
 _Forms = tuple[str, ...]
 _CHINESE = re.compile(r"[\u3400-\u9fff]")
 
@@ -44,7 +44,7 @@ class TranslationEntry:
 
 @dataclass(frozen=True, slots=True)
 class TranslationStatus:
-    """How far a language is: the entries of its file, what is missing, and what no message is like."""
+    """The state of a translation: its entries, the untranslated messages, and the obsolete ones."""
 
     language: str
     path: str
@@ -60,32 +60,34 @@ class TranslationStatus:
 
 
 def state_of(config: CountyConfig, language: str) -> TranslationStatus:
-    """Return how far ``language`` is; raises SetupError where its file cannot be used."""
+    """Return the state of the translation into ``language``; raises SetupError for a broken file."""
     path = f"{COUNTY}/{language}.po"
-    own, header = _own(config, path)
-    package = _package(language)
+    county, header = _county_translations(config, path)
+    package = _shipped_translations(language)
     entries = []
     for message, context, places, is_counted in _messages(config):
-        forms = own.get((message, context)) or own.get((message, "")) or package.get((message, context), ())
+        forms = (
+            county.get((message, context)) or county.get((message, "")) or package.get((message, context), ())
+        )
         entries.append(TranslationEntry(message, context, forms, places, is_counted))
-    asked = {entry.message for entry in entries}
+    current = {entry.message for entry in entries}
     missing = tuple(entry.message for entry in entries if not entry.forms)
-    unknown = tuple(dict.fromkeys(message for message, _context in own if message not in asked))
+    unknown = tuple(dict.fromkeys(message for message, _context in county if message not in current))
     return TranslationStatus(language, path, tuple(entries), missing, unknown, header)
 
 
 def po_text(state: TranslationStatus) -> str:
-    """Return the .po file of a language: what is translated, and empty lines for what is not."""
+    """Return the .po file of a language, with empty translations for missing messages."""
     from babel.messages.catalog import Catalog
     from babel.messages.pofile import write_po
 
     catalogue = Catalog(charset="utf-8", fuzzy=False)
-    catalogue.mime_headers = list(state.header)  # so that counted messages have as many forms as it says
+    catalogue.mime_headers = list(state.header)  # sets the number of plural forms
     for entry in state.entries:
         places = [(place, 0) for place in entry.places]
         identity = (entry.message, entry.message) if entry.is_counted else entry.message
-        said = entry.forms if entry.is_counted else (entry.forms[0] if entry.forms else "")
-        catalogue.add(identity, said or None, locations=places, context=entry.context or None)
+        translation = entry.forms if entry.is_counted else (entry.forms[0] if entry.forms else "")
+        catalogue.add(identity, translation or None, locations=places, context=entry.context or None)
     buffer = io.BytesIO()
     write_po(buffer, catalogue, omit_header=True, width=0, include_lineno=False)
     lines = "".join(f'"{name}: {value}\\n"\n' for name, value in state.header)
@@ -94,40 +96,40 @@ def po_text(state: TranslationStatus) -> str:
 
 
 def _messages(config: CountyConfig) -> list[tuple[str, str, tuple[str, ...], bool]]:
-    """Return every message with its context and places: what pages say first, then what verbs do."""
+    """Return every message with its context and sources: pages first, then terms, then commands."""
     template = read_catalogue(PACKAGE / f"{MESSAGES}.pot", f"{MESSAGES}.pot")
-    found = []
+    messages = []
     for entry in template:
         if entry.id:
             is_counted = isinstance(entry.id, tuple | list)
             message = str(entry.id[0] if is_counted else entry.id)
-            found.append((message, "", tuple(str(place) for place, _line in entry.locations), is_counted))
-    pages = [one for one in found if not all(place.startswith(_BEHIND) for place in one[2])]
-    behind = [one for one in found if all(place.startswith(_BEHIND) for place in one[2])]
+            messages.append((message, "", tuple(str(place) for place, _line in entry.locations), is_counted))
+    pages = [row for row in messages if not all(place.startswith(_OFF_PAGE) for place in row[2])]
+    off_page = [row for row in messages if all(place.startswith(_OFF_PAGE) for place in row[2])]
     terms = [(text, TERM_CONTEXT, (file,), False) for text, file in terms_of(config).items()]
-    return [*pages, *terms, *behind]
+    return [*pages, *terms, *off_page]
 
 
-def _own(
+def _county_translations(
     config: CountyConfig, path: str
 ) -> tuple[dict[tuple[str, str], _Forms], tuple[tuple[str, str], ...]]:
-    """Return what the county's own file says, and its header."""
+    """Return the translations and the header of the county's own .po file."""
     language = path.rpartition("/")[2].removesuffix(".po")
     file = config.root / path
     if not file.is_file():
         return {}, _header(language)
     catalogue = read_catalogue(file, path)
-    found: dict[tuple[str, str], _Forms] = {}
+    translations: dict[tuple[str, str], _Forms] = {}
     for entry, message, forms in translated(catalogue):
         for form in forms:
             problem = placeholder_problem(message, form)
             if problem:
                 raise SetupError(problem, file=path, line=entry.lineno, key=message)
-        found[message, entry.context or ""] = forms
+        translations[message, entry.context or ""] = forms
     names = {name.lower(): name for name in ("X-Native-Name", "X-Direction")}
-    own = {names[name]: value for name, value in own_header(file).items() if name in names}
+    extra = {names[name]: value for name, value in own_header(file).items() if name in names}
     rule = f"nplurals={catalogue.num_plurals}; plural={catalogue.plural_expr};"
-    return found, tuple((dict(_header(language)) | {"Plural-Forms": rule} | own).items())
+    return translations, tuple((dict(_header(language)) | {"Plural-Forms": rule} | extra).items())
 
 
 def _header(language: str) -> tuple[tuple[str, str], ...]:
@@ -148,19 +150,19 @@ def _header(language: str) -> tuple[tuple[str, str], ...]:
     )
 
 
-def _package(language: str) -> dict[tuple[str, str], _Forms]:
-    found: dict[tuple[str, str], _Forms] = {}
+def _shipped_translations(language: str) -> dict[tuple[str, str], _Forms]:
+    translations: dict[tuple[str, str], _Forms] = {}
     for name, context in ((MESSAGES, ""), (TERMS, TERM_CONTEXT)):
         path = catalogue_folder(language) / f"{name}.po"
         if path.is_file():
             for _entry, message, forms in translated(read_catalogue(path, path.name)):
-                found[message, context] = forms
-    return found
+                translations[message, context] = forms
+    return translations
 
 
 def terms_of(config: CountyConfig) -> dict[str, str]:
-    """Return each word with the file where it first stands, in order of these."""
-    found: dict[str, str] = {}
+    """Return each Chinese term of the configuration with the first file that uses it, in order."""
+    terms: dict[str, str] = {}
     for text, file in (
         *_of_settings(config),
         *_of_items(config),
@@ -168,8 +170,8 @@ def terms_of(config: CountyConfig) -> dict[str, str]:
         *_of_codes(config),
     ):
         if _CHINESE.search(text):
-            found.setdefault(text, file)
-    return found
+            terms.setdefault(text, file)
+    return terms
 
 
 def _of_settings(config: CountyConfig) -> Iterator[tuple[str, str]]:
@@ -180,8 +182,8 @@ def _of_settings(config: CountyConfig) -> Iterator[tuple[str, str]]:
 
 
 def _of_items(config: CountyConfig) -> Iterator[tuple[str, str]]:
-    every = [item for versions in config.catalogue.versions.values() for item in versions]
-    for item in (*every, config.catalogue.register):
+    items = [item for versions in config.catalogue.versions.values() for item in versions]
+    for item in (*items, config.catalogue.register):
         yield from ((text, item.source) for text in _of_item(item))
 
 
@@ -193,7 +195,7 @@ def _of_item(item: DisclosureItem) -> Iterator[str]:
     for name, part in item.parts.items():
         yield part.title or name
         yield from _of_schema(part)
-    # A money table may call its two sides otherwise than its columns.
+    # A money table may label income and expense differently from its column names.
     sides = item.laws.get("period_balance", {})
     yield from (str(sides[side]) for side in ("income", "expense") if side in sides)
 
@@ -216,7 +218,7 @@ def _of_codes(config: CountyConfig) -> Iterator[tuple[str, str]]:
     codes, file = config.codes, "schemas/codes"
     texts = [codes.disclosure_source, codes.account_source]
     texts += [*codes.disclosure_groups.values(), *codes.account_groups.values()]
-    texts += [text for one in codes.disclosures for text in (one.title, *one.categories)]
+    texts += [text for entry in codes.disclosures for text in (entry.title, *entry.categories)]
     texts += [text for account in codes.accounts for text in (account.name, *account.formerly)]
     texts += [text for old in codes.retired for text in (old.name, old.note, *old.successors)]
     yield from ((text, file) for text in texts)

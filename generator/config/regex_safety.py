@@ -1,6 +1,4 @@
-"""Regex safety: regular expressions of schemas that answer in the time of one reading, whatever a cell
-says.
-"""
+"""Rejects regular expressions in schemas that could backtrack catastrophically."""
 
 from __future__ import annotations
 
@@ -12,17 +10,17 @@ from typing import Any
 
 from generator.messages import _
 
-# Python's own reading of an expression, as a tree of (name, argument).
+# Python's own regex parser, which returns a tree of (name, argument).
 _parser: Any = import_module("re._parser")
 _REPEATS = frozenset(("MAX_REPEAT", "MIN_REPEAT"))
 _LEAVES = frozenset(("LITERAL", "NOT_LITERAL", "IN", "ANY"))
-# Two runs of so many characters, one after the other, are still divided in no time.
+# Two adjacent repeats that are bounded below this count backtrack quickly enough.
 _MANY = 100
-_OTHERS = string.printable + "中村〔〕（）、，。·—０Ａａ"
+_SAMPLE_CHARS = string.printable + "中村〔〕（）、，。·—０Ａａ"
 
 
 def pattern_problem(pattern: str) -> str:
-    """Return in words why ``pattern`` cannot stand in a schema, "" where it can."""
+    """Return why ``pattern`` is not allowed in a schema, or "" if it is."""
     try:
         re.compile(pattern)
     except re.error:
@@ -33,14 +31,14 @@ def pattern_problem(pattern: str) -> str:
 
 
 def is_quick(pattern: str) -> bool:
-    """Return whether ``pattern``, which must be a regular expression, can be told of any text at once.
+    """Return whether the valid regular expression ``pattern`` matches any text quickly.
 
-    Three forms take a time that doubles with every character, or grows with a high power of it, and are
-    refused: looking around and back, a repeated part in which something else varies and that does not begin
-    with a mark of its own, as in ``(a+)+``, and two long runs of the same characters, as in ``a+a+``.
+    Three forms take exponential or high polynomial time and are refused: lookarounds and backreferences; a
+    repeated group that varies inside and has no distinct first character, as in ``(a+)+``; and two long
+    repeats of the same characters, as in ``a+a+``.
     """
     tree = _parser.parse(pattern)
-    alphabet = frozenset(_OTHERS + pattern)
+    alphabet = frozenset(_SAMPLE_CHARS + pattern)
     try:
         return _is_quick(_items(tree), alphabet)
     except _UnknownPatternError:
@@ -52,41 +50,43 @@ class _UnknownPatternError(Exception):
 
 
 def _items(tree: Any) -> list[tuple[str, Any]]:
-    """Return the parts of a sequence, groups taken apart, anchors left out."""
-    found: list[tuple[str, Any]] = []
+    """Return the parts of a sequence, with groups flattened and anchors left out."""
+    items: list[tuple[str, Any]] = []
     for code, argument in tree:
         name = str(code)
         if name == "SUBPATTERN":
-            found += _items(argument[3])
+            items += _items(argument[3])
         elif name in _REPEATS or name in _LEAVES or name == "BRANCH":
-            found.append((name, argument))
+            items.append((name, argument))
         elif name != "AT":
             raise _UnknownPatternError
-    return found
+    return items
 
 
 def _is_quick(items: Sequence[tuple[str, Any]], alphabet: frozenset[str]) -> bool:
     run: frozenset[str] | None = None
     for name, argument in items:
         if name == "BRANCH":
-            if not all(_is_quick(_items(way), alphabet) for way in argument[1]):
+            if not all(_is_quick(_items(branch), alphabet) for branch in argument[1]):
                 return False
         elif name in _REPEATS:
             inner = _items(argument[2])
-            if int(argument[1]) > 1 and not (_is_plain(inner) or _has_own_start(inner, alphabet)):
+            if int(argument[1]) > 1 and not (_is_plain(inner) or _has_distinct_start(inner, alphabet)):
                 return False
             if not _is_quick(inner, alphabet):
                 return False
-        marks = _marks([(name, argument)], alphabet)
+        chars = _chars([(name, argument)], alphabet)
         if name in _REPEATS and int(argument[1]) >= _MANY:
             inner = _items(argument[2])
             start = (
-                _marks(inner[:1], alphabet) if _has_own_start(inner, alphabet) and len(inner) > 1 else marks
+                _chars(inner[:1], alphabet)
+                if _has_distinct_start(inner, alphabet) and len(inner) > 1
+                else chars
             )
             if run is not None and run & start:
                 return False
-            run = marks
-        elif run is not None and not run & marks and not _may_be_empty(name, argument):
+            run = chars
+        elif run is not None and not run & chars and not _may_be_empty(name, argument):
             run = None
     return True
 
@@ -96,11 +96,11 @@ def _is_plain(items: Sequence[tuple[str, Any]]) -> bool:
     return all(name in _LEAVES for name, _argument in items)
 
 
-def _has_own_start(items: Sequence[tuple[str, Any]], alphabet: frozenset[str]) -> bool:
-    """Return whether a part begins with a character that stands nowhere else in it."""
+def _has_distinct_start(items: Sequence[tuple[str, Any]], alphabet: frozenset[str]) -> bool:
+    """Return whether a part begins with a character that occurs nowhere else in it."""
     if not items or items[0][0] not in _LEAVES:
         return False
-    return not _marks(items[:1], alphabet) & _marks(items[1:], alphabet)
+    return not _chars(items[:1], alphabet) & _chars(items[1:], alphabet)
 
 
 def _may_be_empty(name: str, argument: Any) -> bool:
@@ -109,16 +109,16 @@ def _may_be_empty(name: str, argument: Any) -> bool:
     return name in _REPEATS and int(argument[0]) == 0
 
 
-def _marks(items: Sequence[tuple[str, Any]], alphabet: frozenset[str]) -> frozenset[str]:
-    return frozenset(mark for name, argument in items for mark in _marks_of(name, argument, alphabet))
+def _chars(items: Sequence[tuple[str, Any]], alphabet: frozenset[str]) -> frozenset[str]:
+    return frozenset(char for name, argument in items for char in _chars_of(name, argument, alphabet))
 
 
-def _marks_of(name: str, argument: Any, alphabet: frozenset[str]) -> Iterator[str]:
+def _chars_of(name: str, argument: Any, alphabet: frozenset[str]) -> Iterator[str]:
     if name == "BRANCH":
-        for way in argument[1]:
-            yield from _marks(_items(way), alphabet)
+        for branch in argument[1]:
+            yield from _chars(_items(branch), alphabet)
     elif name in _REPEATS:
-        yield from _marks(_items(argument[2]), alphabet)
+        yield from _chars(_items(argument[2]), alphabet)
     elif name == "ANY":
         yield from alphabet
     elif name == "LITERAL":
@@ -126,10 +126,10 @@ def _marks_of(name: str, argument: Any, alphabet: frozenset[str]) -> Iterator[st
     elif name == "NOT_LITERAL":
         yield from alphabet - {chr(argument)}
     else:
-        is_other = str(argument[0][0]) == "NEGATE"
-        parts = argument[is_other:]
-        matched = {mark for code, value in parts for mark in _class_members(code, value, alphabet)}
-        yield from alphabet - matched if is_other else matched
+        is_negated = str(argument[0][0]) == "NEGATE"
+        parts = argument[is_negated:]
+        matched = {char for code, value in parts for char in _class_members(code, value, alphabet)}
+        yield from alphabet - matched if is_negated else matched
 
 
 def _class_members(code: Any, argument: Any, alphabet: frozenset[str]) -> frozenset[str]:
@@ -139,7 +139,7 @@ def _class_members(code: Any, argument: Any, alphabet: frozenset[str]) -> frozen
         return alphabet & {chr(argument)}
     if name == "RANGE":
         first, last = map(chr, argument)
-        return frozenset(mark for mark in alphabet if first <= mark <= last)
+        return frozenset(char for char in alphabet if first <= char <= last)
     kind = str(argument).removeprefix("CATEGORY_")
     short = {"DIGIT": r"\d", "SPACE": r"\s", "WORD": r"\w"}.get(kind.removeprefix("NOT_"))
     if short is None:

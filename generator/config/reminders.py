@@ -1,4 +1,4 @@
-"""Reminders: which days of an item's records the village's first page tells beforehand."""
+"""Loads an item's reminders: the upcoming dates that a village's home page announces."""
 
 from __future__ import annotations
 
@@ -9,11 +9,11 @@ from generator.config.config_reader import Section
 from generator.messages import _
 from generator.model.item import Reminder, TableSchema
 
-# What stands before the day: on that day, from that day, until that day.
+# How a reminder relates to its date: on, from or until that day.
 KINDS = ("on", "from", "until")
-# The last day on which a list hangs is no column: the register knows it.
+# The last day of a list's display comes from the register, not from a column.
 DISPLAY = "display"
-# What a text may name beside columns: what the record is called.
+# Besides columns, a reminder's text may use the record's title.
 TITLE = "title"
 
 
@@ -43,10 +43,10 @@ def _reminder(
     elif types.get(column) != "date":
         section.fail(_("没有「{key}」这一列日期").format(key=column), kind)
     text = section.text("say")
-    # Of a list of persons no cell may stand on a page that search engines keep.
-    known = {TITLE} if is_private else {TITLE, *types}
+    # No cell of a list of persons may appear on a page that search engines index.
+    placeholders = {TITLE} if is_private else {TITLE, *types}
     for name in _names_in(section, text):
-        if name not in known:
+        if name not in placeholders:
             section.fail(_("没有「{key}」这一列").format(key=name), "say")
     section.close()
     return Reminder(kind, text, column, part)

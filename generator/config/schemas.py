@@ -1,4 +1,4 @@
-"""Schemas: schemas/<item>.yaml becomes a DisclosureItem."""
+"""Loads each schemas/<item>.yaml into a DisclosureItem."""
 
 from __future__ import annotations
 
@@ -78,16 +78,16 @@ class Catalogue:
 def load_catalogue(root: Path, categories: Mapping[str, str]) -> Catalogue:
     """Return the items of ``root/schemas``; raises SetupError naming file and key."""
     folder = root / "schemas"
-    found: dict[str, list[DisclosureItem]] = {}
+    by_name: dict[str, list[DisclosureItem]] = {}
     for path in sorted(folder.glob("*.yaml")):
         item = load_item(path, root, categories)
-        found.setdefault(item.name, []).append(item)
-    register = found.pop(REGISTER, None)
+        by_name.setdefault(item.name, []).append(item)
+    register = by_name.pop(REGISTER, None)
     if register is None:
         raise SetupError(_("缺少这个文件"), file="schemas/publications.yaml")
     for item in register:
         _require_register(item)
-    versions = {name: _in_order(items) for name, items in sorted(found.items())}
+    versions = {name: _in_order(items) for name, items in sorted(by_name.items())}
     return Catalogue(versions, _in_order(register)[-1])
 
 
@@ -122,13 +122,13 @@ def load_item(path: Path, root: Path, categories: Mapping[str, str]) -> Disclosu
 
 
 @lru_cache(maxsize=256)
-def _item(shown: str, text: str, own_name: str, categories: tuple[str, ...]) -> DisclosureItem:
-    """Return the item described by ``text``: of all that the set-up says it takes the longest to read."""
+def _item(shown: str, text: str, file_stem: str, categories: tuple[str, ...]) -> DisclosureItem:
+    """Return the item that ``text`` describes; cached, as items are the slowest part to load."""
     section = section_of(shown, text)
     name = section.text("name")
     if name in RESERVED_NAMES:
         section.fail(_("这个名称系统自己要用，请换一个"), "name")
-    if name != own_name or not set(name) <= set(_NAME):
+    if name != file_stem or not set(name) <= set(_NAME):
         section.fail(_("应与文件名相同，只用小写字母、数字和下划线"), "name")
     disclosure = section.section("disclosure")
     parts = {key: _table_schema(part, {}, title=key) for key, part in section.section("parts").entries()}
@@ -145,7 +145,7 @@ def _item(shown: str, text: str, own_name: str, categories: tuple[str, ...]) -> 
         disclosure.fail(_("只有列个人的项目（private: true）才写"), "names")
     is_document = disclosure.flag("document", default=bool(parts))
     if is_document and disclosure.flag("private"):
-        # Masks, seals and the dropping of names know rows of a table, and nothing of a document.
+        # Masking, list commitments and expiry work on table rows only, not on documents.
         disclosure.fail(
             _("列个人的项目只能是表格，不能是文书，也不能有 parts：姓名遮不住，期满也收不回"), "private"
         )
@@ -194,19 +194,19 @@ def _schemes(section: Section) -> dict[str, str]:
 
 
 def _suggested(section: Section, schema: TableSchema) -> dict[str, dict[str, tuple[str, ...]]]:
-    """Return the words by which a summary tells the category of an income or an expense."""
+    """Return the keywords in an entry's summary that suggest a category, by side and category."""
     column = schema.name_of("category")
     allowed = schema.field_named(column).constraints.get("enum", ()) if column else ()
-    found: dict[str, dict[str, tuple[str, ...]]] = {}
-    for side in [one for one in ("income", "expense") if one in section]:
+    keywords: dict[str, dict[str, tuple[str, ...]]] = {}
+    for side in [name for name in ("income", "expense") if name in section]:
         words = section.section(side)
         for category in words.names():
             if category not in allowed:
                 words.fail(_("「{word}」不是可选的类别").format(word=category), category)
-        found[side] = {category: words.texts(category) for category in words.names()}
+        keywords[side] = {category: words.texts(category) for category in words.names()}
         words.close()
     section.close()
-    return found if any(found.values()) else {}
+    return keywords if any(keywords.values()) else {}
 
 
 def _basis(section: Section) -> dict[str, tuple[str, ...]]:
@@ -216,10 +216,10 @@ def _basis(section: Section) -> dict[str, tuple[str, ...]]:
 
 
 def _checks(disclosure: Section) -> dict[str, Mapping[str, Any]]:
-    laws = disclosure.section("laws")
-    for name in laws.names():
-        laws.section(name)  # refuses options that are no mapping
-    return {name: laws.plain(name) or {} for name in laws.names()}
+    checks = disclosure.section("laws")
+    for name in checks.names():
+        checks.section(name)  # refuses options that are no mapping
+    return {name: checks.plain(name) or {} for name in checks.names()}
 
 
 def _table_schema(section: Section, privacy: Mapping[str, str], *, title: str) -> TableSchema:

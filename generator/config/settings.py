@@ -1,4 +1,4 @@
-"""Settings: what the county decides for itself (site_config/county.yaml)."""
+"""Loads a county's settings from site_config/county.yaml."""
 
 from __future__ import annotations
 
@@ -21,9 +21,9 @@ _URL = re.compile(r"https://[!-~]+", re.ASCII)
 
 @dataclass(frozen=True, slots=True)
 class ContactChannels:
-    """The county's ways: a form's address with ``{ref}`` in it, a mail address, a number for short messages.
+    """How villagers can ask: a form's URL containing ``{ref}``, an e-mail address, an SMS number.
 
-    What the county has not is "".
+    A channel that the county does not offer is "".
     """
 
     form_url: str = ""
@@ -39,9 +39,9 @@ NO_ASKING = ContactChannels()
 
 
 def asking_of(section: Section, contacts: Iterable[Contact]) -> ContactChannels:
-    """Return what ``asking`` in the settings says; raises SetupError.
+    """Return the contact channels under the setting ``asking``; raises SetupError.
 
-    A number for messages must be one of ``contacts``: only telephones of offices stand on pages.
+    The SMS number must be one of ``contacts``, since pages show only office telephones.
     """
     asking = ContactChannels(section.text("form_url", ""), section.text("email", ""), section.text("sms", ""))
     section.close()
@@ -56,18 +56,18 @@ def asking_of(section: Section, contacts: Iterable[Contact]) -> ContactChannels:
 
 
 def _digits(phone: str) -> str:
-    return "".join(mark for mark in phone if mark.isdigit())
+    return "".join(character for character in phone if character.isdigit())
 
 
 # A tag of BCP 47: language, perhaps script, perhaps region. It becomes the folder of its pages.
 _LANGUAGE = re.compile(r"[a-z]{2,3}(-[A-Z][a-z]{3})?(-[A-Z]{2})?")
-# It stands in links, QR codes and feeds.
+# The site's address, which appears in links, QR codes and feeds.
 _ADDRESS = re.compile(r"https?://[A-Za-z0-9.-]+(:[0-9]{1,5})?(/[A-Za-z0-9._~/%-]*)?", re.ASCII)
 _HOST = re.compile(r"[A-Za-z0-9.-]+|\[?[0-9A-Fa-f:.]+\]?", re.ASCII)
 _CODE = re.compile(r"[0-9]{6}([0-9]{6})?", re.ASCII)
-# What villagers come for leads on the first page, and within its category.
+# The most wanted items; they come first on the home page and within their category.
 DOORS = ("subsidy", "projects", "election", "village_rules", "service_hall")
-# The first law that obliged villages to disclose is of this year.
+# The year of the first law that obliged villages to disclose.
 _FIRST_YEAR = 1998
 
 
@@ -78,13 +78,13 @@ class Settings:
     ``content`` and ``private_content`` are folders (absolute); ``as_of`` pins the date of judgement
     (None: the verb's clock); ``disclosure_start`` is the first day from which periods are owed.
     ``thresholds`` are sums in 元 above which the county asks for more; what it has not set is not checked.
-    ``lacks_lists`` tells that the folder of ``private_content`` is not here; then none is named.
+    ``lacks_lists`` means that the folder of ``private_content`` is missing; that field is then None.
     ``private_hosts`` are the only hosts to which the repository of ``private_content`` may be connected.
     ``demo_receipts`` holds pictures drawn for a made-up county, which lie in git;
     ``receipts`` is the folder (absolute) that keeps the pictures of receipts, outside git;
     ``ocr_models`` that of the models by which the text in pictures is read.
     ``languages`` are tags (BCP 47) of the languages of the pages, the main one first; none: Chinese alone.
-    ``requires_signatures`` tells that every new line of the publication log must be signed,
+    ``requires_signatures`` means that every new line of the publication log must be signed,
     ``requires_signed_commits`` that every commit must be, and ``requires_sign_off`` that what reaches the
     main branch must be signed off by a second person's key;
     ``doors`` are the items that villagers come for, ``items`` those that villages keep (none: all);
@@ -124,7 +124,7 @@ class Settings:
 def load_settings(root: Path, *, needs_private: bool = True) -> Settings:
     """Return the settings in ``root/site_config/county.yaml``; raises SetupError naming file and key.
 
-    Who only reads what is public has no private root, and without ``needs_private`` is not asked for one.
+    Without ``needs_private`` the private root may be missing, as it is for readers of public records.
     """
     section = load_section(root / "site_config" / "county.yaml", root)
     county = section.section("county")
@@ -177,7 +177,7 @@ def load_settings(root: Path, *, needs_private: bool = True) -> Settings:
 
 
 def _require_plausible(section: Section, county: Section, settings: Settings) -> None:
-    """Raise SetupError for a name, a code, a day or an address that cannot be one."""
+    """Raise SetupError for an implausible name, code, date or address."""
     if not settings.county_name.isprintable() or set("<>") & set(settings.county_name):
         county.fail(_("应当是县的名称，如 示范县"), "name")
     if not _CODE.fullmatch(settings.county_code):
@@ -206,7 +206,7 @@ def _languages(section: Section) -> tuple[str, ...]:
 
 
 def is_required(section: Section, key: str) -> bool:
-    """Return whether the county requires what ``key`` names, and does not only allow it."""
+    """Return whether the setting ``key`` is "required" rather than "optional"."""
     value = section.text(key, "optional")
     if value not in ("optional", "required"):
         section.fail(_("只能写 optional 或 required"), key)
@@ -217,7 +217,7 @@ def contacts_of(section: Section) -> tuple[Contact, ...]:
     """Return the offices listed under ``contacts``."""
     offices = []
     for entry in section.sections("contacts"):
-        # Thousands of villages call their offices the same and keep the same hours.
+        # Thousands of villages share the same office titles and hours.
         title, hours = sys.intern(entry.text("title")), sys.intern(entry.text("hours", ""))
         offices.append(Contact(title, entry.text("phone"), hours))
         entry.close()

@@ -1,4 +1,4 @@
-"""Statutes: the acts that pages cite, with the time each was in force."""
+"""Loads the acts that pages cite, with the dates on which each was in force."""
 
 from __future__ import annotations
 
@@ -79,24 +79,24 @@ class Statutes:
 
     articles: Mapping[str, Article]
     province: str = ""
-    # Every village asks about the same articles on the same days.
-    _found: dict[tuple[tuple[str, ...], date], tuple[Article, ...]] = field(
+    # Cached, since every village looks up the same articles for the same days.
+    _in_force_cache: dict[tuple[tuple[str, ...], date], tuple[Article, ...]] = field(
         default_factory=dict, init=False, compare=False, repr=False
     )
 
     def in_force(self, keys: Iterable[str], day: date) -> tuple[Article, ...]:
         """Return those of ``keys`` that were in force here on ``day``, in the order given."""
-        asked = (tuple(keys), day)
-        found = self._found.get(asked)
-        if found is None:
-            articles = [self.articles[key] for key in asked[0]]
-            found = self._found[asked] = tuple(
+        query = (tuple(keys), day)
+        in_force = self._in_force_cache.get(query)
+        if in_force is None:
+            articles = [self.articles[key] for key in query[0]]
+            in_force = self._in_force_cache[query] = tuple(
                 a for a in articles if a.is_in_force_on(day) and a.province in ("", self.province)
             )
-        return found
+        return in_force
 
     def require(self, keys: Iterable[str], source: str, place: str) -> None:
-        """Raise SetupError when ``source`` cites, at the key ``place``, an article that no law file holds."""
+        """Raise SetupError if the file ``source`` cites an unknown article under the key ``place``."""
         for key in keys:
             if key not in self.articles:
                 raise SetupError(

@@ -1,4 +1,4 @@
-"""Translations: catalogues in gettext's form, the package's own and those of site_config/locale."""
+"""Loads gettext catalogues: those that ship with the package, and a county's in site_config/locale."""
 
 from __future__ import annotations
 
@@ -6,6 +6,7 @@ import gettext
 import re
 import string
 from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
 from functools import lru_cache
 from pathlib import Path
 from typing import TYPE_CHECKING
@@ -20,13 +21,13 @@ if TYPE_CHECKING:
 PACKAGE = Path(__file__).parents[1] / "locale"
 MESSAGES, TERMS = "cunwu", "schemas"
 COUNTY = "site_config/locale"
-# Entries of a county's own file with this context are words of schemas and settings alone.
+# In a county's file, entries with this context translate only terms of schemas and settings.
 TERM_CONTEXT = "schemas"
 _RULES_TRIED = 400
-# What pages in the source language call it.
+# The lang attribute of pages in the source language.
 _CHINA = "zh-CN"
 _PAGE_LANGUAGE = re.compile(rb'<html lang="([A-Za-z-]+)"')
-_OWN_LINE = re.compile(r'^"(X-[A-Za-z-]+): (.*?)\\n"$', re.MULTILINE)
+_X_HEADER = re.compile(r'^"(X-[A-Za-z-]+): (.*?)\\n"$', re.MULTILINE)
 _NAMED = re.compile(r"%\((\w+)\)s")
 _BARE = re.compile(r"%(?!\(\w+\)s)")
 _TAG = re.compile(r"</?[a-zA-Z][^>]*>")
@@ -38,26 +39,22 @@ def load_languages(root: Path, codes: Sequence[str]) -> tuple[Language, ...]:
     What a language lacks is filled in from the main one, and that from the source language. Raises
     SetupError naming file and line or message where a catalogue is broken.
     """
-    found: list[Language] = []
+    languages: list[Language] = []
     for code in codes:
         language = _source() if code == SOURCE else load_language(root, code)
-        if found:
-            main = found[0]
-            language = Language(
-                code=language.code,
-                name=language.name,
+        if languages:
+            main = languages[0]
+            language = replace(
+                language,
                 messages={**main.messages, **language.messages},
                 terms={**main.terms, **language.terms},
-                plurals=language.plurals,
-                plural_of=language.plural_of,
-                is_rtl=language.is_rtl,
             )
-        found.append(language)
-    return tuple(found) if len(codes) > 1 or (codes and codes[0] != SOURCE) else ()
+        languages.append(language)
+    return tuple(languages) if len(codes) > 1 or (codes and codes[0] != SOURCE) else ()
 
 
 def load_language(root: Path, code: str) -> Language:
-    """Return the language ``code`` as far as it is translated; raises SetupError where nobody began to."""
+    """Return the language ``code`` as far as it is translated; raises SetupError if it has no file."""
     paths = [path for path in _paths(root, code) if path.is_file()]
     if not paths:
         problem = _("没有「{code}」的译文：先用 cunwu words {code} 写出 {file}，译好再写进 languages")
@@ -71,8 +68,8 @@ def load_language(root: Path, code: str) -> Language:
 
 def language_of_page(root: Path, page: bytes) -> Language | None:
     """Return the language of a published page, None for the source language and for one that is not known."""
-    found = _PAGE_LANGUAGE.search(page)
-    code = found[1].decode() if found is not None else _CHINA
+    match = _PAGE_LANGUAGE.search(page)
+    code = match[1].decode() if match is not None else _CHINA
     try:
         return load_language(root, code) if code not in (_CHINA, SOURCE) else None
     except SetupError:
@@ -100,13 +97,13 @@ def read_catalogue(path: Path, shown: str) -> Catalog:
 
 
 def own_header(path: Path) -> dict[str, str]:
-    """Return the lines X-… of a catalogue's header, which Babel passes over, by their small names."""
+    """Return a catalogue's X-… headers, which Babel ignores, by their lower-case names."""
     head = path.read_text(encoding="utf-8").partition("\n\n")[0]
-    return {name.lower(): value for name, value in _OWN_LINE.findall(head)}
+    return {name.lower(): value for name, value in _X_HEADER.findall(head)}
 
 
 def translated(catalogue: Catalog) -> Iterator[tuple[Message, str, tuple[str, ...]]]:
-    """Yield the entries that are translated, each with its message and its forms; doubtful ones are not."""
+    """Yield each translated entry with its message and its forms, skipping fuzzy ones."""
     for entry in catalogue:
         message = entry.id[0] if isinstance(entry.id, tuple | list) else entry.id
         forms = tuple(entry.string) if isinstance(entry.string, tuple | list) else (str(entry.string or ""),)
@@ -115,7 +112,7 @@ def translated(catalogue: Catalog) -> Iterator[tuple[Message, str, tuple[str, ..
 
 
 def name_and_direction(code: str, header: Mapping[str, str]) -> tuple[str, bool]:
-    """Return what the readers of ``code`` call it, and whether it is written from right to left.
+    """Return the native name of the language ``code``, and whether it is written right to left.
 
     The header of a catalogue may say so (X-Native-Name, X-Direction), for a language that CLDR lacks.
     """
@@ -126,8 +123,8 @@ def name_and_direction(code: str, header: Mapping[str, str]) -> tuple[str, bool]
         locale = Locale.parse(code, sep="-")
     except (UnknownLocaleError, ValueError):
         return name or code, direction == "rtl"
-    own = name or locale.get_display_name(locale) or code
-    return own, (direction or locale.text_direction) == "rtl"
+    native = name or locale.get_display_name(locale) or code
+    return native, (direction or locale.text_direction) == "rtl"
 
 
 def _source() -> Language:
@@ -135,20 +132,20 @@ def _source() -> Language:
 
 
 def _paths(root: Path, code: str) -> tuple[Path, ...]:
-    """Return where catalogues of ``code`` may be; the last one has the last word."""
-    own = catalogue_folder(code)
-    return (own / f"{MESSAGES}.po", own / f"{TERMS}.po", root / COUNTY / f"{code}.po")
+    """Return the possible catalogues of ``code``; later ones override earlier ones."""
+    shipped = catalogue_folder(code)
+    return (shipped / f"{MESSAGES}.po", shipped / f"{TERMS}.po", root / COUNTY / f"{code}.po")
 
 
 @lru_cache(maxsize=32)
-def _read(code: str, root: Path, stamped: tuple[tuple[Path, int, int], ...]) -> Language:
-    """Return what the files say together; kept as long as they stay what they are."""
+def _read(code: str, root: Path, file_stats: tuple[tuple[Path, int, int], ...]) -> Language:
+    """Merge the catalogues into a language; their times and sizes are part of the cache key."""
     messages: dict[str, str] = {}
     terms: dict[str, str] = {}
     plurals: dict[str, tuple[str, ...]] = {}
     header: dict[str, str] = {}
     plural_of: tuple[int, ...] = (0,)
-    for path, _time, _size in stamped:
+    for path, _time, _size in file_stats:
         base = root if path.is_relative_to(root) else PACKAGE.parents[1]
         shown = path.relative_to(base).as_posix()
         catalogue = read_catalogue(path, shown)
@@ -180,18 +177,18 @@ def _plural_table(catalogue: Catalog, shown: str) -> tuple[int, ...]:
 
 def placeholder_problem(message: str, translation: str) -> str:
     """Return what is wrong with the placeholders of ``translation``, or ""."""
-    wanted, found = _fields(message), _fields(translation)
-    if wanted is None:  # braces of another kind: the message is never filled in
+    wanted, present = _placeholders(message), _placeholders(translation)
+    if wanted is None:  # the braces are not placeholders: the message is never formatted
         return ""
-    if found is None:
+    if present is None:
         return _("大括号不成对")
     extra = EXTRA_FACTS.get(message, frozenset())
-    unknown = found - wanted - extra
-    missing = set() if found & extra else wanted - found
+    unknown = present - wanted - extra
+    missing = set() if present & extra else wanted - present
     if unknown or missing:
         names = "、".join(sorted(f"{{{name}}}" for name in unknown or missing))
-        told = _("译文里多出 {names}") if unknown else _("译文里缺少 {names}")
-        return told.format(names=names)
+        problem = _("译文里多出 {names}") if unknown else _("译文里缺少 {names}")
+        return problem.format(names=names)
     if sorted(set(_NAMED.findall(message))) != sorted(set(_NAMED.findall(translation))):
         return _("译文里的 %(…)s 和原文不同")
     if len(_BARE.findall(message)) != len(_BARE.findall(translation)):
@@ -201,7 +198,7 @@ def placeholder_problem(message: str, translation: str) -> str:
     return ""
 
 
-def _fields(text: str) -> set[str] | None:
+def _placeholders(text: str) -> set[str] | None:
     try:
         return {
             name for _text, name, _form, _conversion in string.Formatter().parse(text) if name is not None

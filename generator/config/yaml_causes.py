@@ -1,4 +1,4 @@
-"""Causes: which mark of a hand keeps a text from being YAML, told at the line where it stands."""
+"""Finds the typing mistakes that make a text invalid YAML, by trying repairs line by line."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from generator.config.yaml_document import YamlProblem
 from generator.messages import N_
 
 Spot = tuple[int, int]
-"""A line from 0 and a column."""
+"""A zero-based line and column."""
 
 CHINESE_COLON = N_("后面是中文冒号「：」")
 _SIZE_LIMIT = 100_000
@@ -22,7 +22,7 @@ _KEY = re.compile(
     r"(\s*(?:- +)*)([^\s:：#\"'\[\]{}-][^:：\[\]{}]{0,60}?)\s*(：\s*|:[^\S ]\s*|:(?=[^\s:]))(.*)"
 )
 _VALUE = re.compile(r"(\s*(?:- +)*(?:([^\s:#\"'\[{-][^:]{0,60}?): +)?)(\S(?:.*\S)?)\s*")
-# Not looked for within blanks, of which there may be many thousands.
+# The lookbehind avoids retrying inside a run of blanks, which may be thousands long.
 _COMMA, _COLON = re.compile(r"(?<!\s)\s*，\s*"), re.compile(r"(?<!\s)\s*：\s*")
 _BLOCK = re.compile(r"[|>][-+0-9]{0,2}\s*(?:#.*)?$")
 _WHOLE = re.compile(r"\"(?:[^\"\\]|\\.)*\"|'(?:[^']|'')*'|[|>][-+0-9]{0,2}")
@@ -32,13 +32,13 @@ _SPECIAL = "[]{}&*!|>%@`,?\"'#-"
 def causes_in(
     text: str, first_break: Callable[[str], Spot | None], known: Container[str] | None = None
 ) -> list[YamlProblem]:
-    """Return what keeps ``text`` from being YAML, each at its own line.
+    """Return the mistakes that make ``text`` invalid YAML, each with its line.
 
-    A cause is one whose mending lets the library read further: ``first_break`` tells how far it comes.
-    ``known`` are the keys that may stand in the text; None: any.
+    A mistake counts if repairing it lets the parser get further; ``first_break`` returns where the parser
+    stops. ``known`` are the allowed keys, None for any.
     """
     lines = text.rstrip("\n").split("\n")
-    left = iter(range(_TRIES if len(text) <= _SIZE_LIMIT else 0))
+    tries_left = iter(range(_TRIES if len(text) <= _SIZE_LIMIT else 0))
 
     def reach() -> Spot | None:
         return first_break("\n".join(lines) + "\n")
@@ -46,11 +46,11 @@ def causes_in(
     causes: list[YamlProblem] = []
     broken = reach()
     while broken is not None:
-        found = _next_cause(lines, broken, reach, known, left)
-        if found is None:
+        new_causes = _next_cause(lines, broken, reach, known, tries_left)
+        if new_causes is None:
             causes.append(YamlProblem("yaml-syntax", min(broken[0], len(lines) - 1) + 1))
             break
-        causes += found
+        causes += new_causes
         broken = reach()
     return sorted(causes, key=lambda cause: cause.line)
 
@@ -59,23 +59,23 @@ def _next_cause(
     lines: list[str],
     broken: Spot,
     reach: Callable[[], Spot | None],
-    known: Container[str] | None,
-    left: Iterator[int],
+    keys: Container[str] | None,
+    tries_left: Iterator[int],
 ) -> list[YamlProblem] | None:
-    """Mend the line that breaks the text at ``broken``, and return what was wrong in it, or None."""
+    """Repair the line that makes parsing stop at ``broken``, and return its mistakes, or None."""
     last = min(broken[0], len(lines) - 1)
     near = [number for number in range(last, max(-1, last - _LINES_BACK), -1) if lines[number].strip()]
     # A quote that is never closed breaks the text far below.
     near += [number for number in range(last, -1, -1) if number not in near and _is_open(lines[number])][:1]
-    for mend in _mends(known):
+    for repair in _repairs(keys):
         for number in near:
             before, causes = lines[number], []
-            for code, facts, mended in mend(lines, number):
-                if next(left, None) is None:
+            for code, facts, repaired in repair(lines, number):
+                if next(tries_left, None) is None:
                     lines[number] = before
                     return None
                 causes.append(YamlProblem(code, number + 1, facts))
-                lines[number] = mended
+                lines[number] = repaired
                 now = reach()
                 if now is None or now[0] > broken[0] or (number < broken[0] and now > broken):
                     return causes
@@ -86,29 +86,29 @@ def _next_cause(
 
 
 _Step = tuple[str, dict[str, str], str]
-_Mend = Callable[[Sequence[str], int], Iterator[_Step]]
+_Repair = Callable[[Sequence[str], int], Iterator[_Step]]
 
 
-def _mends(known: Container[str] | None) -> Iterator[_Mend]:
-    """Yield the ways of mending a line, the surest first."""
-    yield lambda lines, number: _marks(lines[number], known)
+def _repairs(keys: Container[str] | None) -> Iterator[_Repair]:
+    """Yield the ways of repairing a line, the most certain first."""
+    yield lambda lines, number: _punctuation(lines[number], keys)
     yield lambda lines, number: _hanging_dash(lines[number])
     yield _odd_indents
     yield _first_indent
     yield lambda lines, number: _indents(lines, number) if _is_in_block(lines, number) else iter(())
-    if known is not None:
-        yield lambda lines, number: _marks(lines[number], None)
+    if keys is not None:
+        yield lambda lines, number: _punctuation(lines[number], None)
     yield _indents
 
 
-def _marks(line: str, known: Container[str] | None) -> Iterator[_Step]:
-    """Yield ``line`` with one wrong mark after the other put right."""
+def _punctuation(line: str, keys: Container[str] | None) -> Iterator[_Step]:
+    """Yield ``line`` after each successive repair of its punctuation."""
     if line.strip() in ("...", "---"):
         yield "yaml-documents", {}, ""
         return
     seen = seen_part(line)
     if seen != line:
-        unseen = next(mark for mark in line if not seen_part(mark))
+        unseen = next(char for char in line if not seen_part(char))
         line = seen
         yield "cell-unseen", {"character": f"U+{ord(unseen):04X}"}, line
     dash = _DASH.match(line)
@@ -116,7 +116,7 @@ def _marks(line: str, known: Container[str] | None) -> Iterator[_Step]:
         line = f"{dash[1]}- {line[dash.end() :]}"
         yield "yaml-dash", {}, line
     key = _KEY.fullmatch(line)
-    if key is not None and (known is None or key[2] in known):
+    if key is not None and (keys is None or key[2] in keys):
         what = CHINESE_COLON if key[3][0] == "：" else N_("的冒号后面没有英文空格")
         line = f"{key[1]}{key[2]}: {key[4]}"
         yield "yaml-colon", {"key": key[2], "what": what}, line
@@ -131,20 +131,20 @@ def _marks(line: str, known: Container[str] | None) -> Iterator[_Step]:
         inner = value[3].strip("\"'").replace("'", "''")
         yield "yaml-quotes", {"what": what}, f"{value[1]}'{inner}'"
     elif " #" in value[3]:
-        # A remark ends a text that goes on in the next line.
+        # A comment cuts off a value that continues on the next line.
         what = N_("内容里有空格加 #，后面的会被当作备注")
         yield "yaml-quotes", {"what": what}, line.replace(" #", "#")
 
 
 def seen_part(text: str) -> str:
-    """Return ``text`` without control and format characters, a tab apart."""
+    """Return ``text`` without control and format characters, except tabs."""
     if text.isprintable():
         return text
-    return "".join(mark for mark in text if mark == "\t" or unicodedata.category(mark) not in ("Cc", "Cf"))
+    return "".join(char for char in text if char == "\t" or unicodedata.category(char) not in ("Cc", "Cf"))
 
 
 def _needs_quotes(value: str) -> str:
-    """Return why a value can stand only in quotes, "" when it can stand without."""
+    """Return why a value needs quotes, or "" if it does not."""
     if value[0] in "\"'":
         return N_("引号没有成对，或者没有括住全部内容")
     if value[0] in _SPECIAL:
@@ -153,39 +153,41 @@ def _needs_quotes(value: str) -> str:
 
 
 def _hanging_dash(line: str) -> Iterator[_Step]:
-    """Yield a line with its dash put right and its words, with which others are in line, where they were."""
+    """Yield the line with its dash repaired and its text still aligned with the lines below."""
     dash = _DASH.match(line)
     if dash is not None and dash[1]:
         yield "yaml-dash", {}, f"{dash[1][1:]}- {line[dash.end() :]}"
 
 
 def _first_indent(lines: Sequence[str], number: int) -> Iterator[_Step]:
-    """Yield the first line without an indent: all others would seem to stand too far out."""
+    """Yield the first line without its indent, which makes all other lines look outdented."""
     if lines[number][:1] == " " and not any(map(str.strip, lines[:number])):
         yield "yaml-indent", {"what": N_("是多出来的")}, lines[number].lstrip(" ")
 
 
 def _odd_indents(lines: Sequence[str], number: int) -> Iterator[_Step]:
-    """Yield a line whose indent is of other marks than spaces, with an indent of spaces."""
+    """Yield repairs of a line that is indented with characters other than spaces."""
     if _indent(lines[number]).strip(" "):
         yield from _indents(lines, number)
 
 
 def _indents(lines: Sequence[str], number: int) -> Iterator[_Step]:
-    """Yield a line as far in as those around it; one that begins a text takes it along."""
-    line, own = lines[number], _indent(lines[number])
-    around = [lines[n] for n in range(number - 1, -1, -1) if lines[n].strip()][:1]
-    around += [lines[n] for n in range(number + 1, len(lines)) if lines[n].strip()][:1]
-    widths = [len(_indent(other)) for other in around]
-    odd = own.strip(" ")
-    what = N_("是制表符") if "\t" in own else N_("是全角空格或别的空白") if odd else N_("和上下各行没有对齐")
+    """Yield the line indented like each of its neighbours, and one level deeper."""
+    line, indent = lines[number], _indent(lines[number])
+    neighbours = [lines[n] for n in range(number - 1, -1, -1) if lines[n].strip()][:1]
+    neighbours += [lines[n] for n in range(number + 1, len(lines)) if lines[n].strip()][:1]
+    widths = [len(_indent(other)) for other in neighbours]
+    odd = indent.strip(" ")
+    what = (
+        N_("是制表符") if "\t" in indent else N_("是全角空格或别的空白") if odd else N_("和上下各行没有对齐")
+    )
     for width in dict.fromkeys([*widths, *(width + 2 for width in widths)]):
-        if odd or width != len(own):
-            yield "yaml-indent", {"what": what}, " " * width + line[len(own) :]
+        if odd or width != len(indent):
+            yield "yaml-indent", {"what": what}, " " * width + line[len(indent) :]
 
 
 def _is_in_block(lines: Sequence[str], number: int) -> bool:
-    """Return whether the lines above ``number`` are a text that | or > began."""
+    """Return whether the lines above ``number`` belong to a block scalar (| or >)."""
     least = None
     for line in reversed(lines[:number]):
         if line.strip():
@@ -204,5 +206,5 @@ def _is_open(line: str) -> bool:
 
 
 def _indent(line: str) -> str:
-    found = _INDENT.match(line)
-    return found[0] if found else ""
+    match = _INDENT.match(line)
+    return match[0] if match else ""

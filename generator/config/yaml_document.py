@@ -1,4 +1,4 @@
-"""YAML document: every scalar is text, and the line that each value stands on is known."""
+"""Reads strict YAML: every scalar is text, and every value keeps its line number."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ _LINE = re.compile(
 
 
 class _Level:
-    """One mapping or list that is being read: how far it is indented, where it stands, what it holds."""
+    """A mapping or list that is being read: its indent, its path and its content."""
 
     __slots__ = ("indent", "items", "path", "record")
 
@@ -43,7 +43,7 @@ class YamlProblem:
 class YamlText:
     """A YAML document: ``value`` of mappings, lists and text; ``lines`` from path to 1-based line.
 
-    ``doubts`` are parts that YAML allows and reads otherwise than the hand that wrote them may have meant.
+    ``doubts`` are valid parts that YAML may read differently from what their author meant.
     """
 
     value: Any
@@ -61,48 +61,47 @@ class YamlText:
 def read_yaml(text: str, known: Container[str] | None = None) -> YamlText:
     """Return the one document in ``text``; what breaks the rules is listed in ``problems``.
 
-    Duplicate keys, anchors and aliases, several documents, foreign tags and deep nesting are problems;
-    the empty plain scalar and ``~`` are the empty text. ``known`` are the keys that may stand in it, as far
-    as they are known: they help to tell what is wrong.
+    Duplicate keys, anchors, aliases, several documents, custom tags and deep nesting are problems. An empty
+    plain scalar and ``~`` read as "". ``known`` are the allowed keys; they help to diagnose mistakes.
     """
     if "\r" in text:
         text = text.replace("\r\n", "\n").replace("\r", "\n")
     plain = read_plain(text)
     if plain is not None:
         return YamlText(*plain, ())
-    # PyYAML is loaded only for what is not plain: loading it takes longer than reading a county's settings.
+    # Import PyYAML only when needed: that takes longer than reading a plain file.
     from generator.config.yaml_reader import read_any
 
     return read_any(text, known)
 
 
 def read_plain(text: str) -> tuple[dict[str, Any], Lines] | None:
-    """Return the mapping in ``text`` with the line of each value, or None when the library must read it.
+    """Return the mapping in ``text`` with the line of each value, or None if it needs PyYAML.
 
-    Read are mappings and lists in blocks, one key or item to a line, each value whole on its line, plain or
-    in quotes without escapes. What would be a problem is never read here.
+    This fast path reads block mappings and lists with one key or item per line, whose values are plain or
+    quoted without escapes. It returns None for any text that has a problem.
     """
-    # No tabs, no breaks but our own, nothing that YAML forbids; the library knows what to do about those.
+    # Leave tabs, unusual line breaks and forbidden characters to PyYAML.
     if not text.replace("\n", "").isprintable():
         return None
-    found = _LINE.findall(text)
-    if len(found) != text.count("\n") + 1:
+    matches = _LINE.findall(text)
+    if len(matches) != text.count("\n") + 1:
         return None
     root: dict[str, Any] = {}
     lines: Lines = {(): 1}
     level = _Level(0, (), root, None)
     levels = [level]
-    waiting: str | None = None  # the key of the line before, when its value is still to come
-    for number, (spaces, dash, key, written, alone) in enumerate(found, start=1):
+    open_key: str | None = None  # the key of the line before, when its value is still to come
+    for number, (spaces, dash, key, written, alone) in enumerate(matches, start=1):
         if not (key or dash or alone):
             continue
         indent = len(spaces)
         if dash:
-            if waiting is not None and indent >= level.indent:
+            if open_key is not None and indent >= level.indent:
                 assert level.record is not None
                 items: list[Any] = []
-                level.record[waiting] = items
-                level = _Level(indent, (*level.path, waiting), None, items)
+                level.record[open_key] = items
+                level = _Level(indent, (*level.path, open_key), None, items)
                 levels.append(level)
             else:
                 while level.indent > indent and len(levels) > 1:
@@ -112,7 +111,7 @@ def read_plain(text: str) -> tuple[dict[str, Any], Lines] | None:
                 return None
             path = (*level.path, len(level.items))
             lines[path] = number
-            waiting = None
+            open_key = None
             if not key:
                 if not alone:
                     return None
@@ -124,10 +123,10 @@ def read_plain(text: str) -> tuple[dict[str, Any], Lines] | None:
             levels.append(level)
         elif not key:
             return None
-        elif waiting is not None and indent > level.indent:
+        elif open_key is not None and indent > level.indent:
             assert level.record is not None
-            record = level.record[waiting] = {}
-            level = _Level(indent, (*level.path, waiting), record, None)
+            record = level.record[open_key] = {}
+            level = _Level(indent, (*level.path, open_key), record, None)
             levels.append(level)
         else:
             while (level.indent > indent or level.items is not None) and len(levels) > 1:
@@ -139,7 +138,7 @@ def read_plain(text: str) -> tuple[dict[str, Any], Lines] | None:
             return None
         lines[(*level.path, key)] = number
         level.record[key] = _value(written) if written else ""
-        waiting = None if written else key
+        open_key = None if written else key
     return (root, lines) if root else None
 
 

@@ -1,4 +1,4 @@
-"""Balance changes: what each series opened and closed with in one version, and which cells merely follow."""
+"""Computes a money table's opening and closing balances, and finds the cells that are derived."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ Series = tuple[str, ...]
 class BalanceChange:
     """By how much the opening and the closing balance of one series moved, in ``unit``.
 
-    ``series`` is what tells it from others, "" where there is one only or where it would name a person.
+    ``series`` is its label, or "" if there is only one series or the label would name a person.
     """
 
     series: str
@@ -30,8 +30,8 @@ class BalanceChange:
 class BalanceSummary:
     """One version of a money table: ``opening`` and ``closing`` per series, in order of appearance.
 
-    An opening that the file leaves to be reckoned is not there, and the closing then counts from nought.
-    ``following`` holds the (column, line) of the balances that the table itself explains.
+    If the file leaves an opening empty, it is absent here and the closing counts from zero. ``following``
+    holds the (column, line) of each balance that follows from other cells.
     """
 
     opening: Mapping[Series, Decimal]
@@ -46,9 +46,9 @@ class BalanceSummary:
 
 
 def summarise_balances(table: TextTable, names: Sequence[str], item: DisclosureItem) -> BalanceSummary | None:
-    """Return how the series of ``table`` stand, whose columns are called ``names``.
+    """Return the balances of each series in ``table``, whose columns are called ``names``.
 
-    None for an item that states no balance, or a version that lacks a column of it or its totals.
+    Returns None if the item has no balance check, or this version lacks a needed column or its totals.
     """
     if "running_balance" in item.laws:
         return _ledger(table, names, item)
@@ -59,22 +59,22 @@ def summarise_balances(table: TextTable, names: Sequence[str], item: DisclosureI
 
 
 def effects_of(old: BalanceSummary, new: BalanceSummary) -> tuple[BalanceChange, ...]:
-    """Return what moved, series by series; a series whose balances stayed has no effect."""
+    """Return the change of each series whose opening or closing balance differs."""
     effects = []
     for series in dict.fromkeys((*old.closing, *new.closing)):
         opening = new.opening.get(series, ZERO) - old.opening.get(series, ZERO)
         closing = new.closing.get(series, ZERO) - old.closing.get(series, ZERO)
         if any(series in version.closing and series not in version.opening for version in (old, new)):
-            # Where one version does not say what it opened with, only what came and went can be compared.
+            # If a version states no opening, only the net flows can be compared.
             opening, closing = ZERO, closing - opening
         if opening or closing:
-            told = [part for part, is_shown in zip(series, new.shown, strict=True) if is_shown]
-            effects.append(BalanceChange(" ".join(told), new.unit, opening, closing))
+            label = [part for part, is_shown in zip(series, new.shown, strict=True) if is_shown]
+            effects.append(BalanceChange(" ".join(label), new.unit, opening, closing))
     return tuple(effects)
 
 
 def _ledger(table: TextTable, names: Sequence[str], item: DisclosureItem) -> BalanceSummary | None:
-    by = _by(item, "running_balance")
+    by = _series_columns(item, "running_balance")
     roles = [item.schema.name_of(role) for role in ("income", "expense", "balance")]
     places = _places(names, (*by, *roles))
     if places is None:
@@ -95,11 +95,11 @@ def _ledger(table: TextTable, names: Sequence[str], item: DisclosureItem) -> Bal
         if row[balance] and series not in opening:
             opening[series] = stated - flows[series]
         last[series] = stated
-    return _standing(item, by, column, opening, last, following)
+    return _balance_summary(item, by, column, opening, last, following)
 
 
 def _statement(table: TextTable, names: Sequence[str], item: DisclosureItem) -> BalanceSummary | None:
-    by = _by(item, "period_balance")
+    by = _series_columns(item, "period_balance")
     roles = [item.schema.name_of(role) for role in ("opening", "income", "expense", "closing")]
     places = _places(names, (*by, *roles))
     if places is None:
@@ -109,20 +109,20 @@ def _statement(table: TextTable, names: Sequence[str], item: DisclosureItem) -> 
     following = set()
     for row, line in zip(table.rows(), table.lines, strict=True):
         series = tuple(row[place] for place in places[: len(by)])
-        first, came, went, left = (cell_number(row[place]) for place in places[len(by) :])
+        start, income, expense, end = (cell_number(row[place]) for place in places[len(by) :])
         if row[places[len(by)]]:
-            opening[series] = opening.get(series, ZERO) + first
-        left = left if row[places[-1]] else first + came - went
-        closing[series] = closing.get(series, ZERO) + left
+            opening[series] = opening.get(series, ZERO) + start
+        end = end if row[places[-1]] else start + income - expense
+        closing[series] = closing.get(series, ZERO) + end
         following.add((str(roles[0]), line))
-        if first + came - went == left:
+        if start + income - expense == end:
             following.add((str(roles[3]), line))
-    return _standing(item, by, str(roles[3]), opening, closing, following)
+    return _balance_summary(item, by, str(roles[3]), opening, closing, following)
 
 
 def _summary(table: TextTable, names: Sequence[str], item: DisclosureItem) -> BalanceSummary | None:
     options = item.laws["period_balance"]
-    by = _by(item, "period_balance")
+    by = _series_columns(item, "period_balance")
     places = _places(names, (*by, options["kind"], options["label"], options["amount"]))
     if places is None:
         return None
@@ -131,13 +131,13 @@ def _summary(table: TextTable, names: Sequence[str], item: DisclosureItem) -> Ba
         kind, label, amount = (row[place] for place in places[len(by) :])
         if label == options["total"] and kind in sums:
             if not amount:
-                return None  # left to be reckoned
+                return None  # the total is left to be derived
             sums[kind][tuple(row[place] for place in places[: len(by)])] = cell_number(amount)
     opening, closing = sums[options["opening"]], sums[options["closing"]]
-    return _standing(item, by, options["amount"], opening, closing, set())
+    return _balance_summary(item, by, options["amount"], opening, closing, set())
 
 
-def _standing(
+def _balance_summary(
     item: DisclosureItem,
     by: Series,
     column: str,
@@ -150,13 +150,13 @@ def _standing(
     return BalanceSummary(opening, closing, frozenset(following), unit, shown)
 
 
-def _by(item: DisclosureItem, law: str) -> Series:
-    options: Mapping[str, Any] = item.laws[law]
+def _series_columns(item: DisclosureItem, check: str) -> Series:
+    options: Mapping[str, Any] = item.laws[check]
     return tuple(options.get("by", ()))
 
 
 def _places(names: Sequence[str], wanted: Sequence[str | None]) -> list[int] | None:
-    """Return where the columns stand; None when one is missing."""
-    known = {name: place for place, name in enumerate(names)}
-    places = [known[name] for name in wanted if name in known]
+    """Return the positions of the ``wanted`` columns, or None if one is missing."""
+    positions = {name: place for place, name in enumerate(names)}
+    places = [positions[name] for name in wanted if name in positions]
     return places if len(places) == len(wanted) else None

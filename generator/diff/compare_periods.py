@@ -1,4 +1,4 @@
-"""Compare periods: two periods of an item within one state, row by row, or sum by sum in a ledger."""
+"""Compares two periods of an item within one snapshot: row by row, or by sums for a ledger."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from decimal import Decimal
 
 from generator.config.county_config import CountyConfig
 from generator.diff.balance_changes import BalanceChange, effects_of, summarise_balances
-from generator.diff.compare_snapshots import FileDiff, SnapshotDiff, redacted
+from generator.diff.compare_snapshots import FileDiff, SnapshotDiff, is_within, redacted
 from generator.diff.file_diff import FileChanges, TableChange, tables_by_part
 from generator.diff.manual_changes import entered_of
 from generator.diff.snapshots import Snapshot
@@ -30,8 +30,8 @@ def compare_periods(
 ) -> SnapshotDiff:
     """Return how the second of ``periods`` differs from the first, for each item that has both.
 
-    A ledger's rows are other events in every period: its sums are compared, by what they were for. The
-    rows of other tables are matched by what they are about. ``below`` are the folders or files looked at.
+    A ledger has different entries in every period, so its sums by entity and category are compared. Rows of
+    other tables are matched by their subject. ``below`` restricts the folders or files.
     """
     files, looked_at = [], 0
     for path in sorted(state.marks):
@@ -39,7 +39,7 @@ def compare_periods(
         if subject.item is None or subject.item.is_document:
             continue
         period, slug = read_stem(subject.stem)
-        if period.text != periods[0] or (below and not any(_is_about(path, b) for b in below)):
+        if period.text != periods[0] or (below and not is_within(path, below)):
             continue
         stem = f"{periods[1]}--{slug}" if slug else periods[1]
         folder, _slash, name = path.rpartition("/")
@@ -53,11 +53,6 @@ def compare_periods(
             title = f"{names.get(subject.village, '')} {subject.title} → {other.title}".strip()
             files.append(FileDiff(other, title, "changed", redacted(changes)))
     return SnapshotDiff(periods[0], periods[1], tuple(files), looked_at=looked_at)
-
-
-def _is_about(path: str, place: str) -> bool:
-    """Return whether a path is asked for by a folder or by the item's or the file's own name."""
-    return path == place or path.startswith(f"{place}/")
 
 
 def _changes(
@@ -81,7 +76,7 @@ def _changes(
         earlier, now, schemas = _sums(earlier, schema), _sums(now, schema), [schema]
     elif key := _lasting_key(item):
         schemas.insert(0, TableSchema(item.schema.fields, key))
-        # What numbers the rows says nothing once they are matched by what they are about.
+        # Row numbers are irrelevant once rows are matched by their subject.
         numbers = [name for name in item.schema.primary_key if name not in key]
         earlier, now = _without(earlier, numbers), _without(now, numbers)
     for schema in schemas:
@@ -95,16 +90,16 @@ def _changes(
 
 
 def _lasting_key(item: DisclosureItem) -> tuple[str, ...]:
-    """Return by which columns rows of two periods are about the same thing, where totals name them."""
-    law = item.laws.get("total", {})
-    return (*law.get("by", ()), str(law["label"])) if "label" in law else ()
+    """Return the columns that identify a row across periods, taken from the item's "total" check."""
+    check = item.laws.get("total", {})
+    return (*check.get("by", ()), str(check["label"])) if "label" in check else ()
 
 
 def _without(table: TextTable, names: Sequence[str]) -> TextTable:
     """Return a table without some of its columns."""
-    kept = [place for place, name in enumerate(table.columns) if name not in names]
-    rows = [tuple(row[place] for place in kept) for row in table.rows()]
-    return TextTable(tuple(table.columns[place] for place in kept), rows, table.lines)
+    remaining = [place for place, name in enumerate(table.columns) if name not in names]
+    rows = [tuple(row[place] for place in remaining) for row in table.rows()]
+    return TextTable(tuple(table.columns[place] for place in remaining), rows, table.lines)
 
 
 def _effects(before: TextTable, after: TextTable, item: DisclosureItem) -> tuple[BalanceChange, ...]:
@@ -116,25 +111,27 @@ def _effects(before: TextTable, after: TextTable, item: DisclosureItem) -> tuple
 
 
 def _sum_schema(schema: TableSchema) -> TableSchema:
-    """Return the columns of a ledger's sums: what they were for, and what came and went."""
-    kept = [field for field in schema.fields if field.role in _SUMMED_BY and not field.privacy]
+    """Return the schema of a ledger's sums: entity, category, income and expense."""
+    key_fields = [field for field in schema.fields if field.role in _SUMMED_BY and not field.privacy]
     money = [field for field in schema.fields if field.role in ("income", "expense")]
-    return TableSchema((*kept, *money), tuple(field.name for field in kept))
+    return TableSchema((*key_fields, *money), tuple(field.name for field in key_fields))
 
 
 def _sums(table: TextTable, schema: TableSchema) -> TextTable:
-    """Return a ledger's sums by what they were for; what came to nothing has no row."""
+    """Return a ledger's sums by entity and category, without rows that are all zero."""
     places = {name: place for place, name in enumerate(table.columns)}
     money = [field.name for field in schema.fields if field.name not in schema.primary_key]
     sums: dict[tuple[str, ...], list[Decimal]] = {}
     for row in table.rows():
         key = tuple(row[places[name]] if name in places else "" for name in schema.primary_key)
-        found = sums.setdefault(key, [ZERO] * len(money))
+        totals = sums.setdefault(key, [ZERO] * len(money))
         for index, name in enumerate(money):
             if name in places:
-                found[index] += cell_number(row[places[name]])
+                totals[index] += cell_number(row[places[name]])
     rows: list[Row] = [
-        (*key, *(str(value) if value else "" for value in found)) for key, found in sums.items() if any(found)
+        (*key, *(str(value) if value else "" for value in totals))
+        for key, totals in sums.items()
+        if any(totals)
     ]
-    # Sums stand on no line.
+    # Sums have no line number.
     return TextTable(tuple(field.name for field in schema.fields), rows, [0] * len(rows))

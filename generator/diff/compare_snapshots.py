@@ -1,4 +1,4 @@
-"""Compare snapshots: two states of a county's records, file by file, and what it comes to."""
+"""Compares two snapshots of a county's records file by file, and summarises the result."""
 
 from __future__ import annotations
 
@@ -27,10 +27,10 @@ _LARGEST = 5
 
 @dataclass(frozen=True, slots=True)
 class FileDiff:
-    """One file in two states; ``former`` is its old path where it was renamed.
+    """The diff of one file; ``former`` is its old path if it was renamed.
 
-    ``kind`` is added, removed or changed. ``followed_by`` counts the later periods whose opening moved by
-    what this one's closing did, and in which nothing else was changed.
+    ``kind`` is added, removed or changed. ``followed_by`` counts the later periods whose only change is to
+    carry this one's new closing balance.
     """
 
     subject: RecordPath
@@ -42,7 +42,7 @@ class FileDiff:
 
     @property
     def moves(self) -> Iterator[AmountChange]:
-        """Yield what moved in each column of money."""
+        """Yield the change of each money column."""
         for table in self.changes.tables:
             yield from table.entered.moves
 
@@ -59,10 +59,10 @@ class LargestChange:
 
 @dataclass(frozen=True, slots=True)
 class SnapshotDiff:
-    """What differs between two states, in order of path.
+    """The files that differ between two snapshots, sorted by path.
 
-    ``alike`` counts the files whose bytes differ and whose records do not. ``refused`` those that could not
-    be compared. ``is_shallow`` tells that the history was cut off.
+    ``alike`` counts files with different bytes but the same records. ``is_shallow`` is true
+    in a shallow clone.
     """
 
     before: str
@@ -90,7 +90,7 @@ class SnapshotDiff:
 
     @property
     def money(self) -> dict[tuple[str, str], tuple[Decimal, Decimal]]:
-        """Return by column and unit what moved on balance, and what moved both ways."""
+        """Return the net and the gross change, by column and unit."""
         sums: dict[tuple[str, str], tuple[Decimal, Decimal]] = {}
         for file in self.files:
             for move in file.moves:
@@ -101,7 +101,7 @@ class SnapshotDiff:
     @property
     def largest(self) -> list[LargestChange]:
         """Return the rows that moved most money in all files, at most five, the largest first."""
-        found = []
+        changes = []
         for file in self.files:
             for table in file.changes.tables:
                 for index, row in enumerate(largest_of(table.entered, table.difference, table.schema)):
@@ -109,8 +109,8 @@ class SnapshotDiff:
                     if not weight or index >= _LARGEST:
                         break
                     place = row if isinstance(row, RowAt) else row.after
-                    found.append(LargestChange(file, table, place, weight))
-        return sorted(found, key=lambda one: -one.weight)[:_LARGEST]
+                    changes.append(LargestChange(file, table, place, weight))
+        return sorted(changes, key=lambda change: -change.weight)[:_LARGEST]
 
 
 def compare_states(
@@ -122,17 +122,17 @@ def compare_states(
     below: tuple[str, ...] = (),
     renamed: Mapping[str, str] | None = None,
 ) -> SnapshotDiff:
-    """Return what differs between two states in the files ``below`` (all where none is named).
+    """Return the diff of two snapshots, restricted to the paths ``below`` if any are given.
 
-    ``names`` are those of the villages by folder; ``renamed`` leads from a file's new path to its old one.
+    ``names`` maps folders to village names, and ``renamed`` new paths to old ones.
     """
     moved = dict(renamed or {})
-    gone = set(moved.values())
-    paths = sorted({*after.marks, *(path for path in before.marks if path not in gone)})
+    old_paths = set(moved.values())
+    paths = sorted({*after.marks, *(path for path in before.marks if path not in old_paths)})
     files, alike, looked_at = [], 0, 0
     for path in paths:
         former = moved.get(path, path)
-        if below and not (_is_below(path, below) or _is_below(former, below)):
+        if below and not (is_within(path, below) or is_within(former, below)):
             continue
         looked_at += 1
         if before.marks.get(former) == after.marks.get(path) and former == path:
@@ -143,15 +143,16 @@ def compare_states(
             continue
         is_lost = (old is None and former in before.marks) or (new is None and path in after.marks)
         subject = parse_record_path(path, config)
-        found = _compared(old, new, former, subject, names, MISSING if is_lost else None)
-        if found is None:
+        file_diff = _compared(old, new, former, subject, names, MISSING if is_lost else None)
+        if file_diff is None:
             alike += 1
         else:
-            files.append(found)
+            files.append(file_diff)
     return SnapshotDiff(before.title, after.title, tuple(_with_followers(files)), alike, looked_at=looked_at)
 
 
-def _is_below(path: str, folders: tuple[str, ...]) -> bool:
+def is_within(path: str, folders: tuple[str, ...]) -> bool:
+    """Return whether ``path`` is one of ``folders`` or lies below one."""
     return any(path == folder or path.startswith(f"{folder}/") for folder in folders)
 
 
@@ -163,7 +164,7 @@ def _compared(
     names: Mapping[str, str],
     lost: FileChanges | None,
 ) -> FileDiff | None:
-    """Return how a file differs; None where only its bytes do. ``lost`` says that bytes are missing."""
+    """Return a file's diff, or None if only its bytes differ; ``lost`` stands in for missing content."""
     kind = (
         "changed" if lost is not None else "added" if old is None else "removed" if new is None else "changed"
     )
@@ -176,29 +177,29 @@ def _compared(
 
 
 def redacted(changes: FileChanges) -> FileChanges:
-    """Return what became of a file without what seems personal, which no report repeats."""
+    """Return a file's changes with apparent personal data redacted, as every report requires."""
     tables = []
     for table in changes.tables:
         difference = redact_difference(table.difference)
         entered = redact_manual_changes(table.entered, difference.columns.names)
-        # Of the whole table a report needs no more than the cells of a new column.
+        # Reports read the whole table only when a column was added.
         after = redact_table(table.after) if difference.columns.added else table.after
         tables.append(replace(table, difference=difference, entered=entered, after=after))
     return replace(changes, tables=tuple(tables))
 
 
 def _with_followers(files: Iterable[FileDiff]) -> Iterator[FileDiff]:
-    """Yield the files, each with how many later periods did nothing but follow from it."""
-    found = list(files)
+    """Yield the files with ``followed_by`` filled in."""
+    diffs = list(files)
     groups: dict[tuple[str, str, str], list[FileDiff]] = {}
-    for file in found:
+    for file in diffs:
         groups.setdefault(_series_of(file), []).append(file)
     counts: dict[str, int] = {}
     for group in groups.values():
         group.sort(key=lambda file: file.subject.stem)
         followers = count_followers([file.changes for file in group])
         counts |= {file.subject.path: count for file, count in zip(group, followers, strict=True)}
-    for file in found:
+    for file in diffs:
         yield replace(file, followed_by=counts[file.subject.path])
 
 

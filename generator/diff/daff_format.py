@@ -1,4 +1,4 @@
-"""Daff format: a difference as a table of its own, which daff and its like read and apply."""
+"""Writes a diff in the tabular "highlighter" format that daff reads and applies."""
 
 from __future__ import annotations
 
@@ -13,9 +13,9 @@ HEADER, ADDED, REMOVED, FILLED, SKIPPED, SCHEMA = "@@", "+++", "---", "+", "..."
 
 
 def highlight(difference: TableDiff, after: TextTable) -> str:
-    """Return ``difference`` as CSV; rows that stayed as they were are left out, and "..." says where.
+    """Return ``difference`` as CSV, with "..." in place of unchanged rows.
 
-    ``after`` is the later version: a new column is told row by row.
+    ``after`` is the later version, which supplies the cells of added columns.
     """
     buffer = io.StringIO(newline="")
     writer = csv.writer(buffer, lineterminator="\n")
@@ -45,28 +45,28 @@ def _tag(name: str, difference: TableDiff) -> str:
         return ADDED
     if name in columns.removed:
         return REMOVED
-    renamed = {_now(pair, difference): pair[0] for pair in columns.renamed}
+    renamed = {_current_name(pair, difference): pair[0] for pair in columns.renamed}
     return f"({renamed[name]})" if name in renamed else ""
 
 
-def _now(pair: tuple[str, str], difference: TableDiff) -> str:
-    """Return under which of ``columns.names`` a renamed column stands."""
+def _current_name(pair: tuple[str, str], difference: TableDiff) -> str:
+    """Return the name that a renamed column has in ``columns.names``."""
     names = difference.columns.names
     return next(name for name in names if name in pair) if set(pair) & set(names) else pair[1]
 
 
 def _rows(difference: TableDiff, after: TextTable) -> Iterator[tuple[int, Row]]:
-    """Yield the rows to be told, each behind the line of the later version after which it belongs."""
-    told: list[tuple[int, int, Row]] = []
-    for gone in difference.removed:
-        told.append((gone.line, 0, (REMOVED, *gone.cells)))
+    """Yield the output rows in order, each with the line of the later version at which it belongs."""
+    rows: list[tuple[int, int, Row]] = []
+    for removed in difference.removed:
+        rows.append((removed.line, 0, (REMOVED, *removed.cells)))
     for row in difference.changed:
-        told.append((row.after.line, 1, _changed(row, difference.columns.names)))
+        rows.append((row.after.line, 1, _changed(row, difference.columns.names)))
     for new in difference.added:
-        told.append((new.line, 1, (ADDED, *new.cells)))
-    told.extend(_filled(difference, after))
-    told.sort(key=lambda entry: entry[:2])
-    for line, _order, marked in told:
+        rows.append((new.line, 1, (ADDED, *new.cells)))
+    rows.extend(_filled(difference, after))
+    rows.sort(key=lambda entry: entry[:2])
+    for line, _order, marked in rows:
         yield line, marked
 
 
@@ -84,12 +84,12 @@ def _changed(row: RowChange, names: Sequence[str]) -> Row:
 
 
 def _filled(difference: TableDiff, after: TextTable) -> Iterator[tuple[int, int, Row]]:
-    """Yield the rows whose only news are cells of a new column."""
+    """Yield the rows whose only change is the cells of an added column."""
     columns = difference.columns
     if not columns.added:
         return
-    told = {row.line for row in difference.added} | {row.after.line for row in difference.changed}
+    written = {row.line for row in difference.added} | {row.after.line for row in difference.changed}
     places = columns.positions[1]
     for cells, line in zip(after.rows(), after.lines, strict=True):
-        if line not in told:
+        if line not in written:
             yield line, 1, (FILLED, *(cells[place] if place is not None else "" for place in places))

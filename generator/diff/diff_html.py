@@ -1,4 +1,4 @@
-"""Diff HTML: for a browser and for paper, with nothing to load and no script."""
+"""Renders a diff as one self-contained HTML page without scripts, for screen and print."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ from xml.etree.ElementTree import Element, SubElement
 
 from generator.diff.compare_snapshots import FileDiff, SnapshotDiff
 from generator.diff.diff_phrases import column_lines, refusal_text, row_label
-from generator.diff.diff_text import summary_lines, table_summary
+from generator.diff.diff_text import file_status, summary_lines, table_summary
 from generator.diff.file_diff import TableChange
 from generator.diff.table_diff import RowAt, RowChange
 from generator.messages import _
@@ -51,9 +51,7 @@ def html_comparison(comparison: SnapshotDiff) -> str:
 
 def _file(body: Element, file: FileDiff) -> None:
     say(body, file.title, "h2")
-    words = {"added": _("新文件"), "removed": _("已删去的文件"), "changed": ""}[file.kind]
-    former = _("原来是 {former}").format(former=file.former) if file.former else ""
-    say(SubElement(body, "p"), " · ".join(filter(None, (file.subject.path, words, former))), "small")
+    say(SubElement(body, "p"), " · ".join(filter(None, (file.subject.path, file_status(file)))), "small")
     if file.changes.refusal is not None:
         reason = refusal_text(file.changes.refusal, file.changes.unread)
         say(body, _("没有比较：{reason}").format(reason=reason)).set("class", "held")
@@ -67,27 +65,27 @@ def _file(body: Element, file: FileDiff) -> None:
 
 
 def _rows(parent: Element, table: TableChange) -> None:
-    """Write the rows that were entered under all columns in which any of them says something."""
+    """Add a table of the manually changed rows, leaving out columns that are empty in all of them."""
     entered, names = table.entered, table.difference.columns.names
     rows: list[tuple[int, int, RowAt | RowChange]] = [(row.line, 0, row) for row in entered.removed]
     rows += [(change.after.line, 1, change) for change in entered.changed]
     rows += [(row.line, 2, row) for row in entered.added]
     rows.sort(key=lambda entry: entry[:2])
-    told = [place for place in range(len(names)) if any(_says(row, place, names) for _l, _o, row in rows)]
+    used = [place for place in range(len(names)) if any(_has_text(row, place, names) for _l, _o, row in rows)]
     grid = SubElement(parent, "table")
     line = SubElement(SubElement(grid, "thead"), "tr")
-    for title in (_("哪一行"), *(names[place] for place in told)):
+    for title in (_("哪一行"), *(names[place] for place in used)):
         say(line, title, "th").set("scope", "col")
     body = SubElement(grid, "tbody")
     for _line, order, row in rows:
-        own = SubElement(body, "tr", {"class": ("gone", "changed", "new")[order]})
+        table_row = SubElement(body, "tr", {"class": ("gone", "changed", "new")[order]})
         place_of = row.after if isinstance(row, RowChange) else row
-        say(own, row_label(place_of, table.difference, table.schema), "td")
-        for place in told:
-            _cell(SubElement(own, "td"), row, place, names)
+        say(table_row, row_label(place_of, table.difference, table.schema), "td")
+        for place in used:
+            _cell(SubElement(table_row, "td"), row, place, names)
 
 
-def _says(row: RowAt | RowChange, place: int, names: tuple[str, ...]) -> bool:
+def _has_text(row: RowAt | RowChange, place: int, names: tuple[str, ...]) -> bool:
     if isinstance(row, RowAt):
         return bool(row.cells[place])
     return bool(row.after.cells[place]) or any(cell.column == names[place] for cell in row.cells)

@@ -1,4 +1,4 @@
-"""Diff JSON: everything that differs as plain values, for programs and for the other reports."""
+"""Converts a diff to plain values for JSON."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from generator.diff.table_diff import RowAt
 
 
 def diff_as_dict(comparison: SnapshotDiff) -> dict[str, Any]:
-    """Return a comparison as JSON can hold it; amounts are text, so that none becomes a float."""
+    """Return a diff as JSON values; amounts are strings, so that none becomes a float."""
     added, removed, changed = comparison.rows
     return {
         "before": comparison.before,
@@ -28,7 +28,7 @@ def diff_as_dict(comparison: SnapshotDiff) -> dict[str, Any]:
                 {"column": column, "unit": unit, "net": str(net), "moved": str(moved)}
                 for (column, unit), (net, moved) in comparison.money.items()
             ],
-            "largest": [_largest(one) for one in comparison.largest],
+            "largest": [_largest(change) for change in comparison.largest],
             "is_shallow": comparison.is_shallow,
         },
     }
@@ -89,11 +89,11 @@ def _row(row: RowAt, table: TableChange) -> dict[str, Any]:
     }
 
 
-def _largest(one: LargestChange) -> dict[str, Any]:
-    table = one.table
+def _largest(change: LargestChange) -> dict[str, Any]:
+    table = change.table
     return {
-        "path": one.compared.subject.path,
-        "title": one.compared.title,
-        "row": row_label(one.row, table.difference, table.schema),
-        "amount": str(one.weight),
+        "path": change.compared.subject.path,
+        "title": change.compared.title,
+        "row": row_label(change.row, table.difference, table.schema),
+        "amount": str(change.weight),
     }

@@ -1,4 +1,4 @@
-"""The comment for a merge request: what a proposed change does to the records, file by file."""
+"""Renders a diff as a Markdown comment for a merge request."""
 
 from __future__ import annotations
 
@@ -6,39 +6,37 @@ from collections.abc import Iterator
 
 from generator.diff.compare_snapshots import FileDiff, SnapshotDiff
 from generator.diff.diff_phrases import column_lines, filled_cells, refusal_text, row_label
-from generator.diff.diff_text import summary_lines, table_summary
+from generator.diff.diff_text import file_status, summary_lines, table_summary
 from generator.diff.file_diff import TableChange
 from generator.messages import _
 from generator.reports.report_formats import quoted
 
-# By this line a bot finds its own comment again.
+# A bot finds its earlier comment by this line.
 MARKER = "<!-- cunwu-diff -->"
-# Code hosts cut comments at 65,536 letters.
-_MOST = 60_000
+# Code hosts limit comments to 65,536 characters.
+_LENGTH_LIMIT = 60_000
 
 
 def markdown_comparison(comparison: SnapshotDiff) -> str:
-    """Return a comparison as Markdown; what a code host would cut off is counted instead."""
+    """Return a diff as Markdown; files beyond the length limit are only counted."""
     lines = [MARKER, f"## {quoted(_('记录的变动'))}", ""]
     lines += [f"{quoted(line)}  " for line in summary_lines(comparison)]
     length = sum(len(line) + 1 for line in lines)
     for shown, file in enumerate(comparison.files):
-        told = ["", *_file(file)]
-        length += sum(len(line) + 1 for line in told)
-        if length > _MOST:
+        section = ["", *_file(file)]
+        length += sum(len(line) + 1 for line in section)
+        if length > _LENGTH_LIMIT:
             rest = len(comparison.files) - shown
             lines += ["", _("还有 {count} 个文件没有列出，请运行 cunwu diff 查看").format(count=rest)]
             break
-        lines += told
+        lines += section
     return "\n".join(lines).rstrip() + "\n"
 
 
 def _file(file: FileDiff) -> Iterator[str]:
     yield f"### {quoted(file.title)}"
     yield ""
-    words = {"added": _("新文件"), "removed": _("已删去的文件"), "changed": ""}[file.kind]
-    former = _("原来是 {former}").format(former=file.former) if file.former else ""
-    yield " ".join(filter(None, (f"{quoted(file.subject.path)}", quoted(words or former))))
+    yield " ".join(filter(None, (quoted(file.subject.path), quoted(file_status(file)))))
     if file.changes.refusal is not None:
         yield ""
         reason = refusal_text(file.changes.refusal, file.changes.unread)
@@ -69,8 +67,8 @@ def _rows(table: TableChange) -> Iterator[str]:
     for change in entered.changed:
         label = row_label(change.after, difference, table.schema)
         for cell in change.cells:
-            told = (label, cell.column, cell.before, cell.after)
-            yield f"| {' | '.join(map(quoted, told))} |"
+            cells = (label, cell.column, cell.before, cell.after)
+            yield f"| {' | '.join(map(quoted, cells))} |"
     for row in entered.added:
         label = row_label(row, difference, table.schema)
         yield f"| ➕ {quoted(label)} | {quoted(_('整行'))} | | {quoted(filled_cells(row, difference))} |"

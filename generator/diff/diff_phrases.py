@@ -1,4 +1,4 @@
-"""Diff phrases: rows, cells and sums as one line each, for a screen, a page or a comment."""
+"""One-line descriptions of changed rows, cells and sums, shared by all diff formats."""
 
 from __future__ import annotations
 
@@ -17,13 +17,13 @@ _MONEY = "元"
 
 
 def signed(value: Decimal, unit: str) -> str:
-    """Return by how much something moved, with its sign and unit: +72.00 元."""
+    """Return a change with its sign and unit: +72.00 元."""
     number = f"{value:+,.2f}" if unit == _MONEY else f"{value:+,f}"
     return f"{number} {translate_term(unit)}".strip()
 
 
 def row_label(row: RowAt, difference: TableDiff, schema: TableSchema) -> str:
-    """Return how a reader finds a row: its line, its key, and what it is about."""
+    """Return a row's label: its line, its key and its lead text."""
     parts = [_("第 {line} 行").format(line=row.line)] if row.line else []
     parts += [
         f"{translate_term(name)} {cell}"
@@ -37,7 +37,7 @@ def row_label(row: RowAt, difference: TableDiff, schema: TableSchema) -> str:
 
 
 def cell_text(cell: CellChange) -> str:
-    """Return one cell as old → new; an empty cell is said to be one."""
+    """Return one cell as old → new, with a placeholder for an empty value."""
     nothing = _("（空）")
     return _("{column} {before} → {after}").format(
         column=translate_term(cell.column), before=cell.before or nothing, after=cell.after or nothing
@@ -45,14 +45,14 @@ def cell_text(cell: CellChange) -> str:
 
 
 def filled_cells(row: RowAt, difference: TableDiff) -> str:
-    """Return what a whole row says, its key and its empty cells left out."""
+    """Return a row's cells as text, without its key and its empty cells."""
     cells = zip(difference.columns.names, row.cells, strict=True)
-    told = [f"{translate_term(name)} {cell}" for name, cell in cells if cell and name not in difference.key]
-    return _("，").join(told)
+    parts = [f"{translate_term(name)} {cell}" for name, cell in cells if cell and name not in difference.key]
+    return _("，").join(parts)
 
 
 def column_lines(columns: ColumnMatch) -> Iterator[str]:
-    """Yield one line for each column that came, went or was renamed."""
+    """Yield one line for each added, removed or renamed column."""
     for name in columns.added:
         yield _("多了一列「{column}」").format(column=name)
     for name in columns.removed:
@@ -74,7 +74,7 @@ def counts_text(added: int, removed: int, changed: int) -> str:
 
 
 def moves_text(moves: Iterable[AmountChange]) -> str:
-    """Return what moved in each column of money; both ways where that differs from the balance of it."""
+    """Return the net change of each money column, and the gross change if that differs."""
     parts = []
     for move in moves:
         part = f"{translate_term(move.column)} {signed(move.net, move.unit)}"

@@ -1,4 +1,4 @@
-"""Diff text: file by file and row by row, as a person reads them on a screen."""
+"""Renders a diff as plain text for the terminal."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ from generator.messages import _
 
 
 def comparison_lines(comparison: SnapshotDiff) -> Iterator[str]:
-    """Yield a comparison: each file that differs, its rows below it, and what it all comes to."""
+    """Yield each changed file with its rows, then the summary."""
     for file in comparison.files:
         yield file_heading(file)
         for line in file_lines(file):
@@ -30,16 +30,20 @@ def comparison_lines(comparison: SnapshotDiff) -> Iterator[str]:
 
 
 def file_heading(file: FileDiff) -> str:
-    """Return how a file is announced: its path, what it is, and whether it came, went or was renamed."""
-    words = {"added": _("新文件"), "removed": _("已删去的文件"), "changed": ""}[file.kind]
-    if file.former:
-        words = _("原来是 {former}").format(former=file.former)
+    """Return a file's heading: its path, its title and its status."""
+    status = file_status(file)
     title = file.title if file.title != file.subject.path else ""
-    return " ".join(part for part in (file.subject.path, title, f"（{words}）" if words else "") if part)
+    return " ".join(part for part in (file.subject.path, title, f"（{status}）" if status else "") if part)
+
+
+def file_status(file: FileDiff) -> str:
+    """Return the note that a file was added, removed or renamed; "" if it only changed."""
+    notes = {"added": _("新文件"), "removed": _("已删去的文件"), "changed": ""}
+    return _("原来是 {former}").format(former=file.former) if file.former else notes[file.kind]
 
 
 def file_lines(file: FileDiff) -> Iterator[str]:
-    """Yield what became of one file."""
+    """Yield the lines that describe one file's changes."""
     if file.changes.refusal is not None:
         yield _("没有比较：{reason}").format(reason=refusal_text(file.changes.refusal, file.changes.unread))
     for table in file.changes.tables:
@@ -51,7 +55,7 @@ def file_lines(file: FileDiff) -> Iterator[str]:
 
 
 def table_summary(table: TableChange, followed_by: int) -> Iterator[str]:
-    """Yield what one table's changes come to: rows, money, balances, and what merely followed."""
+    """Yield the summary of one table's changes: rows, money, balances and derived cells."""
     entered = table.entered
     counts = counts_text(len(entered.added), len(entered.removed), len(entered.changed))
     parts = [part for part in (counts, moves_text(entered.moves)) if part]
@@ -66,28 +70,28 @@ def table_summary(table: TableChange, followed_by: int) -> Iterator[str]:
 
 
 def diff_row_lines(table: TableChange) -> Iterator[str]:
-    """Yield every row and cell that was entered, the rows in order of line."""
+    """Yield every manually changed row, in order of line."""
     difference, entered = table.difference, table.entered
     yield from column_lines(difference.columns)
-    told: list[tuple[int, int, str]] = []
+    lines: list[tuple[int, int, str]] = []
     for row in entered.removed:
         label = row_label(row, difference, table.schema)
         whole = filled_cells(row, difference)
-        told.append((row.line, 0, _("－ {label}：{cells}").format(label=label, cells=whole)))
+        lines.append((row.line, 0, _("－ {label}：{cells}").format(label=label, cells=whole)))
     for change in entered.changed:
         label = row_label(change.after, difference, table.schema)
         cells = _("；").join(cell_text(cell) for cell in change.cells)
-        told.append((change.after.line, 1, _("改 {label}：{cells}").format(label=label, cells=cells)))
+        lines.append((change.after.line, 1, _("改 {label}：{cells}").format(label=label, cells=cells)))
     for row in entered.added:
         label = row_label(row, difference, table.schema)
         whole = filled_cells(row, difference)
-        told.append((row.line, 2, _("＋ {label}：{cells}").format(label=label, cells=whole)))
-    for _line, _order, text in sorted(told, key=lambda entry: entry[:2]):
+        lines.append((row.line, 2, _("＋ {label}：{cells}").format(label=label, cells=whole)))
+    for _line, _order, text in sorted(lines, key=lambda entry: entry[:2]):
         yield text
 
 
 def summary_lines(comparison: SnapshotDiff) -> Iterator[str]:
-    """Yield what all files come to: how many, how much money, where the most of it."""
+    """Yield the summary of all files: counts, amounts and the largest changes."""
     names = {"before": comparison.before, "after": comparison.after}
     if not comparison.files:
         yield _("{before} 和 {after} 之间，记录没有不同").format(**names)
@@ -103,8 +107,8 @@ def summary_lines(comparison: SnapshotDiff) -> Iterator[str]:
         yield _("数额变动：{moves}").format(moves=moves_text(moves))
     if len(comparison.largest) > 1:
         yield _("变动最大的几处：")
-        for one in comparison.largest:
-            yield f"  {largest_text(one)}"
+        for change in comparison.largest:
+            yield f"  {largest_text(change)}"
     if comparison.alike:
         yield _("另有 {count} 个文件只是写法不同（编码、换行、引号、行列顺序），记录一样").format(
             count=comparison.alike

@@ -1,4 +1,4 @@
-"""File diff: what became of one content file between two versions, table by table, row by row."""
+"""Compares two versions of one record file, table by table and row by row."""
 
 from __future__ import annotations
 
@@ -24,6 +24,7 @@ from generator.diff.text_table import (
 from generator.messages import N_, WORDING, _
 from generator.model.finding import Finding
 from generator.model.item import TableSchema
+from generator.model.list_commitment import COUNTED_UNITS
 from generator.readers.commitment_file import read_commitment
 from generator.readers.record_path import RecordPath
 from generator.readers.source_file import SEAL_SUFFIX
@@ -31,13 +32,12 @@ from generator.readers.text_file import TextProblem, detect_and_decode
 
 # The tables of one version by part.
 Tables = Mapping[str, TextTable]
-_COUNTED_UNITS = ("人", "户")
-_SHOWN_OF_ROOT = 12
+_DIGEST_DIGITS = 12
 
 
 @dataclass(frozen=True, slots=True)
 class TableChange:
-    """What became of one table of a file: ``part`` is "" for a CSV, else the list of a document.
+    """The changes of one table; ``part`` is "" for a CSV file, else the name of a document's list.
 
     ``after`` is the later version, whole.
     """
@@ -51,9 +51,9 @@ class TableChange:
 
 @dataclass(frozen=True, slots=True)
 class FileChanges:
-    """What became of a file: its tables that changed, or why they were not compared.
+    """A file's changed tables, or the reason why it could not be compared.
 
-    ``unread`` tells which version could not be read ("before", "after" or ""); the other may be sound.
+    ``unread`` names the unreadable version ("before", "after" or ""); the other may be valid.
     """
 
     tables: tuple[TableChange, ...] = ()
@@ -64,12 +64,12 @@ class FileChanges:
         return bool(self.tables or self.refusal)
 
 
-# Said of a version whose bytes a clone does not hold.
+# The result for a version whose content the clone lacks.
 MISSING = FileChanges(refusal=CompareProblem(N_("这份克隆里没有这一版的内容")), unread="after")
 
 
 def compare_versions(before: bytes | None, after: bytes | None, subject: RecordPath) -> FileChanges:
-    """Return what became of a file; None stands for a version in which it is not there.
+    """Return the changes of a file; None means that it does not exist in that version.
 
     Its encoding, line ends, quoting and the order of its rows and columns make no difference. Of a list of
     persons only its length and its sums are compared.
@@ -81,12 +81,12 @@ def compare_versions(before: bytes | None, after: bytes | None, subject: RecordP
 def compare_read(
     old: Tables | CompareProblem, new: Tables | CompareProblem, subject: RecordPath
 ) -> FileChanges:
-    """Return what became of a file whose versions are read already, as ``compare_versions`` does."""
+    """Do what ``compare_versions`` does, for versions that are already parsed."""
     if isinstance(old, CompareProblem):
         return FileChanges(refusal=old, unread="before")
     if isinstance(new, CompareProblem):
         return FileChanges(refusal=new, unread="after")
-    found = []
+    changes = []
     for part, schema in _schemas(old, new, subject).items():
         earlier, later = old.get(part, EMPTY), new.get(part, EMPTY)
         difference = compare_tables(earlier, later, schema)
@@ -95,8 +95,8 @@ def compare_read(
         if difference:
             item = subject.item if not part else None
             entered = entered_of(difference, earlier, later, schema, item)
-            found.append(TableChange(part, schema, difference, entered, later))
-    return FileChanges(tuple(found))
+            changes.append(TableChange(part, schema, difference, entered, later))
+    return FileChanges(tuple(changes))
 
 
 def _schemas(
@@ -107,8 +107,8 @@ def _schemas(
     if _is_of_facts(subject):
         head, _content = _fact_columns()
         parts = subject.item.parts if subject.item is not None else {}
-        known = {"": TableSchema((), (head,)), **parts}
-        return {part: known.get(part, TableSchema(())) for part in (*known, *present) if part in present}
+        schemas = {"": TableSchema((), (head,)), **parts}
+        return {part: schemas.get(part, TableSchema(())) for part in (*schemas, *present) if part in present}
     return dict.fromkeys(present, subject.schema)
 
 
@@ -120,18 +120,18 @@ def _is_of_facts(subject: RecordPath) -> bool:
 def tables_by_part(
     content: bytes | None, subject: RecordPath, near: Tables | CompareProblem | None = None
 ) -> Tables | CompareProblem:
-    """Return the tables of one version by part; none where the file is not there.
+    """Return the tables of one version by part; empty if the file does not exist.
 
-    A document's head, and what may be told of a list of persons, are a table of facts. ``near`` is another
-    version that was read already, beside which this one is read faster.
+    A document's head, and the public totals of a list of persons, each become a table of names and values.
+    ``near`` is another parsed version, which speeds up parsing this one.
     """
     if content is None:
         return {}
     if subject.path.endswith(SEAL_SUFFIX):
-        seal = read_commitment(content, subject.path)
-        if isinstance(seal, Finding):
-            return CompareProblem(seal.message, seal.place.line)
-        return {"": _facts_table(_list_facts(seal.rows, seal.totals, seal.root))}
+        commitment = read_commitment(content, subject.path)
+        if isinstance(commitment, Finding):
+            return CompareProblem(commitment.message, commitment.place.line)
+        return {"": _facts_table(_list_facts(commitment.rows, commitment.totals, commitment.root))}
     try:
         text = detect_and_decode(content)[1]
     except TextProblem as problem:
@@ -139,8 +139,8 @@ def tables_by_part(
     is_list = subject.item is not None and subject.item.is_private
     if not subject.path.endswith(".csv"):
         return {} if is_list else _document(text)
-    known = EMPTY if near is None or isinstance(near, CompareProblem) else near.get("", EMPTY)
-    table = parse_text_table(text, known)
+    near_table = EMPTY if near is None or isinstance(near, CompareProblem) else near.get("", EMPTY)
+    table = parse_text_table(text, near_table)
     if isinstance(table, CompareProblem):
         return table
     if is_list:
@@ -153,21 +153,21 @@ def _fact_columns() -> tuple[str, str]:
 
 
 def _facts_table(rows: list[Row]) -> TextTable:
-    # Facts stand on no line that a spreadsheet would count.
+    # Facts have no line number.
     return TextTable(_fact_columns(), rows, [0] * len(rows))
 
 
 def _list_facts(count: int, totals: Mapping[str, Decimal], root: str = "") -> list[Row]:
-    """Return what may be told of a list of persons."""
+    """Return the public facts about a list of persons."""
     facts: list[Row] = [(_("户数（人数）"), str(count))]
     facts += [(_("{name}合计").format(name=name), str(total)) for name, total in totals.items()]
-    return [*facts, (_("名单校验值"), root[:_SHOWN_OF_ROOT])] if root else facts
+    return [*facts, (_("名单校验值"), root[:_DIGEST_DIGITS])] if root else facts
 
 
 def _sums(table: TextTable, schema: TableSchema) -> dict[str, Decimal]:
     sums = {}
     for column in schema.fields:
-        is_summed = column.is_numeric and (column.role == "amount" or column.unit in _COUNTED_UNITS)
+        is_summed = column.is_numeric and (column.role == "amount" or column.unit in COUNTED_UNITS)
         if is_summed and column.name in table.columns:
             place = table.columns.index(column.name)
             sums[column.name] = sum((cell_number(row[place]) for row in table.rows()), ZERO)
@@ -197,7 +197,7 @@ def _document(text: str) -> dict[str, TextTable] | CompareProblem:
 
 
 def _text(value: Any) -> str:
-    """Return a value of a document as one text; what is nested is told in order."""
+    """Return a document's value as one text, with nested values flattened in order."""
     return "；".join(_leaves(value))
 
 
@@ -220,10 +220,9 @@ def is_entered(changes: FileChanges) -> bool:
 
 
 def count_followers(periods: Sequence[FileChanges]) -> list[int]:
-    """Return for each of the changed periods of one item, oldest first, how many after it merely follow.
+    """Return, for each changed period of an item (oldest first), how many later ones follow from it.
 
-    A period follows when nothing in it was entered and its opening moved by what the closing of the one
-    before it did.
+    A period follows if it has no manual change and its opening moved by as much as the previous closing.
     """
     counts = []
     for position, changes in enumerate(periods):

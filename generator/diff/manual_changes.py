@@ -1,4 +1,4 @@
-"""Manual changes: a difference without the balances and totals that merely follow from it."""
+"""Separates what a person changed from the balances and totals that follow from it."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ MONEY_ROLES = ("income", "expense", "amount")
 
 @dataclass(frozen=True, slots=True)
 class AmountChange:
-    """How much a column of money moved: ``net`` is its sum after less before, ``moved`` counts both ways."""
+    """The change of a money column: ``net`` is the change of its sum, ``moved`` the gross change."""
 
     column: str
     unit: str
@@ -26,10 +26,9 @@ class AmountChange:
 
 @dataclass(frozen=True, slots=True)
 class ManualChanges:
-    """The rows and cells that a person entered, what they moved, and what followed.
+    """The rows and cells that a person changed, and their effect on amounts and balances.
 
-    ``followed`` is how many cells were left out because they follow; ``effects`` say in one line each what
-    that came to.
+    ``followed`` counts the derived cells that are left out; ``effects`` summarises them by series.
     """
 
     added: tuple[RowAt, ...]
@@ -50,16 +49,16 @@ def entered_of(
     schema: TableSchema,
     item: DisclosureItem | None,
 ) -> ManualChanges:
-    """Return what a person entered of ``difference``, by what ``item`` states to follow from other cells."""
-    found = ManualChanges(difference.added, difference.removed, difference.changed)
+    """Return the manual part of ``difference``; the checks of ``item`` say which cells are derived."""
+    manual = ManualChanges(difference.added, difference.removed, difference.changed)
     if item is not None and item.laws and schema is item.schema:
         old = summarise_balances(before, difference.columns.before, item)
         new = summarise_balances(after, difference.columns.after, item)
         if old is not None and new is not None:
-            found = _less_followed(found, old, new)
-            found = replace(found, effects=effects_of(old, new))
-        found = _less_totals(found, difference, item.laws.get("total", {}))
-    return replace(found, moves=tuple(_moves(found, difference, schema)))
+            manual = _without_balances(manual, new)
+            manual = replace(manual, effects=effects_of(old, new))
+        manual = _without_totals(manual, difference, item.laws.get("total", {}))
+    return replace(manual, moves=tuple(_moves(manual, difference, schema)))
 
 
 def weight_of(row: RowAt | RowChange, difference: TableDiff, schema: TableSchema) -> Decimal:
@@ -70,7 +69,7 @@ def weight_of(row: RowAt | RowChange, difference: TableDiff, schema: TableSchema
 
 
 def largest_of(found: ManualChanges, difference: TableDiff, schema: TableSchema) -> list[RowAt | RowChange]:
-    """Return all rows that were entered, those that moved most money first, ties in order of line."""
+    """Return the manually changed rows, largest amount first, ties in order of line."""
     rows: list[RowAt | RowChange] = [*found.changed, *found.added, *found.removed]
     return sorted(rows, key=lambda row: (-weight_of(row, difference, schema), _line(row)))
 
@@ -79,43 +78,45 @@ def _line(row: RowAt | RowChange) -> int:
     return row.line if isinstance(row, RowAt) else row.after.line
 
 
-def _less_followed(found: ManualChanges, old: BalanceSummary, new: BalanceSummary) -> ManualChanges:
+def _without_balances(manual: ManualChanges, new: BalanceSummary) -> ManualChanges:
     """Leave out balances that the rows above them, or the former period, explain."""
     changed, followed = [], 0
-    for row in found.changed:
-        kept = [cell for cell in row.cells if not new.explains(cell.column, row.after.line)]
-        followed += len(row.cells) - len(kept)
-        if kept:
-            changed.append(replace(row, cells=tuple(kept)))
-    return replace(found, changed=tuple(changed), followed=found.followed + followed)
+    for row in manual.changed:
+        cells = [cell for cell in row.cells if not new.explains(cell.column, row.after.line)]
+        followed += len(row.cells) - len(cells)
+        if cells:
+            changed.append(replace(row, cells=tuple(cells)))
+    return replace(manual, changed=tuple(changed), followed=manual.followed + followed)
 
 
-def _less_totals(found: ManualChanges, difference: TableDiff, law: Mapping[str, object]) -> ManualChanges:
-    """Leave out the cells of rows of totals, as long as something else was entered that they follow."""
-    label, word, summed = law.get("label"), law.get("total"), law.get("of", ())
+def _without_totals(
+    manual: ManualChanges, difference: TableDiff, check: Mapping[str, object]
+) -> ManualChanges:
+    """Leave out changed totals, provided that some other row changed too."""
+    label, word, summed = check.get("label"), check.get("total"), check.get("of", ())
     names = difference.columns.names
     if label not in names or not isinstance(summed, list | tuple):
-        return found
+        return manual
     position = names.index(str(label))
-    totals = [row for row in found.changed if row.after.cells[position] == word]
-    others = [row for row in found.changed if row.after.cells[position] != word]
-    if not totals or not (others or found.added or found.removed):
-        return found
+    totals = [row for row in manual.changed if row.after.cells[position] == word]
+    others = [row for row in manual.changed if row.after.cells[position] != word]
+    if not totals or not (others or manual.added or manual.removed):
+        return manual
     changed, followed = list(others), 0
     for row in totals:
-        kept: list[CellChange] = [cell for cell in row.cells if cell.column not in summed]
-        followed += len(row.cells) - len(kept)
-        if kept:
-            changed.append(replace(row, cells=tuple(kept)))
+        cells: list[CellChange] = [cell for cell in row.cells if cell.column not in summed]
+        followed += len(row.cells) - len(cells)
+        if cells:
+            changed.append(replace(row, cells=tuple(cells)))
     changed.sort(key=lambda row: row.after.line)
-    return replace(found, changed=tuple(changed), followed=found.followed + followed)
+    return replace(manual, changed=tuple(changed), followed=manual.followed + followed)
 
 
-def _moves(found: ManualChanges, difference: TableDiff, schema: TableSchema) -> Iterator[AmountChange]:
+def _moves(manual: ManualChanges, difference: TableDiff, schema: TableSchema) -> Iterator[AmountChange]:
     sums: dict[str, list[Decimal]] = {}
-    came: list[RowAt | RowChange] = [*found.added, *found.changed]
-    rows = [(row, 1) for row in came]
-    rows += [(row, -1) for row in found.removed]
+    present: list[RowAt | RowChange] = [*manual.added, *manual.changed]
+    rows = [(row, 1) for row in present]
+    rows += [(row, -1) for row in manual.removed]
     for row, sign in rows:
         for name, was, now in _money_cells(row, difference, schema):
             total = sums.setdefault(name, [ZERO, ZERO])
@@ -130,7 +131,7 @@ def _moves(found: ManualChanges, difference: TableDiff, schema: TableSchema) -> 
 def _money_cells(
     row: RowAt | RowChange, difference: TableDiff, schema: TableSchema
 ) -> Iterator[tuple[str, Decimal, Decimal]]:
-    """Yield each cell of money with what it was worth before and after; a whole row counts from nothing."""
+    """Yield each money cell's column, old and new value; a whole row counts from zero."""
     money = [f.name for f in schema.fields if f.is_numeric and f.role in MONEY_ROLES]
     if isinstance(row, RowChange):
         for cell in row.cells:

@@ -1,4 +1,4 @@
-"""Match columns: which column of one version is which of the other, by name or by a known other spelling."""
+"""Matches the columns of two versions of a table, by name or by alias."""
 
 from __future__ import annotations
 
@@ -14,8 +14,8 @@ from generator.model.item import TableSchema
 class ColumnMatch:
     """The columns of two versions: ``names`` are all of them, those of the later version in its order.
 
-    ``before`` and ``after`` are the names in each version's own order, other spellings told by their
-    field's name; ``renamed`` are pairs of spellings. ``common`` are those that both versions have.
+    ``before`` and ``after`` list each version's columns in its own order, with aliases replaced by field
+    names. ``renamed`` holds (old, new) spellings, and ``common`` the columns of both versions.
     """
 
     before: tuple[str, ...]
@@ -41,35 +41,35 @@ class ColumnMatch:
 
     @property
     def is_changed(self) -> bool:
-        """Return whether columns came, went or were renamed; their order alone is no change."""
+        """Return whether columns were added, removed or renamed; their order does not count."""
         return bool(self.renamed or set(self.before) != set(self.after))
 
     @property
     def before_positions(self) -> tuple[int, ...]:
-        """Return where the common columns stand in the earlier version."""
+        """Return the positions of the common columns in the earlier version."""
         return tuple(self.before.index(name) for name in self.common)
 
     @property
     def after_positions(self) -> tuple[int, ...]:
-        """Return where the common columns stand in the later version."""
+        """Return the positions of the common columns in the later version."""
         return tuple(self.after.index(name) for name in self.common)
 
     @property
     def positions(self) -> tuple[tuple[int | None, ...], tuple[int | None, ...]]:
-        """Return for each version where each of ``names`` stands in it."""
+        """Return the positions of ``names`` in each version, None for a missing column."""
         return _places(self.names, self.before), _places(self.names, self.after)
 
 
-def _places(names: Sequence[str], own: Sequence[str]) -> tuple[int | None, ...]:
-    known = {name: position for position, name in enumerate(own)}
-    return tuple(known.get(name) for name in names)
+def _places(names: Sequence[str], header: Sequence[str]) -> tuple[int | None, ...]:
+    positions = {name: position for position, name in enumerate(header)}
+    return tuple(positions.get(name) for name in names)
 
 
 def match_columns(
     before: Sequence[str], after: Sequence[str], schema: TableSchema
 ) -> ColumnMatch | CompareProblem:
     """Return how the columns correspond; a column that occurs twice is refused."""
-    old, new = _meant(before, schema), _meant(after, schema)
+    old, new = _field_names(before, schema), _field_names(after, schema)
     for version, names, written in ((_("前一版"), old, before), (_("后一版"), new, after)):
         twice = next((name for position, name in enumerate(names) if name in names[:position]), None)
         if twice is not None:
@@ -78,24 +78,24 @@ def match_columns(
             return CompareProblem(reason.format(version=version, column=twice), 1, column)
     spellings = dict(zip(old, before, strict=True))
     renamed = [
-        (spellings[name], own)
-        for name, own in zip(new, after, strict=True)
-        if name in spellings and spellings[name] != own
+        (spellings[name], spelling)
+        for name, spelling in zip(new, after, strict=True)
+        if name in spellings and spellings[name] != spelling
     ]
     return ColumnMatch(old, new, _joined(old, new), tuple(n for n in new if n in old), tuple(renamed))
 
 
-def _meant(written: Sequence[str], schema: TableSchema) -> tuple[str, ...]:
-    """Return the columns by the names of their fields; a spelling counts only where the name is missing."""
+def _field_names(written: Sequence[str], schema: TableSchema) -> tuple[str, ...]:
+    """Replace aliases by field names; an alias counts only if the field's own name is absent."""
     present = set(written)
-    known = {
+    by_alias = {
         alias: field.name for field in schema.fields if field.name not in present for alias in field.aliases
     }
-    return tuple(known.get(name, name) for name in written)
+    return tuple(by_alias.get(name, name) for name in written)
 
 
 def _joined(old: Sequence[str], new: Sequence[str]) -> tuple[str, ...]:
-    """Return all columns in the later order, each that is gone behind its former neighbour."""
+    """Return all columns in the later order, with each removed one after its former neighbour."""
     names = list(new)
     for position, name in enumerate(old):
         if name not in names:

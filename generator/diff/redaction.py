@@ -1,6 +1,4 @@
-"""Redaction: cells in which something personal seems to stand, taken out of a difference before it is
-told.
-"""
+"""Redacts cells that seem to hold personal data before a diff is shown."""
 
 from __future__ import annotations
 
@@ -17,7 +15,7 @@ NO_OFFICES: frozenset[str] = frozenset()
 
 
 def redact_text(text: str, heading: str = "", offices: frozenset[str] = NO_OFFICES) -> str:
-    """Return a cell, or that it is not shown; a correction that takes a number out must not tell it again.
+    """Return the cell, or a placeholder: a correction that removes a leak must not repeat it.
 
     ``offices`` are telephones that are published anyway.
     """
@@ -25,7 +23,7 @@ def redact_text(text: str, heading: str = "", offices: frozenset[str] = NO_OFFIC
 
 
 def redact_difference(difference: TableDiff) -> TableDiff:
-    """Return a difference without what seems personal."""
+    """Return a diff with apparent personal data redacted."""
     names = difference.columns.names
     return replace(
         difference,
@@ -36,7 +34,7 @@ def redact_difference(difference: TableDiff) -> TableDiff:
 
 
 def redact_manual_changes(entered: ManualChanges, names: Sequence[str]) -> ManualChanges:
-    """Return what was entered under the columns ``names`` without what seems personal; sums stay."""
+    """Return manual changes, whose columns are ``names``, with cells redacted and sums unchanged."""
     return replace(
         entered,
         added=tuple(_row(row, names) for row in entered.added),
@@ -46,7 +44,7 @@ def redact_manual_changes(entered: ManualChanges, names: Sequence[str]) -> Manua
 
 
 def redact_table(table: TextTable) -> TextTable:
-    """Return a table without what seems personal."""
+    """Return a table with apparent personal data redacted."""
     rows = [_cells(tuple(row), table.columns) for row in table.rows()]
     return TextTable(table.columns, rows, table.lines)
 

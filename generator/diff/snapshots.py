@@ -1,4 +1,4 @@
-"""Snapshots: all content files as they stood at a commit, at the end of a day, or as they lie in a folder."""
+"""Takes snapshots of all record files: at a commit, at the end of a day, or in a folder."""
 
 from __future__ import annotations
 
@@ -19,9 +19,9 @@ _SUFFIXES = (".csv", ".yaml")
 
 @dataclass(frozen=True, slots=True)
 class Snapshot:
-    """The content files of one state: ``title`` says which, ``marks`` tell by path what each holds.
+    """All record files at one time; ``marks`` holds a content id for each path.
 
-    Two files of one kind of state with the same mark hold the same bytes; ``read`` returns those, or None.
+    Within one kind of snapshot, equal ids mean equal bytes. ``read`` returns a file's bytes, or None.
     """
 
     title: str
@@ -31,18 +31,18 @@ class Snapshot:
 
 
 def state_at_commit(content: Path, shown: str, commit: str, title: str, reader: BlobReader) -> Snapshot:
-    """Return the files below ``content`` at ``commit``; findings name that folder as ``shown``."""
-    listed = run_git(content, "ls-tree", "-r", "-z", commit).decode("utf-8", "surrogateescape")
-    marks: dict[str, str] = {}
-    for entry in listed.split("\0"):
+    """Return the files below ``content`` at ``commit``; ``shown`` is that folder's display path."""
+    output = run_git(content, "ls-tree", "-r", "-z", commit).decode("utf-8", "surrogateescape")
+    blob_ids: dict[str, str] = {}
+    for entry in output.split("\0"):
         head, _tab, path = entry.partition("\t")
         if path.endswith(_SUFFIXES) and not head.startswith("120000"):
-            marks[f"{shown}/{path}"] = head.split()[2]
-    return Snapshot(title, marks, lambda path: reader.read(marks[path]), commit)
+            blob_ids[f"{shown}/{path}"] = head.split()[2]
+    return Snapshot(title, blob_ids, lambda path: reader.read(blob_ids[path]), commit)
 
 
 def state_of_folder(content: Path, shown: str, title: str) -> Snapshot:
-    """Return the files as they lie below ``content`` now; links are not followed."""
+    """Return the files now on disk below ``content``; symlinks are not followed."""
     files: dict[str, Path] = {}
     for folder, folders, names in os.walk(content):
         folders[:] = sorted(name for name in folders if not name.startswith("."))
@@ -57,13 +57,13 @@ def state_of_folder(content: Path, shown: str, title: str) -> Snapshot:
         except OSError:
             return None
 
-    return Snapshot(title, {path: f"file:{own}" for path, own in files.items()}, read)
+    return Snapshot(title, {path: f"file:{file}" for path, file in files.items()}, read)
 
 
 def commit_on(folder: Path, day: date) -> str | None:
-    """Return the last commit of the main line that was there at the end of ``day``, None before the first.
+    """Return the last first-parent commit at the end of ``day``, or None if there was none yet.
 
-    A commit is never taken to be older than those before it, whatever its clock said.
+    A commit never counts as older than its ancestors, whatever its date says.
     """
     by_id = {commit.id: commit for commit in list_commits(folder)}
     line = []
@@ -71,18 +71,18 @@ def commit_on(folder: Path, day: date) -> str | None:
     while step is not None:
         line.append(step)
         step = by_id.get(step.parents[0]) if step.parents else None
-    found, latest = None, date.min
+    last_id, latest = None, date.min
     for commit in reversed(line):
         latest = max(latest, commit.day)
         if latest > day:
             break
-        found = commit.id
-    return found
+        last_id = commit.id
+    return last_id
 
 
 def renamed_between(content: Path, shown: str, before: str, after: str) -> dict[str, str]:
-    """Return by its path at ``after`` the path at ``before`` of each file that was renamed in between."""
-    listed = run_git(
+    """Return the old path of each file renamed between two commits, by its new path."""
+    output = run_git(
         content,
         "diff-tree",
         "-r",
@@ -94,7 +94,7 @@ def renamed_between(content: Path, shown: str, before: str, after: str) -> dict[
         before,
         after,
     )
-    fields = listed.decode("utf-8", "surrogateescape").split("\0")
+    fields = output.decode("utf-8", "surrogateescape").split("\0")
     pairs = zip(fields[1::3], fields[2::3], strict=False)
     return {
         f"{shown}/{new}": f"{shown}/{old}"
@@ -106,10 +106,10 @@ def renamed_between(content: Path, shown: str, before: str, after: str) -> dict[
 def as_published(
     state: Snapshot, content: Path, shown: str, entries: Sequence[LogEntry], day: date, reader: BlobReader
 ) -> Snapshot:
-    """Return what was public of ``state``, the files committed until ``day``; as it is before the first log.
+    """Return the files that were public on ``day``, or ``state`` itself if the log begins later.
 
-    A commit may claim another day than its own. What was published and is in no version of its file has a
-    mark, and cannot be read.
+    The log decides, since a commit may claim a false date. A published version that is not in the history
+    gets an id, but cannot be read.
     """
     until = sum(written <= day for written in days_of(entries))
     if not until:
@@ -121,15 +121,17 @@ def as_published(
             if change.blob and change.path.startswith(prefix):
                 path = f"{shown}/{change.path.removeprefix(prefix)}"
                 blobs.setdefault(path, {})[change.blob] = None
-    marks: dict[str, str] = {}
+    blob_ids: dict[str, str] = {}
     for path, digest in state_after(entries[:until]).items():
-        known = list(blobs.get(path, ()))
-        if path in state.marks and len(known) < 2:
-            marks[path] = state.marks[path]
+        versions = list(blobs.get(path, ()))
+        if path in state.marks and len(versions) < 2:
+            blob_ids[path] = state.marks[path]
         elif path.endswith((".csv", ".yaml")):
-            marks[path] = next((blob for blob in known if _is(reader.read(blob), digest)), digest)
-    return replace(state, marks=marks, read=lambda path: reader.read(marks[path]))
+            blob_ids[path] = next(
+                (blob for blob in versions if _has_digest(reader.read(blob), digest)), digest
+            )
+    return replace(state, marks=blob_ids, read=lambda path: reader.read(blob_ids[path]))
 
 
-def _is(content: bytes | None, digest: str) -> bool:
+def _has_digest(content: bytes | None, digest: str) -> bool:
     return content is not None and hashlib.sha256(content).hexdigest() == digest

@@ -1,4 +1,4 @@
-"""Table diff: what became of the rows of a table, matched by key, else by content, and never by guessing."""
+"""Compares two versions of a table, matching rows by key or else by content, never by guessing."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ from generator.model.item import TableSchema
 
 @dataclass(frozen=True, slots=True)
 class RowAt:
-    """A row in one version: the line it stands on, and its cells under ``TableDiff.columns``."""
+    """A row in one version: its line, and its cells in the order of ``TableDiff.columns``."""
 
     line: int
     cells: Row
@@ -41,7 +41,7 @@ class CellChange:
 
 @dataclass(frozen=True, slots=True)
 class RowChange:
-    """A row that both versions have, and those of its cells that mean something else now."""
+    """A row that both versions have, and the cells whose values changed."""
 
     before: RowAt
     after: RowAt
@@ -54,7 +54,7 @@ class TableDiff:
 
     Rows are in the order of the version that has them; ``changed`` in the order of the later one.
     ``key`` are the columns by which rows were matched, none where they were matched by content.
-    ``is_reordered`` tells that rows which both have stand in another order; that alone changes nothing.
+    ``is_reordered`` means that the common rows are in a different order; that alone changes nothing.
     """
 
     columns: ColumnMatch
@@ -69,34 +69,34 @@ class TableDiff:
         return bool(self.added or self.removed or self.changed or self.columns.is_changed)
 
     def key_of(self, row: RowAt) -> Row:
-        """Return the cells that tell ``row`` from all others; none in a table without a key."""
+        """Return the key cells of ``row``; empty if the table has no key."""
         return tuple(row.cells[self.columns.names.index(name)] for name in self.key)
 
 
 def compare_tables(
     before: TextTable, after: TextTable, schema: TableSchema, *, key: Sequence[str] | None = None
 ) -> TableDiff | CompareProblem:
-    """Return what became of the rows of ``before`` in ``after``.
+    """Return the diff from ``before`` to ``after``.
 
-    8 and 8.00 are the same in a column of numbers; the order of rows and columns, and quoting, do not
-    matter. Rows are matched by ``key`` (else the schema's primary key), without one by all they hold.
-    Columns that occur twice and keys that occur twice are refused: which is which would be a guess.
+    8 equals 8.00 in a numeric column; quoting and the order of rows and columns do not matter. Rows are
+    matched by ``key``, else by the schema's primary key, else by their whole content. Duplicate columns and
+    keys are refused, since matching them would be a guess.
     """
     columns = match_columns(before.columns, after.columns, schema)
     if isinstance(columns, CompareProblem):
         return columns
     wanted = tuple(schema.primary_key if key is None else key)
-    sides = _Matcher(before, after, columns, schema)
+    matcher = _Matcher(before, after, columns, schema)
     if not len(before) or not len(after):
-        return replace(sides.by_content(), key=tuple(name for name in wanted if name in columns.names))
+        return replace(matcher.by_content(), key=tuple(name for name in wanted if name in columns.names))
     if missing := [name for name in wanted if name not in columns.common]:
         reason = _("少了主键列「{column}」，不能确定哪一行对应哪一行")
         return CompareProblem(reason.format(column=missing[0]), 1, missing[0])
-    return sides.by_key(wanted) if wanted else sides.by_content()
+    return matcher.by_key(wanted) if wanted else matcher.by_content()
 
 
 class _Matcher:
-    """The two versions laid side by side under the columns that both have."""
+    """Matches the rows of two versions over their common columns."""
 
     def __init__(
         self, before: TextTable, after: TextTable, columns: ColumnMatch, schema: TableSchema
@@ -107,28 +107,30 @@ class _Matcher:
         numeric = {field.name for field in schema.fields if field.is_numeric}
         self._numeric = tuple(name in numeric for name in columns.common)
         self._derived = {field.name for field in schema.fields if field.is_derived}
-        self._atoms: tuple[Sequence[RawRow], Sequence[RawRow]] = (before.atoms, after.atoms)
+        self._raw_rows: tuple[Sequence[RawRow], Sequence[RawRow]] = (before.atoms, after.atoms)
         are_lines = all(not table.atoms or isinstance(table.atoms[0], str) for table in self._tables)
         self._has_raw = are_lines and columns.are_alike
         if not self._has_raw:
             before_cells = _picked(before, columns.before_positions)
-            self._atoms = (before_cells, _picked(after, columns.after_positions))
+            self._raw_rows = (before_cells, _picked(after, columns.after_positions))
 
     def by_key(self, key: tuple[str, ...]) -> TableDiff | CompareProblem:
-        old, new = self._atoms
+        old, new = self._raw_rows
         if old == new:
             return TableDiff(self._columns, key, unchanged=len(new))
-        lost, found = self._apart()
+        old_only, new_only = self._differing_rows()
         new_keys = self._keys(1, key, new)
         old_keys = new_keys
-        if lost is not found or self._keys(0, key, [old[i] for i in lost]) != [new_keys[i] for i in found]:
+        if old_only is not new_only or self._keys(0, key, [old[i] for i in old_only]) != [
+            new_keys[i] for i in new_only
+        ]:
             old_keys = self._keys(0, key, old)
         for side, keys in ((0, old_keys), (1, new_keys)):
-            if (not side or keys is not old_keys) and not _are_single(keys):
+            if (not side or keys is not old_keys) and not _are_unique(keys):
                 return self._duplicate(side, keys, key)
-        left = {old_keys[position]: position for position in lost}
+        left = {old_keys[position]: position for position in old_only}
         added, changed = [], []
-        for position in found:
+        for position in new_only:
             former = left.pop(new_keys[position], None)
             if former is None:
                 added.append(self._row(1, position))
@@ -145,27 +147,29 @@ class _Matcher:
             is_reordered=is_moved,
         )
 
-    def _apart(self) -> tuple[list[int], list[int]]:
-        """Return the rows of either version of which the other may hold no copy."""
-        old, new = self._atoms
+    def _differing_rows(self) -> tuple[list[int], list[int]]:
+        """Return the indexes of the old and the new rows that may have no identical row in the other."""
+        old, new = self._raw_rows
         if len(old) == len(new):
             # Most corrections change cells and move nothing: no row has to be looked up.
-            apart = list(compress(range(len(new)), map(ne, old, new)))
-            return apart, apart
-        known_old, known_new = set(old), set(new)
-        lost = [i for i, atom in enumerate(old) if atom not in known_new]
-        return lost, [i for i, atom in enumerate(new) if atom not in known_old]
+            differing = list(compress(range(len(new)), map(ne, old, new)))
+            return differing, differing
+        old_rows, new_rows = set(old), set(new)
+        old_only = [i for i, raw_row in enumerate(old) if raw_row not in new_rows]
+        return old_only, [i for i, raw_row in enumerate(new) if raw_row not in old_rows]
 
     def by_content(self) -> TableDiff:
-        """Match equal rows, first those written alike, then those that mean the same."""
-        old, new = self._atoms
-        lost, found = _unmatched(range(len(old)), range(len(new)), old.__getitem__, new.__getitem__)
-        removed, added = _unmatched(lost, found, lambda i: self._meaning(0, i), lambda i: self._meaning(1, i))
-        gone, come = set(removed), set(added)
+        """Match equal rows: first by their text, then with numbers normalised."""
+        old, new = self._raw_rows
+        old_only, new_only = _unmatched(range(len(old)), range(len(new)), old.__getitem__, new.__getitem__)
+        removed, added = _unmatched(
+            old_only, new_only, lambda i: self._normalised(0, i), lambda i: self._normalised(1, i)
+        )
+        removed_at, added_at = set(removed), set(added)
         is_moved = False
         if old != new:
-            kept = [self._meaning(0, i) for i in range(len(old)) if i not in gone]
-            is_moved = kept != [self._meaning(1, i) for i in range(len(new)) if i not in come]
+            old_order = [self._normalised(0, i) for i in range(len(old)) if i not in removed_at]
+            is_moved = old_order != [self._normalised(1, i) for i in range(len(new)) if i not in added_at]
         return TableDiff(
             columns=self._columns,
             added=tuple(self._row(1, i) for i in added),
@@ -176,9 +180,9 @@ class _Matcher:
 
     def _common(self, side: int, index: int) -> Row:
         """Return the cells of a row under the columns that both versions have."""
-        return cells_of(self._atoms[side][index])
+        return cells_of(self._raw_rows[side][index])
 
-    def _meaning(self, side: int, index: int) -> Row:
+    def _normalised(self, side: int, index: int) -> Row:
         cells = self._common(side, index)
         return tuple(
             normalise_number(cell) if is_number else cell
@@ -193,7 +197,7 @@ class _Matcher:
         return RowAt(table.lines[index], shown)
 
     def _cell_changes(self, old: int, new: int) -> tuple[CellChange, ...]:
-        if self._atoms[0][old] == self._atoms[1][new]:
+        if self._raw_rows[0][old] == self._raw_rows[1][new]:
             return ()
         rows = zip(
             self._columns.common, self._numeric, self._common(0, old), self._common(1, new), strict=True
@@ -203,20 +207,20 @@ class _Matcher:
             for name, is_number, was, now in rows
             if was != now
             and not (is_number and normalise_number(was) == normalise_number(now))
-            # Left empty it says what follows, as it did when that was written there.
+            # Emptying or filling a derived cell does not change its value.
             and not (name in self._derived and not (was and now))
         )
 
-    def _keys(self, side: int, key: tuple[str, ...], atoms: Sequence[RawRow]) -> list[str | Row]:
-        """Return what identifies each of some rows; numbers in a key are compared as numbers."""
+    def _keys(self, side: int, key: tuple[str, ...], raw_rows: Sequence[RawRow]) -> list[str | Row]:
+        """Return the key of each row; numbers in a key are compared as numbers."""
         positions = [self._columns.common.index(name) for name in key]
         numeric = [self._numeric[position] for position in positions]
         place, is_plain = positions[0], len(positions) == 1 and not numeric[0]
         has_quotes = self._tables[side].has_quotes
         if is_plain and self._has_raw and not has_quotes:
             after = place + 1
-            return [atom.split(",", after)[place] for atom in atoms]  # type: ignore[union-attr]
-        rows = parse_rows(atoms, has_quotes=has_quotes)
+            return [raw_row.split(",", after)[place] for raw_row in raw_rows]  # type: ignore[union-attr]
+        rows = parse_rows(raw_rows, has_quotes=has_quotes)
         if is_plain:
             return [row[place] for row in rows]
         return [
@@ -230,9 +234,9 @@ class _Matcher:
     def _duplicate(self, side: int, keys: Sequence[str | Row], key: tuple[str, ...]) -> CompareProblem:
         seen: dict[str | Row, int] = {}
         lines = self._tables[side].lines
-        for index, own in enumerate(keys):
-            if own in seen:
-                first = lines[seen[own]]
+        for index, row_key in enumerate(keys):
+            if row_key in seen:
+                first = lines[seen[row_key]]
                 reason = _("{version}第 {first} 行和第 {line} 行的「{key}」相同，不能确定哪一行对应哪一行")
                 version = _("后一版") if side else _("前一版")
                 joined = "、".join(key)
@@ -241,19 +245,19 @@ class _Matcher:
                     lines[index],
                     key[0],
                 )
-            seen[own] = index
+            seen[row_key] = index
         raise AssertionError("no key occurs twice")
 
 
-def _are_single(keys: Sequence[str | Row]) -> bool:
-    """Return whether no key occurs twice; numbers that only rise, as clerks give them, show it at once."""
+def _are_unique(keys: Sequence[str | Row]) -> bool:
+    """Return whether all keys are unique; ascending keys, the usual case, need no set."""
     return all(map(lt, keys, keys[1:])) or len(set(keys)) == len(keys)
 
 
 def _are_moved(old: Sequence[str | Row], new: Sequence[str | Row]) -> bool:
-    """Return whether the keys that both have stand in another order."""
-    old_known, new_known = set(old), set(new)
-    return [key for key in old if key in new_known] != [key for key in new if key in old_known]
+    """Return whether the keys that both versions have are in a different order."""
+    old_keys, new_keys = set(old), set(new)
+    return [key for key in old if key in new_keys] != [key for key in new if key in old_keys]
 
 
 def _picked(table: TextTable, positions: Sequence[int]) -> list[RawRow]:
@@ -267,18 +271,18 @@ def _unmatched(
     new_content: Callable[[int], RawRow],
 ) -> tuple[list[int], list[int]]:
     """Return the rows of either side that have no equal on the other, each equal taken once."""
-    waiting = Counter(map(old_content, old))
-    found = []
+    unmatched = Counter(map(old_content, old))
+    new_only = []
     for index in new:
         content = new_content(index)
-        if waiting[content] > 0:
-            waiting[content] -= 1
+        if unmatched[content] > 0:
+            unmatched[content] -= 1
         else:
-            found.append(index)
-    lost = []
+            new_only.append(index)
+    old_only = []
     for index in reversed(old):
         content = old_content(index)
-        if waiting[content] > 0:
-            waiting[content] -= 1
-            lost.append(index)
-    return lost[::-1], found
+        if unmatched[content] > 0:
+            unmatched[content] -= 1
+            old_only.append(index)
+    return old_only[::-1], new_only

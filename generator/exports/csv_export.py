@@ -1,4 +1,4 @@
-"""CSV export: a file for each table, for spreadsheets, or with their schema as a Data Package."""
+"""Exports one CSV file per table, for spreadsheets or as a Data Package."""
 
 from __future__ import annotations
 
@@ -14,11 +14,9 @@ from typing import Any
 from generator.exports.export_rows import Cell, Row
 from generator.exports.export_tables import ExportColumn, ExportTable
 
-_PIECE = 1 << 20
-
 
 class CsvWriter:
-    """Writes a CSV for each table below a folder; spreadsheets tell by its mark that it is UTF-8."""
+    """Writes one CSV file per table, with a BOM so that spreadsheets recognise UTF-8."""
 
     encoding = "utf-8-sig"
 
@@ -48,7 +46,7 @@ class CsvWriter:
 
 
 class PackageWriter(CsvWriter):
-    """Writes a Data Package: the CSV files, and what each column is."""
+    """Writes a Data Package: the CSV files and their schemas."""
 
     encoding = "utf-8"
 
@@ -58,12 +56,12 @@ class PackageWriter(CsvWriter):
         self._tables: list[ExportTable] = []
 
     def open_table(self, table: ExportTable) -> None:
-        """Begin the table's file and remember what to say of it."""
+        """Begin the table's file, and note the table for datapackage.json."""
         super().open_table(table)
         self._tables.append(table)
 
     def close(self) -> None:
-        """Close the files and describe them."""
+        """Close the files and write datapackage.json."""
         super().close()
         resources = [self._resource(table) for table in self._tables]
         text = json.dumps(self._head | {"resources": resources}, ensure_ascii=False, indent=1) + "\n"
@@ -72,12 +70,10 @@ class PackageWriter(CsvWriter):
     def _resource(self, table: ExportTable) -> dict[str, Any]:
         path = self._path(table.name)
         with path.open("rb") as file:
-            digest = hashlib.sha256()
-            while piece := file.read(_PIECE):
-                digest.update(piece)
+            digest = hashlib.file_digest(file, "sha256")
         foreign = [
-            {"fields": [column], "reference": {"resource": other, "fields": [named]}}
-            for column, other, named in table.refers
+            {"fields": [column], "reference": {"resource": other, "fields": [target]}}
+            for column, other, target in table.refers
         ]
         schema: dict[str, Any] = {
             "fields": [_descriptor(column) for column in table.columns],
@@ -98,8 +94,8 @@ class PackageWriter(CsvWriter):
 
 
 def _descriptor(column: ExportColumn) -> dict[str, str]:
-    said = {"unit": column.unit, "description": column.note}
-    return {"name": column.name, "type": column.kind} | {name: text for name, text in said.items() if text}
+    extras = {"unit": column.unit, "description": column.note}
+    return {"name": column.name, "type": column.kind} | {name: text for name, text in extras.items() if text}
 
 
 def _text(cell: Cell) -> str:

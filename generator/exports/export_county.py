@@ -1,4 +1,4 @@
-"""Export county: from a county's root folder to all its records in files for analysis, village by village."""
+"""Exports all of a county's records for analysis, one village at a time."""
 
 from __future__ import annotations
 
@@ -71,14 +71,14 @@ FORMATS = ("sqlite", "datapackage", "csv", "parquet")
 # What the county's page of downloads offers: a database, and a Data Package beside it.
 BOTH = "both"
 _QUERIES = Path(__file__).with_name("queries")
-_ASKED = ("finance", "projects", "courtyard_project", "purchase")
+_QUERIED_ITEMS = ("finance", "projects", "courtyard_project", "purchase")
 
 
 @dataclass(slots=True)
 class ExportResult:
-    """What came of an export: villages and rows; ``withheld`` are villages whose records show personal data.
+    """The counts of an export; ``withheld`` names the villages left out because of a leak.
 
-    ``held`` counts the tables that are held back and therefore not in it.
+    ``held`` counts the tables left out because they are held back.
     """
 
     villages: int = 0
@@ -107,10 +107,10 @@ def export_county(
     draft = target.with_name(f".{target.name}.part-{os.getpid()}")
     draft.mkdir(parents=True)
     try:
-        sink = _OpenTables(_writer(form, draft, config), config)
+        open_tables = _OpenTables(_writer(form, draft, config), config)
         if form == "sqlite":
-            _add_queries(draft, sink)
-        done = _fill(config, sink, as_of, progress)
+            _add_queries(draft, open_tables)
+        done = _fill(config, open_tables, as_of, progress)
         if target.exists():
             target.rmdir()
         draft.rename(target)
@@ -119,12 +119,12 @@ def export_county(
     return done
 
 
-def _add_queries(folder: Path, sink: _OpenTables) -> None:
-    """Lay what auditors ask first beside the database, which has all tables that are asked, if empty."""
+def _add_queries(folder: Path, open_tables: _OpenTables) -> None:
+    """Copy the auditors' sample queries beside the database, and create every table that they use."""
     for query in sorted(_QUERIES.glob("*.sql")):
         shutil.copyfile(query, folder / query.name)
-    for name in _ASKED:
-        sink.begin_item(name)
+    for name in _QUERIED_ITEMS:
+        open_tables.begin_item(name)
 
 
 def _writer(form: str, folder: Path, config: CountyConfig) -> TableWriter:
@@ -160,12 +160,12 @@ class _OpenTables:
         self.rows += 1
 
     def begin_item(self, name: str) -> None:
-        """Begin the table of an item that the county knows, be there rows or not."""
+        """Begin an item's table even if it has no rows, provided that the county has the item."""
         if name in self._by_name and name not in self._open:
             self._begin(self._by_name[name])
 
     def finish(self) -> None:
-        """Say of each table what it is, and close."""
+        """Write the table that describes all tables, and close the writer."""
         for table in sorted(self._open.values(), key=lambda table: table.name):
             note = self._notes.get(table.item, "")
             self._writer.add(TABLES, (table.name, table.title, table.item, table.part, note))
@@ -177,31 +177,33 @@ class _OpenTables:
 
 
 def _fill(
-    config: CountyConfig, sink: _OpenTables, as_of: date, progress: Callable[[int, int], None]
+    config: CountyConfig, open_tables: _OpenTables, as_of: date, progress: Callable[[int, int], None]
 ) -> ExportResult:
-    done = ExportResult()
+    result = ExportResult()
     county = walk_county(config)
     content = config.settings.content
     shown = config.shown(content)
     folders = [village.folder for village in county.villages]
-    parts = with_log(read_timeline(content, shown).parted(folders, shown), config)
-    guard, package_reader = PrivacyGate(config, county.townships, as_of), PackageReader(config)
+    timelines = with_log(read_timeline(content, shown).parted(folders, shown), config)
+    privacy_gate, package_reader = PrivacyGate(config, county.townships, as_of), PackageReader(config)
     for number, village in enumerate(county.villages, start=1):
         progress(number, len(county.villages))
-        if any(leak.is_error for leak in guard.leaks_of_records(village)):
-            done.withheld.append(village.name)
+        if any(leak.is_error for leak in privacy_gate.leaks_of_records(village)):
+            result.withheld.append(village.name)
             continue
         records = read_with_receipts(package_reader, village, config)
-        book = load_village(records, config, as_of, (NO_VERSIONS, parts[village.folder]))
+        village_data = load_village(records, config, as_of, (NO_VERSIONS, timelines[village.folder]))
         for name, row in village_rows(village):
-            sink.put(name, row)
-        for name, row in judged_rows(book, sink.items):
-            sink.put(name, row)
-        done.held += sum(resource.is_held_back for resource in book.checked_village.package.resources)
-        done.villages += 1
+            open_tables.put(name, row)
+        for name, row in judged_rows(village_data, open_tables.items):
+            open_tables.put(name, row)
+        result.held += sum(
+            resource.is_held_back for resource in village_data.checked_village.package.resources
+        )
+        result.villages += 1
     log = config.root / LOG
     for name, row in log_rows(read_log(log.read_bytes())[0] if log.is_file() else ()):
-        sink.put(name, row)
-    sink.finish()
-    done.rows = sink.rows
-    return done
+        open_tables.put(name, row)
+    open_tables.finish()
+    result.rows = open_tables.rows
+    return result

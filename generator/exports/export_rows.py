@@ -1,4 +1,4 @@
-"""Export rows: what one village adds to a county's export, table by table; no list of persons ever."""
+"""Produces one village's rows for each table of an export; lists of persons are never included."""
 
 from __future__ import annotations
 
@@ -49,9 +49,9 @@ def village_rows(village: Village) -> Iterator[tuple[str, Row]]:
 
 
 def judged_rows(book: VillageData, tables: _Tables) -> Iterator[tuple[str, Row]]:
-    """Yield every row of a judged village, each with the name of its table.
+    """Yield every row of a checked village, each with the name of its table.
 
-    What is held back has a line among the periods and no rows; lists of persons have neither.
+    A held-back table appears among the periods but has no rows; lists of persons appear in neither.
     """
     owner = _owner(book.village)
     for resource in book.checked_village.package.resources:
@@ -85,7 +85,7 @@ def log_rows(entries: Iterable[LogEntry]) -> Iterator[tuple[str, Row]]:
         facts = (entry.engine, entry.site, entry.before, entry.digest, entry.record)
         yield LOG, (entry.number, entry.kind, moment, entry.as_of, *facts)
         for path, digest in sorted(entry.changes.items()):
-            # A file's name need not be UTF-8, a cell must: what is none stands there as the log has it.
+            # A cell must be UTF-8 but a file name need not be: escape other bytes as the log does.
             yield LOG_CHANGES, (entry.number, path.encode("utf-8", "backslashreplace").decode(), digest)
 
 
@@ -101,13 +101,13 @@ def _split(stem: str) -> tuple[str, str]:
     return period.text, slug
 
 
-def _period(book: VillageData, resource: Resource) -> Row:
+def _period(village_data: VillageData, resource: Resource) -> Row:
     period, is_held = resource.period, resource.is_held_back
     return (
         *(resource.item.name, period.text, resource.slug, resource.title, period.start, period.end),
         _("待更正") if is_held else _("已公开"),
         None if is_held else len(resource.table),
-        *(resource.path, resource.sha256, book.resource_url(resource)),
+        *(resource.path, resource.sha256, village_data.resource_url(resource)),
     )
 
 
@@ -130,26 +130,26 @@ def _cell(value: Any, kind: str) -> Cell:
     if kind == NUMBER:
         return Decimal(value)
     if kind != STRING:
-        found: Cell = value
-        return found
+        cell: Cell = value
+        return cell
     if isinstance(value, Decimal):
         return format(value, "f")
     return value.isoformat() if isinstance(value, date) else str(value)
 
 
-def _correction_rows(book: VillageData, tables: _Tables, owner: Row) -> Iterator[tuple[str, Row]]:
-    offices = office_lines([contact.phone for contact in book.village.contacts])
+def _correction_rows(village_data: VillageData, tables: _Tables, owner: Row) -> Iterator[tuple[str, Row]]:
+    offices = office_lines([contact.phone for contact in village_data.village.contacts])
     words = kind_titles()
-    shown = {r.path for r in book.checked_village.package.resources if not r.is_held_back}
+    shown = {r.path for r in village_data.checked_village.package.resources if not r.is_held_back}
     number = 0
-    for correction in book.corrections.entries:
+    for correction in village_data.corrections.entries:
         subject = correction.subject
         if (subject.name, "") not in tables:
             continue
-        told = (correction.role, correction.reviewed, correction.reason)
-        said = (redact_text(text, "", offices) for text in told)
-        facts: Row = (correction.since, words[correction.kind], *said)
-        # A version that may not be shown today is counted here and told nowhere.
+        trailers = (correction.role, correction.reviewed, correction.reason)
+        redacted = (redact_text(text, "", offices) for text in trailers)
+        facts: Row = (correction.since, words[correction.kind], *redacted)
+        # If the table may not be shown today, list the correction without its cells.
         cells = list(_cells_of(correction)) if correction.path in shown else []
         for part, line, kind, column, old, new in cells or [("", None, "", "", "", "")]:
             number += 1
@@ -170,9 +170,9 @@ def _cells_of(correction: Correction) -> Iterator[_Change]:
     """Yield part, line, kind of change, column, old and new text of every cell that was entered."""
     for table in correction.changes.tables:
         entered, names = table.entered, table.difference.columns.names
-        for gone in entered.removed:
-            for name, text in zip(names, gone.cells, strict=True):
-                yield table.part, gone.line, _("删去"), name, text, ""
+        for removed in entered.removed:
+            for name, text in zip(names, removed.cells, strict=True):
+                yield table.part, removed.line, _("删去"), name, text, ""
         for change in entered.changed:
             for cell in change.cells:
                 yield table.part, change.after.line, _("改动"), cell.column, cell.before, cell.after

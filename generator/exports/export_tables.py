@@ -1,4 +1,4 @@
-"""Export tables: which tables a county's export has, with their columns, keys and references."""
+"""Defines the tables of an export, with their columns, keys and references."""
 
 from __future__ import annotations
 
@@ -14,13 +14,13 @@ _KINDS = (INTEGER, NUMBER, DATE)
 VILLAGES, TABLES, PERIODS, PUBLICATIONS = "villages", "tables", "periods", "publications"
 CORRECTIONS, LOG, LOG_CHANGES = "corrections", "log", "log_changes"
 _SLUG = "村标识"
-# A column of the record's own that is called like one of ours.
-_OWN = "（表内）"
+# The suffix for a record's column that has the same name as a column that the export adds.
+_CLASH_SUFFIX = "（表内）"
 
 
 @dataclass(frozen=True, slots=True)
 class ExportColumn:
-    """One column: how its cells read (string, integer, number, date); ``places`` are a number's decimals."""
+    """One column: its type (string, integer, number, date); ``places`` are a number's decimals."""
 
     name: str
     kind: str = STRING
@@ -31,7 +31,7 @@ class ExportColumn:
 
 @dataclass(frozen=True, slots=True)
 class ExportTable:
-    """One table; ``key`` is never empty, ``refers`` says which column names a row of which table's column."""
+    """One table; ``key`` is never empty, ``refers`` holds foreign keys as (column, table, its column)."""
 
     name: str
     title: str
@@ -146,12 +146,12 @@ def item_tables(catalogue: Catalogue) -> dict[tuple[str, str], ExportTable]:
     for name, versions in catalogue.versions.items():
         if any(item.is_private for item in versions):
             continue
-        own = f"{name}_item" if name in taken else name
+        table_name = f"{name}_item" if name in taken else name
         newest_first = versions[::-1]
         for number, part in enumerate(("", *_parts_of(newest_first))):
             schemas = [item.parts.get(part) if part else item.schema for item in newest_first]
             table = _table(newest_first[0], part, [schema for schema in schemas if schema is not None])
-            tables[name, part] = replace(table, name=f"{own}_{number}" if part else own)
+            tables[name, part] = replace(table, name=f"{table_name}_{number}" if part else table_name)
     return tables
 
 
@@ -163,13 +163,13 @@ def _table(item: DisclosureItem, part: str, schemas: Sequence[TableSchema]) -> E
     columns: dict[str, ExportColumn] = {}
     for schema in schemas:
         for field in schema.fields:
-            found = _column(field)
-            known = columns.setdefault(field.name, found)
-            if (known.kind, known.unit) != (found.kind, found.unit):
-                # What was counted otherwise at another time is not to be added up.
-                columns[field.name] = replace(known, kind=STRING, unit="", places=None)
-            elif known.places != found.places:
-                columns[field.name] = replace(known, places=None)
+            column = _column(field)
+            newest = columns.setdefault(field.name, column)
+            if (newest.kind, newest.unit) != (column.kind, column.unit):
+                # The type or unit differs between versions: export text, so that it is not summed.
+                columns[field.name] = replace(newest, kind=STRING, unit="", places=None)
+            elif newest.places != column.places:
+                columns[field.name] = replace(newest, places=None)
     return ExportTable(
         item.name,
         f"{item.title} {schemas[0].title or part}".strip() if part else item.title,
@@ -190,10 +190,10 @@ def _column(field: Field) -> ExportColumn:
 
 
 def export_column_name(name: str) -> str:
-    """Return what a record's column is called in the export, where ours stand before it."""
-    return f"{name}{_OWN}" if name in {column.name for column in _OF_RECORD} else name
+    """Return a record column's name in the export, with a suffix if the name is taken."""
+    return f"{name}{_CLASH_SUFFIX}" if name in {column.name for column in _OF_RECORD} else name
 
 
 def columns_by_field(table: ExportTable) -> Mapping[str, ExportColumn]:
     """Return the columns of a record's table that come from its schema, by their name there."""
-    return {column.name.removesuffix(_OWN): column for column in table.columns[len(_OF_RECORD) :]}
+    return {column.name.removesuffix(_CLASH_SUFFIX): column for column in table.columns[len(_OF_RECORD) :]}

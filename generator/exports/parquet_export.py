@@ -1,4 +1,4 @@
-"""Parquet export: a file for each table, exact decimals; the only door to PyArrow."""
+"""Exports one Parquet file per table, with exact decimals; the only door to PyArrow."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ class ParquetWriter:
         self._folder = folder
         self._tables: dict[str, ExportTable] = {}
         self._writers: dict[str, Any] = {}
-        self._waiting: dict[str, list[Row]] = {}
+        self._pending: dict[str, list[Row]] = {}
 
     def open_table(self, table: ExportTable) -> None:
         """Begin the table's file."""
@@ -33,12 +33,12 @@ class ParquetWriter:
         schema = arrow.schema([(column.name, self._type_of(column)) for column in table.columns])
         path = self._folder / f"{table.name}.parquet"
         self._writers[table.name] = self._parquet.ParquetWriter(path, schema, compression="zstd")
-        self._tables[table.name], self._waiting[table.name] = table, []
+        self._tables[table.name], self._pending[table.name] = table, []
 
     def add(self, name: str, row: Row) -> None:
-        """Add a row, sooner or later."""
-        self._waiting[name].append(row)
-        if len(self._waiting[name]) >= _BATCH:
+        """Add a row; rows are written in batches."""
+        self._pending[name].append(row)
+        if len(self._pending[name]) >= _BATCH:
             self._flush(name)
 
     def close(self) -> None:
@@ -48,7 +48,7 @@ class ParquetWriter:
             writer.close()
 
     def _flush(self, name: str) -> None:
-        rows, self._waiting[name] = self._waiting[name], []
+        rows, self._pending[name] = self._pending[name], []
         if not rows:
             return
         writer, columns = self._writers[name], self._tables[name].columns

@@ -1,4 +1,4 @@
-"""SQLite export: one file, the same bytes for the same records and the same SQLite.
+"""Exports one SQLite file, byte-identical for the same records and SQLite version.
 
 Numbers are kept as text, as they were written: SQLite would make floats of them. A sum of money has a second,
 computed column in 分 beside it, which is exact and can be added up.
@@ -31,7 +31,7 @@ class SqliteWriter:
             self._database.execute(f"PRAGMA {pragma}")
         self._database.execute("BEGIN")
         self._inserts: dict[str, str] = {}
-        self._waiting: dict[str, list[tuple[str | int | None, ...]]] = {}
+        self._pending: dict[str, list[tuple[str | int | None, ...]]] = {}
 
     def open_table(self, table: ExportTable) -> None:
         """Create a table with its keys and references."""
@@ -40,27 +40,27 @@ class SqliteWriter:
             f"{' NOT NULL' if c.name in table.key else ''}"
             for c in table.columns
         ]
-        known = {column.name for column in table.columns}
-        lines += [_in_fen(c) for c in table.columns if _is_money(c) and c.name + _FEN not in known]
+        taken = {column.name for column in table.columns}
+        lines += [_in_fen(c) for c in table.columns if _is_money(c) and c.name + _FEN not in taken]
         lines.append(f"PRIMARY KEY ({', '.join(map(_quoted, table.key))})")
-        for column, other, named in table.refers:
-            lines.append(f"FOREIGN KEY ({_quoted(column)}) REFERENCES {_quoted(other)} ({_quoted(named)})")
+        for column, other, target in table.refers:
+            lines.append(f"FOREIGN KEY ({_quoted(column)}) REFERENCES {_quoted(other)} ({_quoted(target)})")
         self._database.execute(f"CREATE TABLE {_quoted(table.name)} (\n  " + ",\n  ".join(lines) + "\n)")
         names = ", ".join(_quoted(column.name) for column in table.columns)
-        places = ", ".join("?" * len(table.columns))
+        placeholders = ", ".join("?" * len(table.columns))
         # Names of tables and columns cannot be parameters; they are quoted, and ours.
-        self._inserts[table.name] = f"INSERT INTO {_quoted(table.name)} ({names}) VALUES ({places})"  # noqa: S608
-        self._waiting[table.name] = []
+        self._inserts[table.name] = f"INSERT INTO {_quoted(table.name)} ({names}) VALUES ({placeholders})"  # noqa: S608
+        self._pending[table.name] = []
 
     def add(self, name: str, row: Row) -> None:
-        """Add a row, sooner or later."""
-        waiting = self._waiting[name]
-        waiting.append(tuple(map(_stored, row)))
-        if len(waiting) >= _BATCH:
+        """Add a row; rows are written in batches."""
+        pending = self._pending[name]
+        pending.append(tuple(map(_stored, row)))
+        if len(pending) >= _BATCH:
             self._flush(name)
 
     def close(self) -> None:
-        """Write the file anew without a gap, so that no trace is left of the order of writing."""
+        """Vacuum into the final file, so that its bytes do not depend on the order of writing."""
         for name in self._inserts:
             self._flush(name)
         self._database.execute("COMMIT")
@@ -74,8 +74,8 @@ class SqliteWriter:
         self._draft.unlink()
 
     def _flush(self, name: str) -> None:
-        self._database.executemany(self._inserts[name], self._waiting[name])
-        self._waiting[name].clear()
+        self._database.executemany(self._inserts[name], self._pending[name])
+        self._pending[name].clear()
 
 
 def _is_money(column: ExportColumn) -> bool:
@@ -84,7 +84,7 @@ def _is_money(column: ExportColumn) -> bool:
 
 
 def _in_fen(column: ExportColumn) -> str:
-    # Two decimals of any sum below 90 billion 元 are told exactly by the float between.
+    # The intermediate float keeps two decimals exactly for any amount below 90 billion 元.
     amount = f"CAST(round(CAST({_quoted(column.name)} AS REAL) * 100) AS INTEGER)"
     empty = f"CASE WHEN {_quoted(column.name)} IS NULL THEN NULL ELSE {amount} END"
     return f"{_quoted(column.name + _FEN)} INTEGER GENERATED ALWAYS AS ({empty}) VIRTUAL"

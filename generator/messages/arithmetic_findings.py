@@ -1,11 +1,11 @@
-"""Arithmetic findings: sums, numbers, rows, and tables compared with each other."""
+"""Wordings of findings about sums, numbers, rows, and comparisons between tables."""
 
 from __future__ import annotations
 
 from generator.messages.translate import N_, Wording
 
 ARITHMETIC_WORDING: dict[str, Wording] = {
-    # Laws: arithmetic
+    # Balances and totals
     "running-balance": Wording(
         N_(
             "{series}结余写 {stated}，应为 {computed}：第 {line} 行结余 {before} ＋ 收入 {income} － 支出 {expense}"
@@ -165,7 +165,7 @@ ARITHMETIC_WORDING: dict[str, Wording] = {
         N_("请核对期限；确实分给两家的，请把名称写成不同的部分"),
         "warning",
     ),
-    # Laws that compare one table with another of the same village
+    # Checks that compare two tables of one village
     "reference-missing": Wording(
         N_("{value}在{item}的「{to}」里找不到"), N_("请核对写法，或补上那边的记录"), "warning"
     ),

@@ -1,4 +1,4 @@
-"""How findings about columns of clerks' sheets are put: headings that mean nothing, columns they lack."""
+"""Wordings of findings about the columns of clerks' sheets: unknown headings and missing columns."""
 
 from __future__ import annotations
 

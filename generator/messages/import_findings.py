@@ -1,4 +1,4 @@
-"""How findings about the sheets of clerks are put: what the importer cannot place, and what it left out."""
+"""Wordings of findings about clerks' sheets: what the importer cannot place, and what it left out."""
 
 from __future__ import annotations
 
@@ -204,7 +204,7 @@ SHEETS: dict[str, Wording] = {
         N_("「{value}」是百分数，「{column}」应当是普通的数"), N_("请换算成普通的数再填")
     ),
     "sheet-yes-no": Wording(N_("「{value}」看不出是还是否"), N_("请写「是」或「否」")),
-    # Putting it in its place
+    # Writing the record
     "sheet-no-private-root": Wording(
         N_("「{item}」列有个人，不能放进公开的文件夹，没有写"), N_("请先在 county.yaml 写明 private_content")
     ),

@@ -1,4 +1,4 @@
-"""Languages: what a language calls the messages of the program and the words of the set-up."""
+"""A language: the translations of the program's messages and of the configuration's terms."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 
 SOURCE = "zh-Hans"
-# Messages may say a number or a month in a way of their own; a translation then uses these instead.
+# Extra placeholders that a translation may use, since languages write numbers and months differently.
 EXTRA_FACTS: Mapping[str, frozenset[str]] = {
     "{number} 万{unit}": frozenset({"full"}),
     "{number} 亿{unit}": frozenset({"full"}),
@@ -24,11 +24,11 @@ EXTRA_FACTS: Mapping[str, frozenset[str]] = {
 
 @dataclass(frozen=True, slots=True)
 class Language:
-    """One language, complete by itself: what it lacks was filled in from the county's main language.
+    """One language, with missing translations filled in from the county's main language.
 
-    ``code`` is a BCP 47 tag, ``name`` what its own readers call it. ``messages`` are the program's,
-    ``terms`` those of schemas and settings. ``plurals`` are the forms of counted messages; ``plural_of``
-    says by number, modulo 200 from 0 to 399, which of them is meant.
+    ``code`` is a BCP 47 tag and ``name`` the native name. ``messages`` are the program's, ``terms`` those of
+    schemas and settings. ``plurals`` holds the plural forms; ``plural_of`` gives the form's index for 0 to
+    399, and repeats modulo 200 above that.
     """
 
     code: str
@@ -40,7 +40,7 @@ class Language:
     is_rtl: bool = False
 
     def say(self, message: str) -> str:
-        """Return ``message`` in this language; one that nobody translated is returned as it is."""
+        """Return ``message`` in this language, or unchanged if it has no translation."""
         return self.messages.get(message, message)
 
     def counted(self, message: str, number: int) -> str:

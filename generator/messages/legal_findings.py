@@ -1,4 +1,4 @@
-"""Legal findings: votes, terms, members, dates and the calendar."""
+"""Wordings of findings about votes, terms of office, members, dates and the calendar."""
 
 from __future__ import annotations
 

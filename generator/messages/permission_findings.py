@@ -1,4 +1,4 @@
-"""How it is put that somebody changed what another answers for, or without a second person's key."""
+"""Wordings of findings about changes made without permission or without a second signature."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""How findings about photographed and scanned tables are put: what was read, and what to compare."""
+"""Wordings of findings about photographed and scanned tables."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Privacy findings: what it is that must not get out, and what to do about it."""
+"""Wordings of findings about leaks of personal data."""
 
 from __future__ import annotations
 
@@ -55,7 +55,7 @@ REASONS: dict[str, str] = {
     "unclear": N_("图上有看不清的字"),
 }
 
-# Places in a file that are no line and no cell.
+# Places in a file other than a line or a cell.
 PLACES: dict[str, str] = {
     "filename": N_("文件名"),
     "comment": N_("批注或注释"),
@@ -108,7 +108,7 @@ PRIVACY: dict[str, Wording] = {f"private-{kind}": wording for kind, wording in K
 
 
 def place_words(sheet: str | None, where: str | None) -> str:
-    """Return where in its file something stands beside line and column, in words; "" for nowhere special."""
+    """Return a description of a place in a file beyond its line and column, or ""."""
     words = [_("工作表「{sheet}」").format(sheet=sheet)] if sheet else []
     for part in (where or "").split(";"):
         kind, _colon, name = part.partition(":")

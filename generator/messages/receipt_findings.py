@@ -1,4 +1,4 @@
-"""Receipt findings: in the records, and at the moment one is attached."""
+"""Wordings of findings about receipts, in records and while attaching them."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""How findings about files, tables, cells, documents and the register are put."""
+"""Wordings of findings about files, tables, cells, documents and the register."""
 
 from __future__ import annotations
 
@@ -216,7 +216,7 @@ RECORDS: dict[str, Wording] = {
     "key-unknown": Wording(N_("不认识「{key}」"), N_("请检查是否写错；可以写的有：{known}")),
     "value-shape": Wording(N_("这里应当只写一个值"), N_("请写成「名称: 内容」，不要再分条列出")),
     "part-shape": Wording(N_("「{part}」应当是一组条目"), N_("每条以「- 」开头，里面写「名称: 内容」")),
-    # Villages among themselves
+    # Conflicts between villages
     "code-duplicate": Wording(
         N_("代码 {number} 与{other}相同"), N_("请核对 12 位区划代码；合并、改名的，旧村请写 valid_to")
     ),

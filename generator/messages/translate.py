@@ -1,4 +1,4 @@
-"""Translate: how a text becomes one that a person reads, in the language being spoken, and how a finding is put."""
+"""Translates messages into the current language, at once or later."""
 
 from __future__ import annotations
 
@@ -11,109 +11,109 @@ from typing import Any, TypeVar
 
 from generator.messages.languages import Language
 
-# None is the source language, simplified Chinese: nothing is looked up, so a county of one language pays nothing.
-_spoken: ContextVar[Callable[[str], str] | None] = ContextVar("spoken", default=None)
+# None means the source language, simplified Chinese: a county with one language pays for no lookups.
+_translator: ContextVar[Callable[[str], str] | None] = ContextVar("translator", default=None)
 _language: ContextVar[Language | None] = ContextVar("language", default=None)
-_Said = TypeVar("_Said", bound=Callable[..., Any])
+_Function = TypeVar("_Function", bound=Callable[..., Any])
 
 
 def _(message: str) -> str:
-    """Return ``message`` in the language being spoken.
+    """Return ``message`` in the current language.
 
-    Call it where the words are used: at import nothing is spoken yet, there ``N_`` only marks a message.
+    Call it where the text is used. No language is set at import time, so use ``N_`` there.
     """
-    say = _spoken.get()
-    return message if say is None else say(message)
+    translate = _translator.get()
+    return message if translate is None else translate(message)
 
 
 def N_(message: str) -> str:
-    """Return ``message`` as it is: marks a message that is said later, by ``_``."""
+    """Mark ``message`` for extraction and return it unchanged; ``_`` translates it later."""
     return message
 
 
 def ngettext(message: str, number: int) -> str:
-    """Return ``message`` in the form that ``number`` things ask for in the language being spoken."""
+    """Return the plural form of ``message`` for ``number``, in the current language."""
     language = _language.get()
     return _(message) if language is None else language.counted(message, number)
 
 
 def translate_term(text: str) -> str:
-    """Return what schemas and settings say (a title, a column, a category) in the language being spoken."""
+    """Return a term of the schemas or settings (a title, column or category) in the current language."""
     language = _language.get()
     return text if language is None else language.terms.get(text, text)
 
 
 def spoken_language() -> Language | None:
-    """Return the language being spoken; None is the source language."""
+    """Return the current language; None is the source language."""
     return _language.get()
 
 
-def cached_per_language(most: int) -> Callable[[_Said], _Said]:
-    """Return a decorator: what a function says of the same facts is put together once in each language.
+def cached_per_language(most: int) -> Callable[[_Function], _Function]:
+    """Return a decorator that caches a function's last ``most`` results by language and arguments.
 
-    It is for days, periods and the like, which all villages of a county have in common; the newest ``most``
-    are kept. The facts are taken by place, and must be hashable.
+    It suits dates, periods and other values that all villages share. Arguments must be
+    positional and hashable.
     """
 
-    def keeping(make: _Said) -> _Said:
-        # What is said while remembering is another text, though it reads the same; so is one that is HTML.
+    def decorate(function: _Function) -> _Function:
+        # typed=True: a lazy message, or HTML markup, equals the plain string but must not share its entry.
         @lru_cache(maxsize=most, typed=True)
-        def kept(_say: object, *facts: object) -> Any:
-            return make(*facts)
+        def cached(_language_key: object, *facts: object) -> Any:
+            return function(*facts)
 
-        @wraps(make)
-        def told(*facts: object) -> Any:
-            return kept(_spoken.get(), *facts)
+        @wraps(function)
+        def wrapper(*facts: object) -> Any:
+            return cached(_translator.get(), *facts)
 
-        return told  # type: ignore[return-value]
+        return wrapper  # type: ignore[return-value]
 
-    return keeping
+    return decorate
 
 
 @contextmanager
 def use_language(language: Language | None) -> Iterator[None]:
-    """Speak ``language`` (None: the source language) until the end of the block, and then what was before."""
-    saying = _spoken.set(language.say if language is not None else None)
-    speaking_it = _language.set(language)
+    """Make ``language`` (None: the source language) the current language for the block."""
+    translator_token = _translator.set(language.say if language is not None else None)
+    language_token = _language.set(language)
     try:
         yield
     finally:
-        _language.reset(speaking_it)
-        _spoken.reset(saying)
+        _language.reset(language_token)
+        _translator.reset(translator_token)
 
 
 @contextmanager
 def lazy_messages() -> Iterator[None]:
-    """Let every word said in the block be the source language's and remember what it was made of.
+    """Within the block, return messages in the source language that keep their template and arguments.
 
-    What is judged once can then be told in several languages (``translate_again``).
+    Records are thus checked once, and ``translate_again`` gives their findings in each language.
     """
-    saying = _spoken.set(LazyMessage)
-    speaking_it = _language.set(None)
+    translator_token = _translator.set(LazyMessage)
+    language_token = _language.set(None)
     try:
         yield
     finally:
-        _language.reset(speaking_it)
-        _spoken.reset(saying)
+        _language.reset(language_token)
+        _translator.reset(translator_token)
 
 
 class LazyMessage(str):
-    """A message of the source language that remembers itself when it is filled in."""
+    """A source-language message that keeps its template when it is formatted."""
 
     __slots__ = ()
 
     def format(self, *places: object, **facts: object) -> FormattedMessage:
-        """Return the text, which knows its message and its facts."""
+        """Return the formatted text, which keeps the message and ``facts``."""
         return FormattedMessage(str(self), facts, str.format(self, *places, **facts))
 
     def join(self, parts: object) -> str:
-        """Return ``parts`` with this between them; they remember."""
+        """Return the joined text, which keeps this separator and ``parts``."""
         listed = list(parts)  # type: ignore[call-overload]
         return JoinedMessage(str(self), listed, str.join(self, listed))
 
 
 class FormattedMessage(str):
-    """A text of the source language that knows the message and the facts that it was made of."""
+    """A source-language text that keeps the message and the facts that it was formatted from."""
 
     __slots__ = ("facts", "message")
 
@@ -122,17 +122,17 @@ class FormattedMessage(str):
 
     def __new__(cls, message: str, facts: dict[str, object], text: str) -> FormattedMessage:
         """Return ``text``, made of ``message`` and ``facts``."""
-        made = super().__new__(cls, text)
-        made.message, made.facts = message, facts
-        return made
+        instance = super().__new__(cls, text)
+        instance.message, instance.facts = message, facts
+        return instance
 
     def __reduce__(self) -> tuple[object, ...]:
-        """Keep what is remembered when the text goes to another process."""
+        """Keep the message and the facts when pickled for another process."""
         return FormattedMessage, (self.message, self.facts, str(self))
 
 
 class JoinedMessage(str):
-    """Several texts with one mark between them, each of which remembers what it was made of."""
+    """A joined text that keeps its separator (``mark``) and its parts."""
 
     __slots__ = ("mark", "parts")
 
@@ -141,30 +141,30 @@ class JoinedMessage(str):
 
     def __new__(cls, mark: str, parts: list[str], text: str) -> JoinedMessage:
         """Return ``text``, made of ``parts`` with ``mark`` between them."""
-        made = super().__new__(cls, text)
-        made.mark, made.parts = mark, parts
-        return made
+        instance = super().__new__(cls, text)
+        instance.mark, instance.parts = mark, parts
+        return instance
 
     def __reduce__(self) -> tuple[object, ...]:
-        """Keep what is remembered when the text goes to another process."""
+        """Keep the separator and the parts when pickled for another process."""
         return JoinedMessage, (self.mark, self.parts, str(self))
 
 
 def translate_again(fact: object) -> object:
-    """Return what was said while ``lazy_messages``, or a word of the set-up, in the language being spoken."""
+    """Translate a text made under ``lazy_messages``, or a configured term, into the current language."""
     if isinstance(fact, FormattedMessage):
-        return _(fact.message).format(**{name: translate_again(known) for name, known in fact.facts.items()})
+        return _(fact.message).format(**{name: translate_again(value) for name, value in fact.facts.items()})
     if isinstance(fact, JoinedMessage):
         return _(fact.mark).join(str(translate_again(part)) for part in fact.parts)
     if isinstance(fact, str):
         text = str(fact)
-        return translate_term(text) if (told := _(text)) == text else told
+        return translate_term(text) if (translated := _(text)) == text else translated
     return fact
 
 
 @dataclass(frozen=True, slots=True)
 class Wording:
-    """How a finding is put: ``{facts}`` are filled in; severity is "error" (错误) or "warning" (提醒)."""
+    """The templates of a finding's message and hint; severity is "error" (错误) or "warning" (提醒)."""
 
     message: str
     hint: str

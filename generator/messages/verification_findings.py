@@ -1,4 +1,4 @@
-"""How it is put that a published site, its log and its repository do not say the same."""
+"""Wordings of findings about mismatches between a published site, its log and its repository."""
 
 from __future__ import annotations
 
@@ -61,7 +61,7 @@ VERIFICATION: dict[str, Wording] = {
         "warning",
     ),
     "log-head-unknown": Wording(N_("日志里没有这个校验值：海报印出后日志被改写过，或不是这个县的"), _ASK),
-    # Who answers for its lines, and when they were there
+    # Signatures and timestamps of the log
     "log-signature-line": Wording(
         N_("签名文件的这一行读不出来，或不是日志里哪一条的签名"), N_("请向发布单位索要完整的签名文件")
     ),
@@ -94,7 +94,7 @@ VERIFICATION: dict[str, Wording] = {
         N_("能证明的只是盖时间戳的时间；请发布单位说明"),
         "warning",
     ),
-    # Lists of persons, of which only a seal is left
+    # Expired lists of persons and their commitments
     "seal-page-differs": Wording(
         N_("网页上的户数或合计和这份名单的承诺不一致"),
         N_("承诺是名单公示时写下的，以它为准；请向发布单位索要说明"),

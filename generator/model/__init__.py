@@ -1,3 +1,1 @@
-"""Values that know only themselves: villages, items, periods, tables, findings, sites, the publication
-log.
-"""
+"""Plain values without I/O: villages, items, periods, tables, findings, sites, the publication log."""

@@ -1,4 +1,4 @@
-"""Findings: what is wrong, where, and what to write instead."""
+"""A finding says what is wrong, where, and what to write instead."""
 
 from __future__ import annotations
 
@@ -34,7 +34,7 @@ class Place:
 class Finding:
     """One thing that is wrong with the records, in words that a clerk understands.
 
-    ``facts`` are what the words were filled with, so that they can be said in another language.
+    ``facts`` are the values filled into the wording; they allow translating the finding later.
     """
 
     code: str
@@ -58,7 +58,7 @@ class Finding:
         )
 
     def told(self) -> tuple[str, str]:
-        """Return message and hint in the language being spoken, whichever it was found in."""
+        """Return the message and the hint in the current language."""
         wording = WORDING.get(self.code)
         if wording is None or not self.facts:
             return _(self.message), _(self.hint)
@@ -72,7 +72,7 @@ class Finding:
 
 
 class FindingError(Exception):
-    """Raised for what cannot be taken: the ``code`` of the finding that says why, and its ``facts``."""
+    """Raised for unacceptable input, with the ``code`` and ``facts`` of the finding that explains it."""
 
     def __init__(self, code: str, **facts: object) -> None:
         super().__init__(code)
@@ -80,7 +80,7 @@ class FindingError(Exception):
 
 
 class SetupError(Exception):
-    """The set-up (schema, law, profile, settings, template) is broken: nothing can be judged.
+    """The configuration (schema, statute, profile, settings, template) is broken, so nothing can run.
 
     ``problem`` is Chinese; ``file``, ``line`` and ``key`` say where, as far as it is known.
     """
@@ -93,4 +93,4 @@ class SetupError(Exception):
 
 
 class HaltError(SetupError):
-    """Nothing is wrong with the set-up, but this machine does not let us go on: a full disk, a held lock."""
+    """The configuration is fine, but the machine stops the run: a full disk, a held lock."""

@@ -1,4 +1,4 @@
-"""Disclosure items: what is disclosed, in which columns, how often and on which legal basis."""
+"""A disclosure item: what is disclosed, in which columns, how often and on which legal basis."""
 
 from __future__ import annotations
 
@@ -51,7 +51,7 @@ class Field:
 
     @property
     def is_required(self) -> bool:
-        """Return whether an empty cell is a finding; a derived one is filled in before that is asked."""
+        """Return whether an empty cell is a finding; derived cells are filled in before this check."""
         return self.constraints.get("required") is True
 
     @property
@@ -70,7 +70,7 @@ class TableSchema:
     _by_role: Mapping[str, str] = field(init=False, repr=False, compare=False)
 
     def __post_init__(self) -> None:
-        # Asked for nine hundred times for each village; of two columns of one role the first is meant.
+        # Roles are looked up 900 times per village. If two columns share a role, the first wins.
         by_role = {field.role: field.name for field in reversed(self.fields)}
         object.__setattr__(self, "_by_role", by_role)
 
@@ -97,7 +97,7 @@ class TableSchema:
 
 @dataclass(frozen=True, slots=True)
 class Reminder:
-    """A day in a record that people wait for, and what the village's first page says of it.
+    """An upcoming date in a record, and the text with which the village's home page announces it.
 
     ``kind`` tells whether ``column`` holds the day itself (on), the first (from) or the last (until); without
     a column it is the last day on which the record is on display. ``part`` names the list of a document.
@@ -111,12 +111,12 @@ class Reminder:
 
 @dataclass(frozen=True, slots=True)
 class ThingRule:
-    """How the rows of an item stand for things, such as a road, that have a page of their own for good.
+    """How an item's rows describe lasting things, such as a road, that each get a permanent page.
 
-    ``key`` is the column by which a thing is called in every period. Where another record writes 「（项目
-    2026-02）」 it speaks of the thing 2026-02 of the item whose things are ``cited`` as 项目. ``now`` are the
-    columns that say how it stands, ``done`` is drawn as a part of ``of``, and ``steps`` says what happened
-    on the day with which a column begins, in the order in which it should.
+    The column ``key`` identifies a thing across periods. 「（项目 2026-02）」 in another record refers to the
+    thing 2026-02 of the item that is ``cited`` as 项目. The columns ``now`` give its current state, and
+    ``done`` is drawn as a share of ``of``. ``steps`` maps columns that begin with a date to the event on that
+    date, in the expected order.
     """
 
     key: str
@@ -132,7 +132,7 @@ class DisclosureItem:
     """One version of one disclosure item, valid for periods that end from ``valid_from`` to ``valid_to``.
 
     ``schema`` describes the rows of a table item or the head of a document item; ``parts`` the lists of
-    a document. ``laws`` are the properties that the schema states about its own numbers. A private item
+    a document. ``laws`` are the checks that the schema requires, with their options. A private item
     shows names in ``names_during`` the display (full or mask) and ``names_after`` it (mask or totals).
     ``called`` are other titles of its forms; ``suggested`` are the words of a summary that tell the category
     of an income or an expense: {"income": {"利息": ("结息",)}}.
@@ -180,7 +180,7 @@ class DisclosureItem:
         return CADENCE_KINDS.get(self.cadence)
 
     def categories_of(self, *sides: str) -> frozenset[str]:
-        """Return the words that the law ``sides`` names for opening, carried, income or expense."""
+        """Return the categories that the check "sides" lists for opening, carried, income or expense."""
         rules = self.laws.get("sides", {}).get("rules", ())
         named = [rule[side] for rule in rules for side in sides if side in rule]
         return frozenset(word for where in named for words in where.values() for word in words)

@@ -1,4 +1,4 @@
-"""List commitment: what stays of a list of persons when it is forgotten, and what binds it to the list."""
+"""The totals and salted hash that remain of a list of persons after it expires."""
 
 from __future__ import annotations
 
@@ -14,19 +14,18 @@ from generator.model.table import ZERO, Table
 _BLOCK = 64  # bytes of one block of SHA-256, to which HMAC fills up its key
 _INNER_PAD, _OUTER_PAD = bytes(code ^ 0x36 for code in range(256)), bytes(code ^ 0x5C for code in range(256))
 COUNTED_UNITS = ("人", "户")
-# The total of fewer households would tell what one of them was paid.
+# The total of fewer households would reveal what one of them was paid.
 _FEWEST_HOUSEHOLDS = 5
 
 
 @dataclass(frozen=True, slots=True)
 class ListCommitment:
-    """How many ``rows`` a list had, what its columns added up to, and the salted hash of its rows.
+    """A list's number of ``rows``, its column totals, and the salted hash of its rows.
 
-    ``root`` is the root of a Merkle tree (hex) whose leaves are salted: who knows it alone learns nothing
-    of any row; who also has the list and its salt can show that they are those that were on display.
-    ``standard`` is what all were paid for one unit, by the unit, ``groups`` what each group was paid; a seal
-    of version 0.1 has neither. ``written`` is the file that it was read from: the log knows its hash, so it
-    is published as it stands.
+    ``root`` is the hex root of a Merkle tree with salted leaves. Alone it reveals nothing about any row; with
+    the list and its salt it proves which rows were displayed. ``standard`` is the common rate by unit, and
+    ``groups`` the total of each group; version 0.1 wrote neither. ``written`` is the source file, which is
+    published unchanged because the log records its digest.
     """
 
     rows: int
@@ -37,13 +36,13 @@ class ListCommitment:
     groups: Mapping[str, Decimal] = field(default_factory=dict)
 
     def binds(self, table: Table, salt: str) -> bool:
-        """Return whether this is the seal of ``table`` under ``salt``, as today or version 0.1 writes it."""
+        """Return whether this commits to ``table`` under ``salt``, in the current format or that of 0.1."""
         whole = commitment_of(table, salt)
         return self in (whole, replace(whole, standard={}, groups={}))
 
 
 def commitment_of(table: Table, salt: str) -> ListCommitment:
-    """Return the seal of ``table`` under ``salt`` (64 hexadecimal digits)."""
+    """Return the commitment to ``table`` under ``salt`` (64 hexadecimal digits)."""
     return ListCommitment(
         rows=len(table),
         totals=totals_of(table),
@@ -61,18 +60,18 @@ def totals_of(table: Table) -> dict[str, Decimal]:
 
 
 def standard_of(table: Table) -> dict[str, Decimal]:
-    """Return what all rows were paid for one unit, by the unit ({亩: 110.00}); nothing where they differ."""
+    """Return the rate that all rows share, by unit ({亩: 110.00}); empty if their rates differ."""
     standard, measure = table.schema.name_of("standard"), table.schema.name_of("measure")
     if standard is None or measure is None:
         return {}
-    found = set(zip(table.column(measure), table.column(standard), strict=True))
-    return dict(found) if len(found) == 1 and not any(None in pair for pair in found) else {}
+    rates = set(zip(table.column(measure), table.column(standard), strict=True))
+    return dict(rates) if len(rates) == 1 and not any(None in pair for pair in rates) else {}
 
 
 def group_totals_of(table: Table) -> dict[str, Decimal]:
-    """Return what each group was paid, where that tells of no household: of all groups or of none.
+    """Return the total of each group, or nothing if any group is small enough to expose a household.
 
-    One that was left out could be reckoned from the total of all.
+    Omitting only the small group would not help: its total follows from the grand total.
     """
     group, person, money = map(table.schema.name_of, ("group", "person", "amount"))
     if group is None or person is None or money is None or table.schema.field_named(group).privacy:
@@ -92,28 +91,28 @@ def root_of(table: Table, salt: bytes) -> str:
     """Return the root over all rows in their order, each cell as written."""
     names = [field.name for field in table.schema.fields if field.name in table.texts]
     rows = list(zip(*(table.texts[name] for name in names), strict=True)) if names else []
-    return root_over(_leaves(salt, _written(rows)), empty=salt)
+    return root_over(_leaves(salt, _json_rows(rows)), empty=salt)
 
 
 def _leaves(salt: bytes, rows: Iterable[bytes]) -> Iterator[bytes]:
-    """Yield the hash of each row under its own salt: HMAC-SHA-256 of its place, keyed with ``salt``."""
-    # Written out, since a county has a hundred thousand rows: hmac.digest sets up its key anew each time,
-    # and a copy of a hash that has begun costs half of a new one.
+    """Yield the hash of each row under its own salt: HMAC-SHA-256 of its index, keyed with ``salt``."""
+    # HMAC is written out for speed, as a county has 100,000 rows: hmac.digest sets up its key on every call,
+    # while copying a started hash costs half as much as a new one.
     key = (salt if len(salt) <= _BLOCK else sha256(salt).digest()).ljust(_BLOCK, b"\0")
     new_inner, new_outer = sha256(key.translate(_INNER_PAD)).copy, sha256(key.translate(_OUTER_PAD)).copy
     for index, row in enumerate(rows):
-        place, own_salt = new_inner(), new_outer()
-        place.update(index.to_bytes(8, "big"))
-        own_salt.update(place.digest())
-        yield leaf_of(own_salt.digest() + row)
+        inner, row_salt = new_inner(), new_outer()
+        inner.update(index.to_bytes(8, "big"))
+        row_salt.update(inner.digest())
+        yield leaf_of(row_salt.digest() + row)
 
 
-def _written(rows: Sequence[Sequence[str]]) -> list[bytes]:
-    """Return what json.dumps writes of each list of texts, without its encoder for anything else."""
+def _json_rows(rows: Sequence[Sequence[str]]) -> list[bytes]:
+    """Return each row as the compact JSON that json.dumps would write, but faster."""
     joined = list(map('","'.join, rows))
     whole = "".join(joined)
-    # Of marks that can be seen, JSON writes only these two in another way.
-    marks = 2 * sum(map(len, rows)) - 2 * len(rows)
-    if whole.isprintable() and "\\" not in whole and whole.count('"') == marks:
+    # Among printable characters, JSON escapes only the backslash and the quote.
+    quotes = 2 * sum(map(len, rows)) - 2 * len(rows)
+    if whole.isprintable() and "\\" not in whole and whole.count('"') == quotes:
         return [f'["{text}"]'.encode() for text in joined]
     return [f"[{','.join(map(encode_basestring, row))}]".encode() for row in rows]

@@ -1,4 +1,4 @@
-"""Signatures of the disclosure log: who answers for which line, kept beside it, one JSON line for each."""
+"""Signatures of the publication log's lines, stored beside the log as JSON lines."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ NAMESPACE = "cunwu-log"
 class LogSignature:
     """One signature: the number of the log's line, the line's SHA-256, the signer's name, the SSH signature.
 
-    What is signed are the bytes of the line, without its line break.
+    The signature covers the bytes of the line, without its line break.
     """
 
     number: int
@@ -22,21 +22,21 @@ class LogSignature:
     signature: str
 
     def line(self) -> bytes:
-        """Return the signature as it stands in its file, without its line break."""
+        """Return the signature as a line of its file, without the line break."""
         return json.dumps(asdict(self), ensure_ascii=False, separators=(",", ":")).encode()
 
 
 def read_signatures(content: bytes) -> tuple[list[LogSignature], list[int]]:
     """Return the signatures in ``content``, and the lines (counted from 1) that hold none."""
-    found: list[LogSignature] = []
+    signatures: list[LogSignature] = []
     broken: list[int] = []
     for position, line in enumerate(content.splitlines(), start=1):
         signature = _read_line(line)
         if signature is None:
             broken.append(position)
         else:
-            found.append(signature)
-    return found, broken
+            signatures.append(signature)
+    return signatures, broken
 
 
 def without_later(content: bytes, last: int) -> bytes:
@@ -50,11 +50,11 @@ def without_later(content: bytes, last: int) -> bytes:
 
 def _read_line(line: bytes) -> LogSignature | None:
     try:
-        kept = json.loads(line)
-        signature = LogSignature(kept["number"], kept["digest"], kept["signer"], kept["signature"])
+        fields = json.loads(line)
+        signature = LogSignature(fields["number"], fields["digest"], fields["signer"], fields["signature"])
         texts = (signature.digest, signature.signer, signature.signature)
         is_sound = type(signature.number) is int and all(isinstance(text, str) for text in texts)
-        # Written anew it must be the same bytes: nothing rides along unseen.
+        # Require an exact round trip, so that a line cannot carry hidden extra data.
         return signature if is_sound and signature.line() == line else None
     except (ValueError, KeyError, TypeError):
         return None

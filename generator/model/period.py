@@ -1,4 +1,4 @@
-"""Periods: the stretch of time that one disclosure covers, and how it is written."""
+"""The span of time that one disclosure covers, and how it is written."""
 
 from __future__ import annotations
 
@@ -67,7 +67,7 @@ class Period:
 
     @property
     def text(self) -> str:
-        """Return the period as it stands in file names and addresses."""
+        """Return the period as it appears in file names and URLs."""
         return _text_of(self.start, self.kind)
 
     @property
@@ -81,7 +81,7 @@ class Period:
         return Period.holding(self.end + timedelta(days=1), self.kind)
 
 
-# All villages of a county have the same periods, and each address and file name of a page holds one.
+# Cached: all villages share the same periods, and every URL and file name contains one.
 @lru_cache(maxsize=4_096)
 def _text_of(start: date, kind: str) -> str:
     year = f"{start.year:04d}"
@@ -127,5 +127,5 @@ def read_stem(stem: str) -> tuple[Period, str]:
 
 
 def month_name(month: int) -> str:
-    """Return what the month (1 to 12) is called."""
+    """Return the name of a month (1 to 12)."""
     return _(_MONTH_NAMES[month - 1])

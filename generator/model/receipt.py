@@ -1,4 +1,4 @@
-"""Receipt: how a record names the pictures and papers that prove a payment."""
+"""How a record refers to the pictures and PDFs that prove a payment."""
 
 from __future__ import annotations
 
@@ -7,17 +7,17 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 
 ROLE = "receipts"
-# What a stored receipt can be, as its name ends: a picture as we write pictures, or a cleaned PDF.
+# The suffixes of stored receipts: a re-encoded picture, or a cleaned PDF.
 KINDS = ("jpg", "pdf")
 CAPTION_LIMIT = 40
 SHA256 = re.compile("[0-9a-f]{64}")
-_MARK, _BETWEEN = " sha256:", "；"
+_DIGEST_PREFIX, _SEPARATOR = " sha256:", "；"
 _CAPTION = re.compile(r"[^\s；=+@](?:[^；\t\r\n]{0,38}[^\s；])?")
 
 
 @dataclass(frozen=True, slots=True)
 class Receipt:
-    """One receipt of a record: what it is, in the clerk's words, and the SHA-256 of what is stored."""
+    """One receipt of a record: the clerk's caption, and the SHA-256 of the stored file."""
 
     caption: str
     sha256: str
@@ -25,7 +25,7 @@ class Receipt:
 
 @dataclass(frozen=True, slots=True)
 class Stored:
-    """What the store holds of a receipt; ``kind`` is "" when nothing is there.
+    """A receipt's file in the store; ``kind`` is "" if the file is missing.
 
     ``is_changed`` says that its bytes are not those that the record names. ``width`` and ``height`` are in
     pixels, 0 for a PDF; ``size`` is in bytes.
@@ -45,35 +45,35 @@ class Stored:
 
     @property
     def name(self) -> str:
-        """Return its name in the store."""
+        """Return the file's path in the store."""
         return stored_name(self.sha256, self.kind)
 
 
 def stored_name(sha256: str, kind: str) -> str:
-    """Return the name of a receipt in a store: folders of two letters keep 100,000 files apart."""
+    """Return a receipt's path in a store; two-character folders spread out 100,000 files."""
     return f"{sha256[:2]}/{sha256}.{kind}"
 
 
 def is_caption(text: str) -> bool:
-    """Return whether ``text`` can stand before a digest: one short line, no formula, no ；."""
-    return _CAPTION.fullmatch(text) is not None and _MARK not in f" {text}"
+    """Return whether ``text`` is a valid caption: one short line, no formula, no ；."""
+    return _CAPTION.fullmatch(text) is not None and _DIGEST_PREFIX not in f" {text}"
 
 
 def read_receipts(text: str) -> tuple[Receipt, ...]:
-    """Return the receipts that a cell names; raises ValueError for any other form than ours."""
+    """Return the receipts that a cell names; raises ValueError for a malformed cell."""
     if not text:
         return ()
-    found: list[Receipt] = []
-    for entry in text.split(_BETWEEN):
-        caption, mark, digest = entry.rpartition(_MARK)
-        if not mark or not is_caption(caption) or SHA256.fullmatch(digest) is None:
+    receipts: list[Receipt] = []
+    for entry in text.split(_SEPARATOR):
+        caption, prefix, digest = entry.rpartition(_DIGEST_PREFIX)
+        if not prefix or not is_caption(caption) or SHA256.fullmatch(digest) is None:
             raise ValueError(entry)
-        if any(known.sha256 == digest for known in found):
+        if any(receipt.sha256 == digest for receipt in receipts):
             raise ValueError(entry)
-        found.append(Receipt(caption, digest))
-    return tuple(found)
+        receipts.append(Receipt(caption, digest))
+    return tuple(receipts)
 
 
 def receipts_text(receipts: Iterable[Receipt]) -> str:
     """Return the cell that names ``receipts``."""
-    return _BETWEEN.join(f"{receipt.caption}{_MARK}{receipt.sha256}" for receipt in receipts)
+    return _SEPARATOR.join(f"{receipt.caption}{_DIGEST_PREFIX}{receipt.sha256}" for receipt in receipts)

@@ -1,4 +1,4 @@
-"""Resources: one file of one disclosure item for one period; packages: all of a village."""
+"""A resource is one file of one item and period; a package is all resources of a village."""
 
 from __future__ import annotations
 
@@ -18,12 +18,12 @@ from generator.model.village import Village
 
 @dataclass(frozen=True, slots=True)
 class Resource:
-    """One file of records, read and judged.
+    """One file of records, read and checked.
 
-    ``path`` is relative to the root folder. ``table`` holds the rows (of a document: its head, one
-    row), ``parts`` the lists of a document. ``committed`` is None for a private resource, whose bytes
-    never leave its root; its ``seal`` stands in the public root, its ``salt`` beside its rows. Of a list
-    that ``is_forgotten`` only the seal is left.
+    ``path`` is relative to the root folder. ``table`` holds the rows (for a document, its head as one row),
+    ``parts`` a document's lists. ``committed`` is None for a private resource, whose bytes never leave the
+    private root; its list commitment (``seal``) is stored in the public root, its ``salt`` beside its rows.
+    Of an expired list (``is_forgotten``) only the commitment remains.
     """
 
     village: Village
@@ -48,12 +48,12 @@ class Resource:
     @property
     def is_held_back(self) -> bool:
         """Return whether an error keeps this resource off the pages."""
-        # Asked a dozen times of each resource, and hardly any has a finding.
+        # Fast path: this runs a dozen times per resource, and few resources have findings.
         return bool(self.findings) and any(finding.is_error for finding in self.findings)
 
     @property
     def scheme(self) -> str:
-        """Return what that is called which the slug tells apart, or ""."""
+        """Return the title of the scheme that the slug names, or ""."""
         return translate_term(self.item.schemes.get(self.slug, self.slug)) if self.slug else ""
 
     @property
@@ -91,7 +91,7 @@ class Publication:
 
 @dataclass(frozen=True, slots=True)
 class Package:
-    """All that one village discloses, read and judged."""
+    """All resources and publications of one village, read and checked."""
 
     village: Village
     resources: tuple[Resource, ...]

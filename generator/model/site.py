@@ -1,4 +1,4 @@
-"""Sites: finished pages and files, and the menu that joins them."""
+"""A site: its finished pages and files, and its menu."""
 
 from __future__ import annotations
 
@@ -43,7 +43,7 @@ def page_path(url: str) -> str:
 
 @dataclass(frozen=True, slots=True)
 class File:
-    """A file that is published as it is; ``sha256`` (hex) is its content's, "" where nobody asked yet."""
+    """A file that is published as it is; ``sha256`` is its hex digest, or "" if not yet computed."""
 
     path: str
     content: bytes
@@ -52,7 +52,7 @@ class File:
 
 @dataclass(frozen=True, slots=True)
 class Edition:
-    """The pages of one language: its tag (BCP 47), what its readers call it, and where they stand.
+    """One language of a site: its BCP 47 tag, its native name, and its URL prefix.
 
     ``prefix`` is below the output folder: "" for the county's main language, "en/" for another.
     """
@@ -65,7 +65,7 @@ class Edition:
 
 @dataclass(frozen=True, slots=True)
 class Site:
-    """A village's site, or the portal: what stands under ``url``, with one menu for all its pages.
+    """A village's site or the portal: the pages below ``url``, which share one menu.
 
     A site that is not public (the audit board) has no address on the web. Where a county has several
     languages each of them is a site of its own: ``edition`` is this one, ``editions`` are all of them.
@@ -82,10 +82,10 @@ class Site:
 
     @property
     def top(self) -> str:
-        """Return where the portal stands in the language of this site."""
+        """Return the portal's URL in the language of this site."""
         return self.edition.prefix if self.edition is not None else ""
 
 
 def file_name(item: str, stem: str) -> str:
-    """Return what a record's file is called where it is published, without its suffix."""
+    """Return the name under which a record's file is published, without its suffix."""
     return f"{item}-{stem}".lower().replace("--", "-").replace("_", "-")

@@ -1,4 +1,4 @@
-"""Spoken references: how a page and a row of it are called when somebody asks about them, for good."""
+"""Permanent references to pages and rows, short enough to say on the telephone."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from generator.model.item import TableSchema
 from generator.model.resource import Resource
 from generator.model.table import Table
 
-# A key that can be said over the telephone and stand in an address; names and amounts are none.
+# A key that can be spoken and used in a URL; names and amounts do not match.
 _KEY = "[A-Za-z0-9]{1,12}+(?:-[A-Za-z0-9]{1,12}+){0,3}+"
 _KEYS = re.compile(rf"{_KEY}(?:\n{_KEY})*+")
 
@@ -26,9 +26,9 @@ def reference_in(village: str, item: str, stem: str = "") -> str:
 
 
 def row_keys(table: Table, schema: TableSchema) -> Sequence[str]:
-    """Return how each row is called: its key where that is short and one column, else its place from 1.
+    """Return each row's reference: its key if that is one short column, else its number from 1.
 
-    A column that is about persons never names a row.
+    A column about persons is never used.
     """
     if len(schema.primary_key) == 1:
         field = schema.field_named(schema.primary_key[0])
@@ -45,7 +45,7 @@ def spoken_row(key: str) -> str:
 
 
 def is_sayable(key: str) -> bool:
-    """Return whether a key can be said over the telephone and stand in an address."""
+    """Return whether a key can be said on the telephone and used in a URL."""
     return re.fullmatch(_KEY, key) is not None
 
 

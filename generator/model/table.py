@@ -1,4 +1,4 @@
-"""Tables: typed columns, with the text that was there and the line it stood on."""
+"""A table of typed columns that keeps each cell's original text and line."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from typing import Any
 from generator.model.item import TableSchema
 
 ZERO = Decimal(0)
-# How a row is labelled that is a part of the row above it, and not to be added to it.
+# The label of a row that is part of the row above it, and so must not be added to it.
 OF_WHICH = "其中"
 
 

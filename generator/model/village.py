@@ -1,4 +1,4 @@
-"""Villages: who discloses."""
+"""Villages, townships and their contacts."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ class Village:
 
     ``slug`` is the permanent address, ``code`` the 12-digit division code, ``folder`` the path of its
     records below a content root, ``township`` the folder of its township ("" for the county).
-    ``households`` is how many live there, None where nobody has said so.
+    ``households`` is the number of households, or None if it is not stated.
     """
 
     slug: str
