@@ -11,7 +11,6 @@ from typing import TYPE_CHECKING, Any
 import click
 
 from generator.config.county_config import CountyConfig
-from generator.git.rsync import rsync_release
 from generator.messages import N_, _
 from generator.publish.web_server import languages_below, passing_lists, temporary_pages_pattern
 
@@ -74,6 +73,8 @@ def copy_to_mirrors(folder: Path, onward: MirrorTargets, config: CountyConfig) -
     if onward.bucket is not None:
         _mirror(folder, onward.bucket, config)
     if onward.machine:
+        from generator.git.rsync import rsync_release
+
         started = time.monotonic()
         sent = rsync_release(folder, onward.machine, folder.name, onward.ssh)
         told = _("{machine}：传了 {count} 个文件（{size:.1f} MB），已切换，用时 {seconds:.1f} 秒")

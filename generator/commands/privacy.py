@@ -12,9 +12,6 @@ from pathlib import Path
 import click
 
 from generator.commands.common_options import china_date, show_pictures_read
-from generator.commands.privacy_hooks import install_hook
-from generator.commands.privacy_purge import purge
-from generator.commands.privacy_seal import expire, seal, withhold
 from generator.config.settings import load_settings
 from generator.messages import N_, _
 from generator.messages.privacy_findings import IN_PICTURE, KINDS, PLACES, is_in_picture, place_words
@@ -23,11 +20,30 @@ from generator.ocr.reader import use_models, why_not
 from generator.privacy.allowlist import Allowlist, load_allowances
 from generator.privacy.leaks import UNREADABLE, Leak, has_errors
 from generator.privacy.scan_folder import Tally, scan_path
-from generator.reports.finding_text import SHOWN_ALIKE, finding_lines
-from generator.reports.report_html import severity_word
 
 
-@click.group()
+class _PrivacyGroup(click.Group):
+    """Imports the other commands only when asked for one: every commit and push waits for ``scan``."""
+
+    def list_commands(self, ctx: click.Context) -> list[str]:
+        self._add_other_commands()
+        return super().list_commands(ctx)
+
+    def get_command(self, ctx: click.Context, cmd_name: str) -> click.Command | None:
+        if cmd_name not in self.commands:
+            self._add_other_commands()
+        return super().get_command(ctx, cmd_name)
+
+    def _add_other_commands(self) -> None:
+        from generator.commands.privacy_hooks import install_hook
+        from generator.commands.privacy_purge import purge
+        from generator.commands.privacy_seal import expire, seal, withhold
+
+        for command in (seal, expire, withhold, purge, install_hook):
+            self.add_command(command)
+
+
+@click.group(cls=_PrivacyGroup)
 def privacy() -> None:
     """Hold the verbs of the privacy guard together."""
 
@@ -123,6 +139,10 @@ def _county_around(folder: Path) -> Path | None:
 
 def report_lines(leaks: Sequence[Leak]) -> Iterator[str]:
     """Yield the leaks by file, then what could not be checked; of many alike the rest is counted."""
+    if not leaks:
+        return
+    from generator.reports.finding_text import SHOWN_ALIKE, finding_lines
+
     by_file: dict[str, list[Leak]] = {}
     for leak in leaks:
         if leak.kind != UNREADABLE:
@@ -148,6 +168,9 @@ def _as_finding(leak: Leak) -> dict[str, str]:
 def _unread_lines(leaks: Sequence[Leak]) -> Iterator[str]:
     if not leaks:
         return
+    from generator.reports.finding_text import SHOWN_ALIKE
+    from generator.reports.report_html import severity_word
+
     yield f"{KINDS[UNREADABLE].message}：{KINDS[UNREADABLE].hint}"
     # Errors first: they are what stops.
     ordered = sorted(leaks, key=lambda leak: not leak.is_error)
@@ -186,7 +209,3 @@ def summary_line(leaks: Sequence[Leak], tally: Tally) -> str:
     return looked + _("：错误 {errors} 处，提醒 {warnings} 处").format(
         errors=errors, warnings=len(leaks) - errors
     )
-
-
-for _command in (seal, expire, withhold, purge, install_hook):
-    privacy.add_command(_command)

@@ -25,8 +25,7 @@ from generator.publish.check_release import ReleaseProblems
 from generator.publish.log_file import register_log
 from generator.publish.publish_site import PublishOptions, PublishResult
 from generator.publish.release_folders import KEEP
-from generator.readers.find_files import office_phones, walk_county
-from generator.reports.finding_text import line_with_file
+from generator.readers.find_files import County, office_phones, walk_county
 
 _SHOWN = 20
 _SHOWN_VILLAGES = 10
@@ -60,9 +59,11 @@ def publish_options(
     keep: int = KEEP,
     is_whole: bool = False,
     only_changes: bool = False,
+    county: County | None = None,
 ) -> PublishOptions:
     """Return the terms on which a county's site is put out today."""
-    allowances, phones = load_allowances(config.root), office_phones(config, walk_county(config))
+    county = county or walk_county(config)
+    allowances, phones = load_allowances(config.root), office_phones(config, county)
     day = effective_date(None, config.settings.as_of)
     today = effective_date(None, None)
     return PublishOptions(
@@ -75,6 +76,7 @@ def publish_options(
         is_whole=is_whole,
         only_changes=only_changes,
         waiting=lambda process: click.echo(_("另一次发布正在进行，等它结束"), err=True),
+        county=county,
     )
 
 
@@ -138,6 +140,7 @@ def push_log(root: Path, number: int) -> None:
 def print_refusal(refusal: ReleaseProblems) -> None:
     """Say why nothing was put out."""
     from generator.privacy.privacy_gate import finding_of
+    from generator.reports.finding_text import line_with_file
 
     findings: list[Finding] = [*refusal.findings, *map(finding_of, refusal.leaks)]
     click.echo(_("没有发布，原来的网站保持不动："), err=True)

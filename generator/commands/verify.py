@@ -96,6 +96,7 @@ def verify(
     withheld: set[str] = set()
     read, names, folder = _source(site, root, withheld)
     log = read(LOG) if site else _bytes_at(root / LOG)
+    entries = read_log(log or b"")[0]
     findings: list[Finding] = []
     told: list[str] = []
     left_out: list[str] = []
@@ -109,11 +110,10 @@ def verify(
             watched.days |= look.days
             unread += look.unread
         findings += watched.judged(found, _today(root))
-        findings += _sealed(root, read, names, read_log(log or b"")[0], told)
+        findings += _sealed(root, read, names, entries, told)
     manifest = manifest_of_site(read) if site else None
     facts = manifest.facts if manifest is not None else None
     findings += verify_log(log, manifest.root if manifest is not None else None, facts=facts)
-    entries = read_log(log or b"")[0]
     if log is not None:
         told.append(
             _("日志 {count} 条，校验值 {head}").format(
@@ -257,7 +257,7 @@ def _against_lists(root: Path, told: list[str], left_out: list[str], *, reads_al
 def _memory(root: Path, site: str, reads_all: bool) -> Memory:
     """Return what is remembered of ``site`` ("" for the lists); only a county's own folder keeps anything."""
     is_own = (root / "site_config" / "county.yaml").is_file() and not would_leave_root_files(root)
-    path = root / "build" / "verified" / ("site" if site else "lists") if is_own else None
+    path = root / "build" / "state" / "verified" / ("site" if site else "lists") if is_own else None
     place = str(Path(site).absolute()) if site else ""
     return Memory(path, place, racy_threshold(time.time_ns()), forgets=reads_all)
 

@@ -9,6 +9,8 @@ from dataclasses import dataclass, field
 from datetime import UTC, date, datetime, timedelta, timezone
 from itertools import pairwise
 
+from generator.model.log_signatures import NAME as SIGNATURES
+
 NAME = "disclosure-log.jsonl"
 # Where the time stamps of its lines lie, beside it: NNNNNN.tsr.
 TIMESTAMPS = "disclosure-log.tsr"
@@ -18,7 +20,7 @@ _KINDS = (PUBLICATION, PURGE, ROLLBACK)
 # What a villager's calendar showed.
 _CHINA = timezone(timedelta(hours=8))
 _FIRST_LOGS = datetime(2026, 1, 1, tzinfo=UTC)
-_DIGITS = frozenset("0123456789abcdef")
+_HEX_DIGITS = b"0123456789abcdef"
 
 
 @dataclass(frozen=True, slots=True)
@@ -45,6 +47,7 @@ class LogEntry:
 
     def line(self) -> bytes:
         """Return the line as it stands in the log, without its line break."""
+        is_sorted = isinstance(self.changes, dict) and list(self.changes) == sorted(self.changes)
         kept = {
             "number": self.number,
             "before": self.before,
@@ -53,7 +56,7 @@ class LogEntry:
             "as_of": self.as_of.isoformat(),
             "engine": self.engine,
             "site": self.site,
-            "changes": dict(sorted(self.changes.items())),
+            "changes": self.changes if is_sorted else dict(sorted(self.changes.items())),
             **({"record": self.record} if self.record else {}),
         }
         # A file's name need not be UTF-8: what is none is written as JSON writes any character.
@@ -85,7 +88,7 @@ def read_log(content: bytes) -> tuple[list[LogEntry], list[LogError]]:
     if content and not content.endswith(b"\n"):
         faults.append(LogError(content.count(b"\n") + 1, "log-cut"))
     before = START
-    for position, line in enumerate(content.split(b"\n")[: content.count(b"\n")], start=1):
+    for position, line in enumerate(content.split(b"\n")[:-1], start=1):
         entry = _read_line(line)
         if entry is None:
             faults.append(LogError(position, "log-line"))
@@ -106,7 +109,7 @@ def _read_line(line: bytes) -> LogEntry | None:
             number=kept["number"],
             before=kept["before"],
             kind=kept["kind"],
-            moment=datetime.strptime(kept["moment"], "%Y-%m-%dT%H:%M:%SZ").replace(tzinfo=UTC),
+            moment=datetime.fromisoformat(kept["moment"]).replace(tzinfo=UTC),
             as_of=date.fromisoformat(kept["as_of"]),
             engine=kept["engine"],
             site=kept["site"],
@@ -120,8 +123,10 @@ def _read_line(line: bytes) -> LogEntry | None:
 
 
 def _is_sound(entry: LogEntry) -> bool:
-    hashes = [entry.before, entry.site, *(value for value in entry.changes.values() if value is not None)]
-    return type(entry.number) is int and all(len(h) == 64 and set(h) <= _DIGITS for h in hashes)
+    hashes = [value for value in entry.changes.values() if value is not None] + [entry.before, entry.site]
+    # All hashes at once: the first line has one for every record of the county.
+    is_hex = not "".join(hashes).encode().translate(None, _HEX_DIGITS)
+    return type(entry.number) is int and is_hex and set(map(len, hashes)) == {len(START)}
 
 
 def turned_back(entries: Sequence[LogEntry]) -> list[int]:
@@ -133,11 +138,11 @@ def state_after(entries: Iterable[LogEntry]) -> dict[str, str]:
     """Return the records that were public after the last of ``entries``, each with its SHA-256."""
     state: dict[str, str] = {}
     for entry in entries:
-        for path, digest in entry.changes.items():
-            if digest is None:
-                state.pop(path, None)
-            else:
-                state[path] = digest
+        state.update(entry.changes)  # type: ignore[arg-type]
+        if not all(entry.changes.values()):
+            for path, digest in entry.changes.items():
+                if digest is None:
+                    del state[path]
     return state
 
 
@@ -198,3 +203,8 @@ def is_append_only(older: bytes, newer: bytes) -> bool:
 def timestamp_path(number: int) -> str:
     """Return where the time stamp of line ``number`` lies, beside the log."""
     return f"{TIMESTAMPS}/{number:06}.tsr"
+
+
+def is_log_file(path: str) -> bool:
+    """Return whether a file is written after the manifest: the log, its signatures or its time stamps."""
+    return path in (NAME, SIGNATURES) or (path.startswith(f"{TIMESTAMPS}/") and path.endswith(".tsr"))

@@ -33,6 +33,8 @@ from generator.privacy.leaks import Leak
 from generator.privacy.scan_folder import NAMES, CountyContext, Tally, read_surroundings
 
 _SHORT = 7
+# With more files than this, scanning them twice would cost more than reading the context first.
+_FEW_FILES = 50
 _NONE_SEEN: Mapping[str, bytes] = MappingProxyType({})
 _MESSAGE, _REF = "commit-message", "ref-name"
 _EVERYTHING = ("--all",)
@@ -71,19 +73,44 @@ def scan_range(root: Path, pushed: str, *, tally: Tally | None = None) -> Iterat
     base = resolve_commit(root, old) if separator and old.strip("0.") else None
     known = [base] if base else refs_without(root, tip)
     revisions = [tip, *(f"^{commit}" for commit in known)]
-    surroundings = _surroundings(root, tip)
-    judge = LeakScanner(surroundings.offices)
     changes = list_changes(root, revisions)
     seen = _logs_at(root, base, changes) if base else {}
-    yield from _scan(root, changes, judge, surroundings, tally or Tally(), seen)
-    yield from _messages(list_messages(root, revisions), judge, "commit", _MESSAGE)
+    yield from _scan_additions(
+        root, tip, changes, list(list_messages(root, revisions)), seen, tally or Tally()
+    )
 
 
 def scan_staged(root: Path, *, tally: Tally | None = None) -> Iterator[Leak]:
     """Yield what must not be in the next commit, read from the staging area as it will be committed."""
-    surroundings = _surroundings(root, "")
-    judge = LeakScanner(surroundings.offices)
-    yield from _scan(root, list_staged(root), judge, surroundings, tally or Tally())
+    yield from _scan_additions(root, "", list_staged(root), (), _NONE_SEEN, tally or Tally())
+
+
+def _scan_additions(
+    root: Path,
+    commit: str,
+    changes: Sequence[AddedBlob],
+    messages: Sequence[MakerMessage],
+    seen: Mapping[str, bytes],
+    tally: Tally,
+) -> Iterator[Leak]:
+    """Yield the leaks in new files and messages; read the county's context at ``commit`` only if needed.
+
+    The context takes every village.yaml to gather. It excuses office telephones and sets the severity of
+    unreadable files, so a change that is clean without it is clean with it.
+    """
+
+    def scan(context: CountyContext, counts: Tally) -> Iterator[Leak]:
+        judge = LeakScanner(context.offices)
+        yield from _scan(root, changes, judge, context, counts, seen)
+        yield from _messages(messages, judge, "commit", _MESSAGE)
+
+    if len(changes) <= _FEW_FILES:
+        trial = Tally()
+        if not list(scan(CountyContext(frozenset(), ()), trial)):
+            tally.files += trial.files
+            tally.unseen += trial.unseen
+            return
+    yield from scan(_surroundings(root, commit), tally)
 
 
 def scan_message(text: str, *, tally: Tally | None = None) -> list[Leak]:

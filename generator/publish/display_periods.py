@@ -5,10 +5,12 @@ from __future__ import annotations
 import hashlib
 import re
 from collections.abc import Collection
+from contextlib import suppress
 from datetime import date
+from functools import cached_property
+from typing import TYPE_CHECKING
 
 from generator.config.county_config import CountyConfig
-from generator.model.list_commitment import ListCommitment
 from generator.model.manifest import read_manifest
 from generator.model.period import read_stem
 from generator.model.site import file_name
@@ -16,10 +18,12 @@ from generator.model.village import Village
 from generator.publish.private_pages import is_list_file
 from generator.publish.village_trees import DisplayedList, VillageTree
 from generator.publish.web_server import PASSING_ROBOTS
-from generator.readers.commitment_file import read_commitment, seal_bytes
-from generator.readers.find_files import list_files, walk_county
-from generator.readers.package_reader import PackageReader
-from generator.readers.source_file import read_bytes
+from generator.readers.find_files import County, list_files, walk_county
+
+# Most rollbacks read no table, so the table readers are imported where they are used.
+if TYPE_CHECKING:
+    from generator.model.list_commitment import ListCommitment
+    from generator.readers.package_reader import PackageReader
 
 _PAGE, _REGISTER = "index.html", "publications.csv"
 
@@ -30,26 +34,34 @@ class PublicationRegisters:
     ``logged`` are the SHA-256 of the records that the log knows.
     """
 
-    def __init__(self, config: CountyConfig, logged: frozenset[str] = frozenset()) -> None:
+    def __init__(
+        self, config: CountyConfig, logged: frozenset[str] = frozenset(), county: County | None = None
+    ) -> None:
         self.config = config
         self._logged = logged
-        self._villages = {village.slug: village for village in walk_county(config).villages}
-        self._intake = PackageReader(config)
+        self._villages = {village.slug: village for village in (county or walk_county(config)).villages}
+        self._digests: dict[str, str] = {}
+
+    @cached_property
+    def _reader(self) -> PackageReader:
+        from generator.readers.package_reader import PackageReader
+
+        return PackageReader(self.config)
 
     def digest(self, slug: str) -> str:
         """Return the SHA-256 of a village's register as it stands, "" where there is none."""
         village = self._villages.get(slug)
-        try:
-            content = (self.config.settings.content / village.folder / _REGISTER) if village else None
-            return hashlib.sha256(content.read_bytes()).hexdigest() if content else ""
-        except OSError:
-            return ""
+        if village is not None and slug not in self._digests:
+            path = f"{self.config.settings.content}/{village.folder}/{_REGISTER}"
+            with suppress(OSError), open(path, "rb", buffering=0) as file:  # noqa: PTH123 (every village)
+                self._digests[slug] = hashlib.sha256(file.read()).hexdigest()
+        return self._digests.get(slug, "")
 
     def spans(self, slug: str, as_of: date) -> dict[tuple[str, str], tuple[date, date]]:
         """Return by item and stem the first and the last day of what hung in a village by ``as_of``."""
         village = self._villages.get(slug)
         found: dict[tuple[str, str], tuple[int, date, date]] = {}
-        for line in self._intake.read_publications(village) if village else ():
+        for line in self._reader.read_publications(village) if village else ():
             if line.posted_from is None or line.posted_to is None or line.posted_from > as_of:
                 continue
             key, one = (line.item, line.stem), (line.attempt, line.posted_from, line.posted_to)
@@ -69,6 +81,10 @@ class PublicationRegisters:
 
     def seal(self, slug: str, item: str, stem: str) -> ListCommitment | None:
         """Return the seal of a list as it stands, None where there is none or the log does not know it."""
+        from generator.model.list_commitment import ListCommitment
+        from generator.readers.commitment_file import read_commitment, seal_bytes
+        from generator.readers.source_file import read_bytes
+
         village = self._villages.get(slug)
         for file in list_files(village, self.config).seals if village else ():
             if (file.item, file.stem, file.is_private) != (item, stem, False):

@@ -2,14 +2,15 @@
 
 from __future__ import annotations
 
+import hashlib
 import os
 import shutil
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from datetime import date, timedelta
 from pathlib import Path
 
 from generator.publish.release_folders import LAST_DAYS
-from generator.publish.village_trees import VillageTree
+from generator.publish.village_trees import TREES, VillageTree
 
 # PATHS holds for each file that shows persons a link to the folder of its last day, and in that lies an empty
 # file for each day on which it may be served.
@@ -20,6 +21,25 @@ _MONTHS = ("Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct",
 # Whoever hangs longer than this is published again meanwhile.
 _LONGEST = timedelta(days=400)
 _DAY = timedelta(days=1)
+
+
+def link_last_days(release: Path, trees: Sequence[VillageTree], since: date, former: Path | None) -> None:
+    """Give ``release`` its last days; share those of the release ``former`` where lists and day are the same.
+
+    The folder lies among the village trees, and like a tree is removed when no release links to it.
+    """
+    lists = sorted((displayed.end, displayed.paths) for tree in trees for displayed in tree.about.lists)
+    if not lists:
+        return
+    digest = hashlib.sha256(ascii((since, lists)).encode()).hexdigest()[:32]
+    former_link = former / LAST_DAYS if former is not None else None
+    if former_link is not None and former_link.is_dir() and digest in str(former_link.resolve()):
+        destination = former_link.readlink()
+    else:
+        folder = Path(TREES, f"{LAST_DAYS}-{release.name}-{digest}", "files")
+        write_last_days(release.parents[1] / folder, trees, since)
+        destination = "../.." / folder / LAST_DAYS
+    (release / LAST_DAYS).symlink_to(destination, target_is_directory=True)
 
 
 def write_last_days(release: Path, trees: Iterable[VillageTree], since: date) -> None:

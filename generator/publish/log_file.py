@@ -3,16 +3,12 @@
 from __future__ import annotations
 
 import hashlib
-import http.client
-import urllib.parse
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, replace
 from datetime import date, datetime
 from pathlib import Path
 
 from generator.git.purge.purge_record import list_records
-from generator.git.remote_sync import remote_of, upstream_branch
-from generator.git.rfc3161 import query_for, read_timestamp
 from generator.git.run_git import feed_git, git_output, must_git
 from generator.git.ssh_signatures import Signer
 from generator.messages import _
@@ -22,17 +18,17 @@ from generator.model.log_signatures import NAMESPACE, LogSignature, without_late
 from generator.model.manifest import Manifest
 from generator.model.publication_log import NAME as LOG
 from generator.model.publication_log import (
+    PUBLICATION,
     PURGE,
     START,
     TIMESTAMPS,
     LogEntry,
     is_append_only,
-    next_entry,
     read_log,
+    record_changes,
     state_after,
     timestamp_path,
 )
-from generator.publish.http_client import http_request
 from generator.system.atomic_write import remove_leftovers, write_atomic
 
 _QUERY, _SECONDS, _LARGEST = "application/timestamp-query", 20, 1 << 20
@@ -66,6 +62,27 @@ class LogFile:
     def is_ahead_of(self, moment: datetime) -> bool:
         """Return whether the newest line says a later time than ``moment``: one of two clocks is wrong."""
         return bool(self.entries) and self.entries[-1].moment > moment
+
+    def digest_of(self, number: int) -> str:
+        """Return the SHA-256 of line ``number``; the next line states it, so only the last one is hashed."""
+        if number < len(self.entries):
+            return self.entries[number].before
+        return (
+            hashlib.sha256(self.log[self.log.rfind(b"\n", 0, -1) + 1 : -1]).hexdigest() if number else START
+        )
+
+    def entry_for(self, manifest: Manifest, records: Mapping[str, str], moment: datetime) -> LogEntry:
+        """Return the next line, which publishes the site of ``manifest`` with these record digests."""
+        return LogEntry(
+            number=len(self.entries) + 1,
+            before=self.digest_of(len(self.entries)),
+            kind=PUBLICATION,
+            moment=moment,
+            as_of=date.fromisoformat(manifest.facts["as_of"]),
+            engine=manifest.facts["engine"],
+            site=manifest.root,
+            changes=record_changes(state_after(self.entries), records),
+        )
 
     def with_lines(self, entries: Iterable[LogEntry]) -> LogFile:
         """Return the logbook with a line more for each of ``entries``."""
@@ -103,7 +120,7 @@ class LogFile:
             remove_leftovers(folder, names)
         files = [*self.stamps, (SIGNATURES, self.signatures), (LOG, self.log)]
         for path, content in files:
-            if content and _bytes_at(root / path) != content:
+            if content and not _has_content(root / path, content):
                 write_atomic(root / path, content)
 
 
@@ -134,12 +151,8 @@ def purge_lines(root: Path, book: LogFile, moment: datetime, manifest: Manifest)
     for path in list_records(root):
         digest = hashlib.sha256(path.read_bytes()).hexdigest()
         if digest not in known:
-            entry = next_entry(
-                book.log,
-                state_after(book.entries),
-                moment=moment,
-                as_of=date.fromisoformat(manifest.facts["as_of"]),
-                engine=manifest.facts["engine"],
+            entry = replace(
+                book.entry_for(manifest, state_after(book.entries), moment),
                 site=book.entries[-1].site if book.entries else START,
                 kind=PURGE,
                 record=digest,
@@ -171,6 +184,10 @@ def _logbook_in(folder: Path) -> LogFile:
     return LogFile(_bytes_at(folder / LOG), _bytes_at(folder / SIGNATURES), stamps)
 
 
+def _has_content(path: Path, content: bytes) -> bool:
+    return path.is_file() and path.stat().st_size == len(content) and path.read_bytes() == content
+
+
 def _bytes_at(path: Path) -> bytes:
     return path.read_bytes() if path.is_file() else b""
 
@@ -180,6 +197,12 @@ def request_timestamp(line: bytes, address: str) -> bytes:
 
     Raises StampError whatever goes wrong: the publication must not wait for an authority.
     """
+    import http.client
+    import urllib.parse
+
+    from generator.git.rfc3161 import query_for, read_timestamp
+    from generator.publish.http_client import http_request
+
     if urllib.parse.urlsplit(address).scheme not in ("http", "https"):
         raise StampError(_("时间戳机构的地址应当以 http:// 或 https:// 开头"))
     try:
@@ -203,6 +226,8 @@ def register_log(root: Path, number: int) -> bool:
     A commit that came in meanwhile goes before it. Nothing else that is changed or staged is touched. Raises
     SetupError where git will not commit.
     """
+    from generator.git.remote_sync import remote_of, upstream_branch
+
     must_git(root, "add", "--", _FILES)
     who = {} if git_output(root, "config", "user.email") else _role()
     if feed_git(root, "diff", "--cached", "--quiet", "--", _FILES).returncode:

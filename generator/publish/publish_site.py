@@ -3,26 +3,25 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from contextlib import suppress
 from dataclasses import dataclass
 from datetime import date, datetime
-from functools import cache
 from pathlib import Path
 
 from generator.config.county_config import CountyConfig
-from generator.git.queries import uncommitted_paths
 from generator.git.repository_health import require_git
 from generator.git.ssh_signatures import Signer
 from generator.messages import _
 from generator.model.finding import Finding, Place, SetupError
 from generator.model.manifest import NAME as MANIFEST
-from generator.model.manifest import Manifest, ManifestError, read_manifest
+from generator.model.manifest import Manifest
 from generator.model.publication_log import NAME as LOG
-from generator.model.publication_log import LogEntry, next_entry
+from generator.model.publication_log import LogEntry
 from generator.publish.check_release import ReleaseProblems, Scan, inspect, precompress_release
 from generator.publish.display_periods import PublicationRegisters, lists_on_display
-from generator.publish.last_days import write_last_days
+from generator.publish.last_days import link_last_days
 from generator.publish.log_file import LogFile, open_logbook, purge_lines
-from generator.publish.record_hashes import record_hashes
+from generator.publish.record_hashes import committed_tree, hashes_from_log, record_hashes, save_logged_tree
 from generator.publish.release_folders import (
     KEEP,
     LOCK,
@@ -34,17 +33,26 @@ from generator.publish.release_folders import (
     remove_older,
 )
 from generator.publish.release_sources import require_replaced_versions, site_comparison
-from generator.publish.remove_expired_lists import withdraw
+from generator.publish.remove_expired_lists import expired_lists, withdraw
 from generator.publish.stage_release import (
     ReleaseDiff,
     StagedRelease,
     change_between,
     manifest_in,
+    part_at,
     place_staged,
     stage,
 )
-from generator.publish.village_trees import garbage_collect, read_tree, trees_of
+from generator.publish.village_trees import (
+    TREES,
+    VillageTree,
+    garbage_collect,
+    read_tree,
+    tree_in,
+    tree_reader,
+)
 from generator.publish.web_server import passing_lists
+from generator.readers.find_files import County
 from generator.system.file_lock import file_lock
 
 
@@ -69,6 +77,7 @@ class PublishOptions:
     is_whole: bool = False
     only_changes: bool = False
     waiting: Callable[[str], None] = lambda process: None
+    county: County | None = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -121,10 +130,11 @@ def publish_site(
     with file_lock(target / LOCK, terms.waiting):
         opened = open_logbook(config.root, current_release(target))
         book = opened.with_lines(purge_lines(config.root, opened, moment, manifest))
-        if problems := _uncommitted_records(config):
+        git_tree = committed_tree(config.settings.content)
+        if not git_tree and (problems := _uncommitted_records(config)):
             return problems
-        entry = _next_line(config, target, book, manifest, moment)
-        registers = PublicationRegisters(config, book.records)
+        entry = _next_line(config, target, book, manifest, moment, "" if terms.is_whole else git_tree)
+        registers = PublicationRegisters(config, book.records, terms.county)
         name = name_of(entry.number, entry.site)
         with stage(site, manifest, target, name, is_whole=terms.is_whole) as staged:
             if problems := inspect(staged, terms.scan, terms.rules):
@@ -137,7 +147,11 @@ def publish_site(
             if done is None:
                 precompress_release(staged)
                 done = activate_release(config, staged, book, entry, terms, opened.is_ahead_of(moment))
-        prune_releases(target, book, terms, registers)
+                book = book.with_lines([entry])
+        if git_tree:
+            with suppress(OSError):  # the site is served; without the note all records are read next time
+                save_logged_tree(config, target, book, git_tree, moment)
+        prune_releases(target, book, terms, registers, tree_reader(staged.known))
         return done
 
 
@@ -149,26 +163,23 @@ def missing_signer(config: CountyConfig, terms: PublishOptions) -> ReleaseProble
 
 def _uncommitted_records(config: CountyConfig) -> ReleaseProblems:
     """Return the records that are in no history: nobody could later prove them."""
+    from generator.git.queries import uncommitted_paths
+
     content = config.settings.content
     paths = uncommitted_paths(content, config.shown(content))
     return ReleaseProblems(tuple(Finding.of("record-loose", Place(path)) for path in paths))
 
 
 def _next_line(
-    config: CountyConfig, target: Path, book: LogFile, manifest: Manifest, moment: datetime
+    config: CountyConfig, target: Path, book: LogFile, manifest: Manifest, moment: datetime, git_tree: str
 ) -> LogEntry:
     """Return the log's line for the site of ``manifest``; raises SetupError where that lacks corrections."""
-    records = record_hashes(config, moment)
+    records = hashes_from_log(config, target, book, git_tree, moment) if git_tree else None
+    if records is None:
+        records = record_hashes(config)
     served = manifest_in(current_release(target))
     require_replaced_versions(config, manifest, served, book.entries, records)
-    return next_entry(
-        book.log,
-        records,
-        moment=moment,
-        as_of=date.fromisoformat(manifest.facts["as_of"]),
-        engine=manifest.facts["engine"],
-        site=manifest.root,
-    )
+    return book.entry_for(manifest, records, moment)
 
 
 def _keep_unchanged(
@@ -197,9 +208,11 @@ def activate_release(
     book, unstamped = book.with_lines([entry]).signed(entry, terms.signer).stamped(entry, terms.authority)
     book.write(staged.folder)
     folder = place_staged(staged, terms.rules)
-    write_last_days(folder, trees_of(folder).values(), entry.as_of)
+    # The lists of a new tree were noted after staging, so its metadata is read back.
+    trees = [*staged.known, *filter(None, (tree_in(folder, tree.about.part) for tree in staged.fresh))]
+    link_last_days(folder, trees, entry.as_of, None if terms.is_whole else staged.former)
     link = prepare_symlink(staged.target, folder)
-    change = change_between(served, folder)
+    change = change_between(served, folder, trees)
     # The log first: what is served without a line in it could never be proved. After it one name moves.
     book.write(config.root)
     activate(staged.target, link)
@@ -208,17 +221,24 @@ def activate_release(
 
 
 def prune_releases(
-    target: Path, book: LogFile, terms: PublishOptions, registers: PublicationRegisters
+    target: Path,
+    book: LogFile,
+    terms: PublishOptions,
+    registers: PublicationRegisters,
+    read: Callable[[Path], VillageTree | None] = read_tree,
 ) -> None:
     """Remove the releases that are too old, and from those that are kept whom nobody may see any more.
 
     What was purged from the history is in none of them.
     """
     served = current_release(target)
-    read = cache(read_tree)
-    for folder in remove_older(target, terms.keep, book.last_purge, site_comparison(registers.config)):
-        if folder != served:
-            withdraw(target, folder, terms.day, registers, read)
+    releases = remove_older(target, terms.keep, book.last_purge, site_comparison(registers.config))
+    # The releases share nearly all their trees, so each tree is asked once before any release is walked.
+    trees = filter(None, map(read, (target / TREES).glob("[!.]*")))
+    if any(expired_lists(tree, terms.day, registers) for tree in trees):
+        for folder in releases:
+            if folder != served:
+                withdraw(target, folder, terms.day, registers, read)
     garbage_collect(target)
 
 
@@ -249,12 +269,9 @@ def _expired_lists(
 
 
 def _manifest_of(site: Path) -> Manifest:
-    try:
-        manifest = read_manifest((site / MANIFEST).read_bytes())
-    except (OSError, ManifestError):
-        raise SetupError(
-            _("没有生成好的网站，请先运行 cunwu build"), file=f"{site.name}/{MANIFEST}"
-        ) from None
+    manifest = part_at(site / MANIFEST)
+    if manifest is None:
+        raise SetupError(_("没有生成好的网站，请先运行 cunwu build"), file=f"{site.name}/{MANIFEST}")
     if not {"as_of", "engine"} <= set(manifest.facts):
         raise SetupError(_("清单不完整，请重新运行 cunwu build"), file=MANIFEST)
     return manifest

@@ -1,4 +1,4 @@
-"""Record hashes: the SHA-256 of every file that is public, read again only where its stamp is another."""
+"""The SHA-256 of every public record file: from the log where git says that the file has not changed."""
 
 from __future__ import annotations
 
@@ -10,39 +10,91 @@ from datetime import datetime
 from pathlib import Path
 
 from generator.config.county_config import CountyConfig
+from generator.git.run_git import feed_git, git_output, run_git
+from generator.model.publication_log import state_after
+from generator.publish.log_file import LogFile
+from generator.publish.release_folders import RELEASES
 from generator.system.atomic_write import write_atomic
-from generator.system.file_stats import StatUnreliableError, file_stat_digest, racy_threshold
 
-_MEMORY, _FORM = "build/publish/records.json", 2
-# By path the stamp of a file and its SHA-256.
-_Known = dict[str, tuple[list[int], str]]
+# Below the target: which git tree of the records the log described at which line.
+_LOGGED_TREE = f"{RELEASES}/.records"
 
 
-def record_hashes(config: CountyConfig, moment: datetime) -> dict[str, str]:
-    """Return the SHA-256 of every file of the public records, by the name that findings give it.
+def record_hashes(config: CountyConfig, moment: datetime | None = None) -> dict[str, str]:
+    """Read every public record file and return its SHA-256, by the path that findings show.
 
-    What the county's build folder remembers of a file holds as long as its stamp does; what was changed
-    shortly before ``moment``, which is now, is not remembered.
+    ``moment`` has no effect; existing programs pass it.
     """
-    content, memory = config.settings.content, config.root / _MEMORY
-    shown, former = config.shown(content), _remembered(memory)
-    before = racy_threshold(int(moment.timestamp() * 1e9))
-    found: dict[str, str] = {}
-    old: _Known = {}
-    for path in sorted(_files(str(content), "")):
-        try:
-            stamp = [*file_stat_digest(f"{content}/{path}", before)]
-        except StatUnreliableError:
-            stamp = []
-        known, digest = former.get(path, ([], ""))
-        if not stamp or known != stamp:
-            digest = hashlib.sha256((content / path).read_bytes()).hexdigest()
-        found[f"{shown}/{path}"] = digest
-        if stamp:
-            old[path] = (stamp, digest)
-    if old != former:
-        write_atomic(memory, json.dumps({"form": _FORM, "files": old}).encode())
-    return found
+    content = config.settings.content
+    shown = config.shown(content)
+    return {f"{shown}/{path}": _sha256(content / path) for path in sorted(_files(str(content), ""))}
+
+
+def committed_tree(content: Path) -> str:
+    """Return git's tree id of the folder ``content`` if it stands for every record file there, else "".
+
+    It does not where a file is uncommitted or ignored, is a link or a submodule, or is hidden from
+    ``git status`` by assume-unchanged or skip-worktree.
+    """
+    tree = git_output(content, "rev-parse", "--verify", "--quiet", "HEAD:./")
+    if not tree:
+        return ""
+    options = ("--porcelain", "-z", "--no-renames", "--untracked-files=all", "--ignored")
+    for entry in run_git(content, "status", *options, "--", ".").split(b"\0")[:-1]:
+        if not (entry.startswith(b"!!") and entry.rpartition(b"/")[2].startswith(b".")):
+            return ""
+    index = b"\0" + run_git(content, "ls-files", "-z", "-v", "--stage")
+    return tree if index.count(b"\0H 100") == index.count(b"\0") - 1 else ""
+
+
+def hashes_from_log(
+    config: CountyConfig, target: Path, log: LogFile, tree: str, moment: datetime
+) -> dict[str, str] | None:
+    """Return what ``record_hashes`` would, reading only the files that changed since the last publication.
+
+    ``tree`` comes from ``committed_tree``. Returns None where all files must be read.
+    """
+    try:
+        number, logged_tree, key = json.loads((target / _LOGGED_TREE).read_bytes())
+        if not 0 < number <= len(log.entries) or key != _key(config, log, number, logged_tree, moment):
+            return None
+    except (OSError, ValueError, TypeError):
+        return None
+    content = config.settings.content
+    # In a subfolder git would compare only the paths below that subfolder's name: ":/" asks for all.
+    diff = feed_git(
+        content, "diff-tree", "-r", "-z", "--name-only", "--no-renames", logged_tree, tree, "--", ":/"
+    )
+    if diff.returncode:
+        return None
+    shown, hashes = config.shown(content), state_after(log.entries[:number])
+    for path in os.fsdecode(diff.stdout).split("\0")[:-1]:
+        if "/." not in f"/{path}" and (content / path).is_file():
+            hashes[f"{shown}/{path}"] = _sha256(content / path)
+        else:
+            hashes.pop(f"{shown}/{path}", None)
+    return hashes
+
+
+def save_logged_tree(config: CountyConfig, target: Path, log: LogFile, tree: str, moment: datetime) -> None:
+    """Note below ``target`` that ``log``, up to its last line, describes the records in the git ``tree``."""
+    number = len(log.entries)
+    note = [number, tree, _key(config, log, number, tree, moment)]
+    write_atomic(target / _LOGGED_TREE, json.dumps(note).encode())
+
+
+def _key(config: CountyConfig, log: LogFile, number: int, tree: str, moment: datetime) -> str:
+    """Return a digest that ties the note to one log, one working copy and one day.
+
+    Two checkouts of one tree can differ in their line endings, so every file is read once a day.
+    """
+    content = config.settings.content
+    facts = (log.digest_of(number), tree, config.root, content, content.stat().st_ino, moment.date())
+    return hashlib.sha256(ascii(facts).encode()).hexdigest()
+
+
+def _sha256(path: Path) -> str:
+    return hashlib.sha256(path.read_bytes()).hexdigest()
 
 
 def _files(top: str, below: str) -> Iterator[str]:
@@ -56,13 +108,3 @@ def _files(top: str, below: str) -> Iterator[str]:
                 yield from _files(top, f"{path}/")
             elif entry.is_file():
                 yield path
-
-
-def _remembered(memory: Path) -> _Known:
-    try:
-        kept = json.loads(memory.read_bytes())
-        if kept["form"] != _FORM:
-            return {}
-        return {path: (stamp, digest) for path, (stamp, digest) in kept["files"].items()}
-    except (OSError, ValueError, KeyError, TypeError, AttributeError):
-        return {}

@@ -130,7 +130,8 @@ def remove_older(
     while len(left) > keep:
         left.remove(next(folder for folder in reversed(left) if folder != served))
     different: list[Path] = []
-    for folder in (*left, *(folder for folder in whole if folder not in left)):
+    surplus = [folder for folder in whole if folder not in left]
+    for folder in (*left, *surplus) if surplus else ():
         if len(different) < keep and not any(is_same(folder, other) for other in different):
             different.append(folder)
     left = [folder for folder in whole if folder in left or folder in different]

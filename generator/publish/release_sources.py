@@ -8,8 +8,6 @@ from pathlib import Path
 
 from generator.config.county_config import CountyConfig
 from generator.config.engine_version import LOCK
-from generator.git.file_hashes import contents_by_path
-from generator.git.git_log import is_shallow
 from generator.git.repository_health import require_settled
 from generator.git.run_git import git_output
 from generator.messages import _
@@ -80,6 +78,8 @@ def require_replaced_versions(
     what will be public. A shallow clone will do where it holds every version that was replaced; a site that
     was made in one is not put out from a whole one.
     """
+    from generator.git.git_log import is_shallow
+
     content = config.settings.content
     if former.facts.get("commit") and not manifest.facts.get("commit"):
         raise SetupError(
@@ -103,6 +103,8 @@ def require_replaced_versions(
     }
     if not replaced:
         return
+    from generator.git.file_hashes import contents_by_path
+
     known = contents_by_path(content, config.shown(content), {path for path, _digest in replaced})
     if any(digest not in known.get(path, ()) for path, digest in replaced):
         raise SetupError(

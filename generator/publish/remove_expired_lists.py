@@ -9,16 +9,15 @@ import json
 from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass
 from datetime import date
+from functools import cache
 from pathlib import Path
+from typing import TYPE_CHECKING
 
 from generator.config.county_config import CountyConfig
 from generator.messages.languages import Language
 from generator.model.manifest import NAME as MANIFEST
 from generator.model.manifest import Manifest, read_manifest
-from generator.pages.downloads.data_package import entry_line, package_text, schema_text
-from generator.pages.localised_sites import spoken_of
 from generator.publish.display_periods import PublicationRegisters
-from generator.publish.expired_pages import ExpiredList, close_list, closed_page
 from generator.publish.precompress import BROTLI, GZIP, compress
 from generator.publish.stage_release import link_or_copy, manifest_in
 from generator.publish.village_trees import (
@@ -32,6 +31,10 @@ from generator.publish.village_trees import (
     read_tree,
     trees_of,
 )
+
+# Mostly no list has expired, so the code that renders pages is imported where it is used.
+if TYPE_CHECKING:
+    from generator.publish.expired_pages import ExpiredList
 
 _PACKAGE, _HOME = "data/datapackage.json", "index.html"
 
@@ -58,21 +61,18 @@ def withdraw(
     the manifests say what is there and which pages were changed on which day.
     ``read`` reads a village's tree.
     """
-    manifest, trees = manifest_in(release), list_trees(target)
+    manifest, trees_below = manifest_in(release), cache(list_trees)
     count, villages, parts = 0, [], dict(manifest.parts)
     for part, tree in trees_of(release, read).items():
-        if not tree.about.lists:
-            continue
-        slug = part.rpartition("/")[0]
-        is_known = registers.digest(slug) == tree.about.register
-        spans = {} if is_known else registers.spans(slug, day)
-        over = [one for one in tree.about.lists if one.is_over(day, _last(one, spans))]
-        if over:
-            spans = spans or registers.spans(slug, day)
+        if over := expired_lists(tree, day, registers):
+            from generator.publish.expired_pages import close_list
+
+            slug = part.rpartition("/")[0]
+            spans = registers.spans(slug, day)
             closed = {
                 one: close_list(one, tree.files, slug, _span(one, spans), day, registers) for one in over
             }
-            less, root = _without(target, trees, tree, closed, registers.config)
+            less, root = _without(target, trees_below(target), tree, closed, registers.config)
             link_tree(release, less)
             parts[part] = root
             count += len(over)
@@ -86,6 +86,15 @@ def withdraw(
     (release / MANIFEST).write_bytes(manifest.content())
     compress(release, [MANIFEST], None)
     return RemovedLists(count, tuple(villages), manifest)
+
+
+def expired_lists(tree: VillageTree, day: date, registers: PublicationRegisters) -> list[DisplayedList]:
+    """Return the lists in ``tree`` that have expired on ``day``, also by a register corrected since."""
+    if not tree.about.lists:
+        return []
+    slug = tree.about.part.rpartition("/")[0]
+    spans = {} if registers.digest(slug) == tree.about.register else registers.spans(slug, day)
+    return [one for one in tree.about.lists if one.is_over(day, _last(one, spans))]
 
 
 def _last(one: DisplayedList, spans: Mapping[tuple[str, str], tuple[date, date]]) -> date | None:
@@ -144,6 +153,8 @@ def _changed(
     config: CountyConfig,
 ) -> Iterator[tuple[str, bytes]]:
     """Yield the files that say something else once the lists ``over`` are closed."""
+    from generator.publish.expired_pages import closed_page
+
     for one, closed in over.items():
         for path in one.paths:
             if path.endswith(".html"):
@@ -167,6 +178,8 @@ def _changed(
 
 def _package(before: bytes, over: Mapping[DisplayedList, ExpiredList]) -> bytes:
     """Return a village's Data Package with what is published of the lists ``over`` now."""
+    from generator.pages.downloads.data_package import entry_line, package_text, schema_text
+
     package = json.loads(before)
     names = {path.rpartition("/")[2].rpartition(".")[0] for one in over for path in one.paths}
     files = {closed.file.path.rpartition("/")[2]: closed.file for closed in over.values() if closed.file}
@@ -183,6 +196,8 @@ def _package(before: bytes, over: Mapping[DisplayedList, ExpiredList]) -> bytes:
 
 def _language_of(path: str, config: CountyConfig) -> Language | None:
     """Return the language of a page by the folder that it stands in."""
+    from generator.pages.localised_sites import spoken_of
+
     prefix = path.partition("/")[0]
     main = config.languages[0] if config.languages else None
     language = next((one for one in config.languages[1:] if one.code == prefix), main)

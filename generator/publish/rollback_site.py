@@ -3,15 +3,16 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from dataclasses import dataclass
-from datetime import date, datetime
+from dataclasses import dataclass, replace
+from datetime import datetime
 from functools import partial
+from itertools import islice
 from pathlib import Path
 
 from generator.config.county_config import CountyConfig
 from generator.messages import _
 from generator.model.finding import SetupError
-from generator.model.publication_log import ROLLBACK, next_entry, state_after
+from generator.model.publication_log import ROLLBACK, state_after
 from generator.publish.check_release import ReleaseProblems, leaks_of_known
 from generator.publish.display_periods import PublicationRegisters
 from generator.publish.log_file import LogFile, open_logbook
@@ -38,7 +39,7 @@ from generator.publish.release_folders import (
 from generator.publish.release_sources import hold, is_held, site_comparison
 from generator.publish.remove_expired_lists import RemovedLists, withdraw
 from generator.publish.stage_release import StagedRelease, copy_release
-from generator.publish.village_trees import TREES, trees_of
+from generator.publish.village_trees import TREES, tree_reader, trees_of
 from generator.system.file_lock import file_lock
 
 
@@ -106,12 +107,12 @@ def _serve_again(
         number = len(book.entries) + 1
         draft = begin_release(target, "draft")
         copy_release(chosen, draft)
-        registers = PublicationRegisters(config, book.records)
-        withdrawal = withdraw(target, draft, terms.day, registers)
+        registers, read = PublicationRegisters(config, book.records, terms.county), tree_reader()
+        withdrawal = withdraw(target, draft, terms.day, registers, read)
         manifest = withdrawal.manifest
         # Only now that the lists are out is its root known.
         folder = draft.rename(draft.with_name(f"{PART}{name_of(number, manifest.root)}"))
-        known = tuple(trees_of(folder).values())
+        known = tuple(trees_of(folder, read).values())
         staged = StagedRelease(
             target, folder, manifest, (), known, frozenset(), frozenset(manifest.files), chosen
         )
@@ -119,19 +120,11 @@ def _serve_again(
             leaks = tuple(leaks_of_known(staged, terms.scan, terms.rules))
             if leaks:
                 return ReleaseProblems((), leaks)
-            entry = next_entry(
-                book.log,
-                state_after(book.entries[: log_line_number(chosen)]),
-                moment=moment,
-                as_of=date.fromisoformat(manifest.facts["as_of"]),
-                engine=manifest.facts["engine"],
-                site=manifest.root,
-                kind=ROLLBACK,
-                record=book.entries[log_line_number(chosen) - 1].digest,
-            )
+            entry = book.entry_for(manifest, state_after(book.entries[: log_line_number(chosen)]), moment)
+            entry = replace(entry, kind=ROLLBACK, record=book.digest_of(log_line_number(chosen)))
             hold(config, target)
             publication = activate_release(config, staged, book, entry, terms, book.is_ahead_of(moment))
-        prune_releases(target, book, terms, registers)
+        prune_releases(target, book, terms, registers, read)
     return RollbackResult(publication, log_line_number(chosen), withdrawal)
 
 
@@ -139,9 +132,9 @@ def _chosen(config: CountyConfig, target: Path, wanted: int | None, served: Path
     """Return the release to go back to; raises SetupError."""
     others = [folder for folder in kept_releases(target) if folder != served]
     if wanted is None:
-        older = [folder for folder in others if log_line_number(folder) < _origin(served, book)]
-        is_same = site_comparison(config)
-        others = [folder for folder in older if not is_same(folder, served)]
+        origin, is_same = _origin(served, book), site_comparison(config)
+        older = (folder for folder in others if log_line_number(folder) < origin)
+        others = list(islice((folder for folder in older if not is_same(folder, served)), 1))
     kept = "、".join(str(log_line_number(folder)) for folder in others)
     chosen = next((f for f in others if wanted is None or log_line_number(f) == wanted), None)
     if chosen is None and kept:
@@ -164,7 +157,7 @@ def _chosen(config: CountyConfig, target: Path, wanted: int | None, served: Path
 
 def _origin(served: Path, book: LogFile) -> int:
     """Return the line of the publication that is served: of one put back, the line that first told of it."""
-    numbers = {entry.digest: entry.number for entry in book.entries}
+    numbers = {book.digest_of(entry.number): entry.number for entry in book.entries}
     entry = book.entries[log_line_number(served) - 1]
     while entry.kind == ROLLBACK:
         entry = book.entries[numbers[entry.record] - 1]

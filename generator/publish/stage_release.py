@@ -7,13 +7,14 @@ import os
 import shutil
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, field
-from functools import partial
+from functools import lru_cache, partial
 from pathlib import Path
 
 from generator.messages import _
 from generator.model.finding import SetupError
 from generator.model.manifest import NAME as MANIFEST
 from generator.model.manifest import Manifest, sound_manifest
+from generator.model.publication_log import is_log_file
 from generator.publish.release_folders import (
     LAST_DAYS,
     RELEASES,
@@ -22,7 +23,6 @@ from generator.publish.release_folders import (
     place_release,
     remove_unfinished,
 )
-from generator.publish.verify_site import is_log_file
 from generator.publish.village_trees import (
     TREES,
     VillageTree,
@@ -30,9 +30,12 @@ from generator.publish.village_trees import (
     link_tree,
     list_trees,
     place_tree,
-    trees_of,
+    tree_in,
 )
 from generator.system.parallel_map import parallel_map
+
+# Several steps ask for the manifests of the same few releases; checking a root hashes every entry.
+_parse_manifest = lru_cache(maxsize=8)(sound_manifest)
 
 
 @dataclass(frozen=True, slots=True)
@@ -91,7 +94,8 @@ def stage(
     former = current_release(target)
     old = manifest_in(former)
     folder = begin_release(target, name)
-    trees, before = list_trees(target), {} if is_whole or former is None else trees_of(former)
+    trees = list_trees(target)
+    before: dict[str, VillageTree] = {}
     fresh: list[VillageTree] = []
     known: list[VillageTree] = []
     empty: list[tuple[VillageTree, VillageTree | None]] = []
@@ -102,6 +106,8 @@ def stage(
         else:
             paths = (part_at(site / part) or Manifest({})).files
             tree = begin_tree(target, part, root, paths, trees.next_turn(part, root))
+            if former is not None and not is_whole and (replaced := tree_in(former, part)):
+                before[part] = replaced
             empty.append((tree, before.get(part)))
             fresh.append(tree)
         link_tree(folder, tree)
@@ -139,14 +145,15 @@ def place_staged(staged: StagedRelease, mark: str) -> Path:
     return place_release(staged.target, staged.folder, mark)
 
 
-def change_between(former: Path | None, site: Path) -> ReleaseDiff:
+def change_between(former: Path | None, site: Path, trees: Iterable[VillageTree] = ()) -> ReleaseDiff:
     """Return what the site in a folder changes against the release ``former``."""
     old, new = manifest_in(former), manifest_in(site)
+    file_counts = {tree.about.part: tree.about.file_count for tree in trees}
     same, villages = 0, []
     before, after = dict(old.files), dict(new.files)
     for part, root in new.parts.items():
         if old.parts.get(part) == root:
-            same += len(names_in(site / part))
+            same += file_counts.get(part) or len(names_in(site / part))
         else:
             after |= names_in(site / part)
             villages.append(part.rpartition("/")[0])
@@ -173,7 +180,7 @@ def manifest_in(folder: Path | None) -> Manifest:
 def part_at(path: Path) -> Manifest | None:
     """Return the manifest in a file, None where there is none that holds."""
     try:
-        return sound_manifest(path.read_bytes())
+        return _parse_manifest(path.read_bytes())
     except OSError:
         return None
 
@@ -207,15 +214,22 @@ def link_or_copy(source: Path, goal: Path) -> None:
 
 def copy_release(release: Path, folder: Path) -> None:
     """Let the empty ``folder`` show all that ``release`` does, less the log and the last days beside it."""
-
-    def beside(place: str, names: list[str]) -> set[str]:
-        below = Path(place).relative_to(release)
-        return {name for name in names if name == LAST_DAYS or is_log_file((below / name).as_posix())}
-
-    def put(source: str, goal: str) -> None:
-        link_or_copy(Path(source), Path(goal))
-
-    shutil.copytree(release, folder, symlinks=True, ignore=beside, copy_function=put, dirs_exist_ok=True)
+    pending = [""]
+    while pending:
+        prefix = pending.pop()
+        with os.scandir(release / prefix) as entries:
+            for entry in entries:
+                path = prefix + entry.name
+                if path == LAST_DAYS or is_log_file(path):
+                    continue
+                if entry.is_symlink():
+                    # One for each village: paths stay text.
+                    os.symlink(os.readlink(entry), f"{folder}/{path}")  # noqa: PTH115, PTH211
+                elif entry.is_dir():
+                    (folder / path).mkdir()
+                    pending.append(f"{path}/")
+                else:
+                    link_or_copy(release / path, folder / path)
 
 
 def _copy(source: Path, goal: Path) -> bool:

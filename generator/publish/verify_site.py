@@ -12,16 +12,15 @@ from functools import partial
 
 from generator.history.public_versions import is_record
 from generator.model.finding import Finding, Place
-from generator.model.log_signatures import NAME as SIGNATURES
 from generator.model.manifest import NAME as MANIFEST
 from generator.model.manifest import Manifest, sound_manifest
 from generator.model.publication_log import NAME as LOG
 from generator.model.publication_log import (
     PURGE,
     ROLLBACK,
-    TIMESTAMPS,
     LogEntry,
     is_append_only,
+    is_log_file,
     read_log,
     state_after,
     turned_back,
@@ -133,11 +132,6 @@ def _is_copy(read: Read, path: str, original: str, expected: Mapping[str, str]) 
     content = read(original) or b""
     digest = expected.get(original) or hashlib.sha256(content).hexdigest()
     return decompresses_to(read(path) or b"", path, digest, len(content))
-
-
-def is_log_file(path: str) -> bool:
-    """Return whether a file is written after the manifest: the log, and what signs and stamps its lines."""
-    return path in (LOG, SIGNATURES) or (path.startswith(f"{TIMESTAMPS}/") and path.endswith(".tsr"))
 
 
 def paths_of_site(read: Read) -> list[str]:

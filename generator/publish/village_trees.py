@@ -52,6 +52,7 @@ class TreeMetadata:
     lists: tuple[DisplayedList, ...] = ()
     mark: str = ""
     register: str = ""
+    file_count: int = 0
 
 
 @dataclass(frozen=True, slots=True)
@@ -102,8 +103,9 @@ def begin_tree(target: Path, part: str, root: str, paths: Iterable[str], turn: i
     folder = target / TREES / f"{PART}{name}"
     (folder / _FILES).mkdir(parents=True)
     slug = part.rpartition("/")[0]
-    tops = sorted({top for path in (part, *paths) if (top := _top(path, slug)) is not None})
-    return VillageTree(folder, TreeMetadata(part, tuple(tops)))
+    files = list(paths)
+    tops = sorted({top for path in (part, *files) if (top := _top(path, slug)) is not None})
+    return VillageTree(folder, TreeMetadata(part, tuple(tops), file_count=len(files)))
 
 
 def place_tree(tree: VillageTree) -> VillageTree:
@@ -145,26 +147,57 @@ def list_trees(target: Path) -> VillageTrees:
 def read_tree(folder: Path) -> VillageTree | None:
     """Return the tree in ``folder``, or None where it is none, or is damaged."""
     try:
-        kept = json.loads((folder / _ABOUT).read_bytes())
+        with open(f"{folder}/{_ABOUT}", "rb", buffering=0) as file:  # noqa: PTH123 (thousands of villages)
+            kept = json.loads(file.read())
         lists = tuple(
             DisplayedList(one["item"], one["stem"], one["end"], tuple(one["paths"])) for one in kept["lists"]
         )
-        about = TreeMetadata(kept["part"], tuple(kept["tops"]), lists, kept["mark"], kept["register"])
+        about = TreeMetadata(
+            kept["part"],
+            tuple(kept["tops"]),
+            lists,
+            kept["mark"],
+            kept["register"],
+            int(kept.get("file_count", 0)),
+        )
     except (OSError, ValueError, KeyError, TypeError):
         return None
-    tree = VillageTree(folder, about)
-    return tree if (tree.files / about.part).is_file() else None
+    has_manifest = os.path.isfile(f"{folder}/{_FILES}/{about.part}")  # noqa: PTH113 (as above)
+    return VillageTree(folder, about) if has_manifest else None
+
+
+def tree_reader(trees: Iterable[VillageTree] = ()) -> Callable[[Path], VillageTree | None]:
+    """Return a ``read_tree`` that reads each tree once, and none of the placed ``trees`` again."""
+    by_name = {tree.name: tree for tree in trees}
+
+    def read(folder: Path) -> VillageTree | None:
+        if folder.name not in by_name and (tree := read_tree(folder)) is not None:
+            by_name[folder.name] = tree
+        return by_name.get(folder.name)
+
+    return read
 
 
 def link_tree(release: Path, tree: VillageTree) -> None:
     """Let ``release`` show ``tree``, in the place of the one that it showed of that village before."""
     for top in tree.about.tops:
-        link, up = release / top, "../" * (top.count("/") + 2)
-        link.parent.mkdir(parents=True, exist_ok=True)
-        passing = link.with_name(f"{PART}{link.name}")
-        passing.unlink(missing_ok=True)
-        passing.symlink_to(f"{up}{TREES}/{tree.name}/{_FILES}/{top}", target_is_directory=True)
-        passing.replace(link)
+        destination = f"{'../' * (top.count('/') + 2)}{TREES}/{tree.name}/{_FILES}/{top}"
+        try:
+            os.symlink(destination, f"{release}/{top}", target_is_directory=True)  # noqa: PTH211 (as above)
+        except (FileExistsError, FileNotFoundError):
+            link = release / top
+            link.parent.mkdir(parents=True, exist_ok=True)
+            draft = link.with_name(f"{PART}{link.name}")
+            draft.unlink(missing_ok=True)
+            draft.symlink_to(destination, target_is_directory=True)
+            draft.replace(link)
+
+
+def tree_in(release: Path, part: str) -> VillageTree | None:
+    """Return the tree that ``release`` links to for the village whose manifest is ``part``, or None."""
+    link = (release / part).parent
+    match = _LINK.match(link.readlink().as_posix()) if link.is_symlink() else None
+    return read_tree(release.parents[1] / TREES / match["tree"]) if match else None
 
 
 def trees_of(release: Path, read: Callable[[Path], VillageTree | None] = read_tree) -> dict[str, VillageTree]:

@@ -71,10 +71,11 @@ if [ -n "$lists" ]; then
 fi
 
 # 看到过的那个版本：历史只往前长，就只看新的提交；每天第一次，或设置有变动，从头看一遍。
-looked=build/publish/looked
+# 记在这份克隆的 .git 里，不进缓存：能改缓存的人不能借它跳过检查。代码托管平台上每次都从头看。
+looked=$store/cunwu-looked
 day=$(date +%F)
 last=
-if [ -f "$looked" ]; then
+if [ -z "${CI:-}" ] && [ -f "$looked" ]; then
     read -r then last <"$looked" || last=
     [ "$then" = "$day" ] && [ -f "$log" ] && git merge-base --is-ancestor "$last" HEAD 2>/dev/null &&
         git diff --quiet "$last" HEAD -- site_config schemas ci mkdocs.yml || last=
@@ -125,7 +126,6 @@ if [ -z "$last" ] && ! run verify "$target/current"; then
     printf '已经发布，但核对没有通过：请管理员查看；服务器上的文件坏了，用 cunwu publish --whole 重新发布\n' >&2
     code=${CUNWU_NIGHT:-0}
 else
-    mkdir -p build/publish
     printf '%s %s\n' "$day" "$(git rev-parse HEAD)" >"$looked"
 fi
 

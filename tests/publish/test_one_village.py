@@ -1,0 +1,132 @@
+"""A publication of one village reads that village's files, and logs what reading all of them would."""
+
+from __future__ import annotations
+
+import shutil
+import subprocess
+import sys
+from datetime import UTC, date, datetime, timedelta
+from pathlib import Path
+
+import pytest
+
+from generator.config.county_config import load_config
+from generator.model.manifest import Manifest
+from generator.publish.last_days import link_last_days
+from generator.publish.log_file import LogFile
+from generator.publish.record_hashes import committed_tree, hashes_from_log, record_hashes, save_logged_tree
+from generator.publish.release_folders import LAST_DAYS, RELEASES, name_of
+from generator.publish.village_trees import TREES, DisplayedList, TreeMetadata, VillageTree, garbage_collect
+from tests.commands.conftest import cunwu
+from tests.counties import changed, county_at
+from tests.git.repositories import Repo
+from tests.publish.places import LEDGER, build
+
+NOW = datetime(2026, 3, 5, 12, tzinfo=UTC)
+SITE = Manifest({}, facts={"as_of": "2026-03-05", "engine": "1"})
+PAGE = "xi/subsidy/2026Q1/index.html"
+TRACED = """
+import sys
+sys.addaudithook(lambda event, details: event == "open" and print(details[0], file=sys.stderr))
+from generator.cli import main
+main()
+"""
+
+
+@pytest.fixture
+def repo(tmp_path: Path) -> Repo:
+    repo = Repo(tmp_path / "county")
+    county_at(repo.root)
+    repo.commit("起点")
+    return repo
+
+
+def logged(repo: Repo, target: Path, moment: datetime = NOW) -> LogFile:
+    config = load_config(repo.root)
+    log = LogFile().with_lines([LogFile().entry_for(SITE, record_hashes(config), moment)])
+    save_logged_tree(config, target, log, committed_tree(repo.root / "content"), moment)
+    return log
+
+
+def test_a_publication_opens_no_unchanged_table_and_no_other_village(once_published: Path, tmp_path: Path):
+    subprocess.run(["cp", "-a", f"{once_published}/.", str(tmp_path)], check=True)
+    root, target = tmp_path / "county", tmp_path / "www"
+    assert cunwu("publish", target, "--root", root).returncode == 0
+    changed(root, LEDGER, ("修三组路灯和水管", "修三组水管"))
+    Repo(root).commit("再改一行")
+    build(root)
+
+    command = [sys.executable, "-c", TRACED, "publish", str(target), "--root", str(root)]
+    opened = subprocess.run(command, capture_output=True, text=True, check=True).stderr.splitlines()
+
+    tables = {path for path in opened if path.startswith(f"{root}/content/") and "/finance/" in path}
+    assert tables == {str(root / LEDGER)}
+    villages = {link.name for link in (target / "current").iterdir() if link.is_symlink()}
+    manifests = {Path(path).parent.name for path in opened if path.endswith("/manifest.json")}
+    assert manifests & villages == {"xi"} != villages
+    assert not [path for path in opened if "/generator/pages/" in path]
+
+
+def test_hashes_from_the_log_are_those_of_reading_every_file(repo: Repo, tmp_path: Path):
+    log, content = logged(repo, tmp_path), repo.root / "content"
+    changed(repo.root, LEDGER, ("修三组路灯", "修水管"))
+    (content / "dong/xi/publications.csv").rename(content / "dong/xi/新 名.csv")
+    (content / "dong/.draft.csv").write_text("x", encoding="ascii")
+    repo.commit("改动")
+    config = load_config(repo.root)
+
+    assert hashes_from_log(config, tmp_path, log, committed_tree(content), NOW) == record_hashes(config)
+
+
+def test_another_day_another_log_or_a_damaged_note_means_reading_every_file(repo: Repo, tmp_path: Path):
+    other = logged(repo, tmp_path, NOW - timedelta(hours=1))
+    log, config, tree = logged(repo, tmp_path), load_config(repo.root), committed_tree(repo.root / "content")
+
+    assert hashes_from_log(config, tmp_path, log, tree, NOW + timedelta(days=1)) is None
+    assert hashes_from_log(config, tmp_path, other, tree, NOW) is None
+    assert hashes_from_log(config, tmp_path, LogFile(), tree, NOW) is None
+    (tmp_path / RELEASES / ".records").write_text("[1", encoding="ascii")
+    assert hashes_from_log(config, tmp_path, log, tree, NOW) is None
+
+
+@pytest.mark.parametrize("case", ["edited", "ignored", "link", "--assume-unchanged", "--skip-worktree"])
+def test_git_is_not_relied_on_where_a_record_can_change_without_a_commit(repo: Repo, case: str):
+    content = repo.root / "content"
+    assert committed_tree(content)
+    if case == "edited":
+        changed(repo.root, LEDGER, ("修三组路灯", "修水管"))
+    elif case == "ignored":
+        (repo.root / ".gitignore").write_text("extra.csv\n", encoding="ascii")
+        (content / "extra.csv").write_text("x", encoding="ascii")
+    elif case == "link":
+        (content / "extra.csv").symlink_to(repo.root / LEDGER)
+        repo.commit("链接")
+    else:
+        repo.git("update-index", case, LEDGER)
+
+    assert committed_tree(content) == ""
+
+
+def release_until(target: Path, number: int, end: str, former: Path | None) -> Path:
+    release = target / RELEASES / name_of(number, "0" * 64)
+    release.mkdir(parents=True)
+    tree = VillageTree(target, TreeMetadata("", (), (DisplayedList("subsidy", "2026Q1", end, (PAGE,)),)))
+    link_last_days(release, [tree], date(2026, 3, 5), former)
+    return release
+
+
+def test_releases_share_their_last_days_until_a_list_changes(tmp_path: Path):
+    first = release_until(tmp_path, 1, "2026-03-10", None)
+    second = release_until(tmp_path, 2, "2026-03-10", first)
+    third = release_until(tmp_path, 3, "2026-03-09", second)
+    tenth = f"{LAST_DAYS}/paths/{PAGE}.until/10-Mar-2026"
+    assert (first / LAST_DAYS).samefile(second / LAST_DAYS)
+
+    shutil.rmtree(first)
+    garbage_collect(tmp_path)
+    assert ((second / tenth).is_file(), (third / tenth).is_file()) == (True, False)
+
+    shutil.rmtree(second)
+    garbage_collect(tmp_path)
+    assert len(list((tmp_path / TREES).iterdir())) == 1
+    assert (third / tenth).with_name("09-Mar-2026").is_file()
