@@ -1,4 +1,4 @@
-"""Mirrors: what was put out on this machine is put where else it is served from."""
+"""Copies a release from this machine to its mirrors: a bucket, or another machine."""
 
 from __future__ import annotations
 
@@ -45,7 +45,7 @@ _OPTIONS = (
 
 @dataclass(frozen=True, slots=True)
 class MirrorTargets:
-    """Where a release goes from this machine: a bucket, another machine by ssh; "" and None for nowhere."""
+    """The mirrors of a release: a bucket (or None), and a machine reached by ssh (or "")."""
 
     bucket: Bucket | None
     machine: str
@@ -53,14 +53,14 @@ class MirrorTargets:
 
 
 def mirror_options(command: Callable[..., Any]) -> Callable[..., Any]:
-    """Give a verb the options that say where a release goes from here."""
+    """Add the options that name the mirrors to a command."""
     for option in reversed(_OPTIONS):
         command = option(command)
     return command
 
 
 def mirror_targets(address: str, endpoint: str, machine: str, ssh: str) -> MirrorTargets:
-    """Return where a release goes; raises SetupError before anything is put out."""
+    """Return the mirrors; raises SetupError for a bad bucket address, before anything is published."""
     if not address:
         return MirrorTargets(None, machine, ssh)
     from generator.publish.bucket_client import Bucket
@@ -69,17 +69,17 @@ def mirror_targets(address: str, endpoint: str, machine: str, ssh: str) -> Mirro
 
 
 def copy_to_mirrors(folder: Path, onward: MirrorTargets, config: CountyConfig) -> None:
-    """Put the release in ``folder`` there as well and say what was sent; raises SetupError."""
+    """Copy the release in ``folder`` to each mirror and print what was sent; raises SetupError."""
     if onward.bucket is not None:
-        _mirror(folder, onward.bucket, config)
+        _copy_to_bucket(folder, onward.bucket, config)
     if onward.machine:
         from generator.git.rsync import rsync_release
 
         started = time.monotonic()
         sent = rsync_release(folder, onward.machine, folder.name, onward.ssh)
-        told = _("{machine}：传了 {count} 个文件（{size:.1f} MB），已切换，用时 {seconds:.1f} 秒")
+        message = _("{machine}：传了 {count} 个文件（{size:.1f} MB），已切换，用时 {seconds:.1f} 秒")
         click.echo(
-            told.format(
+            message.format(
                 machine=onward.machine,
                 count=sent.files,
                 size=sent.sent / 1e6,
@@ -88,24 +88,24 @@ def copy_to_mirrors(folder: Path, onward: MirrorTargets, config: CountyConfig) -
         )
 
 
-def _mirror(folder: Path, bucket: Bucket, config: CountyConfig) -> None:
+def _copy_to_bucket(folder: Path, bucket: Bucket, config: CountyConfig) -> None:
     from generator.publish.sync_bucket import mirror
 
     started = time.monotonic()
-    passing = temporary_pages_pattern(passing_lists(config), languages_below(config))
-    done = mirror(folder, bucket, passing)
+    list_pages = temporary_pages_pattern(passing_lists(config), languages_below(config))
+    result = mirror(folder, bucket, list_pages)
     click.echo(
         _(
             "存储桶 {bucket}：传了 {put} 个（{size:.1f} MB），删去 {gone} 个，{same} 个没有变化，"
             "用时 {seconds:.1f} 秒"
         ).format(
             bucket=bucket.address,
-            put=done.put,
-            size=done.sent / 1e6,
-            gone=done.gone,
-            same=done.same,
+            put=result.put,
+            size=result.sent / 1e6,
+            gone=result.gone,
+            same=result.same,
             seconds=time.monotonic() - started,
         )
     )
-    if done.staged:
-        click.echo(_("其中 {staged} 个工作机早已传好，这次只换上").format(staged=done.staged))
+    if result.staged:
+        click.echo(_("其中 {staged} 个工作机早已传好，这次只换上").format(staged=result.staged))

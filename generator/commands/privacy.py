@@ -1,4 +1,4 @@
-"""cunwu privacy: nobody's private data gets out; what would is named by place and kind, never by value."""
+"""cunwu privacy: find personal data, and report each leak by place and kind, never by value."""
 
 from __future__ import annotations
 
@@ -45,7 +45,7 @@ class _PrivacyGroup(click.Group):
 
 @click.group(cls=_PrivacyGroup)
 def privacy() -> None:
-    """Hold the verbs of the privacy guard together."""
+    """Group the commands of the privacy guard."""
 
 
 @privacy.command(help=N_("查一个文件夹、一个文件或整个仓库，只说在哪里、是什么，不重复内容"))
@@ -69,13 +69,13 @@ def scan(
     form: str,
     exclude: tuple[str, ...],
 ) -> None:
-    """Print what must not get out and exit 1 when any of it is an error."""
+    """Print the leaks and exit 1 when any of them is an error."""
     if sum((history, pushed is not None, staged, message is not None)) > 1:
         raise click.UsageError(_("--history、--range、--staged、--message 只能选一个"))
     folder = path if path.is_dir() else path.parent
     county = _county_around(folder.resolve())
     if county is not None:
-        with suppress(SetupError):  # a county that cannot be built is looked through all the same
+        with suppress(SetupError):  # a county that cannot be built is scanned all the same
             use_models(load_settings(county, needs_private=False).ocr_models)
     allowances = load_allowances(county or folder.resolve())
     tally = Tally()
@@ -92,16 +92,16 @@ def scan(
     def named(file: str) -> str:
         return Path(os.path.relpath(base / file, top)).as_posix()
 
-    kept = list(allowances.keep(leaks, china_date(datetime.now(UTC)), named=named))
+    reported = list(allowances.keep(leaks, china_date(datetime.now(UTC)), named=named))
     if base == top and not (staged or pushed or message):
-        kept.extend(allowances.unused())
+        reported.extend(allowances.unused())
     if form == "json":
-        click.echo(json.dumps([leak.facts() for leak in kept], ensure_ascii=False, indent=1))
+        click.echo(json.dumps([leak.facts() for leak in reported], ensure_ascii=False, indent=1))
     else:
-        for line in report_lines(kept):
+        for line in report_lines(reported):
             click.echo(line)
-        click.echo(summary_line(kept, tally))
-    if has_errors(kept):
+        click.echo(summary_line(reported, tally))
+    if has_errors(reported):
         raise SystemExit(1)
 
 
@@ -148,9 +148,9 @@ def report_lines(leaks: Sequence[Leak]) -> Iterator[str]:
         if leak.kind != UNREADABLE:
             by_file.setdefault(leak.file, []).append(leak)
     rest = _("同类的还有 {count} 处没有列出 [{code}]，用 --format json 全部列出")
-    for file, found in by_file.items():
+    for file, file_leaks in by_file.items():
         yield file or PLACES["commit-message"]
-        yield from finding_lines(map(_as_finding, found), rest, SHOWN_ALIKE)
+        yield from finding_lines(map(_as_finding, file_leaks), rest, SHOWN_ALIKE)
     yield from _unread_lines([leak for leak in leaks if leak.kind == UNREADABLE])
 
 
@@ -172,7 +172,7 @@ def _unread_lines(leaks: Sequence[Leak]) -> Iterator[str]:
     from generator.reports.report_html import severity_word
 
     yield f"{KINDS[UNREADABLE].message}：{KINDS[UNREADABLE].hint}"
-    # Errors first: they are what stops.
+    # Errors first: they block the commit or the publication.
     ordered = sorted(leaks, key=lambda leak: not leak.is_error)
     for leak in ordered[:SHOWN_ALIKE]:
         yield f"  {severity_word(_as_finding(leak))}：{leak.file} {place_of(leak).rstrip('， ')}"
@@ -197,15 +197,15 @@ def place_of(leak: Leak) -> str:
 
 def summary_line(leaks: Sequence[Leak], tally: Tally) -> str:
     """Return the last line of a report: how much was read, what was not, what was found."""
-    looked = _("查了 {files} 个文件").format(files=tally.files)
+    summary = _("查了 {files} 个文件").format(files=tally.files)
     if tally.unchecked:
-        looked += _("，其中 {unchecked} 个有内容无法检查").format(unchecked=tally.unchecked)
+        summary += _("，其中 {unchecked} 个有内容无法检查").format(unchecked=tally.unchecked)
     if tally.unseen:
-        told = _("，{count} 张图片上的字没有看（{why}），要人看")
-        looked += told.format(count=tally.unseen, why=_(why_not()))
+        message = _("，{count} 张图片上的字没有看（{why}），要人看")
+        summary += message.format(count=tally.unseen, why=_(why_not()))
     if not leaks:
-        return looked + _("，没有发现不该公开的个人信息")
+        return summary + _("，没有发现不该公开的个人信息")
     errors = sum(1 for leak in leaks if leak.is_error)
-    return looked + _("：错误 {errors} 处，提醒 {warnings} 处").format(
+    return summary + _("：错误 {errors} 处，提醒 {warnings} 处").format(
         errors=errors, warnings=len(leaks) - errors
     )

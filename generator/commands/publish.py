@@ -1,4 +1,4 @@
-"""cunwu publish: put the finished site where it is served from, and write it down in the log."""
+"""cunwu publish: serve the built site as a new release, and add a line to the publication log."""
 
 from __future__ import annotations
 
@@ -91,95 +91,95 @@ def publish(
     remote: str,
     forgets: bool,
 ) -> None:
-    """Put site/ out below TARGET; exit 1 when it does not match its manifest or shows personal data."""
+    """Publish site/ below TARGET; exit 1 when it does not match its manifest or shows personal data."""
     started = time.monotonic()
-    onward = mirror_targets(address, endpoint, machine, ssh)
+    mirrors = mirror_targets(address, endpoint, machine, ssh)
     config = load_config(root)
     _require_branch_options(config, branch, remote, forgets=forgets)
     only_changes = only_changes and not whole
-    terms = publish_options(
+    options = publish_options(
         config, key, signs, authority=authority, keep=keep, is_whole=whole, only_changes=only_changes
     )
     with disk_errors_as_messages(target):
-        done = _put_out(config, target, terms)
-    if isinstance(done, ReleaseProblems):
+        result = _publish_or_hold(config, target, options)
+    if isinstance(result, ReleaseProblems):
         # Pages may have been damaged since they were built: the next build looks at every one.
         BuildPaths.below(root).overview.unlink(missing_ok=True)
-        print_refusal(done)
+        print_refusal(result)
         raise SystemExit(1)
-    if isinstance(done, UnchangedSite):
-        _print_unchanged(done, target)
+    if isinstance(result, UnchangedSite):
+        _print_unchanged(result, target)
     else:
-        _print_published(done, time.monotonic() - started, authority, target)
+        _print_published(result, time.monotonic() - started, authority, target)
     if pushes:
-        push_log(root, done.number)
-    copy_to_mirrors(done.folder, onward, config)
+        push_log(root, result.number)
+    copy_to_mirrors(result.folder, mirrors, config)
     if branch:
-        _copy_to_branch(root, done, branch, remote, forgets=forgets)
+        _copy_to_branch(root, result, branch, remote, forgets=forgets)
 
 
-def _put_out(
-    config: CountyConfig, target: Path, terms: PublishOptions
+def _publish_or_hold(
+    config: CountyConfig, target: Path, options: PublishOptions
 ) -> PublishResult | UnchangedSite | ReleaseProblems:
-    """Put the county's site out, or let the older one stay that was put back."""
+    """Publish the county's site, unless a rollback is to stay in force."""
     moment = datetime.now(UTC)
-    stays = stay_back(config, target, moment, terms) if terms.only_changes else None
-    if stays is None:
-        return publish_site(config, config.root / "site", target, moment, terms)
-    return stays.publication if isinstance(stays, RollbackResult) else stays
+    held = stay_back(config, target, moment, options) if options.only_changes else None
+    if held is None:
+        return publish_site(config, config.root / "site", target, moment, options)
+    return held.publication if isinstance(held, RollbackResult) else held
 
 
-def _print_unchanged(done: UnchangedSite, target: Path) -> None:
-    if done.is_held:
-        told = _(
+def _print_unchanged(result: UnchangedSite, target: Path) -> None:
+    if result.is_held:
+        message = _(
             "网站停在退回以后的样子（日志第 {number} 条）：记录和设置没有变，没有发布新的。"
             "改好记录再推送就会发布；要放回最新的网站，运行 cunwu publish {target}"
         )
     else:
-        told = _("没有变化，网站保持原样（日志第 {number} 条），没有记新的一条")
-    click.echo(told.format(number=done.number, target=target))
+        message = _("没有变化，网站保持原样（日志第 {number} 条），没有记新的一条")
+    click.echo(message.format(number=result.number, target=target))
 
 
-def _print_published(done: PublishResult, seconds: float, authority: str, target: Path) -> None:
+def _print_published(result: PublishResult, seconds: float, authority: str, target: Path) -> None:
     click.echo(
         _(
             "已发布（日志第 {number} 条）：新增 {added} 个文件，改动 {changed} 个，删去 {removed} 个，"
             "{same} 个没有变化，用时 {seconds:.1f} 秒"
         ).format(
-            number=done.entry.number,
-            added=done.change.added,
-            changed=done.change.changed,
-            removed=done.change.removed,
-            same=done.change.same,
+            number=result.entry.number,
+            added=result.change.added,
+            changed=result.change.changed,
+            removed=result.change.removed,
+            same=result.change.same,
             seconds=seconds,
         )
     )
-    print_publication(done, authority)
+    print_publication(result, authority)
     click.echo(_("网站服务器的根目录请指向 {folder}").format(folder=target / "current"))
 
 
 def _copy_to_branch(
-    root: Path, done: PublishResult | UnchangedSite, branch: str, remote: str, *, forgets: bool
+    root: Path, result: PublishResult | UnchangedSite, branch: str, remote: str, *, forgets: bool
 ) -> None:
-    """Put what is served on a branch that holds the site alone; push it to ``remote`` where one is named."""
-    message = _("第 {number} 次公开").format(number=done.number)
-    copy = put_on_branch(root, done.folder, branch, remote, message, forgets=forgets)
-    told = _("分支 {branch}：提交 {commit}，{count} 个文件有变动")
-    click.echo(told.format(branch=branch, commit=copy.commit[:7], count=copy.changed))
+    """Commit the served release to a branch that holds only the site; push it if ``remote`` is named."""
+    message = _("第 {number} 次公开").format(number=result.number)
+    copy = put_on_branch(root, result.folder, branch, remote, message, forgets=forgets)
+    summary = _("分支 {branch}：提交 {commit}，{count} 个文件有变动")
+    click.echo(summary.format(branch=branch, commit=copy.commit[:7], count=copy.changed))
 
 
 def _require_branch_options(config: CountyConfig, branch: str, remote: str, *, forgets: bool) -> None:
-    """Raise UsageError where no branch is named, or one would keep what may be shown for some days only."""
+    """Raise UsageError where no branch is named, or the branch's history would keep lists of persons."""
     if (remote or forgets) and not branch:
         raise click.UsageError(_("--remote 和 --forget 要和 --branch 一起写"))
     if not branch or forgets:
         return
     from generator.pages.portal.dictionary_pages import DICTIONARY
 
-    passing = re.compile(temporary_pages_pattern(passing_lists(config)))
-    # The dictionary explains the items, and shows nobody.
-    shown = (path for path in files_below(config.root / "site") if not path.startswith(DICTIONARY))
-    if any(passing.search(f"/{path}") for path in shown):
+    list_pages = re.compile(temporary_pages_pattern(passing_lists(config)))
+    # The data dictionary has pages with the items' names, but they list no persons.
+    paths = (path for path in files_below(config.root / "site") if not path.startswith(DICTIONARY))
+    if any(list_pages.search(f"/{path}") for path in paths):
         raise click.UsageError(
             _("网站里有展示期有限的名单，分支的历史会一直留着它们。加 --forget，只留这一次的网站")
         )
@@ -188,14 +188,14 @@ def _require_branch_options(config: CountyConfig, branch: str, remote: str, *, f
 def put_on_branch(
     root: Path, release: Path, branch: str, remote: str, message: str, *, forgets: bool
 ) -> BranchCopy:
-    """Put the files of ``release`` on ``branch``, as ``copy_to_branch`` tells; raises SetupError.
+    """Commit the files of ``release`` to ``branch`` with ``copy_to_branch``; raises SetupError.
 
-    What git calls a village's folder is kept beside its tree, so that it need not be hashed again.
+    The git tree id of each village's folder is saved beside the village tree, so git need not hash it again.
     """
     trees = trees_of(release).values()
-    known = {top: name for tree in trees for top, name in tree.git_names().items()}
-    listed = partial(files_below, release)
-    copy = copy_to_branch(root, release, listed, branch, remote, message, known=known, forgets=forgets)
+    tree_ids = {top: name for tree in trees for top, name in tree.git_names().items()}
+    list_files = partial(files_below, release)
+    copy = copy_to_branch(root, release, list_files, branch, remote, message, known=tree_ids, forgets=forgets)
     for tree in trees:
         tree.keep_git_names(copy.folders)
     return copy

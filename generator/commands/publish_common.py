@@ -1,4 +1,4 @@
-"""Publish common: what publishing and rolling back have in common - on what terms, and what is told of it."""
+"""Options and messages that ``publish`` and ``rollback`` share."""
 
 from __future__ import annotations
 
@@ -61,7 +61,7 @@ def publish_options(
     only_changes: bool = False,
     county: County | None = None,
 ) -> PublishOptions:
-    """Return the terms on which a county's site is put out today."""
+    """Return the options for publishing today; ``county`` saves reading the villages again."""
     county = county or walk_county(config)
     allowances, phones = load_allowances(config.root), office_phones(config, county)
     day = effective_date(None, config.settings.as_of)
@@ -82,7 +82,7 @@ def publish_options(
 
 @contextmanager
 def disk_errors_as_messages(target: Path) -> Iterator[None]:
-    """Raise SetupError, in words, where a disk is full or may not be written on."""
+    """Turn the OSError of a full or read-only disk into a SetupError that says what to do."""
     try:
         yield
     except OSError as error:
@@ -100,16 +100,16 @@ def disk_errors_as_messages(target: Path) -> Iterator[None]:
 
 
 def print_publication(done: PublishResult, authority: str = "") -> None:
-    """Say which villages changed and what stands in the log."""
+    """Print the changed villages, and the digest, signer and time stamp of the new log line."""
     names = done.change.villages
     if names:
         shown = "、".join(names[:_SHOWN_VILLAGES])
-        told = (
+        message = (
             _("有变动的村 {count} 个：{names}")
             if len(names) <= _SHOWN_VILLAGES
             else _("有变动的村 {count} 个：{names} 等")
         )
-        click.echo(told.format(count=len(names), names=shown))
+        click.echo(message.format(count=len(names), names=shown))
     if done.is_early:
         click.echo(
             _("提醒：这台电脑的时钟比日志的上一条还早，请核对时钟；先后以序号为准，日志照样成立"), err=True
@@ -124,7 +124,7 @@ def print_publication(done: PublishResult, authority: str = "") -> None:
 
 
 def push_log(root: Path, number: int) -> None:
-    """Commit line ``number`` of the log in the repository and push it; exit 1 where that does not arrive."""
+    """Commit line ``number`` of the log and push it; exit 1 where the push fails."""
     if register_log(root, number):
         click.echo(_("公开日志已经登记到仓库"))
         return
@@ -138,7 +138,7 @@ def push_log(root: Path, number: int) -> None:
 
 
 def print_refusal(refusal: ReleaseProblems) -> None:
-    """Say why nothing was put out."""
+    """Print why the site was not published."""
     from generator.privacy.privacy_gate import finding_of
     from generator.reports.finding_text import line_with_file
 
@@ -156,14 +156,14 @@ def _signer(root: Path, key: Path | None, signs: bool) -> Signer | None:
 
 @dataclass(frozen=True, slots=True)
 class _Scanner:
-    """Looks for personal data in whatever process it is called."""
+    """Scans files for personal data; can be sent to worker processes."""
 
     phones: tuple[str, ...]
     allowances: Allowlist
     day: date
 
     def __call__(self, folder: Path, only: Container[str]) -> list[Leak]:
-        # Where nothing is new nothing is looked at, and what looks is not loaded.
+        # A release without new files needs no scan, and the detectors are slow to import.
         from generator.privacy.detect_personal_data import office_lines
         from generator.privacy.scan_folder import scan_output
 

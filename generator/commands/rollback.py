@@ -1,4 +1,4 @@
-"""cunwu rollback: serve a release of before again, as far as it may be seen today, and write it down."""
+"""cunwu rollback: serve an earlier release again, without its expired lists, and log the rollback."""
 
 from __future__ import annotations
 
@@ -60,22 +60,22 @@ def rollback(
     """Serve an older release below TARGET again; exit 1 when it shows personal data by today's rules."""
     started = time.monotonic()
     require_owner(target)
-    onward = mirror_targets(address, endpoint, machine, ssh)
+    mirrors = mirror_targets(address, endpoint, machine, ssh)
     config = load_config(root)
-    terms = publish_options(config, key=key, signs=signs, keep=keep)
+    options = publish_options(config, key=key, signs=signs, keep=keep)
     with disk_errors_as_messages(target):
-        done = roll_back(config, target, wanted, datetime.now(UTC), terms)
-    if isinstance(done, ReleaseProblems):
-        print_refusal(done)
+        result = roll_back(config, target, wanted, datetime.now(UTC), options)
+    if isinstance(result, ReleaseProblems):
+        print_refusal(result)
         raise SystemExit(1)
-    change = done.publication.change
+    change = result.publication.change
     click.echo(
         _(
             "已退回到第 {back} 次公开的网站（日志第 {number} 条）：新增 {added} 个文件，改动 {changed} 个，"
             "删去 {removed} 个，{same} 个没有变化，用时 {seconds:.2f} 秒"
         ).format(
-            back=done.number,
-            number=done.publication.entry.number,
+            back=result.number,
+            number=result.publication.entry.number,
             added=change.added,
             changed=change.changed,
             removed=change.removed,
@@ -83,13 +83,13 @@ def rollback(
             seconds=time.monotonic() - started,
         )
     )
-    if done.withdrawal.lists:
+    if result.withdrawal.lists:
         click.echo(
             _("公示期已满的名单 {count} 份没有照原样放回去，换成了期满以后的样子：{villages}").format(
-                count=done.withdrawal.lists, villages="、".join(done.withdrawal.villages)
+                count=result.withdrawal.lists, villages="、".join(result.withdrawal.villages)
             )
         )
-    print_publication(done.publication)
+    print_publication(result.publication)
     click.echo(
         _(
             "仓库里的记录没有变。记录或设置有改动以前，每天的定时发布都保持这一个网站；"
@@ -97,7 +97,7 @@ def rollback(
         ).format(target=target)
     )
     if pushes:
-        push_log(root, done.publication.entry.number)
+        push_log(root, result.publication.entry.number)
     else:
         click.echo(_("{log} 请提交到仓库（加 --push 就自动提交、推送）").format(log=LOG))
-    copy_to_mirrors(done.publication.folder, onward, config)
+    copy_to_mirrors(result.publication.folder, mirrors, config)

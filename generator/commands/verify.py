@@ -1,4 +1,4 @@
-"""cunwu verify: whether a published site, its log and the repository say the same."""
+"""cunwu verify: check that a published site, its log and the repository agree."""
 
 from __future__ import annotations
 
@@ -92,57 +92,57 @@ def verify(
     reads_all: bool,
     form: str,
 ) -> None:
-    """Check SITE, a folder or an address (without it the log alone); exit 1 when something does not hold."""
+    """Check SITE, a folder or an address (without it the log alone); exit 1 on any mismatch."""
     withheld: set[str] = set()
-    read, names, folder = _source(site, root, withheld)
+    read, names, folder = _open_site(site, root, withheld)
     log = read(LOG) if site else _bytes_at(root / LOG)
     entries = read_log(log or b"")[0]
     findings: list[Finding] = []
-    told: list[str] = []
-    left_out: list[str] = []
+    notes: list[str] = []
+    skipped: list[str] = []
     unread = 0
     if site:
-        told.append(_("网站：{site}").format(site=site))
+        notes.append(_("网站：{site}").format(site=site))
         watched = Watched(read, withheld)
-        look = None if folder is None else FolderLook(folder, _memory(root, site, reads_all))
-        found = list(verify_site(watched, names, look))
-        if look is not None:
-            watched.days |= look.days
-            unread += look.unread
-        findings += watched.judged(found, _today(root))
-        findings += _sealed(root, read, names, entries, told)
+        folder_check = None if folder is None else FolderLook(folder, _verify_cache(root, site, reads_all))
+        mismatches = list(verify_site(watched, names, folder_check))
+        if folder_check is not None:
+            watched.days |= folder_check.days
+            unread += folder_check.unread
+        findings += watched.judged(mismatches, _today(root))
+        findings += _check_commitments(root, read, names, entries, notes)
     manifest = manifest_of_site(read) if site else None
     facts = manifest.facts if manifest is not None else None
     findings += verify_log(log, manifest.root if manifest is not None else None, facts=facts)
     if log is not None:
-        told.append(
+        notes.append(
             _("日志 {count} 条，校验值 {head}").format(
                 count=len(entries), head=entries[-1].digest if entries else "-"
             )
         )
     if site:
-        told += _rollback_notes(read, entries)
+        notes += _rollback_notes(read, entries)
         findings += verify_corrections(read, entries)
     if older is not None:
         findings += verify_growth(older.read_bytes(), log or b"")
     if head:
         findings += verify_head(entries, head)
-    findings += _check_signatures(root, entries, read, told, left_out)
+    findings += _check_signatures(root, entries, read, notes, skipped)
     if authority is not None:
-        findings += verify_timestamps(entries, read, authority, told.append)
-    own = _bytes_at(root / LOG)
-    if site and own is not None and log is not None:
-        findings += verify_clone(own, log)
+        findings += verify_timestamps(entries, read, authority, notes.append)
+    local_log = _bytes_at(root / LOG)
+    if site and local_log is not None and log is not None:
+        findings += verify_clone(local_log, log)
     if not skips_history and (root / "site_config" / "county.yaml").is_file():
-        findings += _against_history(root, entries, told, left_out)
-        lists = _against_lists(root, told, left_out, reads_all=reads_all)
+        findings += _check_history(root, entries, notes, skipped)
+        lists = _check_lists(root, notes, skipped, reads_all=reads_all)
         findings += lists.findings
         unread += lists.unread
     if unread:
-        left_out.append(
+        skipped.append(
             _("其中 {count} 个文件核对过，以后没有改动，这次没有重读（全部重读：--all）").format(count=unread)
         )
-    _tell(findings, [*told, *left_out], form, is_whole=not left_out)
+    _print_report(findings, [*notes, *skipped], form, is_whole=not skipped)
     if any(finding.is_error for finding in findings):
         raise SystemExit(1)
 
@@ -153,30 +153,30 @@ def _today(root: Path) -> date:
     return effective_date(None, load_settings(root, needs_private=False).as_of if is_county else None)
 
 
-def _source(
+def _open_site(
     site: str | None, root: Path, withheld: set[str]
 ) -> tuple[Callable[[str], bytes | None], list[str] | None, Path | None]:
-    """Return how to read a file of the site, and its files and its folder where it is on this machine.
+    """Return a reader for the site's files and, for a site on this machine, its paths and its folder.
 
-    What a web server says to be gone for good is put into ``withheld``.
+    The reader adds to ``withheld`` each path for which the web server answers 410.
     """
     if site is None:
         return (lambda path: _bytes_at(root / path)), None, None
     if urllib.parse.urlsplit(site).scheme in ("http", "https"):
         base = site if site.endswith("/") else f"{site}/"
-        return (lambda path: _fetched(base, path, withheld)), None, None
+        return (lambda path: _fetch(base, path, withheld)), None, None
     if not Path(site).is_dir():
         raise click.UsageError(_("找不到 {path}").format(path=site))
-    # A publisher may switch while we read: half of one site and half of the next would match in nothing.
+    # Resolve the link once: a switch during the run would mix the files of two releases.
     folder = Path(site).resolve()
     return reader_of(folder), files_below(folder), folder
 
 
-def _fetched(base: str, path: str, withheld: set[str]) -> bytes | None:
+def _fetch(base: str, path: str, withheld: set[str]) -> bytes | None:
     address = base + urllib.parse.quote(path)
     try:
         answer = http_request(address, seconds=_SECONDS)
-        # A bucket gives what it was given, packed or not, whatever was asked for.
+        # A bucket returns an object as it was uploaded, compressed or not, whatever the request accepts.
         if answer.encoding == "gzip":
             return gunzip(answer.content, LARGEST) or b""
         return answer.content
@@ -199,108 +199,111 @@ def _check_signatures(
     root: Path,
     entries: list[LogEntry],
     read: Callable[[str], bytes | None],
-    told: list[str],
-    left_out: list[str],
+    notes: list[str],
+    skipped: list[str],
 ) -> Iterator[Finding]:
-    """Yield what does not hold of who signed the log."""
+    """Yield a finding for each invalid signature of the log, and for a missing one that is required."""
     content = read(SIGNATURES) or b""
     if content and (root / ALLOWED).is_file():
-        yield from verify_signatures(entries, content, root / ALLOWED, told.append)
+        yield from verify_signatures(entries, content, root / ALLOWED, notes.append)
     elif content:
-        left_out.append(_("日志有签名，这里没有 {file}，没有核对").format(file=ALLOWED))
+        skipped.append(_("日志有签名，这里没有 {file}，没有核对").format(file=ALLOWED))
     if (root / "site_config" / "county.yaml").is_file() and load_settings(
         root, needs_private=False
     ).requires_signatures:
         yield from unsigned_newest(entries, content, LOG)
 
 
-def _sealed(
+def _check_commitments(
     root: Path,
     read: Callable[[str], bytes | None],
     names: list[str] | None,
     entries: list[LogEntry],
-    told: list[str],
+    notes: list[str],
 ) -> Iterator[Finding]:
-    """Yield what the site says of lists of persons otherwise than their seals do."""
+    """Yield a finding for each expired list whose page differs from its list commitment."""
     paths = names if names is not None else paths_of_site(read)
     count = len(commitment_paths(paths))
     if count:
-        told.append(_("公示期满的名单 {count} 份：核对了户数、合计和公示时写下的承诺").format(count=count))
+        notes.append(_("公示期满的名单 {count} 份：核对了户数、合计和公示时写下的承诺").format(count=count))
         yield from verify_commitments(read, paths, entries, language_of_page(root, read("index.html") or b""))
 
 
 def _rollback_notes(read: Callable[[str], bytes | None], entries: list[LogEntry]) -> Iterator[str]:
-    """Yield of a site that was put back which publication it is, and what in it is not as it was then."""
+    """Yield, after a rollback, which release is served and which of its pages were changed since."""
     if not entries or entries[-1].kind != ROLLBACK:
         return
-    told = next((entry.number for entry in entries if entry.digest == entries[-1].record), 0)
+    restored = next((entry.number for entry in entries if entry.digest == entries[-1].record), 0)
     yield _("日志第 {number} 条是退回：放回的是第 {back} 条公开的网站").format(
-        number=entries[-1].number, back=told
+        number=entries[-1].number, back=restored
     )
     for page, day in closed_afterwards(read).items():
         yield _("{page}：公示期已满，{day} 换成了期满以后的样子，不是当时的原样").format(page=page, day=day)
 
 
-def _against_lists(root: Path, told: list[str], left_out: list[str], *, reads_all: bool) -> ListReport:
-    """Return whether the lists that are still held are those that were sealed."""
+def _check_lists(root: Path, notes: list[str], skipped: list[str], *, reads_all: bool) -> ListReport:
+    """Compare the lists in the private root with their list commitments."""
     private = load_settings(root, needs_private=False).private_content
     if private is not None and not private.is_dir():
-        left_out.append(_("这里没有名单的仓库，不查名单"))
+        skipped.append(_("这里没有名单的仓库，不查名单"))
     if private is None or not private.is_dir():
         return ListReport(0, 0, ())
-    report = look_at_lists(load_config(root), _memory(root, "", reads_all))
+    report = look_at_lists(load_config(root), _verify_cache(root, "", reads_all))
     if report.count:
-        told.append(_("还没有删除的名单 {count} 份：逐行核对了承诺").format(count=report.count))
+        notes.append(_("还没有删除的名单 {count} 份：逐行核对了承诺").format(count=report.count))
     return report
 
 
-def _memory(root: Path, site: str, reads_all: bool) -> Memory:
-    """Return what is remembered of ``site`` ("" for the lists); only a county's own folder keeps anything."""
-    is_own = (root / "site_config" / "county.yaml").is_file() and not would_leave_root_files(root)
-    path = root / "build" / "state" / "verified" / ("site" if site else "lists") if is_own else None
+def _verify_cache(root: Path, site: str, reads_all: bool) -> Memory:
+    """Return the cache for ``site`` ("" for the lists); only a county's own folder has a cache file.
+
+    The cache holds inodes and change times, so a copy that a pipeline restored matches no file.
+    """
+    may_cache = (root / "site_config" / "county.yaml").is_file() and not would_leave_root_files(root)
+    path = root / "build" / "state" / "verified" / ("site" if site else "lists") if may_cache else None
     place = str(Path(site).absolute()) if site else ""
     return Memory(path, place, racy_threshold(time.time_ns()), forgets=reads_all)
 
 
-def _against_history(
-    root: Path, entries: list[LogEntry], told: list[str], left_out: list[str]
+def _check_history(
+    root: Path, entries: list[LogEntry], notes: list[str], skipped: list[str]
 ) -> Iterator[Finding]:
     settings = load_settings(root, needs_private=False)
     if not has_git():
-        left_out.append(_("没有安装 git，没有核对以前的版本"))
+        skipped.append(_("没有安装 git，没有核对以前的版本"))
         return
     if is_shallow(settings.content):
-        left_out.append(_("这份仓库没有完整的历史，没有核对以前的版本（git fetch --unshallow 取回）"))
+        skipped.append(_("这份仓库没有完整的历史，没有核对以前的版本（git fetch --unshallow 取回）"))
         return
     shown = settings.content.relative_to(root).as_posix()
     versions = contents_by_path(settings.content, shown)
     if not versions:
-        left_out.append(_("这里没有版本历史，没有核对以前的版本"))
+        skipped.append(_("这里没有版本历史，没有核对以前的版本"))
         return
     purged: dict[str, frozenset[str] | None] = {}
     yield from verify_purges(root, entries, purged)
     logged = sum(digest is not None for entry in entries for digest in entry.changes.values())
-    told.append(_("仓库历史：核对了日志登记的 {count} 个版本").format(count=logged))
+    notes.append(_("仓库历史：核对了日志登记的 {count} 个版本").format(count=logged))
     yield from verify_history(entries, versions, purged)
 
 
-def _tell(findings: list[Finding], told: list[str], form: str, *, is_whole: bool) -> None:
+def _print_report(findings: list[Finding], notes: list[str], form: str, *, is_whole: bool) -> None:
     if form == "json":
-        facts = {"told": told, "findings": [finding_as_dict(finding) for finding in findings]}
+        facts = {"told": notes, "findings": [finding_as_dict(finding) for finding in findings]}
         click.echo(json.dumps(facts, ensure_ascii=False, indent=1))
         return
-    for line in told:
+    for line in notes:
         click.echo(line)
-    wrong = sum(finding.is_error for finding in findings)
+    errors = sum(finding.is_error for finding in findings)
     for finding in sorted(findings, key=lambda finding: not finding.is_error)[:_SHOWN]:
         click.echo(line_with_file(finding))
     if len(findings) > _SHOWN:
         click.echo(
             _("还有 {count} 处没有列出，用 --format json 全部列出").format(count=len(findings) - _SHOWN)
         )
-    if len(findings) > wrong:
-        click.echo(_("提醒 {count} 处，不影响核对的结果").format(count=len(findings) - wrong))
-    if wrong:
-        click.echo(_("不相符 {count} 处").format(count=wrong))
+    if len(findings) > errors:
+        click.echo(_("提醒 {count} 处，不影响核对的结果").format(count=len(findings) - errors))
+    if errors:
+        click.echo(_("不相符 {count} 处").format(count=errors))
     else:
         click.echo(_("全部相符") if is_whole else _("这次看过的都相符"))

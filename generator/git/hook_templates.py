@@ -1,4 +1,4 @@
-"""Hook templates: what git's shell runs before a commit, before a push, and before it takes one."""
+"""The shell scripts of the git hooks: before a commit, before a push, and on the receiving server."""
 
 from __future__ import annotations
 
@@ -47,7 +47,7 @@ fi
 _COMMIT = """\
 guard privacy scan --staged >&2 || refuse $? {advice}
 """
-# What git itself wrote into the draft, names of files and with -v a diff, does not become the message.
+# The file names and (with -v) the diff that git adds to the draft are not part of the message.
 _MESSAGE = """\
 draft=$(mktemp) || refuse 3
 trap 'rm -f "$draft"' EXIT
@@ -61,7 +61,7 @@ if [ -x "$before" ]; then
 fi
 [ -n "$given" ] || exit 0
 """
-# A commit of the remote's from which all that is new here can be told; without one, everything is looked at.
+# Scan from a commit that the remote already has; without one, scan the whole history.
 _PUSH = """\
 printf '%s\\n' "$given" | while read -r _ref new _remote old; do
     case $new in *[!0]*) ;; *) continue ;; esac
@@ -77,8 +77,8 @@ printf '%s\\n' "$given" | while read -r _ref new _remote old; do
     fi
 done || exit 1
 """
-# What no ref reaches yet is what this push brings; all of its commits are looked at, not the last alone.
-# A bare repository has no files: those that say what is allowed are taken from what is pushed.
+# A push brings the commits that no ref reaches yet; all of them are scanned, not only the last. A bare
+# repository has no files, so settings and allowlist are taken from the pushed commit.
 _RECEIVE = """\
 place=$(mktemp -d) || refuse 3
 trap 'rm -rf "$place"' EXIT
@@ -120,13 +120,12 @@ printf '%s\\n' "$given" | while read -r old new ref; do
     fi
 done || exit 1
 """
-# Who pushes: as the code host says, or the web server, or the machine itself.
+# The pusher's name comes from the code host, the web server or the operating system.
 _WHO = """\
 who=${{CUNWU_USER:-${{GL_USERNAME:-${{GITEA_PUSHER_NAME:-${{REMOTE_USER:-$(id -un)}}}}}}}}
 """
-# After a push to the main branch the site follows; who pushes reads on the screen what became of it. What was
-# pushed is only ever files: no link is made of it, no filter or hook of this machine runs on it, and no other
-# repository is fetched because of it.
+# Publishes after a push to the main branch, and shows the pusher the result. Pushed content is treated as
+# plain files: the checkout makes no links, runs no filter or hook, and fetches no submodule.
 _PUBLISH = """\
 [ -z "${{CUNWU_PUBLISHING:-}}" ] || exit 0
 store=$(git rev-parse --absolute-git-dir) || exit 0
@@ -165,7 +164,7 @@ CUNWU_BRANCH=${{main#refs/heads/}}
 export CUNWU CUNWU_BRANCH CUNWU_RECEIVED
 sh {publish} "$target" 2>&1
 """
-# Every night the same as after a push. What was said is kept; where it failed, the alarm reads it.
+# The nightly job runs the same steps. Its output is saved, and piped to the alarm command on failure.
 _NIGHT = """\
 cd {store} || exit 1
 if [ ! -O . ]; then
@@ -190,7 +189,7 @@ exit $code
 
 
 def scripts(is_server: bool) -> Iterator[tuple[str, str]]:
-    """Yield the name and the text of each hook that a server, or somebody's clone, needs."""
+    """Yield the name and the text of each hook that a server, or a clone, needs."""
     rewrite = _(
         "推送没有完成：上面这些地方有不该公开的个人信息，后来的提交已删去的也算，历史里仍看得到。"
         "请用 git rebase -i 改写有问题的提交，或 git reset --soft 后重新提交，再推送。"
@@ -212,31 +211,31 @@ def scripts(is_server: bool) -> Iterator[tuple[str, str]]:
         "没有提交：上面这些地方有不该公开的个人信息。请照提示删去，再运行 git add 和 git commit。"
         "还没有进入历史，删去即可。"
     )
-    said = _("没有提交：提交说明里有不该公开的个人信息。请删去后重新提交。")
+    reword = _("没有提交：提交说明里有不该公开的个人信息。请删去后重新提交。")
     yield _script("pre-commit", _BEFORE + _COMMIT, advice=remove)
     yield _script("pre-merge-commit", _BEFORE + _COMMIT, advice=remove)
-    yield _script("commit-msg", _BEFORE + _MESSAGE, advice=said)
+    yield _script("commit-msg", _BEFORE + _MESSAGE, advice=reword)
     # Rebasing, cherry-picking and --no-verify make commits without asking.
     yield _script("pre-push", _LINES + _PUSH, advice=rewrite)
 
 
 def publishing_script(publish: Path) -> tuple[str, str]:
     """Return the name and the text of the hook that publishes what was pushed, by the script ``publish``."""
-    return _script("post-receive", _LINES + _PUBLISH, **_words_of_publishing(publish))
+    return _script("post-receive", _LINES + _PUBLISH, **_publishing_values(publish))
 
 
 def nightly_script(store: Path, publish: Path) -> tuple[str, str]:
-    """Return the name and the text of what publishes every night from the repository ``store``."""
+    """Return the name and the text of the script that publishes from the repository ``store`` nightly."""
     return _script(
         NIGHT,
         _NIGHT.replace("{body}", _PUBLISH),
         store=str(store),
         foreign=_("{folder} 属于另一个用户，没有运行。请用那个用户运行").format(folder=store),
-        **_words_of_publishing(publish),
+        **_publishing_values(publish),
     )
 
 
-def _words_of_publishing(publish: Path) -> dict[str, str]:
+def _publishing_values(publish: Path) -> dict[str, str]:
     return {
         "unpublished": _("没有发布，网站保持原样；请管理员查看："),
         "role": _("发布"),

@@ -17,16 +17,16 @@ _FORM = 1
 
 
 class ManifestError(ValueError):
-    """A manifest that cannot be read, or that does not say what its own files say."""
+    """A manifest is unreadable, or its stated root does not match its entries."""
 
 
 @dataclass(frozen=True, slots=True)
 class Manifest:
     """What one part of a site holds: ``files`` by their path below the site's top, each with its SHA-256.
 
-    ``facts`` say of the whole site from what it was made (as-of date, engine, source commit), and of a
-    village's part which pages of lists were closed in it afterwards: their addresses, with the day. ``parts``
-    are the roots of other manifests by their path. No manifest holds its own hash.
+    The site's ``facts`` say what it was built from (as-of date, engine, source commit). A village's ``facts``
+    give the address and day of each list page that was closed after publication. ``parts`` are the roots of
+    other manifests by their path. No manifest holds its own digest.
     """
 
     files: dict[str, str]
@@ -36,25 +36,25 @@ class Manifest:
     @property
     def root(self) -> str:
         """Return the root (hex) of the Merkle tree over facts, parts and files, by their paths."""
-        made = json.dumps(dict(sorted(self.facts.items())), ensure_ascii=False).encode()
-        facts = [("", hashlib.sha256(made).hexdigest())] if self.facts else []
+        facts_json = json.dumps(dict(sorted(self.facts.items())), ensure_ascii=False).encode()
+        facts = [("", hashlib.sha256(facts_json).hexdigest())] if self.facts else []
         return merkle_root([*facts, *self.parts.items(), *self.files.items()])
 
     def content(self, root: str = "") -> bytes:
-        """Return the manifest's own bytes; ``root`` is its root where that was asked for before."""
-        kept = {
+        """Return the bytes of the manifest file; pass ``root`` where it is already computed."""
+        fields = {
             "form": str(_FORM),
             **({"made": _lines(self.facts)} if self.facts else {}),
             "root": json.dumps(root or self.root),
             **({"parts": _lines(self.parts)} if self.parts else {}),
             "files": _lines(self.files),
         }
-        inside = ",\n".join(f'"{name}": {value}' for name, value in kept.items())
-        return f"{{\n{inside}\n}}\n".encode()
+        body = ",\n".join(f'"{name}": {value}' for name, value in fields.items())
+        return f"{{\n{body}\n}}\n".encode()
 
 
 def _lines(table: Mapping[str, str]) -> str:
-    """Return ``table`` as JSON, by its keys and one to a line, which the library's own way does in Python."""
+    """Return ``table`` as JSON, sorted, one key per line; ``indent`` would use the slow Python encoder."""
     text = json.dumps(dict(sorted(table.items())), ensure_ascii=False, separators=(",\n", ": "))
     return f"{{\n{text[1:-1]}\n}}" if table else text
 
@@ -67,21 +67,21 @@ def manifest_of(files: Iterable[File]) -> Manifest:
 def read_manifest(content: bytes) -> Manifest:
     """Return the manifest in ``content``; raises ManifestError where it is none or its root is wrong."""
     try:
-        kept = json.loads(content)
-        form, stated = kept["form"], kept["root"]
-        found = Manifest(kept["files"], kept.get("parts", {}), kept.get("made", {}))
+        fields = json.loads(content)
+        form, stated = fields["form"], fields["root"]
+        manifest = Manifest(fields["files"], fields.get("parts", {}), fields.get("made", {}))
     except (ValueError, KeyError, TypeError, AttributeError):
         raise ManifestError from None
-    tables = (found.files, found.parts, found.facts)
-    if form != _FORM or not all(isinstance(table, dict) and _is_plain(table) for table in tables):
+    tables = (manifest.files, manifest.parts, manifest.facts)
+    if form != _FORM or not all(isinstance(table, dict) and _has_only_text(table) for table in tables):
         raise ManifestError
-    if found.root != stated:
+    if manifest.root != stated:
         raise ManifestError
-    return found
+    return manifest
 
 
 def sound_manifest(content: bytes | None) -> Manifest | None:
-    """Return the manifest in ``content``, None where it is none or does not hold."""
+    """Return the manifest in ``content``, None where it is missing or invalid."""
     try:
         return read_manifest(content) if content is not None else None
     except ManifestError:
@@ -93,5 +93,5 @@ def merkle_root(entries: Iterable[tuple[str, str]]) -> str:
     return root_over(leaf_of(f"{path}\0{digest}".encode()) for path, digest in sorted(entries))
 
 
-def _is_plain(table: Mapping[object, object]) -> bool:
+def _has_only_text(table: Mapping[object, object]) -> bool:
     return all(isinstance(key, str) and isinstance(value, str) for key, value in table.items())

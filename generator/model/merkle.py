@@ -6,21 +6,21 @@ import hashlib
 from collections.abc import Iterable
 from operator import add
 
-# A copy of a hash that has begun costs half of a new one.
+# Copying a hash object costs half as much as creating one.
 _new_leaf, _new_inner = hashlib.sha256(b"\0").copy, hashlib.sha256(b"\1").copy
 
 
 def leaf_of(content: bytes) -> bytes:
-    """Return the hash of one leaf; no leaf can pass for a node above others, nor the other way round."""
+    """Return the hash of one leaf; its prefix keeps leaves and inner nodes from being confused."""
     leaf = _new_leaf()
     leaf.update(content)
     return leaf.digest()
 
 
 def root_over(leaves: Iterable[bytes], empty: bytes = b"") -> str:
-    """Return the root (hex) over ``leaves`` in their order; of none, the hash of the leaf ``empty``.
+    """Return the root (hex) over ``leaves`` in order; without leaves, the hash of the leaf ``empty``.
 
-    Two by two they make the level above; one that is left over goes up as it is.
+    Each pair of nodes gives one node of the level above; an odd node moves up unchanged.
     """
     level = list(leaves) or [leaf_of(empty)]
     while len(level) > 1:

@@ -1,4 +1,4 @@
-"""Publication log: one line for each publication, each holding the hash of the line before."""
+"""The publication log: one line for each release, each holding the digest of the line before."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ TIMESTAMPS = "disclosure-log.tsr"
 START = "0" * 64
 PUBLICATION, PURGE, ROLLBACK = "publication", "purge", "rollback"
 _KINDS = (PUBLICATION, PURGE, ROLLBACK)
-# What a villager's calendar showed.
+# Days are counted in the villagers' time zone.
 _CHINA = timezone(timedelta(hours=8))
 _FIRST_LOGS = datetime(2026, 1, 1, tzinfo=UTC)
 _HEX_DIGITS = b"0123456789abcdef"
@@ -27,12 +27,11 @@ _HEX_DIGITS = b"0123456789abcdef"
 class LogEntry:
     """One line. ``before`` is the SHA-256 of the line before it, without its line break.
 
-    ``moment`` is when it was put out (UTC), ``as_of`` the day on which the site was judged, ``site`` the
-    root of its manifest. ``changes`` are the records that are new, changed (their SHA-256) or gone (None)
-    since the line before: content hashes, never commit ids, so that a purge leaves the chain as it was. Of
-    a list of persons the public seal is recorded. A purge names the SHA-256 of its signed ``record``. A
-    rollback put out again what a line before told of, less the lists that nobody may see any more, and names
-    the SHA-256 of that line as its ``record``.
+    ``moment`` is the time of publication (UTC), ``as_of`` the site's day of judgement, ``site`` the root of
+    its manifest. ``changes`` are the records that are new, changed (their SHA-256) or gone (None) since the
+    line before: content digests, never commit ids, so that a purge leaves the chain intact. A list of persons
+    is logged by its list commitment. ``record`` is, for a purge, the SHA-256 of the signed purge record and,
+    for a rollback, that of the line whose release is served again without its expired lists.
     """
 
     number: int
@@ -48,7 +47,7 @@ class LogEntry:
     def line(self) -> bytes:
         """Return the line as it stands in the log, without its line break."""
         is_sorted = isinstance(self.changes, dict) and list(self.changes) == sorted(self.changes)
-        kept = {
+        fields = {
             "number": self.number,
             "before": self.before,
             "kind": self.kind,
@@ -59,8 +58,10 @@ class LogEntry:
             "changes": self.changes if is_sorted else dict(sorted(self.changes.items())),
             **({"record": self.record} if self.record else {}),
         }
-        # A file's name need not be UTF-8: what is none is written as JSON writes any character.
-        return json.dumps(kept, ensure_ascii=False, separators=(",", ":")).encode("utf-8", "backslashreplace")
+        # A file name need not be UTF-8: its invalid bytes are written as JSON escapes.
+        return json.dumps(fields, ensure_ascii=False, separators=(",", ":")).encode(
+            "utf-8", "backslashreplace"
+        )
 
     @property
     def digest(self) -> str:
@@ -70,7 +71,7 @@ class LogEntry:
 
 @dataclass(frozen=True, slots=True)
 class LogError:
-    """What is wrong with a log: at which line (counted from 1), and the code of the words for it."""
+    """A fault in a log: its line (counted from 1) and its finding code."""
 
     line: int
     code: str
@@ -79,9 +80,8 @@ class LogError:
 def read_log(content: bytes) -> tuple[list[LogEntry], list[LogError]]:
     """Return the entries of a log and everything that is wrong with it.
 
-    A line that cannot be read, or is not written as the log writes it, is a fault and no entry; the chain
-    is followed over it. Numbers and hashes prove the order: what a clock wrote is never a fault, see
-    ``turned_back``.
+    An unreadable or non-canonical line gives a fault and no entry; the chain is followed across it. Numbers
+    and digests prove the order, so a wrong time is never a fault: see ``turned_back``.
     """
     entries: list[LogEntry] = []
     faults: list[LogError] = []
@@ -104,19 +104,19 @@ def read_log(content: bytes) -> tuple[list[LogEntry], list[LogError]]:
 
 def _read_line(line: bytes) -> LogEntry | None:
     try:
-        kept = json.loads(line)
+        fields = json.loads(line)
         entry = LogEntry(
-            number=kept["number"],
-            before=kept["before"],
-            kind=kept["kind"],
-            moment=datetime.fromisoformat(kept["moment"]).replace(tzinfo=UTC),
-            as_of=date.fromisoformat(kept["as_of"]),
-            engine=kept["engine"],
-            site=kept["site"],
-            changes=kept["changes"],
-            record=kept.get("record", ""),
+            number=fields["number"],
+            before=fields["before"],
+            kind=fields["kind"],
+            moment=datetime.fromisoformat(fields["moment"]).replace(tzinfo=UTC),
+            as_of=date.fromisoformat(fields["as_of"]),
+            engine=fields["engine"],
+            site=fields["site"],
+            changes=fields["changes"],
+            record=fields.get("record", ""),
         )
-        # Written anew it must be the same bytes: nothing rides along unseen.
+        # Serialising the entry must give the same bytes, so that a line can hide no extra content.
         return entry if entry.kind in _KINDS and _is_sound(entry) and entry.line() == line else None
     except (ValueError, KeyError, TypeError, AttributeError):
         return None

@@ -1,4 +1,4 @@
-"""Scan Git: all that was ever committed, what a push adds, and what the next commit would add."""
+"""Scans git for personal data: the whole history, the commits of a push, or the staging area."""
 
 from __future__ import annotations
 
@@ -41,28 +41,32 @@ _EVERYTHING = ("--all",)
 
 
 def scan_history(root: Path, *, tally: Tally | None = None) -> Iterator[Leak]:
-    """Yield what must not be in the repository at ``root`` and is: every version of every file, read once,
-    under each name it ever had, at the first commit that held it; messages and names of branches and tags.
+    """Yield the leaks in the whole history of the repository at ``root``.
+
+    Each version of a file is read once, and reported at the first commit that held it. All file names, commit
+    messages, and names of branches and tags are scanned too.
     """
     changes = list_changes(root, _EVERYTHING)
-    known = {change.blob for change in changes}
+    committed = {change.blob for change in changes}
     # A ref may point at a file or a folder without any commit.
-    changes += [AddedBlob("", blob, path, False) for blob, path in list_all_blobs(root) if blob not in known]
-    named = [change for change in changes if change.path.rpartition("/")[2] in NAMES]
-    past = ((change.path, content) for change, content in _contents(root, named))
-    judge = LeakScanner(read_surroundings(past).offices)
+    changes += [
+        AddedBlob("", blob, path, False) for blob, path in list_all_blobs(root) if blob not in committed
+    ]
+    context_files = [change for change in changes if change.path.rpartition("/")[2] in NAMES]
+    versions = ((change.path, content) for change, content in _contents(root, context_files))
+    scanner = LeakScanner(read_surroundings(versions).offices)
     head = resolve_commit(root, "HEAD")
-    roots = _surroundings(root, head).roots if head else ()
-    yield from _scan(root, changes, judge, CountyContext(frozenset(), roots), tally or Tally())
-    yield from _messages(list_messages(root, _EVERYTHING), judge, "commit", _MESSAGE)
-    yield from _messages(list_refs(root), judge, "ref", _REF)
+    roots = _county_context(root, head).roots if head else ()
+    yield from _scan_files(root, changes, scanner, CountyContext(frozenset(), roots), tally or Tally())
+    yield from _scan_messages(list_messages(root, _EVERYTHING), scanner, "commit", _MESSAGE)
+    yield from _scan_messages(list_refs(root), scanner, "ref", _REF)
 
 
 def scan_range(root: Path, pushed: str, *, tally: Tally | None = None) -> Iterator[Leak]:
-    """Yield what a push adds, ``pushed`` being "old..new": all its commits, not only the last, with messages.
+    """Yield the leaks in all commits and messages of the range ``pushed``, written "old..new".
 
-    Where the old commit is unknown (a new branch, a rewritten one), that is all that no other ref holds. Of a
-    disclosure log that goes on as the old commit had it, the new lines are read.
+    Where the old commit is unknown (a new or rewritten branch), the range is every commit that no other ref
+    holds. Where a publication log only grew, only its new lines are read.
     """
     old, separator, new = pushed.rpartition("..")
     if new and not new.strip("0"):
@@ -71,8 +75,8 @@ def scan_range(root: Path, pushed: str, *, tally: Tally | None = None) -> Iterat
     if tip is None:
         raise SetupError(_("这个仓库里没有提交「{name}」").format(name=new))
     base = resolve_commit(root, old) if separator and old.strip("0.") else None
-    known = [base] if base else refs_without(root, tip)
-    revisions = [tip, *(f"^{commit}" for commit in known)]
+    excluded = [base] if base else refs_without(root, tip)
+    revisions = [tip, *(f"^{commit}" for commit in excluded)]
     changes = list_changes(root, revisions)
     seen = _logs_at(root, base, changes) if base else {}
     yield from _scan_additions(
@@ -81,7 +85,7 @@ def scan_range(root: Path, pushed: str, *, tally: Tally | None = None) -> Iterat
 
 
 def scan_staged(root: Path, *, tally: Tally | None = None) -> Iterator[Leak]:
-    """Yield what must not be in the next commit, read from the staging area as it will be committed."""
+    """Yield the leaks in the next commit, read from the staging area."""
     yield from _scan_additions(root, "", list_staged(root), (), _NONE_SEEN, tally or Tally())
 
 
@@ -100,9 +104,9 @@ def _scan_additions(
     """
 
     def scan(context: CountyContext, counts: Tally) -> Iterator[Leak]:
-        judge = LeakScanner(context.offices)
-        yield from _scan(root, changes, judge, context, counts, seen)
-        yield from _messages(messages, judge, "commit", _MESSAGE)
+        scanner = LeakScanner(context.offices)
+        yield from _scan_files(root, changes, scanner, context, counts, seen)
+        yield from _scan_messages(messages, scanner, "commit", _MESSAGE)
 
     if len(changes) <= _FEW_FILES:
         trial = Tally()
@@ -110,11 +114,11 @@ def _scan_additions(
             tally.files += trial.files
             tally.unseen += trial.unseen
             return
-    yield from scan(_surroundings(root, commit), tally)
+    yield from scan(_county_context(root, commit), tally)
 
 
 def scan_message(text: str, *, tally: Tally | None = None) -> list[Leak]:
-    """Return what must not be in the message of a commit that is about to be made."""
+    """Return the leaks in the message of a commit that is about to be made."""
     leaks = LeakScanner().judge("", lines_of(text, _MESSAGE), is_content=False)
     if tally is not None:
         tally.count(leaks)
@@ -122,14 +126,14 @@ def scan_message(text: str, *, tally: Tally | None = None) -> list[Leak]:
 
 
 def allowances_at(root: Path, commit: str) -> Allowlist:
-    """Return the allowances that ``commit`` holds: a server has no files beside its repository."""
+    """Return the allowlist in ``commit``: a server's bare repository has no files to read it from."""
     tip = resolve_commit(root, commit)
     name = FILE.rpartition("/")[2]
-    found = (
+    blobs = (
         [blob for path, blob in list_named_files(root, tip, (name,)) if path.endswith(FILE)] if tip else []
     )
     with TemporaryDirectory() as folder:
-        for content in _bytes_of(root, found[:1]):
+        for content in _bytes_of(root, blobs[:1]):
             if content is None:
                 continue
             path = Path(folder, FILE)
@@ -138,9 +142,11 @@ def allowances_at(root: Path, commit: str) -> Allowlist:
         return load_allowances(Path(folder))
 
 
-def _surroundings(root: Path, commit: str) -> CountyContext:
-    named = [AddedBlob(commit, blob, path, False) for path, blob in list_named_files(root, commit, NAMES)]
-    return read_surroundings((change.path, content) for change, content in _contents(root, named))
+def _county_context(root: Path, commit: str) -> CountyContext:
+    context_files = [
+        AddedBlob(commit, blob, path, False) for path, blob in list_named_files(root, commit, NAMES)
+    ]
+    return read_surroundings((change.path, content) for change, content in _contents(root, context_files))
 
 
 def _contents(root: Path, changes: Iterable[AddedBlob]) -> Iterator[tuple[AddedBlob, bytes]]:
@@ -153,7 +159,7 @@ def _contents(root: Path, changes: Iterable[AddedBlob]) -> Iterator[tuple[AddedB
 
 
 def _bytes_of(root: Path, blobs: Iterable[str]) -> Iterator[bytes | None]:
-    """Yield the bytes of each blob, of any size: what is too large to be looked at is told of, not hidden."""
+    """Yield the bytes of each blob, of any size, so that the scan can report one that is too large."""
     with BlobReader(root, most=None, in_hook=True) as reader:
         yield from reader.read_all(blobs)
 
@@ -161,23 +167,23 @@ def _bytes_of(root: Path, blobs: Iterable[str]) -> Iterator[bytes | None]:
 def _logs_at(root: Path, commit: str, changes: Iterable[AddedBlob]) -> dict[str, bytes]:
     """Return those of the disclosure logs among ``changes`` that ``commit`` holds, by their paths."""
     paths = sorted({change.path for change in changes if change.path.rpartition("/")[2] == LOG})
-    held = [(path, blob) for path in paths if (blob := blob_at(root, commit, path))]
-    contents = _bytes_of(root, [blob for _path, blob in held])
-    return {path: content for (path, _blob), content in zip(held, contents, strict=True) if content}
+    logs = [(path, blob) for path in paths if (blob := blob_at(root, commit, path))]
+    contents = _bytes_of(root, [blob for _path, blob in logs])
+    return {path: content for (path, _blob), content in zip(logs, contents, strict=True) if content}
 
 
-def _less_seen(content: bytes, seen: bytes) -> bytes:
-    """Return ``content`` with empty lines for those that it begins with and that were ``seen``."""
+def _blank_scanned_lines(content: bytes, seen: bytes) -> bytes:
+    """Blank the leading lines of ``content`` that equal ``seen``, keeping the line numbers."""
     if not (seen.endswith(b"\n") and content.startswith(seen)):
         return content
     return b"\n" * seen.count(b"\n") + content[len(seen) :]
 
 
-def _scan(
+def _scan_files(
     root: Path,
     changes: Sequence[AddedBlob],
-    judge: LeakScanner,
-    surroundings: CountyContext,
+    scanner: LeakScanner,
+    context: CountyContext,
     tally: Tally,
     seen: Mapping[str, bytes] = _NONE_SEEN,
 ) -> Iterator[Leak]:
@@ -185,24 +191,26 @@ def _scan(
     for change in changes:
         names.setdefault(printable(change.path), change)
     for name, change in names.items():
-        yield from judge.judge_name(name, _place("commit", change.commit))
+        yield from scanner.judge_name(name, _place("commit", change.commit))
     limits = Limits()
     for change, content in _contents(root, changes):
         name, place = printable(change.path), _place("commit", change.commit)
-        lifted = read_file(name, _less_seen(content, seen.get(change.path, b"")), limits)
-        leaks = judge.judge(
-            name, with_place(place, lifted) if place else lifted, is_content=surroundings.holds(name)
+        extracted = read_file(name, _blank_scanned_lines(content, seen.get(change.path, b"")), limits)
+        leaks = scanner.judge(
+            name, with_place(place, extracted) if place else extracted, is_content=context.holds(name)
         )
         tally.count(leaks)
         yield from leaks
-    tally.unseen += judge.unseen
-    yield from judge.judge_styles()
+    tally.unseen += scanner.unseen
+    yield from scanner.judge_styles()
 
 
-def _messages(messages: Iterable[MakerMessage], judge: LeakScanner, of: str, kind: str) -> Iterator[Leak]:
+def _scan_messages(
+    messages: Iterable[MakerMessage], scanner: LeakScanner, of: str, kind: str
+) -> Iterator[Leak]:
     for message in messages:
         place = joined(_place(of, message.commit) or of, kind)
-        yield from judge.judge("", lines_of(message.text, place), is_content=False)
+        yield from scanner.judge("", lines_of(message.text, place), is_content=False)
 
 
 def _place(of: str, commit: str) -> str | None:

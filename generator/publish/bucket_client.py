@@ -1,4 +1,4 @@
-"""Bucket client: an S3-compatible bucket (OSS, COS, MinIO), and what it says in words."""
+"""A client for S3-compatible buckets (OSS, COS, MinIO) that turns their errors into messages."""
 
 from __future__ import annotations
 
@@ -16,19 +16,19 @@ from generator.publish.bucket_objects import STAGED, Object
 _CONNECT, _READ, _ATTEMPTS = 10, 60, 5
 # So many requests are under way at a time.
 THREADS = 16
-_AT_ONCE = 1000
-# What the client says of a service that takes no connection, or no longer answers on one.
-# Their services refuse an address in which the bucket stands behind the host's name, not in it.
+_DELETE_BATCH = 1000
+# These services accept the bucket's name only in the host name, not in the path.
 _NAMED_HOSTS = (".aliyuncs.com", ".myqcloud.com", ".tencentcos.cn", ".amazonaws.com")
-_SILENT = ("ConnectTimeoutError", "ReadTimeoutError", "ConnectionClosedError")
+# botocore's errors for a service that accepts no connection, or stops answering on one.
+_NO_ANSWER_ERRORS = ("ConnectTimeoutError", "ReadTimeoutError", "ConnectionClosedError")
 
 
 class Bucket:
-    """The bucket of an address "s3://name/prefix"; who may write there is said by the environment.
+    """The bucket at "s3://name/prefix"; the credentials come from the environment.
 
-    ``endpoint`` is the address of the service where it is not Amazon's. What is not answered for
-    ``patience`` seconds is asked again, ``attempts`` times in all. Raises SetupError for an address that
-    names no bucket, and where the client is not installed.
+    ``endpoint`` is the address of a service other than Amazon's. A request times out after ``patience``
+    seconds and is tried ``attempts`` times in all. Raises SetupError for an address that names no bucket, and
+    where boto3 is not installed.
     """
 
     def __init__(
@@ -65,16 +65,16 @@ class Bucket:
         """Raise SetupError where the bucket keeps old versions: lists of persons would stay readable."""
         from botocore.exceptions import ClientError
 
-        with self._problems_in_words():
+        with self._errors_as_messages():
             try:
-                answer = self._client.get_bucket_versioning(Bucket=self._name)
+                response = self._client.get_bucket_versioning(Bucket=self._name)
             except ClientError as error:
                 status = error.response.get("ResponseMetadata", {}).get("HTTPStatusCode", 0)
-                # Not every service has the question, nor every key the right to ask it.
+                # Not every service supports this request, and not every key may make it.
                 if status in (400, 403, 405, 501) and error.response["Error"]["Code"] != "NoSuchBucket":
                     return
                 raise
-        if answer.get("Status"):
+        if response.get("Status"):
             raise SetupError(
                 _("这个存储桶会保留旧版本，撤下的名单还能被取到：请关掉多版本并清掉旧版本，或者换一个桶"),
                 file=self.address,
@@ -84,10 +84,10 @@ class Bucket:
         """Return the content of an object, or None where there is none; raises SetupError."""
         from botocore.exceptions import ClientError
 
-        with self._problems_in_words():
+        with self._errors_as_messages():
             try:
-                answer = self._client.get_object(Bucket=self._name, Key=self._prefix + key)
-                content: bytes = answer["Body"].read()
+                response = self._client.get_object(Bucket=self._name, Key=self._prefix + key)
+                content: bytes = response["Body"].read()
             except ClientError as error:
                 if error.response["Error"]["Code"] in ("NoSuchKey", "404"):
                     return None
@@ -99,17 +99,17 @@ class Bucket:
 
         With ``below`` only those that begin with it.
         """
-        with self._problems_in_words():
+        with self._errors_as_messages():
             pages = self._client.get_paginator("list_objects_v2").paginate(
                 Bucket=self._name, Prefix=self._prefix + below
             )
-            found = [entry["Key"] for page in pages for entry in page.get("Contents", ())]
-        return sorted(key.removeprefix(self._prefix) for key in found)
+            keys = [entry["Key"] for page in pages for entry in page.get("Contents", ())]
+        return sorted(key.removeprefix(self._prefix) for key in keys)
 
     def put(self, key: str, content: bytes, kind: str, caching: str, encoding: str = "") -> int:
         """Put an object and return how many bytes it has; raises SetupError."""
         more = {"ContentEncoding": encoding} if encoding else {}
-        with self._problems_in_words():
+        with self._errors_as_messages():
             self._client.put_object(
                 Bucket=self._name,
                 Key=self._prefix + key,
@@ -123,34 +123,34 @@ class Bucket:
     def copy(self, source: str, key: str) -> None:
         """Put a copy of an object, headers and all, at ``key``, within the service; raises SetupError."""
         place = {"Bucket": self._name, "Key": self._prefix + source}
-        with self._problems_in_words():
+        with self._errors_as_messages():
             self._client.copy_object(Bucket=self._name, Key=self._prefix + key, CopySource=place)
 
     def remove(self, keys: Sequence[str]) -> None:
-        """Take objects away; raises SetupError where any of them could not be."""
-        for start in range(0, len(keys), _AT_ONCE):
-            named = [{"Key": self._prefix + key} for key in keys[start : start + _AT_ONCE]]
-            with self._problems_in_words():
-                answer = self._client.delete_objects(
-                    Bucket=self._name, Delete={"Objects": named, "Quiet": True}
+        """Delete objects; raises SetupError where any deletion fails."""
+        for start in range(0, len(keys), _DELETE_BATCH):
+            batch = [{"Key": self._prefix + key} for key in keys[start : start + _DELETE_BATCH]]
+            with self._errors_as_messages():
+                response = self._client.delete_objects(
+                    Bucket=self._name, Delete={"Objects": batch, "Quiet": True}
                 )
-            for failed in answer.get("Errors", ()):
+            for failed in response.get("Errors", ()):
                 raise SetupError(
                     _("{key} 没有删掉：{problem}").format(key=failed["Key"], problem=failed.get("Code", ""))
                 )
 
     @contextmanager
-    def _problems_in_words(self) -> Iterator[None]:
-        """Raise SetupError for whatever the service or the way there does not do."""
+    def _errors_as_messages(self) -> Iterator[None]:
+        """Turn any error of the service or the network into a SetupError."""
         from botocore.exceptions import BotoCoreError, ClientError
 
         try:
             yield
         except (BotoCoreError, ClientError) as error:
-            raise self._trouble(error) from error
+            raise self._setup_error(error) from error
 
-    def _trouble(self, error: Any) -> SetupError:
-        """Return what went wrong in words: who may not write, no such bucket, or a service that fails."""
+    def _setup_error(self, error: Any) -> SetupError:
+        """Return the SetupError for a missing bucket, denied access, a timeout or a failing service."""
         response = getattr(error, "response", None) or {}
         code = str(response.get("Error", {}).get("Code", ""))
         status = response.get("ResponseMetadata", {}).get("HTTPStatusCode", 0)
@@ -158,7 +158,7 @@ class Bucket:
             problem = _("没有这个存储桶")
         elif status in (401, 403):
             problem = _("没有读写的权限，请检查密钥（AWS_ACCESS_KEY_ID、AWS_SECRET_ACCESS_KEY）")
-        elif type(error).__name__ in _SILENT:
+        elif type(error).__name__ in _NO_ANSWER_ERRORS:
             problem = _(
                 "存储服务不回答，等了 {attempts} 次，已经停下；桶里的网页每一页都是完整的。"
                 "看看网络和服务的地址，过一会儿再运行一次，会接着传"
@@ -185,10 +185,10 @@ def _add_md5(params: dict[str, Any], **_others: object) -> None:
 
 
 def staged_key(one: Object) -> str:
-    """Return where an object waits until all are put in their place."""
+    """Return the key at which an object is staged before the release is switched to."""
     return f"{STAGED}{one.mark}"
 
 
 def put_object(bucket: Bucket, one: Object, key: str, content: bytes) -> int:
-    """Put ``content``, which is that of ``one``, at ``key``; return its size; raises SetupError."""
+    """Upload ``content`` to ``key`` with the headers of ``one``; return its size; raises SetupError."""
     return bucket.put(key, content, one.kind, one.caching, "gzip" if one.is_packed else "")

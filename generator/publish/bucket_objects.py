@@ -1,4 +1,4 @@
-"""Bucket objects: how the files of a release are put into a bucket, and in which order."""
+"""The headers with which a release's files are uploaded to a bucket, and the order of the uploads."""
 
 from __future__ import annotations
 
@@ -14,21 +14,21 @@ from generator.publish.http_client import LARGEST
 from generator.publish.precompress import GZIP, gunzip, without_copies
 from generator.publish.web_server import KINDS, NO_STORE, REVALIDATE, TEXTS, caching_rules
 
-# What a bucket holds beside the site.
+# The prefix of our bookkeeping objects, which are not part of the site.
 OWN = ".cunwu/"
-# Where objects wait that are to be put in their place together.
+# Workers stage objects here; the publication copies them to their keys.
 STAGED = f"{OWN}staged/"
 
 _KIND_OF = {ending: kind for kind, endings in KINDS.items() for ending in endings}
-# What only a page asks for goes packed; what people and programs fetch as a file goes as it is.
+# Files that only browsers load are uploaded compressed; downloads are uploaded as they are.
 _PACKED = frozenset({"html", "css", "js", "svg"})
 
 
 @dataclass(frozen=True, slots=True)
 class Object:
-    """One object as it is to be: the file that it is of, the SHA-256 of that, and its headers.
+    """An object to upload: its key, the SHA-256 of its uncompressed content, and its headers.
 
-    ``source`` is what is put: the file itself, or, where ``is_packed``, its packed copy.
+    ``source`` is the file itself or, where ``is_packed``, its compressed copy.
     """
 
     key: str
@@ -40,24 +40,24 @@ class Object:
 
     @property
     def mark(self) -> str:
-        """Return a hash over content and headers: two objects of one mark are the same."""
-        told = f"{self.kind}\n{self.caching}\n{self.is_packed}\n{self.digest}"
-        return hashlib.sha256(told.encode()).hexdigest()
+        """Return a digest of content and headers, by which objects are compared."""
+        identity = f"{self.kind}\n{self.caching}\n{self.is_packed}\n{self.digest}"
+        return hashlib.sha256(identity.encode()).hexdigest()
 
     @property
     def step(self) -> int:
-        """Return when it is put: what pages need, the pages, then what says that the site is this one."""
+        """Return the upload step: 0 for what pages need, 1 for pages, 2 for top files like the manifest."""
         if self.key.count("/") == 0 and not self.key.endswith(".html"):
             return 2
         return 1 if self.key.endswith(".html") else 0
 
     @property
     def is_passing(self) -> bool:
-        """Return whether it shows persons for some days only."""
+        """Return whether the object shows persons for some days only."""
         return self.caching == NO_STORE
 
     def content(self) -> bytes:
-        """Return what is to be put; raises SetupError where the file is no longer what its hash says."""
+        """Return the bytes to upload; raises SetupError where the file does not match its digest."""
         content = self.source.read_bytes()
         plain = gunzip(content, LARGEST) or b"" if self.is_packed else content
         if hashlib.sha256(plain).hexdigest() != self.digest:
@@ -67,18 +67,18 @@ class Object:
 
 @dataclass(frozen=True, slots=True)
 class Headers:
-    """Tells with which headers a file is put."""
+    """Chooses the headers with which a file is uploaded."""
 
     rules: tuple[tuple[re.Pattern[str], str], ...]
 
     @classmethod
     def of(cls, passing: str) -> Headers:
-        """Return those of a county; ``passing`` is the pattern of the pages that nobody may keep."""
+        """Return a county's header rules; ``passing`` matches the pages that must not be cached."""
         return cls(tuple((re.compile(pattern), rule) for pattern, rule in caching_rules(passing)))
 
     @property
     def told(self) -> str:
-        """Return all that decides how a file of a name is put: other rules, other objects."""
+        """Return all the rules as text, so that a change of rules changes the villages' digests."""
         rules = [(pattern.pattern, rule) for pattern, rule in self.rules]
         return repr((rules, sorted(_KIND_OF.items()), sorted(TEXTS), sorted(_PACKED), REVALIDATE))
 
@@ -88,12 +88,12 @@ class Headers:
         return f"{kind}; charset=utf-8" if kind in TEXTS else kind
 
     def caching(self, path: str) -> str:
-        """Return what may be kept of the file at ``path``."""
+        """Return the Cache-Control value for the file at ``path``."""
         return next((rule for pattern, rule in self.rules if pattern.search(f"/{path}")), REVALIDATE)
 
 
 def is_put_packed(path: str) -> bool:
-    """Return whether the file at ``path`` is put as its packed copy, where it has one."""
+    """Return whether the file at ``path`` is uploaded as its compressed copy, where it has one."""
     return path.rpartition(".")[2] in _PACKED
 
 
@@ -102,23 +102,22 @@ def objects_of(
 ) -> dict[str, Object]:
     """Return by key the objects for ``paths`` of the release in ``folder``.
 
-    Texts that only pages ask for are put as their packed copies: a bucket packs nothing itself. Hashes are
-    ``digests``, as the release's manifests have them; only what these do not name is read here, everything
-    else when it is put.
+    Pages and their assets use their compressed copies, because a bucket compresses nothing itself.
+    ``digests`` come from the manifests; only files without a digest are read here.
     """
-    found = {}
+    objects = {}
     for path in without_copies(paths):
         packed = folder / f"{path}{GZIP}"
         is_packed = is_put_packed(path) and packed.is_file()
         source = packed if is_packed else folder / path
         digest = digests.get(path) or hashlib.sha256((folder / path).read_bytes()).hexdigest()
-        found[path] = Object(path, source, digest, headers.kind(path), headers.caching(path), is_packed)
-    return found
+        objects[path] = Object(path, source, digest, headers.kind(path), headers.caching(path), is_packed)
+    return objects
 
 
 @dataclass(frozen=True, slots=True)
 class SyncPlan:
-    """What has to be done to a bucket: objects to put, step by step, and keys to take away."""
+    """The changes to a bucket: objects to upload, step by step, and keys to delete."""
 
     steps: tuple[tuple[Object, ...], ...]
     gone: tuple[str, ...]
@@ -126,8 +125,8 @@ class SyncPlan:
 
 
 def plan(wanted: Mapping[str, Object], known: Mapping[str, str]) -> SyncPlan:
-    """Return how a bucket that holds ``known`` (key to mark, "" where it is not sure) becomes ``wanted``."""
-    new = [one for key, one in sorted(wanted.items()) if known.get(key) != one.mark]
-    steps = tuple(tuple(one for one in new if one.step == step) for step in range(3))
+    """Return how a bucket that holds ``known`` (key to digest, "" if uncertain) becomes ``wanted``."""
+    new = [upload for key, upload in sorted(wanted.items()) if known.get(key) != upload.mark]
+    steps = tuple(tuple(upload for upload in new if upload.step == step) for step in range(3))
     gone = tuple(sorted(key for key in known if key not in wanted and not key.startswith(OWN)))
     return SyncPlan(steps, gone, len(wanted) - len(new))

@@ -1,4 +1,4 @@
-"""Check release: what is new in a release is held against its manifests, looked through, and packed."""
+"""Checks the new files of a staged release against their manifests, scans them, and compresses them."""
 
 from __future__ import annotations
 
@@ -16,13 +16,13 @@ from generator.publish.stage_release import StagedRelease, names_in, part_at
 from generator.publish.village_trees import VillageTree
 from generator.system.parallel_map import parallel_map
 
-# Looks through some files of a folder for personal data; where many villages are new, in other processes.
+# Scans some files of a folder for personal data; runs in worker processes where many villages are new.
 Scan = Callable[[Path, Container[str]], list[Leak]]
 
 
 @dataclass(frozen=True, slots=True)
 class ReleaseProblems:
-    """Why a release is not served: what does not match, and what must not get out. Empty, it is false."""
+    """Why a release is refused: its findings and leaks. False when there are none."""
 
     findings: tuple[Finding, ...] = ()
     leaks: tuple[Leak, ...] = ()
@@ -32,63 +32,65 @@ class ReleaseProblems:
 
 
 def inspect(staged: StagedRelease, scan: Scan, mark: str) -> ReleaseProblems:
-    """Return what is wrong with a staged release: all that is new is read back from where it will be served.
+    """Return the problems of a staged release; new files are read from where they will be served.
 
-    What was looked at before by the same rules, which ``mark`` names, is not looked at again.
+    Files that passed the privacy rules with the digest ``mark`` are not scanned again.
     """
     roots, before = staged.manifest.parts, staged.before
     tasks = [(tree, roots[tree.about.part], before.get(tree.about.part)) for tree in staged.fresh]
-    done = [*parallel_map(partial(_inspect_tree, scan, mark), tasks)]
-    own = staged.manifest.files
-    found = [finding for one in done for finding in one.findings]
-    found += _mismatches(staged.folder, {path: own[path] for path in own if path not in staged.linked})
-    leaks = [leak for one in done for leak in one.leaks]
-    return ReleaseProblems(tuple(found), (*leaks, *leaks_of_known(staged, scan, mark)))
+    results = [*parallel_map(partial(_inspect_tree, scan, mark), tasks)]
+    portal_files = staged.manifest.files
+    findings = [finding for result in results for finding in result.findings]
+    findings += _mismatches(
+        staged.folder, {path: portal_files[path] for path in portal_files if path not in staged.linked}
+    )
+    leaks = [leak for result in results for leak in result.leaks]
+    return ReleaseProblems(tuple(findings), (*leaks, *leaks_of_known(staged, scan, mark)))
 
 
 def leaks_of_known(staged: StagedRelease, scan: Scan, mark: str) -> Iterator[Leak]:
-    """Yield what must not get out of the villages that were published before, and of the release's own files.
+    """Yield the leaks in the reused village trees and in the portal's files.
 
-    A village that is found to be without it by the rules that ``mark`` names is known to be.
+    A tree that passes gets ``mark``, the digest of the privacy rules, in its metadata.
     """
-    older = [tree for tree in staged.known if not mark or tree.about.mark != mark]
-    for tree, leaks in zip(older, parallel_map(partial(_leaks_of_tree, scan), older), strict=True):
+    unscanned = [tree for tree in staged.known if not mark or tree.about.mark != mark]
+    for tree, leaks in zip(unscanned, parallel_map(partial(_leaks_of_tree, scan), unscanned), strict=True):
         yield from leaks
         if not leaks:
             tree.knowing(mark=mark, lists=tree.about.lists, register=tree.about.register)
-    is_known = bool(mark) and staged.former is not None and read_rules(staged.former) == mark
-    own = staged.copied if is_known else staged.copied | staged.linked
-    if own:
-        yield from _errors(scan(staged.folder, own))
+    has_same_rules = bool(mark) and staged.former is not None and read_rules(staged.former) == mark
+    portal_files = staged.copied if has_same_rules else staged.copied | staged.linked
+    if portal_files:
+        yield from _errors(scan(staged.folder, portal_files))
 
 
 def precompress_release(staged: StagedRelease) -> int:
-    """Write the compressed copies of what has none yet; return how many had to be made."""
+    """Write the missing compressed copies; return how many had to be made."""
     tasks = [(tree, staged.before.get(tree.about.part)) for tree in staged.fresh]
-    made = sum(parallel_map(_pack_tree, tasks))
-    return made + compress(staged.folder, sorted(staged.copied | staged.linked), staged.former)
+    count = sum(parallel_map(_compress_tree, tasks))
+    return count + compress(staged.folder, sorted(staged.copied | staged.linked), staged.former)
 
 
 def _inspect_tree(
-    scan: Scan, mark: str, task: tuple[VillageTree, str, VillageTree | None]
+    scan: Scan, rules: str, task: tuple[VillageTree, str, VillageTree | None]
 ) -> ReleaseProblems:
     tree, root, former = task
     part = tree.about.part
-    found = part_at(tree.files / part)
-    if found is None or found.root != root:
+    manifest = part_at(tree.files / part)
+    if manifest is None or manifest.root != root:
         return ReleaseProblems((Finding.of("site-part-changed", Place(part)),))
-    # Of the former tree, where the same rules passed it, only what is another file is looked through.
-    known = names_in(former.files / part) if mark and former and former.about.mark == mark else {}
-    new = {path for path, digest in found.files.items() if known.get(path) != digest}
+    # Where the former tree passed the same rules, only the files that differ are scanned.
+    scanned = names_in(former.files / part) if rules and former and former.about.mark == rules else {}
+    new = {path for path, digest in manifest.files.items() if scanned.get(path) != digest}
     leaks = _errors(scan(tree.files, {part, *new}))
-    return ReleaseProblems(tuple(_mismatches(tree.files, found.files)), tuple(leaks))
+    return ReleaseProblems(tuple(_mismatches(tree.files, manifest.files)), tuple(leaks))
 
 
 def _leaks_of_tree(scan: Scan, tree: VillageTree) -> list[Leak]:
     return _errors(scan(tree.files, _paths_of(tree)))
 
 
-def _pack_tree(task: tuple[VillageTree, VillageTree | None]) -> int:
+def _compress_tree(task: tuple[VillageTree, VillageTree | None]) -> int:
     tree, former = task
     return compress(tree.files, sorted(_paths_of(tree)), former.files if former is not None else None)
 

@@ -1,4 +1,4 @@
-"""Display periods: which lists of persons a published village shows, and until which day it may."""
+"""Which lists of persons a published village shows, and the last day of each."""
 
 from __future__ import annotations
 
@@ -29,9 +29,9 @@ _PAGE, _REGISTER = "index.html", "publications.csv"
 
 
 class PublicationRegisters:
-    """The registers of publications of a county's villages, by their slugs, and the seals of their lists.
+    """Reads the villages' registers of publications and their list commitments, by slug.
 
-    ``logged`` are the SHA-256 of the records that the log knows.
+    ``logged`` are the record digests in the log. ``county`` saves reading the villages again.
     """
 
     def __init__(
@@ -49,7 +49,7 @@ class PublicationRegisters:
         return PackageReader(self.config)
 
     def digest(self, slug: str) -> str:
-        """Return the SHA-256 of a village's register as it stands, "" where there is none."""
+        """Return the SHA-256 of a village's register, read once; "" where there is none."""
         village = self._villages.get(slug)
         if village is not None and slug not in self._digests:
             path = f"{self.config.settings.content}/{village.folder}/{_REGISTER}"
@@ -58,15 +58,17 @@ class PublicationRegisters:
         return self._digests.get(slug, "")
 
     def spans(self, slug: str, as_of: date) -> dict[tuple[str, str], tuple[date, date]]:
-        """Return by item and stem the first and the last day of what hung in a village by ``as_of``."""
+        """Return, by item and stem, the first and last day of each display that began by ``as_of``."""
         village = self._villages.get(slug)
-        found: dict[tuple[str, str], tuple[int, date, date]] = {}
+        latest: dict[tuple[str, str], tuple[int, date, date]] = {}
         for line in self._reader.read_publications(village) if village else ():
             if line.posted_from is None or line.posted_to is None or line.posted_from > as_of:
                 continue
-            key, one = (line.item, line.stem), (line.attempt, line.posted_from, line.posted_to)
-            found[key] = max(found.get(key, one), one, key=lambda known: (known[0], known[2]))
-        return {key: (first, last) for key, (_attempt, first, last) in found.items()}
+            key, display = (line.item, line.stem), (line.attempt, line.posted_from, line.posted_to)
+            latest[key] = max(
+                latest.get(key, display), display, key=lambda candidate: (candidate[0], candidate[2])
+            )
+        return {key: (first, last) for key, (_attempt, first, last) in latest.items()}
 
     def village(self, slug: str) -> Village | None:
         """Return the village at ``slug``, None where the county has none there any more."""
@@ -80,7 +82,7 @@ class PublicationRegisters:
         return is_hanging and schema.names_during != schema.names_after
 
     def seal(self, slug: str, item: str, stem: str) -> ListCommitment | None:
-        """Return the seal of a list as it stands, None where there is none or the log does not know it."""
+        """Return a list's current commitment, None where it is missing or not in the log."""
         from generator.model.list_commitment import ListCommitment
         from generator.readers.commitment_file import read_commitment, seal_bytes
         from generator.readers.source_file import read_bytes
@@ -90,37 +92,37 @@ class PublicationRegisters:
             if (file.item, file.stem, file.is_private) != (item, stem, False):
                 continue
             content = read_bytes(file.path, file.shown)
-            seal = read_commitment(content, file.shown) if isinstance(content, bytes) else content
-            if isinstance(seal, ListCommitment):
-                digest = hashlib.sha256(seal_bytes(seal)).hexdigest()
-                return seal if digest in self._logged else None
+            commitment = read_commitment(content, file.shown) if isinstance(content, bytes) else content
+            if isinstance(commitment, ListCommitment):
+                digest = hashlib.sha256(seal_bytes(commitment)).hexdigest()
+                return commitment if digest in self._logged else None
         return None
 
 
 def lists_on_display(
     tree: VillageTree, items: Collection[str], as_of: date, registers: PublicationRegisters
 ) -> tuple[DisplayedList, ...]:
-    """Return the lists whose persons ``tree``, made as on ``as_of``, shows while they hang.
+    """Return the lists whose persons ``tree``, built as of ``as_of``, shows for a limited time.
 
-    ``items`` are the items that are lists. One of which nobody knows the end is over the day after, and one
-    whose masked names may stay has no end.
+    ``items`` are the items that are lists. A list without a registered end expires after ``as_of``; a list
+    whose masked names may stay never expires.
     """
     part = read_manifest((tree.files / tree.about.part).read_bytes())
-    listed = [path for path in part.files if is_list_file(path, items)]
+    list_paths = [path for path in part.files if is_list_file(path, items)]
     pages: dict[tuple[str, str], list[str]] = {}
-    for path in listed:
+    for path in list_paths:
         names = path.split("/")
         is_list = names[-1] == _PAGE and names[-3] in items
         if is_list and PASSING_ROBOTS.encode() in (tree.files / path).read_bytes():
             pages.setdefault((names[-3], names[-2]), []).append(path)
-    known = registers.spans(tree.about.part.rpartition("/")[0], as_of) if pages else {}
-    shown = []
-    for (item, stem), found in sorted(pages.items()):
-        if not registers.hides_more(item, stem, is_hanging=(item, stem) in known):
+    spans = registers.spans(tree.about.part.rpartition("/")[0], as_of) if pages else {}
+    displayed = []
+    for (item, stem), page_paths in sorted(pages.items()):
+        if not registers.hides_more(item, stem, is_hanging=(item, stem) in spans):
             continue
-        _first, end = known.get((item, stem), (as_of, as_of))
+        _first, end = spans.get((item, stem), (as_of, as_of))
         if end >= as_of:  # after its display a page shows what may stay
-            data = re.compile(rf"{re.escape(file_name(item, stem))}(-[0-9]+)?\.(csv|yaml)")
-            files = [path for path in listed if data.fullmatch(path.rpartition("/")[2])]
-            shown.append(DisplayedList(item, stem, end.isoformat(), (*found, *files)))
-    return tuple(shown)
+            data_name = re.compile(rf"{re.escape(file_name(item, stem))}(-[0-9]+)?\.(csv|yaml)")
+            files = [path for path in list_paths if data_name.fullmatch(path.rpartition("/")[2])]
+            displayed.append(DisplayedList(item, stem, end.isoformat(), (*page_paths, *files)))
+    return tuple(displayed)

@@ -1,4 +1,4 @@
-"""Expired lists: what may be said of a list of persons after its display, and its page made to say so."""
+"""Rewrites the published page of an expired list, so that it shows masked names or only totals."""
 
 from __future__ import annotations
 
@@ -46,11 +46,11 @@ _PROOF = re.compile(r" · <code>sha256 [0-9a-f]{64}</code>")
 
 @dataclass(frozen=True, slots=True)
 class ExpiredList:
-    """A list whose display was over by its day ``end``, and that says so since ``day``.
+    """A list whose display ended on ``end``, and whose page was rewritten on ``day``.
 
-    ``start`` is the first day of its display, None where nobody knows it. ``resource`` holds its rows as
-    they were on display, None where they could not be read; ``masked`` holds them with the names masked where
-    the county keeps those. ``file`` is what is published of it in the place of its rows.
+    ``start`` is the first day of display, None if unknown. ``resource`` holds the rows as published, None if
+    unreadable; ``masked`` holds them with masked names where the county keeps those. ``file`` is the download
+    that replaces the rows.
     """
 
     start: date | None
@@ -62,22 +62,22 @@ class ExpiredList:
 
 
 def closed_page(page: str, closed: ExpiredList, language: Language | None) -> bytes:
-    """Return ``page`` as it may be seen after the display, with what it says in its own ``language``.
+    """Return ``page`` as it may be shown after the display, in its ``language``.
 
-    What a page says besides its rows stays, as long as it names none of the persons; of one that is not
-    printed as ours are nothing does.
+    The text around the rows stays unless it names a listed person. A page with an unknown layout
+    is replaced entirely.
     """
     with use_language(language):
         reasons = _reasons(closed)
         page = _UNTIL.sub("", page)
-        found = _ARTICLE.search(page)
-        if found is None:
-            said = _said(closed, reasons)
-            return f'<!doctype html><html><meta charset="utf-8"><title>-</title>{said}</html>\n'.encode()
-        head, tail = page[: found.start()] + found[1], found[3] + page[found.end() :]
-        body = _with_masks(found[2], closed)
+        article = _ARTICLE.search(page)
+        if article is None:
+            notice = _expiry_notice(closed, reasons)
+            return f'<!doctype html><html><meta charset="utf-8"><title>-</title>{notice}</html>\n'.encode()
+        head, tail = page[: article.start()] + article[1], article[3] + page[article.end() :]
+        body = _with_masks(article[2], closed)
         if body is None:
-            body = _with_totals(found[2], closed, reasons)
+            body = _with_totals(article[2], closed, reasons)
             why = html.escape(reasons[0])
             head = _DESCRIPTION.sub(lambda match: f"{match[1]}{why}{match[2]}", head)
     return f"{head}{body}{tail}".encode()
@@ -95,32 +95,32 @@ def _with_masks(body: str, closed: ExpiredList) -> str | None:
         total=(str(options.get("label", "")), str(options.get("total", ""))),
         keys=row_keys(table, table.schema),
     )
-    text, count = _TABLE.subn(lambda _found: f"{_swapped(closed)}{rows}", _COUNTDOWN.sub("", body))
+    text, count = _TABLE.subn(lambda _found: f"{_rollback_note(closed)}{rows}", _COUNTDOWN.sub("", body))
     is_whole = count == 1 and not _names_someone(text, closed)
-    return _PROOF.sub(_proof(closed), text) if is_whole else None
+    return _PROOF.sub(_digest_html(closed), text) if is_whole else None
 
 
 def _with_totals(body: str, closed: ExpiredList, reasons: tuple[str, ...]) -> str:
-    """Return why nobody is named and what the list added up to, before who reviewed it and where to ask."""
-    said = _said(closed, reasons)
+    """Return the body with ``reasons`` in place of the rows; reviewers and contacts stay."""
+    notice = _expiry_notice(closed, reasons)
     subtitle = _SUBTITLE.match(body)
-    _rows, mark, rest = body.rpartition(f"<h2>{_('谁审核的')}</h2>\n")
-    if subtitle is None or not mark:
-        return said
-    rest = _ROW_FIELD.sub("", _ROW_NUMBER.sub(lambda found: found[1] or "", rest))
-    rest = _DOWNLOAD.sub(lambda found: _download(found[1], closed), rest, count=1)
-    rest = _PROOF.sub(_proof(closed), rest)
-    text = f"{_COUNTDOWN.sub('', subtitle[0])}{said}{mark}{rest}"
-    return said if _names_someone(text, closed) else text
+    _rows, heading, rest = body.rpartition(f"<h2>{_('谁审核的')}</h2>\n")
+    if subtitle is None or not heading:
+        return notice
+    rest = _ROW_FIELD.sub("", _ROW_NUMBER.sub(lambda match: match[1] or "", rest))
+    rest = _DOWNLOAD.sub(lambda match: _download_link(match[1], closed), rest, count=1)
+    rest = _PROOF.sub(_digest_html(closed), rest)
+    text = f"{_COUNTDOWN.sub('', subtitle[0])}{notice}{heading}{rest}"
+    return notice if _names_someone(text, closed) else text
 
 
-def _said(closed: ExpiredList, reasons: tuple[str, ...]) -> str:
+def _expiry_notice(closed: ExpiredList, reasons: tuple[str, ...]) -> str:
     sentences = "".join(f'<p class="say">{no_break(reason)}</p>\n' for reason in reasons)
-    return f"\n{sentences}{_swapped(closed)}"
+    return f"\n{sentences}{_rollback_note(closed)}"
 
 
 def _reasons(closed: ExpiredList) -> tuple[str, ...]:
-    """Return what the list added up to, where that is known, and why nobody is named."""
+    """Return sentences that give the list's totals, if known, and why the names are gone."""
     if closed.resource is None or closed.start is None:
         why = _("公示期已满（到 {end} 为止），名单不再显示。").format(end=in_words(closed.end))
     else:
@@ -130,21 +130,21 @@ def _reasons(closed: ExpiredList) -> tuple[str, ...]:
     return (totals_sentence(closed.resource, totals_of_closed(closed.resource)), own_entry_sentence(), why)
 
 
-def _swapped(closed: ExpiredList) -> str:
-    how = _("这个网站以前的版本放回来过，这一页按 {day}的规定换成了公示期满以后的样子。").format(
+def _rollback_note(closed: ExpiredList) -> str:
+    note = _("这个网站以前的版本放回来过，这一页按 {day}的规定换成了公示期满以后的样子。").format(
         day=in_words(closed.day)
     )
-    return f'<p class="sub">{html.escape(how)}</p>\n'
+    return f'<p class="sub">{html.escape(note)}</p>\n'
 
 
-def _download(folder: str, closed: ExpiredList) -> str:
+def _download_link(folder: str, closed: ExpiredList) -> str:
     if closed.file is None:
         return ""
     name, title = closed.file.path.rpartition("/")[2], html.escape(_("下载名单的承诺（户数、合计和校验值）"))
     return f'<p><a class="btn" href="{folder}{name}" download>{title}</a></p>\n'
 
 
-def _proof(closed: ExpiredList) -> str:
+def _digest_html(closed: ExpiredList) -> str:
     return f" · <code>sha256 {closed.file.sha256}</code>" if closed.file is not None else ""
 
 
@@ -162,9 +162,9 @@ def close_list(
     day: date,
     registers: PublicationRegisters,
 ) -> ExpiredList:
-    """Return what may be said from ``day`` on of a list that the files of a village show.
+    """Return what may be shown of a village's published list from ``day`` on.
 
-    Its rows are those that were published; today's rules say what may stay of them.
+    The rows are the published ones; today's schemas decide what stays of them.
     """
     start, end = span
     resource = _resource_of(one, files, slug, registers)
@@ -176,9 +176,16 @@ def close_list(
         table = masked(resource.table)
         rows = _file(f"{name}.csv", csv_for_spreadsheets(csv_bytes(table)))
         return replace(bare, resource=resource, masked=table, file=rows)
-    seal = registers.seal(slug, one.item, one.stem)
-    is_own = seal is not None and (seal.rows, seal.totals) == (len(resource.table), totals_of(resource.table))
-    file = _file(f"{name}{SEAL_SUFFIX}", seal_bytes(seal)) if seal is not None and is_own else None
+    commitment = registers.seal(slug, one.item, one.stem)
+    matches_rows = commitment is not None and (commitment.rows, commitment.totals) == (
+        len(resource.table),
+        totals_of(resource.table),
+    )
+    file = (
+        _file(f"{name}{SEAL_SUFFIX}", seal_bytes(commitment))
+        if commitment is not None and matches_rows
+        else None
+    )
     return replace(bare, resource=resource, file=file)
 
 
@@ -187,14 +194,14 @@ def _file(path: str, content: bytes) -> File:
 
 
 def _resource_of(
-    one: DisplayedList, files: Path, slug: str, registers: PublicationRegisters
+    displayed: DisplayedList, files: Path, slug: str, registers: PublicationRegisters
 ) -> Resource | None:
     """Return a list as it was published; None where today's schemas cannot read its rows any more."""
-    path = f"{slug}/data/{file_name(one.item, one.stem)}.csv"
+    path = f"{slug}/data/{file_name(displayed.item, displayed.stem)}.csv"
     village = registers.village(slug)
-    period, scheme = read_stem(one.stem)
-    item = registers.config.catalogue.governing(one.item, period)
-    if path not in one.paths or village is None or item is None:
+    period, scheme = read_stem(displayed.stem)
+    item = registers.config.catalogue.governing(displayed.item, period)
+    if path not in displayed.paths or village is None or item is None:
         return None
     content = (files / path).read_bytes()
     table, findings = read_csv(content, path, TableReader(item.schema, hides_values=True))
@@ -207,7 +214,7 @@ def _resource_of(
 
 
 def personal_texts(resource: Resource) -> set[str]:
-    """Return what a list says of its persons and masks hide, less single characters: any page has those."""
+    """Return the cell texts that masks hide, except single characters, which any page may contain."""
     return {
         text
         for field in resource.table.schema.fields

@@ -1,4 +1,4 @@
-"""HTTP client: answers of bounded size from addresses of http and https, and of nothing else."""
+"""An HTTP client that accepts only http and https addresses, and responses of bounded size."""
 
 from __future__ import annotations
 
@@ -9,26 +9,26 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import IO
 
-# The largest file of a site is a county's database; nobody sends us more than this unasked.
+# The default limit for a response; the largest file of a site is a county's database.
 LARGEST = 1 << 30
 
 
 @dataclass(frozen=True, slots=True)
 class HttpResponse:
-    """What came back: its bytes, and what they say they are packed with ("gzip", "")."""
+    """A response's body and its Content-Encoding ("gzip" or "")."""
 
     content: bytes
     encoding: str
 
 
 class ResponseTooLargeError(OSError):
-    """An answer that has no end within reason."""
+    """A response exceeds the size limit."""
 
 
 class _Redirects(urllib.request.HTTPRedirectHandler):
-    """Follows from web to web, where urllib would go to ftp as well, or goes nowhere at all.
+    """Follows redirects to http and https only (urllib would follow ftp too), or none at all.
 
-    A redirect would take the token in the headers along, to whomever it names.
+    Requests with a token follow none: a redirect would pass the token on to any host it names.
     """
 
     def __init__(self, *, follows: bool) -> None:
@@ -43,7 +43,7 @@ class _Redirects(urllib.request.HTTPRedirectHandler):
         headers: http.client.HTTPMessage,
         newurl: str,
     ) -> urllib.request.Request | None:
-        """Return what to ask next; None makes the answer an error of its code."""
+        """Return the next request; None turns the redirect into an HTTPError."""
         if not self._follows or not _is_web(newurl):
             return None
         return super().redirect_request(req, fp, code, msg, headers, newurl)
@@ -70,11 +70,11 @@ def http_request(
     request = urllib.request.Request(  # noqa: S310 (nothing but the web, see above)
         address, content, dict(headers or {}), method=method
     )
-    with opener.open(request, timeout=seconds) as answer:
-        read: bytes = answer.read(largest + 1)
-        if len(read) > largest:
+    with opener.open(request, timeout=seconds) as response:
+        body: bytes = response.read(largest + 1)
+        if len(body) > largest:
             raise ResponseTooLargeError(address)
-        return HttpResponse(read, answer.headers["Content-Encoding"] or "")
+        return HttpResponse(body, response.headers["Content-Encoding"] or "")
 
 
 def _is_web(address: str) -> bool:

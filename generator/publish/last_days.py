@@ -1,4 +1,4 @@
-"""Last days: by what lies beside a release a web server takes a list away on its day, by its own clock."""
+"""Marker files by which a web server stops serving a list after its last day, by the server's own clock."""
 
 from __future__ import annotations
 
@@ -12,13 +12,13 @@ from pathlib import Path
 from generator.publish.release_folders import LAST_DAYS
 from generator.publish.village_trees import TREES, VillageTree
 
-# PATHS holds for each file that shows persons a link to the folder of its last day, and in that lies an empty
-# file for each day on which it may be served.
+# For each file that shows persons, PATHS holds a link to the folder of its last day. That folder holds an
+# empty file for each day on which the list may be served.
 PATHS, MARK = "paths", ".until"
 EVENING = "-16"
 _DAYS = "days"
 _MONTHS = ("Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec")
-# Whoever hangs longer than this is published again meanwhile.
+# A list that is on display longer than this gets new markers from a later publication.
 _LONGEST = timedelta(days=400)
 _DAY = timedelta(days=1)
 
@@ -49,13 +49,13 @@ def write_last_days(release: Path, trees: Iterable[VillageTree], since: date) ->
     """
     folder = release / LAST_DAYS
     shutil.rmtree(folder, ignore_errors=True)
-    known: set[str] = set()
+    written_ends: set[str] = set()
     parents: set[str] = set()
-    for one in (one for tree in trees for one in tree.about.lists):
-        if one.end not in known:
-            known.add(one.end)
-            _write_day(folder / _DAYS / one.end, since - _DAY, date.fromisoformat(one.end))
-        for path in one.paths:
+    for displayed in (displayed for tree in trees for displayed in tree.about.lists):
+        if displayed.end not in written_ends:
+            written_ends.add(displayed.end)
+            _write_day(folder / _DAYS / displayed.end, since - _DAY, date.fromisoformat(displayed.end))
+        for path in displayed.paths:
             # Thousands of pages show persons: paths stay text.
             link = f"{folder}/{PATHS}/{path}{MARK}"
             parent = link.rpartition("/")[0]
@@ -63,7 +63,7 @@ def write_last_days(release: Path, trees: Iterable[VillageTree], since: date) ->
                 os.makedirs(parent, exist_ok=True)  # noqa: PTH103
                 parents.add(parent)
             up = "../" * (path.count("/") + 1)
-            os.symlink(f"{up}{_DAYS}/{one.end}", link, target_is_directory=True)  # noqa: PTH211
+            os.symlink(f"{up}{_DAYS}/{displayed.end}", link, target_is_directory=True)  # noqa: PTH211
 
 
 def _write_day(folder: Path, first: date, last: date) -> None:
@@ -77,8 +77,8 @@ def _write_day(folder: Path, first: date, last: date) -> None:
 
 def names_of_day(day: date) -> tuple[str, str]:
     """Return what a web server calls a day in China: on a clock in GMT it begins at 16:00 the day before."""
-    return _written(day), f"{_written(day - _DAY)}{EVENING}"
+    return _day_name(day), f"{_day_name(day - _DAY)}{EVENING}"
 
 
-def _written(day: date) -> str:
+def _day_name(day: date) -> str:
     return f"{day.day:02}-{_MONTHS[day.month - 1]}-{day.year}"

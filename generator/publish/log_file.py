@@ -1,4 +1,4 @@
-"""Log file: the county's log as it stands, a line after it, signed and stamped, and its commit."""
+"""The county's publication log on disk: reading, appending, signing, time-stamping and committing it."""
 
 from __future__ import annotations
 
@@ -37,12 +37,12 @@ _TRIES = 5
 
 
 class StampError(Exception):
-    """An authority that could not be asked, or whose answer is none; the message is Chinese."""
+    """A time stamp authority was unreachable or gave no valid answer; the message is for the operator."""
 
 
 @dataclass(frozen=True, slots=True)
 class LogFile:
-    """A county's log as it is written and as it is read, the signatures of its lines, and their stamps."""
+    """A publication log as bytes and as entries, with the signatures and time stamps of its lines."""
 
     log: bytes = b""
     signatures: bytes = b""
@@ -85,23 +85,23 @@ class LogFile:
         )
 
     def with_lines(self, entries: Iterable[LogEntry]) -> LogFile:
-        """Return the logbook with a line more for each of ``entries``."""
+        """Return the log with ``entries`` appended."""
         added = tuple(entries)
         log = b"".join((self.log, *(entry.line() + b"\n" for entry in added)))
         return replace(self, log=log, entries=(*self.entries, *added))
 
     def signed(self, entry: LogEntry, signer: Signer | None) -> LogFile:
-        """Return the logbook with the signature of ``signer`` under ``entry``; raises SetupError."""
+        """Return the log with the signature of ``signer`` for ``entry``; raises SetupError."""
         if signer is None:
             return self
-        said = signer.sign(entry.line(), NAMESPACE).decode("ascii")
-        line = LogSignature(entry.number, entry.digest, signer.name, said).line()
+        signature = signer.sign(entry.line(), NAMESPACE).decode("ascii")
+        line = LogSignature(entry.number, entry.digest, signer.name, signature).line()
         return replace(self, signatures=self.signatures + line + b"\n")
 
     def stamped(self, entry: LogEntry, authority: str) -> tuple[LogFile, str]:
-        """Return the logbook with the stamp of ``authority``, or as it was and why there is none.
+        """Return the log with a time stamp from ``authority``, or unchanged with the reason for the failure.
 
-        No authority stops a publication.
+        A failing authority never stops a publication.
         """
         if not authority:
             return self, ""
@@ -112,9 +112,9 @@ class LogFile:
         return replace(self, stamps=(*self.stamps, (timestamp_path(entry.number), token))), ""
 
     def write(self, root: Path) -> None:
-        """Write what is not there yet below ``root``, the log last: each file whole or not at all.
+        """Write the changed files below ``root``, each atomically, the log last.
 
-        What a process that was killed had begun to write of it goes.
+        Drafts that a killed process left are removed.
         """
         for folder, names in ((root, LOG), (root, SIGNATURES), (root / TIMESTAMPS, "*.tsr")):
             remove_leftovers(folder, names)
@@ -125,17 +125,17 @@ class LogFile:
 
 
 def open_logbook(root: Path, served: Path | None) -> LogFile:
-    """Return the log of the county at ``root``, continued by what is served of it in the folder ``served``.
+    """Return the log of the county at ``root``, or the log in ``served`` where that one is longer.
 
-    A publisher that was killed after its switch served a line that nobody registered in the repository:
-    it was public, so it stays. Raises SetupError where neither log continues the other, or it is not sound.
+    A publisher that was killed after its switch has served a line that the repository lacks. The line was
+    public, so it stays. Raises SetupError where neither log continues the other, or the log is broken.
     """
-    own = _logbook_in(root)
-    other = _logbook_in(served) if served is not None else LogFile()
-    if is_append_only(other.log, own.log):
-        return _read(own)
-    if is_append_only(own.log, other.log):
-        return _read(other)
+    local = _log_files_in(root)
+    published = _log_files_in(served) if served is not None else LogFile()
+    if is_append_only(published.log, local.log):
+        return _parse(local)
+    if is_append_only(local.log, published.log):
+        return _parse(published)
     raise SetupError(
         _(
             "正在公开的日志和仓库里的日志各有各的行，不能继续记。"
@@ -147,10 +147,10 @@ def open_logbook(root: Path, served: Path | None) -> LogFile:
 
 def purge_lines(root: Path, book: LogFile, moment: datetime, manifest: Manifest) -> Iterator[LogEntry]:
     """Yield a line for each purge record that the log does not name yet: it explains what is gone."""
-    known = {entry.record for entry in book.entries}
+    logged = {entry.record for entry in book.entries}
     for path in list_records(root):
         digest = hashlib.sha256(path.read_bytes()).hexdigest()
-        if digest not in known:
+        if digest not in logged:
             entry = replace(
                 book.entry_for(manifest, state_after(book.entries), moment),
                 site=book.entries[-1].site if book.entries else START,
@@ -161,22 +161,22 @@ def purge_lines(root: Path, book: LogFile, moment: datetime, manifest: Manifest)
             yield entry
 
 
-def _read(book: LogFile) -> LogFile:
-    entries, faults = read_log(book.log)
+def _parse(stored: LogFile) -> LogFile:
+    entries, faults = read_log(stored.log)
     if faults:
         raise SetupError(_("公开日志接不上，不能继续记。先运行 cunwu verify 看是哪一行"), file=LOG)
-    # A publisher that was killed may have signed and stamped a line that it never wrote: another one takes
-    # its number, and would not be what was signed.
+    # A killed publisher may have signed and stamped a line that it never wrote. The next line takes that
+    # number and would not match the signature, so signature and stamp are dropped.
     stamps = {timestamp_path(entry.number) for entry in entries}
     return replace(
-        book,
+        stored,
         entries=tuple(entries),
-        signatures=without_later(book.signatures, len(entries)),
-        stamps=tuple(stamp for stamp in book.stamps if stamp[0] in stamps),
+        signatures=without_later(stored.signatures, len(entries)),
+        stamps=tuple(stamp for stamp in stored.stamps if stamp[0] in stamps),
     )
 
 
-def _logbook_in(folder: Path) -> LogFile:
+def _log_files_in(folder: Path) -> LogFile:
     stamps = tuple(
         (path.relative_to(folder).as_posix(), path.read_bytes())
         for path in sorted((folder / TIMESTAMPS).glob("*.tsr"))
@@ -221,38 +221,38 @@ def request_timestamp(line: bytes, address: str) -> bytes:
 
 
 def register_log(root: Path, number: int) -> bool:
-    """Commit the log below ``root`` up to line ``number`` and push it; return False where it did not arrive.
+    """Commit the log up to line ``number`` and push it; return False where the push fails.
 
-    A commit that came in meanwhile goes before it. Nothing else that is changed or staged is touched. Raises
-    SetupError where git will not commit.
+    The commit is rebased onto any that arrived meanwhile. Other changed or staged files are not touched.
+    Raises SetupError where git will not commit.
     """
     from generator.git.remote_sync import remote_of, upstream_branch
 
     must_git(root, "add", "--", _FILES)
-    who = {} if git_output(root, "config", "user.email") else _role()
+    identity = {} if git_output(root, "config", "user.email") else _default_identity()
     if feed_git(root, "diff", "--cached", "--quiet", "--", _FILES).returncode:
         message = _("登记第 {number} 次公开 [skip ci]").format(number=number)
-        must_git(root, *_settings(who), "commit", "--quiet", "--message", message, "--", _FILES)
+        must_git(root, *_config_arguments(identity), "commit", "--quiet", "--message", message, "--", _FILES)
     branch = git_output(root, "symbolic-ref", "--quiet", "HEAD")
     remote = remote_of(root, branch) if branch else None
     if branch is None or remote is None:
         return True
-    goal = upstream_branch(root, branch)
+    upstream = upstream_branch(root, branch)
     for _try in range(_TRIES):
-        # The server's own hook need not publish what was just put out.
-        quiet = {"CUNWU_PUBLISHING": "1"}
-        if not feed_git(root, "push", "--quiet", remote, f"HEAD:{goal}", extra=quiet).returncode:
+        # Tell the server's hook not to publish again for this commit.
+        environment = {"CUNWU_PUBLISHING": "1"}
+        if not feed_git(root, "push", "--quiet", remote, f"HEAD:{upstream}", extra=environment).returncode:
             return True
-        pull = ("pull", "--quiet", "--rebase", "--autostash", remote, goal)
-        if feed_git(root, *_settings(who), *pull).returncode:
+        pull = ("pull", "--quiet", "--rebase", "--autostash", remote, upstream)
+        if feed_git(root, *_config_arguments(identity), *pull).returncode:
             feed_git(root, "rebase", "--abort")
             return False
     return False
 
 
-def _role() -> dict[str, str]:
+def _default_identity() -> dict[str, str]:
     return {"user.name": _("发布"), "user.email": "role@desk.invalid"}
 
 
-def _settings(who: dict[str, str]) -> tuple[str, ...]:
-    return tuple(word for key, value in who.items() for word in ("-c", f"{key}={value}"))
+def _config_arguments(identity: dict[str, str]) -> tuple[str, ...]:
+    return tuple(word for key, value in identity.items() for word in ("-c", f"{key}={value}"))

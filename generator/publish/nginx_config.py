@@ -48,10 +48,10 @@ def nginx_config(serving: ServerOptions, is_whole: bool = True) -> str:
     return f"# {_(MADE_BY)}\n{first}{http}"
 
 
-def _maps(serving: ServerOptions) -> Iterator[str]:
-    near = {"default": "0", "127.0.0.0/8": "1", "::1": "1"}
+def _maps(options: ServerOptions) -> Iterator[str]:
+    loopback = {"default": "0", "127.0.0.0/8": "1", "::1": "1"}
     yield f"# {_('本机不限速，其余按地址限速；前面还有代理的，先用 set_real_ip_from 取得真实地址')}"
-    yield _map("geo $cunwu_near", near)
+    yield _map("geo $cunwu_near", loopback)
     yield _map("map $cunwu_near $cunwu_visitor", {"1": '""', "default": "$binary_remote_addr"})
     yield "limit_req_zone $cunwu_visitor zone=cunwu_pages:10m rate=100r/s;"
     yield "limit_req_zone $cunwu_visitor zone=cunwu_audit:1m rate=10r/s;"
@@ -60,37 +60,37 @@ def _maps(serving: ServerOptions) -> Iterator[str]:
     yield f"# {_('名单页不留底，带指纹的文件长期缓存，下载短期缓存，其余每次核对')}"
     caching = {
         f'"~{pattern}"': f'"{rule}"' if " " in rule else rule
-        for pattern, rule in caching_rules(serving.passing)
+        for pattern, rule in caching_rules(options.passing)
     }
     yield _map("map $uri $cunwu_cache", {**caching, "default": REVALIDATE})
-    yield _map("map $uri $cunwu_robots", {f'"~{serving.passing}"': f'"{PASSING_ROBOTS}"', "default": '""'})
+    yield _map("map $uri $cunwu_robots", {f'"~{options.passing}"': f'"{PASSING_ROBOTS}"', "default": '""'})
     yield f"# {_('今天：名单过了公示的最后一天（北京时间）就不再提供，不用等下一次发布')}"
     day = "~, ([0-9]+-[A-Za-z]+-[0-9]+)"
     yield _map("map $date_gmt $cunwu_day", {f'"{day} (1[6-9]|2)"': f'"$1{EVENING}"', f'"{day}"': "$1"})
     yield f"# {_('以前和现在的区划代码通向村的地址')}"
-    moved = {f'"{code}"': f'"{slug}"' for code, slug in serving.moved.items()}
+    moved = {f'"{code}"': f'"{slug}"' for code, slug in options.moved.items()}
     yield _map("map $cunwu_code $cunwu_village", {**moved, "default": '""'})
 
 
-def _servers(serving: ServerOptions, is_whole: bool) -> Iterator[str]:
-    if serving.certificate is not None:
-        other = f":{serving.port}" if serving.port not in ("", "443") else ""
-        names = " ".join([serving.name, *([serving.audit_name] if serving.audit else [])])
+def _servers(options: ServerOptions, is_whole: bool) -> Iterator[str]:
+    if options.certificate is not None:
+        other = f":{options.port}" if options.port not in ("", "443") else ""
+        names = " ".join([options.name, *([options.audit_name] if options.audit else [])])
         yield block(
             "server",
-            f"{_listen('80', serving.address, '')}\nserver_name {names};\nserver_tokens off;\n"
+            f"{_listen('80', options.address, '')}\nserver_name {names};\nserver_tokens off;\n"
             f"return 301 https://$host{other}$request_uri;",
         )
-    yield block("server", "\n".join(_public(serving, is_whole)))
-    if serving.audit is not None:
-        yield block("server", "\n".join(_audit(serving)))
+    yield block("server", "\n".join(_public(options, is_whole)))
+    if options.audit is not None:
+        yield block("server", "\n".join(_audit(options)))
 
 
-def _public(serving: ServerOptions, is_whole: bool) -> Iterator[str]:
-    # Whoever asks for a host that is not known gets the public site, never the other.
-    yield from _common(serving, "default_server" if is_whole else "")
-    yield f"server_name {serving.name or '_'};"
-    yield f'root "{serving.site}";'
+def _public(options: ServerOptions, is_whole: bool) -> Iterator[str]:
+    # A request for an unknown host gets the public site, never the audit site.
+    yield from _common(options, "default_server" if is_whole else "")
+    yield f"server_name {options.name or '_'};"
+    yield f'root "{options.site}";'
     yield "add_header Cache-Control $cunwu_cache always;\nadd_header X-Robots-Tag $cunwu_robots always;"
     yield "limit_req zone=cunwu_pages burst=500 nodelay;\nlimit_conn cunwu_lines 200;\n"
     yield "error_page 403 404 =404 /404.html;\nerror_page 410 /404.html;"
@@ -107,25 +107,25 @@ def _public(serving: ServerOptions, is_whole: bool) -> Iterator[str]:
     )
 
 
-def _audit(serving: ServerOptions) -> Iterator[str]:
+def _audit(options: ServerOptions) -> Iterator[str]:
     yield f"# {_('审计页：只给有密码的人看，不放进公开网站')}"
-    yield from _common(serving, "")
-    yield f"server_name {serving.audit_name};"
-    yield f'root "{serving.audit}";'
+    yield from _common(options, "")
+    yield f"server_name {options.audit_name};"
+    yield f'root "{options.audit}";'
     yield f"add_header Cache-Control {NO_STORE} always;\nadd_header X-Robots-Tag noindex always;"
     yield "limit_req zone=cunwu_audit burst=60 nodelay;\n"
     yield f"# {_('有统一登录的，用 auth_request 代替下面两行')}"
-    yield f'auth_basic "cunwu";\nauth_basic_user_file "{serving.passwords or PASSWORDS}";'
+    yield f'auth_basic "cunwu";\nauth_basic_user_file "{options.passwords or PASSWORDS}";'
     yield block(r"location ~ (/\.|\.(gz|br)$)", "return 404;")
 
 
-def _common(serving: ServerOptions, default: str) -> Iterator[str]:
+def _common(options: ServerOptions, default: str) -> Iterator[str]:
     """Yield what both sites have: nothing in here may differ between them."""
-    if serving.certificate is None:
-        yield _listen(serving.port or "80", serving.address, default)
+    if options.certificate is None:
+        yield _listen(options.port or "80", options.address, default)
     else:
-        certificate, key = serving.certificate
-        yield _listen(serving.port or "443", serving.address, f"ssl http2 {default}".rstrip())
+        certificate, key = options.certificate
+        yield _listen(options.port or "443", options.address, f"ssl http2 {default}".rstrip())
         yield f'ssl_certificate "{certificate}";\nssl_certificate_key "{key}";'
         yield "ssl_protocols TLSv1.2 TLSv1.3;\nssl_session_tickets off;"
         yield "ssl_session_cache shared:cunwu_tls:10m;"
@@ -139,7 +139,7 @@ def _common(serving: ServerOptions, default: str) -> Iterator[str]:
     yield f"charset_types {others};"
     yield "gzip on;\ngzip_static on;\ngzip_vary on;\ngzip_min_length 1024;"
     yield f"gzip_types {others};"
-    if serving.brotli:
+    if options.brotli:
         yield "brotli_static on;"
     else:
         yield f"# brotli_static on;  # {_('装了 libnginx-mod-http-brotli-static 再打开')}"
@@ -147,8 +147,8 @@ def _common(serving: ServerOptions, default: str) -> Iterator[str]:
 
 
 def _listen(port: str, address: str, more: str) -> str:
-    every = [f"{address}:{port}"] if address else [port, f"[::]:{port}"]
-    return "\n".join(f"listen {one} {more}".rstrip() + ";" for one in every)
+    endpoints = [f"{address}:{port}"] if address else [port, f"[::]:{port}"]
+    return "\n".join(f"listen {endpoint} {more}".rstrip() + ";" for endpoint in endpoints)
 
 
 def _map(head: str, lines: Mapping[str, str]) -> str:

@@ -1,4 +1,4 @@
-"""Publish site: a site that holds is put out, and the log tells of it; or nothing happens."""
+"""Publishes a site: checks it, logs it and switches to it, or changes nothing."""
 
 from __future__ import annotations
 
@@ -58,14 +58,14 @@ from generator.system.file_lock import file_lock
 
 @dataclass(frozen=True, slots=True)
 class PublishOptions:
-    """On what terms a site is put out.
+    """How a site is published.
 
-    ``signer`` signs the new line of the log, ``authority`` (an address) is asked to stamp it. ``rules`` name
-    those by which ``scan`` looks for personal data: what they passed before is not looked at again, unless
-    they are "". ``day`` is today: which lists may be seen. ``keep`` releases are kept to go back to.
-    ``is_whole`` trusts nothing of before. With ``only_changes`` nothing is put out where the site that is
-    served shows the same already. ``waiting`` is called with the number of another publisher's process that
-    is waited for.
+    ``signer`` signs the new log line, and the time stamp authority at the address ``authority`` stamps it.
+    ``rules`` is the digest of the rules by which ``scan`` finds personal data: files that passed the same
+    rules are not scanned again, unless it is "". ``day`` is today, and decides which lists have expired.
+    ``keep`` releases stay for rollbacks. ``is_whole`` reuses nothing of earlier releases. With
+    ``only_changes`` a site that equals the served one is not published. ``waiting`` is called with the
+    process id of a publisher that holds the lock. ``county`` saves reading the villages again.
     """
 
     scan: Scan
@@ -82,10 +82,10 @@ class PublishOptions:
 
 @dataclass(frozen=True, slots=True)
 class PublishResult:
-    """What was put out: the line of the log, what changed, and where it is served from.
+    """A finished publication: its log line, what changed, and the folder of the release.
 
-    ``signer`` is who signed the line, "" when nobody did; ``unstamped`` says why an authority that was asked
-    for the time did not give it. ``is_early`` tells that the log's line before says a later time.
+    ``signer`` names who signed the line, "" if unsigned. ``unstamped`` says why a requested time stamp is
+    missing. ``is_early`` is true where the previous log line has a later time.
     """
 
     entry: LogEntry
@@ -97,15 +97,15 @@ class PublishResult:
 
     @property
     def number(self) -> int:
-        """Return the number of its line in the log."""
+        """Return the number of the release's log line."""
         return self.entry.number
 
 
 @dataclass(frozen=True, slots=True)
 class UnchangedSite:
-    """What goes on being served from ``folder``, of which line ``number`` of the log tells.
+    """The release in ``folder``, logged in line ``number``, which is still served.
 
-    ``is_held`` tells that it was put back, and that neither records nor settings have changed since.
+    ``is_held`` is true after a rollback, while neither records nor settings have changed.
     """
 
     folder: Path
@@ -116,11 +116,11 @@ class UnchangedSite:
 def publish_site(
     config: CountyConfig, site: Path, target: Path, moment: datetime, terms: PublishOptions
 ) -> PublishResult | UnchangedSite | ReleaseProblems:
-    """Put ``site`` out below ``target`` and append to the log below the county's root.
+    """Publish ``site`` below ``target`` and append to the log in the county's root.
 
-    What is looked at is the copy that will be served, before it is. Raises SetupError when the log does not
-    hold, the target is not ours or the key does not sign, OSError when a disk is full or does not let us
-    write; what is served is then what it was.
+    The checks read the staged copy, which is the one that will be served. Raises SetupError for a broken log,
+    a foreign target or a key that does not sign, and OSError for a full or read-only disk; the served site
+    then stays as it was.
     """
     if problems := missing_signer(config, terms):
         return problems
@@ -128,41 +128,41 @@ def publish_site(
     manifest = _manifest_of(site)
     open_target(target)
     with file_lock(target / LOCK, terms.waiting):
-        opened = open_logbook(config.root, current_release(target))
-        book = opened.with_lines(purge_lines(config.root, opened, moment, manifest))
+        stored_log = open_logbook(config.root, current_release(target))
+        log = stored_log.with_lines(purge_lines(config.root, stored_log, moment, manifest))
         git_tree = committed_tree(config.settings.content)
         if not git_tree and (problems := _uncommitted_records(config)):
             return problems
-        entry = _next_line(config, target, book, manifest, moment, "" if terms.is_whole else git_tree)
-        registers = PublicationRegisters(config, book.records, terms.county)
+        entry = _next_line(config, target, log, manifest, moment, "" if terms.is_whole else git_tree)
+        registers = PublicationRegisters(config, log.records, terms.county)
         name = name_of(entry.number, entry.site)
         with stage(site, manifest, target, name, is_whole=terms.is_whole) as staged:
             if problems := inspect(staged, terms.scan, terms.rules):
                 return problems
-            if problems := _expired_lists(staged, registers, entry.as_of, terms):
+            if problems := _note_lists(staged, registers, entry.as_of, terms):
                 return problems
-            done: PublishResult | UnchangedSite | None = None
-            if terms.only_changes and book == opened:
-                done = _keep_unchanged(config, staged, book, entry)
-            if done is None:
+            result: PublishResult | UnchangedSite | None = None
+            if terms.only_changes and log == stored_log:
+                result = _keep_unchanged(config, staged, log, entry)
+            if result is None:
                 precompress_release(staged)
-                done = activate_release(config, staged, book, entry, terms, opened.is_ahead_of(moment))
-                book = book.with_lines([entry])
+                result = activate_release(config, staged, log, entry, terms, stored_log.is_ahead_of(moment))
+                log = log.with_lines([entry])
         if git_tree:
             with suppress(OSError):  # the site is served; without the note all records are read next time
-                save_logged_tree(config, target, book, git_tree, moment)
-        prune_releases(target, book, terms, registers, tree_reader(staged.known))
-        return done
+                save_logged_tree(config, target, log, git_tree, moment)
+        prune_releases(target, log, terms, registers, tree_reader(staged.known))
+        return result
 
 
 def missing_signer(config: CountyConfig, terms: PublishOptions) -> ReleaseProblems:
-    """Return what is wrong where the county wants its log signed and nobody does."""
+    """Return a finding where the county requires a signed log and no signer is given."""
     is_missing = config.settings.requires_signatures and terms.signer is None
     return ReleaseProblems((Finding.of("log-unsigned", Place(LOG)),) if is_missing else ())
 
 
 def _uncommitted_records(config: CountyConfig) -> ReleaseProblems:
-    """Return the records that are in no history: nobody could later prove them."""
+    """Return a finding for each uncommitted record: the history could not prove it later."""
     from generator.git.queries import uncommitted_paths
 
     content = config.settings.content
@@ -171,28 +171,28 @@ def _uncommitted_records(config: CountyConfig) -> ReleaseProblems:
 
 
 def _next_line(
-    config: CountyConfig, target: Path, book: LogFile, manifest: Manifest, moment: datetime, git_tree: str
+    config: CountyConfig, target: Path, log: LogFile, manifest: Manifest, moment: datetime, git_tree: str
 ) -> LogEntry:
-    """Return the log's line for the site of ``manifest``; raises SetupError where that lacks corrections."""
-    records = hashes_from_log(config, target, book, git_tree, moment) if git_tree else None
+    """Return the log line for the site of ``manifest``; raises SetupError if the site lacks corrections."""
+    records = hashes_from_log(config, target, log, git_tree, moment) if git_tree else None
     if records is None:
         records = record_hashes(config)
     served = manifest_in(current_release(target))
-    require_replaced_versions(config, manifest, served, book.entries, records)
-    return book.entry_for(manifest, records, moment)
+    require_replaced_versions(config, manifest, served, log.entries, records)
+    return log.entry_for(manifest, records, moment)
 
 
 def _keep_unchanged(
-    config: CountyConfig, staged: StagedRelease, book: LogFile, entry: LogEntry
+    config: CountyConfig, staged: StagedRelease, log: LogFile, entry: LogEntry
 ) -> UnchangedSite | None:
-    """Return the site that is served, where it shows what is staged and no record changed; None elsewhere."""
+    """Return the served release if it equals the staged one and no record changed, else None."""
     former = staged.former
     served = manifest_in(former)
     is_same = (served.files, served.parts) == (staged.manifest.files, staged.manifest.parts)
     if former is None or entry.changes or not is_same:
         return None
-    book.write(config.root)
-    return UnchangedSite(former, len(book.entries))
+    log.write(config.root)
+    return UnchangedSite(former, len(log.entries))
 
 
 def activate_release(
@@ -203,7 +203,7 @@ def activate_release(
     terms: PublishOptions,
     is_early: bool,
 ) -> PublishResult:
-    """Serve a staged release of which ``entry`` tells, its line signed and stamped."""
+    """Sign, stamp and log ``entry``, then switch to the staged release."""
     served = current_release(staged.target)
     book, unstamped = book.with_lines([entry]).signed(entry, terms.signer).stamped(entry, terms.authority)
     book.write(staged.folder)
@@ -213,7 +213,7 @@ def activate_release(
     link_last_days(folder, trees, entry.as_of, None if terms.is_whole else staged.former)
     link = prepare_symlink(staged.target, folder)
     change = change_between(served, folder, trees)
-    # The log first: what is served without a line in it could never be proved. After it one name moves.
+    # Write the log first: a release served without its line could never be proved. The switch is one rename.
     book.write(config.root)
     activate(staged.target, link)
     signer = terms.signer.name if terms.signer is not None else ""
@@ -227,9 +227,9 @@ def prune_releases(
     registers: PublicationRegisters,
     read: Callable[[Path], VillageTree | None] = read_tree,
 ) -> None:
-    """Remove the releases that are too old, and from those that are kept whom nobody may see any more.
+    """Remove old releases, and remove expired lists from the releases that stay.
 
-    What was purged from the history is in none of them.
+    No release from before a purge stays. ``read`` reads a village tree.
     """
     served = current_release(target)
     releases = remove_older(target, terms.keep, book.last_purge, site_comparison(registers.config))
@@ -242,27 +242,26 @@ def prune_releases(
     garbage_collect(target)
 
 
-def _expired_lists(
-    staged: StagedRelease, registers: PublicationRegisters, as_of: date, terms: PublishOptions
+def _note_lists(
+    staged: StagedRelease, registers: PublicationRegisters, as_of: date, options: PublishOptions
 ) -> ReleaseProblems:
-    """Write down of each new tree until when it shows which list, and by which rules it was looked at.
+    """Note each new tree's lists and privacy rules; return a finding for each page of an expired list.
 
-    Return the pages, of trees that were known too, whose persons nobody may see any more: the site was made
-    before their last day, and has to be made again.
+    Reused trees count too. Such a page was built before its list's last day, so the site must be built again.
     """
     items = passing_lists(registers.config)
     fresh = []
     for tree in staged.fresh:
         lists = lists_on_display(tree, items, as_of, registers)
         register = registers.digest(tree.about.part.rpartition("/")[0])
-        fresh.append(tree.knowing(mark=terms.rules, lists=lists, register=register))
-    shown = [one for tree in (*fresh, *staged.known) for one in tree.about.lists]
+        fresh.append(tree.knowing(mark=options.rules, lists=lists, register=register))
+    all_lists = [displayed for tree in (*fresh, *staged.known) for displayed in tree.about.lists]
     return ReleaseProblems(
         tuple(
-            Finding.of("list-over", Place(path), day=one.end)
-            for one in shown
-            if one.is_over(terms.day, None)
-            for path in one.paths
+            Finding.of("list-over", Place(path), day=displayed.end)
+            for displayed in all_lists
+            if displayed.is_over(options.day, None)
+            for path in displayed.paths
             if path.endswith(".html")
         )
     )

@@ -1,4 +1,4 @@
-"""Release folders: a site is put into a folder whole and switched to at once, or not at all."""
+"""The folders below a target: each release is written whole, then served by switching one link."""
 
 from __future__ import annotations
 
@@ -14,14 +14,14 @@ from generator.model.finding import SetupError
 # A web server's root is this link; it points to one of the folders beside it.
 CURRENT = "current"
 RELEASES = "releases"
-# So many releases are kept to go back to, the one that is served among them.
+# How many releases stay for rollbacks, including the served one.
 KEEP = 5
 PART = ".part-"
 # Beside the files of a release: until when a web server may show which list of persons.
 LAST_DAYS = ".until"
-# Held while somebody publishes or rolls back.
+# Held during a publication or a rollback.
 LOCK = ".lock"
-_MARK = ".cunwu-releases"
+_MARKER_FILE = ".cunwu-releases"
 _NAME = re.compile(r"(?P<number>[0-9]{6,})-[0-9a-f]{12}")
 
 
@@ -29,7 +29,7 @@ def require_target(target: Path) -> None:
     """Raise SetupError when ``target`` holds something that was not put there by a release."""
     if target.exists() and not target.is_dir():
         raise SetupError(_("{folder} 不是文件夹").format(folder=target))
-    if target.is_dir() and any(target.iterdir()) and not (target / _MARK).is_file():
+    if target.is_dir() and any(target.iterdir()) and not (target / _MARKER_FILE).is_file():
         raise SetupError(
             _("{folder} 里有别的东西。请给一个空文件夹，或以前用 cunwu publish 发布过的").format(
                 folder=target
@@ -41,7 +41,7 @@ def open_target(target: Path) -> None:
     """Make ``target`` a folder of releases; raises SetupError when it holds something else."""
     require_target(target)
     (target / RELEASES).mkdir(parents=True, exist_ok=True)
-    (target / _MARK).touch()
+    (target / _MARKER_FILE).touch()
 
 
 def current_release(target: Path) -> Path | None:
@@ -53,18 +53,18 @@ def current_release(target: Path) -> Path | None:
 def kept_releases(target: Path) -> list[Path]:
     """Return the folders of all whole releases below ``target``, the newest first."""
     folder = (target / RELEASES).resolve()
-    inside = folder.iterdir() if folder.is_dir() else ()
-    return sorted((path for path in inside if _NAME.fullmatch(path.name)), key=log_line_number, reverse=True)
+    entries = folder.iterdir() if folder.is_dir() else ()
+    return sorted((path for path in entries if _NAME.fullmatch(path.name)), key=log_line_number, reverse=True)
 
 
 def log_line_number(folder: Path) -> int:
-    """Return the line of the log that tells of the release in ``folder``, 0 where its name says none."""
-    found = _NAME.fullmatch(folder.name)
-    return int(found["number"]) if found else 0
+    """Return the log line of the release in ``folder``, 0 where the folder is no release."""
+    match = _NAME.fullmatch(folder.name)
+    return int(match["number"]) if match else 0
 
 
 def name_of(number: int, root: str) -> str:
-    """Return what the release is called of which line ``number`` of the log tells; ``root`` is its site's."""
+    """Return the folder name of the release with log line ``number`` and manifest root ``root``."""
     return f"{number:06}-{root[:12]}"
 
 
@@ -76,32 +76,32 @@ def begin_release(target: Path, name: str) -> Path:
 
 
 def place_release(target: Path, folder: Path, rules: str) -> Path:
-    """Let a release that is whole stand beside the others, not served yet; return its folder.
+    """Give a finished release its final name, without serving it; return its folder.
 
-    ``rules`` names those by which it was found to be without personal data. Raises SetupError where the
-    release that is served bears its name.
+    ``rules`` is the digest of the privacy rules that the release passed. Raises SetupError where the served
+    release has the same name.
     """
     placed = folder.with_name(folder.name.removeprefix(PART))
     if placed.exists():
         if current_release(target) == placed.resolve():
             raise SetupError(_("{folder} 正在使用").format(folder=placed))
         shutil.rmtree(placed)
-    _rules(placed).write_text(rules, encoding="ascii")
+    _rules_file(placed).write_text(rules, encoding="ascii")
     folder.rename(placed)
     return placed
 
 
 def read_rules(folder: Path) -> str:
-    """Return the rules by which the release in ``folder`` was found to be without personal data, or ""."""
-    return _rules(folder).read_text(encoding="ascii") if _rules(folder).is_file() else ""
+    """Return the digest of the privacy rules that the release in ``folder`` passed, or ""."""
+    return _rules_file(folder).read_text(encoding="ascii") if _rules_file(folder).is_file() else ""
 
 
-def _rules(folder: Path) -> Path:
+def _rules_file(folder: Path) -> Path:
     return folder.with_name(f".rules-{folder.name}")
 
 
 def prepare_symlink(target: Path, folder: Path) -> Path:
-    """Return the link that is to take the place of the one that is served; all that is left is to move it."""
+    """Create and return a link to ``folder``, which ``activate`` renames to ``current``."""
     link = target / f".{CURRENT}.part"
     link.unlink(missing_ok=True)
     link.symlink_to(Path(RELEASES) / folder.name, target_is_directory=True)
@@ -109,7 +109,7 @@ def prepare_symlink(target: Path, folder: Path) -> Path:
 
 
 def activate(target: Path, link: Path) -> None:
-    """Serve, from this moment on, what the prepared ``link`` points to."""
+    """Switch the served site to the release that the prepared ``link`` points to."""
     link.replace(target / CURRENT)
 
 
@@ -118,34 +118,33 @@ def remove_older(
 ) -> list[Path]:
     """Remove all releases but the ``keep`` newest; return those that are left, the newest first.
 
-    The one that is served stays, whichever it is. Where some of them are the same site, as ``is_same`` tells,
-    older ones stay too until there are ``keep`` different ones. Of what line ``after`` of the log and those
-    before it tell, none else is kept.
+    The served release always stays. Where ``is_same`` finds duplicates, older releases stay too, until
+    ``keep`` different ones are left. Any other release up to log line ``after`` is removed.
     """
     served = current_release(target)
-    whole = [
+    eligible = [
         folder for folder in kept_releases(target) if folder == served or log_line_number(folder) > after
     ]
-    left = list(whole)
-    while len(left) > keep:
-        left.remove(next(folder for folder in reversed(left) if folder != served))
+    remaining = list(eligible)
+    while len(remaining) > keep:
+        remaining.remove(next(folder for folder in reversed(remaining) if folder != served))
     different: list[Path] = []
-    surplus = [folder for folder in whole if folder not in left]
-    for folder in (*left, *surplus) if surplus else ():
+    surplus = [folder for folder in eligible if folder not in remaining]
+    for folder in (*remaining, *surplus) if surplus else ():
         if len(different) < keep and not any(is_same(folder, other) for other in different):
             different.append(folder)
-    left = [folder for folder in whole if folder in left or folder in different]
+    remaining = [folder for folder in eligible if folder in remaining or folder in different]
     for folder in kept_releases(target):
-        if folder not in left:
+        if folder not in remaining:
             shutil.rmtree(folder)
-            _rules(folder).unlink(missing_ok=True)
-    return left
+            _rules_file(folder).unlink(missing_ok=True)
+    return remaining
 
 
 def remove_unfinished(folder: Path) -> None:
-    """Remove below ``folder`` what a process that was killed had begun to write."""
-    for left in folder.glob(f"{PART}*"):
-        shutil.rmtree(left)
+    """Remove the drafts that a killed process left in ``folder``."""
+    for draft in folder.glob(f"{PART}*"):
+        shutil.rmtree(draft)
 
 
 def files_below(folder: Path, without: Container[str] = ()) -> list[str]:
@@ -158,7 +157,7 @@ def files_below(folder: Path, without: Container[str] = ()) -> list[str]:
 
 
 def own_files_below(folder: Path) -> list[str]:
-    """Return every file below ``folder`` that is of no village's tree, by its path, in order."""
+    """Return the sorted paths of the files below ``folder`` that belong to no village tree."""
     return sorted(_files(os.path.join(folder, ""), "", None))  # noqa: PTH118 (as above)
 
 

@@ -1,4 +1,4 @@
-"""Release sources: from which records and settings a site was made, and whether its history was whole."""
+"""Which records and settings a release was built from, and whether their history was complete."""
 
 from __future__ import annotations
 
@@ -18,21 +18,21 @@ from generator.publish.release_folders import RELEASES
 from generator.publish.stage_release import manifest_in
 from generator.system.atomic_write import write_atomic
 
-_SET_UP = ("site_config", "schemas", "mkdocs.yml")
+_CONFIG_PATHS = ("site_config", "schemas", "mkdocs.yml")
 _HELD = ".held"
 
 
 def source_at(config: CountyConfig, commit: str = "HEAD") -> str:
-    """Return what git calls the county's records and settings at ``commit``; "" where it does not know it."""
+    """Return the git ids of the county's records and settings at ``commit``; "" for an unknown commit."""
     records = git_output(config.settings.content, "rev-parse", "--verify", "--quiet", f"{commit}:./")
-    listed = git_output(config.root, "ls-tree", "-r", commit, *_SET_UP) or ""
+    listing = git_output(config.root, "ls-tree", "-r", commit, *_CONFIG_PATHS) or ""
     # An upgrade of the program is no change of what the county says.
-    set_up = [line for line in listed.splitlines() if not line.endswith(f"\t{LOCK}")]
-    return "\n".join([records, *set_up]) if records else ""
+    config_files = [line for line in listing.splitlines() if not line.endswith(f"\t{LOCK}")]
+    return "\n".join([records, *config_files]) if records else ""
 
 
 def site_comparison(config: CountyConfig) -> Callable[[Path, Path], bool]:
-    """Return what tells whether two releases show the same, but for what a day brings, as what is late.
+    """Return a function that tells whether two releases are the same, apart from their day of judgement.
 
     Each release is read once, and git is asked once about each.
     """
@@ -43,22 +43,22 @@ def site_comparison(config: CountyConfig) -> Callable[[Path, Path], bool]:
         facts = manifest(folder).facts
         return facts.get("engine"), source_at(config, facts.get("commit") or "-")
 
-    def is_same(one: Path, other: Path) -> bool:
-        first, second = manifest(one), manifest(other)
+    def is_same(release: Path, other: Path) -> bool:
+        first, second = manifest(release), manifest(other)
         if (first.files, first.parts) == (second.files, second.parts):
             return True
-        return source(one) == source(other) and bool(source(one)[1])
+        return source(release) == source(other) and bool(source(release)[1])
 
     return is_same
 
 
 def hold(config: CountyConfig, target: Path) -> None:
-    """Write down below ``target`` what records and settings are while an older site is served."""
+    """Save below ``target`` the git ids of records and settings at the time of a rollback."""
     write_atomic(target / RELEASES / _HELD, source_at(config).encode())
 
 
 def is_held(config: CountyConfig, target: Path) -> bool:
-    """Return whether records and settings are still those of when an older site was put back."""
+    """Return whether records and settings are unchanged since the last rollback."""
     try:
         return (target / RELEASES / _HELD).read_text("utf-8") == source_at(config)
     except OSError:
@@ -74,9 +74,9 @@ def require_replaced_versions(
 ) -> None:
     """Raise SetupError where the site of ``manifest`` lacks corrections that were public.
 
-    ``former`` is the manifest of what is served, ``entries`` are those of the log, ``records`` the SHA-256 of
-    what will be public. A shallow clone will do where it holds every version that was replaced; a site that
-    was made in one is not put out from a whole one.
+    ``former`` is the served manifest, ``entries`` the log, ``records`` the digests about to be published. A
+    shallow clone will do where it holds every replaced version. A site built in a shallow clone is not
+    published from a complete one.
     """
     from generator.git.git_log import is_shallow
 
@@ -105,8 +105,8 @@ def require_replaced_versions(
         return
     from generator.git.file_hashes import contents_by_path
 
-    known = contents_by_path(content, config.shown(content), {path for path, _digest in replaced})
-    if any(digest not in known.get(path, ()) for path, digest in replaced):
+    versions = contents_by_path(content, config.shown(content), {path for path, _digest in replaced})
+    if any(digest not in versions.get(path, ()) for path, digest in replaced):
         raise SetupError(
             _(
                 "这份克隆只有最近一段历史（浅克隆），公开过的更正会从网站上消失。没有发布："

@@ -1,6 +1,4 @@
-"""Remove expired lists: lists of persons whose display is over are taken out of a release made while they
-hung.
-"""
+"""Removes expired lists of persons from a release that was built while they were on display."""
 
 from __future__ import annotations
 
@@ -41,7 +39,7 @@ _PACKAGE, _HOME = "data/datapackage.json", "index.html"
 
 @dataclass(frozen=True, slots=True)
 class RemovedLists:
-    """What was taken out of a release: how many lists, of which villages; and its manifest from then on."""
+    """How many lists were removed from a release, in which villages, and the release's new manifest."""
 
     lists: int
     villages: tuple[str, ...]
@@ -55,33 +53,33 @@ def withdraw(
     registers: PublicationRegisters,
     read: Callable[[Path], VillageTree | None] = read_tree,
 ) -> RemovedLists:
-    """Take out of ``release`` the lists that nobody may see on ``day`` any more.
+    """Remove from ``release`` the lists that have expired on ``day``.
 
-    Their pages say what they may say afterwards, and their data holds no more; everything else stays, and
-    the manifests say what is there and which pages were changed on which day.
-    ``read`` reads a village's tree.
+    Their pages and downloads are rewritten, and the manifests record which pages changed on which day.
+    Everything else stays. ``read`` reads a village tree.
     """
     manifest, trees_below = manifest_in(release), cache(list_trees)
     count, villages, parts = 0, [], dict(manifest.parts)
     for part, tree in trees_of(release, read).items():
-        if over := expired_lists(tree, day, registers):
+        if expired := expired_lists(tree, day, registers):
             from generator.publish.expired_pages import close_list
 
             slug = part.rpartition("/")[0]
             spans = registers.spans(slug, day)
             closed = {
-                one: close_list(one, tree.files, slug, _span(one, spans), day, registers) for one in over
+                displayed: close_list(displayed, tree.files, slug, _span(displayed, spans), day, registers)
+                for displayed in expired
             }
-            less, root = _without(target, trees_below(target), tree, closed, registers.config)
-            link_tree(release, less)
+            new_tree, root = _tree_without(target, trees_below(target), tree, closed, registers.config)
+            link_tree(release, new_tree)
             parts[part] = root
-            count += len(over)
+            count += len(expired)
             villages.append(slug)
     if not count:
         return RemovedLists(0, (), manifest)
     manifest = Manifest(manifest.files, parts, manifest.facts)
     for path in (MANIFEST, f"{MANIFEST}{GZIP}", f"{MANIFEST}{BROTLI}"):
-        # Other releases may hold the same file under their name.
+        # Unlink first: other releases may hold hard links to the file.
         (release / path).unlink(missing_ok=True)
     (release / MANIFEST).write_bytes(manifest.content())
     compress(release, [MANIFEST], None)
@@ -94,69 +92,80 @@ def expired_lists(tree: VillageTree, day: date, registers: PublicationRegisters)
         return []
     slug = tree.about.part.rpartition("/")[0]
     spans = {} if registers.digest(slug) == tree.about.register else registers.spans(slug, day)
-    return [one for one in tree.about.lists if one.is_over(day, _last(one, spans))]
+    return [
+        displayed
+        for displayed in tree.about.lists
+        if displayed.is_over(day, _registered_end(displayed, spans))
+    ]
 
 
-def _last(one: DisplayedList, spans: Mapping[tuple[str, str], tuple[date, date]]) -> date | None:
-    span = spans.get((one.item, one.stem))
+def _registered_end(
+    displayed: DisplayedList, spans: Mapping[tuple[str, str], tuple[date, date]]
+) -> date | None:
+    span = spans.get((displayed.item, displayed.stem))
     return span[1] if span is not None else None
 
 
-def _span(one: DisplayedList, spans: Mapping[tuple[str, str], tuple[date, date]]) -> tuple[date | None, date]:
+def _span(
+    displayed: DisplayedList, spans: Mapping[tuple[str, str], tuple[date, date]]
+) -> tuple[date | None, date]:
     """Return the first day of a list's display, where it is known, and the earlier of its last days."""
-    end = date.fromisoformat(one.end)
-    first, last = spans.get((one.item, one.stem), (None, end))
+    end = date.fromisoformat(displayed.end)
+    first, last = spans.get((displayed.item, displayed.stem), (None, end))
     return first, min(last, end)
 
 
-def _without(
+def _tree_without(
     target: Path,
     trees: VillageTrees,
     tree: VillageTree,
-    over: Mapping[DisplayedList, ExpiredList],
+    expired: Mapping[DisplayedList, ExpiredList],
     config: CountyConfig,
 ) -> tuple[VillageTree, str]:
-    """Return a tree like ``tree`` that shows of ``over`` what may stay, and the root of its manifest."""
+    """Return a copy of ``tree`` with the lists ``expired`` closed, and the root of its manifest."""
     part = tree.about.part
     before = read_manifest((tree.files / part).read_bytes())
-    changed = dict(_changed(tree.files, part, before.files, over, config))
-    gone = {path for one in over for path in one.paths} - changed.keys()
+    changed = dict(_rewritten_files(tree.files, part, before.files, expired, config))
+    gone = {path for displayed in expired for path in displayed.paths} - changed.keys()
     files = {path: digest for path, digest in before.files.items() if path not in gone}
     files |= {path: hashlib.sha256(content).hexdigest() for path, content in changed.items()}
     slug = part.rpartition("/")[0]
-    days = {f"{slug}/{one.item}/{one.stem}/": closed.day.isoformat() for one, closed in over.items()}
+    days = {
+        f"{slug}/{displayed.item}/{displayed.stem}/": closed.day.isoformat()
+        for displayed, closed in expired.items()
+    }
     manifest = Manifest(files, facts={**before.facts, **days})
-    made = trees.find(part, manifest.root)
-    if made is not None:
-        return made, manifest.root
-    made = begin_tree(target, part, manifest.root, files, trees.next_turn(part, manifest.root))
+    new_tree = trees.find(part, manifest.root)
+    if new_tree is not None:
+        return new_tree, manifest.root
+    new_tree = begin_tree(target, part, manifest.root, files, trees.next_turn(part, manifest.root))
     for path in files:
-        goal = made.files / path
+        destination = new_tree.files / path
         if path in changed:
-            goal.parent.mkdir(parents=True, exist_ok=True)
-            goal.write_bytes(changed[path])
+            destination.parent.mkdir(parents=True, exist_ok=True)
+            destination.write_bytes(changed[path])
         else:
-            link_or_copy(tree.files / path, goal)
-    (made.files / part).write_bytes(manifest.content())
-    compress(made.files, [part, *files], tree.files)
-    left = tuple(one for one in tree.about.lists if one not in over)
-    # Nobody looked yet at what is new in it.
-    made = made.knowing(mark="", lists=left, register=tree.about.register)
-    return place_tree(made), manifest.root
+            link_or_copy(tree.files / path, destination)
+    (new_tree.files / part).write_bytes(manifest.content())
+    compress(new_tree.files, [part, *files], tree.files)
+    remaining = tuple(displayed for displayed in tree.about.lists if displayed not in expired)
+    # The rewritten pages have not been scanned for personal data yet.
+    new_tree = new_tree.knowing(mark="", lists=remaining, register=tree.about.register)
+    return place_tree(new_tree), manifest.root
 
 
-def _changed(
+def _rewritten_files(
     files: Path,
     part: str,
     before: Mapping[str, str],
-    over: Mapping[DisplayedList, ExpiredList],
+    expired: Mapping[DisplayedList, ExpiredList],
     config: CountyConfig,
 ) -> Iterator[tuple[str, bytes]]:
-    """Yield the files that say something else once the lists ``over`` are closed."""
+    """Yield path and new content of each file that changes when the lists ``expired`` are closed."""
     from generator.publish.expired_pages import closed_page
 
-    for one, closed in over.items():
-        for path in one.paths:
+    for displayed, closed in expired.items():
+        for path in displayed.paths:
             if path.endswith(".html"):
                 language = _language_of(path, config)
                 yield path, closed_page((files / path).read_text("utf-8"), closed, language)
@@ -166,23 +175,23 @@ def _changed(
     package = f"{slug}/{_PACKAGE}"
     if package not in before:
         return
-    content = _package((files / package).read_bytes(), over)
+    content = _updated_package((files / package).read_bytes(), expired)
     yield package, content
-    was, now = before[package], hashlib.sha256(content).hexdigest()
+    old_digest, new_digest = before[package], hashlib.sha256(content).hexdigest()
     for top in (slug, *(f"{language.code}/{slug}" for language in config.languages[1:])):
         home = f"{top}/{_HOME}"
         if home in before:
-            text = (files / home).read_bytes().replace(was.encode(), now.encode())
-            yield home, text.replace(f'"{was[:8]}"'.encode(), f'"{now[:8]}"'.encode())
+            text = (files / home).read_bytes().replace(old_digest.encode(), new_digest.encode())
+            yield home, text.replace(f'"{old_digest[:8]}"'.encode(), f'"{new_digest[:8]}"'.encode())
 
 
-def _package(before: bytes, over: Mapping[DisplayedList, ExpiredList]) -> bytes:
-    """Return a village's Data Package with what is published of the lists ``over`` now."""
+def _updated_package(before: bytes, expired: Mapping[DisplayedList, ExpiredList]) -> bytes:
+    """Return a village's Data Package, updated for the closed lists ``expired``."""
     from generator.pages.downloads.data_package import entry_line, package_text, schema_text
 
     package = json.loads(before)
-    names = {path.rpartition("/")[2].rpartition(".")[0] for one in over for path in one.paths}
-    files = {closed.file.path.rpartition("/")[2]: closed.file for closed in over.values() if closed.file}
+    names = {path.rpartition("/")[2].rpartition(".")[0] for displayed in expired for path in displayed.paths}
+    files = {closed.file.path.rpartition("/")[2]: closed.file for closed in expired.values() if closed.file}
     lines = []
     for entry in package.pop("resources"):
         file = files.get(entry["path"])
@@ -200,5 +209,5 @@ def _language_of(path: str, config: CountyConfig) -> Language | None:
 
     prefix = path.partition("/")[0]
     main = config.languages[0] if config.languages else None
-    language = next((one for one in config.languages[1:] if one.code == prefix), main)
+    language = next((other for other in config.languages[1:] if other.code == prefix), main)
     return spoken_of(language) if language is not None else None

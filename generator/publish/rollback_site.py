@@ -1,4 +1,4 @@
-"""Rollback site: a release of before is served again, with what nobody may see any more taken out first."""
+"""Serves an earlier release again, after removing the lists that have expired since."""
 
 from __future__ import annotations
 
@@ -45,7 +45,7 @@ from generator.system.file_lock import file_lock
 
 @dataclass(frozen=True, slots=True)
 class RollbackResult:
-    """What was put back: which line of the log tells of that release, and what was taken out of it."""
+    """A finished rollback: its publication, the restored release's log line, and the lists removed."""
 
     publication: PublishResult
     number: int
@@ -57,32 +57,32 @@ def roll_back(
 ) -> RollbackResult | ReleaseProblems:
     """Serve below ``target`` the release of line ``wanted`` of the log again; None: the last different one.
 
-    A line in the log tells of it. It stays until records or settings change, as ``stay_back`` sees. Raises
+    The rollback gets a log line, and ``stay_back`` keeps it in force until records or settings change. Raises
     SetupError where there is no such release, or personal data was purged since.
     """
-    return _serve_again(config, target, partial(_chosen, config, target, wanted), moment, terms)
+    return _serve_again(config, target, partial(_choose_release, config, target, wanted), moment, terms)
 
 
 def stay_back(
     config: CountyConfig, target: Path, moment: datetime, terms: PublishOptions
 ) -> RollbackResult | UnchangedSite | ReleaseProblems | None:
-    """Return what goes on being served where a release was put back and nothing has changed since, else None.
+    """Keep a rollback in force while records and settings are unchanged; otherwise return None.
 
-    Lists whose display ended meanwhile are taken out of it, and a line in the log tells so.
+    Lists that expired meanwhile are removed from the served release, with a new log line.
     """
     served = current_release(target)
     if served is None or not is_held(config, target):
         return None
     with file_lock(target / LOCK, terms.waiting):
-        book = open_logbook(config.root, served)
+        log = open_logbook(config.root, served)
         number = log_line_number(served)
-        if book.entries[number - 1].kind != ROLLBACK:
+        if log.entries[number - 1].kind != ROLLBACK:
             return None
-        # A line that was never registered in the repository is.
-        book.write(config.root)
-    shown = [one for tree in trees_of(served).values() for one in tree.about.lists]
-    if any(one.is_over(terms.day, None) for one in shown):
-        return _serve_again(config, target, lambda served, _book: served, moment, terms)
+        # Restore any served line that the repository's log lacks.
+        log.write(config.root)
+    all_lists = [displayed for tree in trees_of(served).values() for displayed in tree.about.lists]
+    if any(displayed.is_over(terms.day, None) for displayed in all_lists):
+        return _serve_again(config, target, lambda served, _log: served, moment, terms)
     return UnchangedSite(served, number, is_held=True)
 
 
@@ -91,55 +91,57 @@ def _serve_again(
     target: Path,
     choose: Callable[[Path, LogFile], Path],
     moment: datetime,
-    terms: PublishOptions,
+    options: PublishOptions,
 ) -> RollbackResult | ReleaseProblems:
-    if problems := missing_signer(config, terms):
+    if problems := missing_signer(config, options):
         return problems
     open_target(target)
-    with file_lock(target / LOCK, terms.waiting):
+    with file_lock(target / LOCK, options.waiting):
         served = current_release(target)
         if served is None:
             raise SetupError(_("{folder} 里还没有发布过网站").format(folder=target))
-        book = open_logbook(config.root, served)
-        chosen = choose(served, book)
+        log = open_logbook(config.root, served)
+        chosen = choose(served, log)
         for place in (RELEASES, TREES):
             remove_unfinished(target / place)
-        number = len(book.entries) + 1
+        number = len(log.entries) + 1
         draft = begin_release(target, "draft")
         copy_release(chosen, draft)
-        registers, read = PublicationRegisters(config, book.records, terms.county), tree_reader()
-        withdrawal = withdraw(target, draft, terms.day, registers, read)
+        registers, read = PublicationRegisters(config, log.records, options.county), tree_reader()
+        withdrawal = withdraw(target, draft, options.day, registers, read)
         manifest = withdrawal.manifest
-        # Only now that the lists are out is its root known.
+        # The name contains the manifest's root, which removing lists changes.
         folder = draft.rename(draft.with_name(f"{PART}{name_of(number, manifest.root)}"))
-        known = tuple(trees_of(folder, read).values())
+        trees = tuple(trees_of(folder, read).values())
         staged = StagedRelease(
-            target, folder, manifest, (), known, frozenset(), frozenset(manifest.files), chosen
+            target, folder, manifest, (), trees, frozenset(), frozenset(manifest.files), chosen
         )
         with staged:
-            leaks = tuple(leaks_of_known(staged, terms.scan, terms.rules))
+            leaks = tuple(leaks_of_known(staged, options.scan, options.rules))
             if leaks:
                 return ReleaseProblems((), leaks)
-            entry = book.entry_for(manifest, state_after(book.entries[: log_line_number(chosen)]), moment)
-            entry = replace(entry, kind=ROLLBACK, record=book.digest_of(log_line_number(chosen)))
+            entry = log.entry_for(manifest, state_after(log.entries[: log_line_number(chosen)]), moment)
+            entry = replace(entry, kind=ROLLBACK, record=log.digest_of(log_line_number(chosen)))
             hold(config, target)
-            publication = activate_release(config, staged, book, entry, terms, book.is_ahead_of(moment))
-        prune_releases(target, book, terms, registers, read)
+            publication = activate_release(config, staged, log, entry, options, log.is_ahead_of(moment))
+        prune_releases(target, log, options, registers, read)
     return RollbackResult(publication, log_line_number(chosen), withdrawal)
 
 
-def _chosen(config: CountyConfig, target: Path, wanted: int | None, served: Path, book: LogFile) -> Path:
+def _choose_release(
+    config: CountyConfig, target: Path, wanted: int | None, served: Path, log: LogFile
+) -> Path:
     """Return the release to go back to; raises SetupError."""
     others = [folder for folder in kept_releases(target) if folder != served]
     if wanted is None:
-        origin, is_same = _origin(served, book), site_comparison(config)
+        origin, is_same = _original_line(served, log), site_comparison(config)
         older = (folder for folder in others if log_line_number(folder) < origin)
         others = list(islice((folder for folder in older if not is_same(folder, served)), 1))
-    kept = "、".join(str(log_line_number(folder)) for folder in others)
+    available = "、".join(str(log_line_number(folder)) for folder in others)
     chosen = next((f for f in others if wanted is None or log_line_number(f) == wanted), None)
-    if chosen is None and kept:
+    if chosen is None and available:
         raise SetupError(
-            _("没有留着第 {wanted} 次公开的网站，可以退回到：{kept}").format(wanted=wanted, kept=kept)
+            _("没有留着第 {wanted} 次公开的网站，可以退回到：{kept}").format(wanted=wanted, kept=available)
         )
     if chosen is None:
         raise SetupError(
@@ -148,17 +150,17 @@ def _chosen(config: CountyConfig, target: Path, wanted: int | None, served: Path
                 "要改回记录，请用 git revert；cunwu publish --keep 可以多留几次"
             )
         )
-    if log_line_number(chosen) <= book.last_purge:
+    if log_line_number(chosen) <= log.last_purge:
         raise SetupError(
             _("第 {wanted} 次公开以后清除过个人信息，不能退回到那以前").format(wanted=log_line_number(chosen))
         )
     return chosen
 
 
-def _origin(served: Path, book: LogFile) -> int:
-    """Return the line of the publication that is served: of one put back, the line that first told of it."""
-    numbers = {book.digest_of(entry.number): entry.number for entry in book.entries}
-    entry = book.entries[log_line_number(served) - 1]
+def _original_line(served: Path, log: LogFile) -> int:
+    """Return the log line that first published the served release, following rollbacks back."""
+    numbers = {log.digest_of(entry.number): entry.number for entry in log.entries}
+    entry = log.entries[log_line_number(served) - 1]
     while entry.kind == ROLLBACK:
-        entry = book.entries[numbers[entry.record] - 1]
+        entry = log.entries[numbers[entry.record] - 1]
     return entry.number

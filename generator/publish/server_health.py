@@ -1,4 +1,4 @@
-"""Server health: whether a machine can go on publishing by itself, and what to do where it cannot."""
+"""The checks of ``cunwu doctor``: whether a server can keep publishing unattended, and what to fix."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ from generator.model.publication_log import read_log
 GOOD, DOUBTFUL, BAD = "good", "doubtful", "bad"
 _PROGRAMS = ("git", "ssh-keygen", "openssl", "flock")
 _NIGHT = "cunwu-night.good"
-# A night may start late and take its time.
+# The nightly job may start late and run long.
 _ONE_NIGHT = timedelta(hours=30)
 _SOON = timedelta(days=21)
 _LEAST_SPACE, _LEAST_SHARE = 2 * 1024**3, 0.05
@@ -33,7 +33,7 @@ _CERTIFICATE = re.compile(r"^\s*ssl_certificate\s+\"?([^;\"]+)\"?\s*;", re.MULTI
 
 @dataclass(frozen=True, slots=True)
 class HealthReading:
-    """One thing that was looked at: how it stands, in words, and what to do where it is not good."""
+    """The result of one check: its state, a message, and advice where the state is not good."""
 
     name: str
     state: str
@@ -43,7 +43,7 @@ class HealthReading:
 
 @dataclass(frozen=True, slots=True)
 class ServerPlaces:
-    """What is looked at: the county's folder ``root``, the server's repository and what is served, if any."""
+    """What is checked: the county's ``root``, and the bare repository, target and certificates, if any."""
 
     root: Path
     store: Path | None = None
@@ -79,11 +79,11 @@ def _programs() -> HealthReading:
 
 def _clock(places: ServerPlaces, now: datetime) -> HealthReading:
     log = places.root / LOG
-    known = [entry.moment for entry in read_log(log.read_bytes() if log.is_file() else b"")[0]]
+    moments = [entry.moment for entry in read_log(log.read_bytes() if log.is_file() else b"")[0]]
     committed = git_output(places.root, "log", "-1", "--format=%ct") if places.root.is_dir() else None
-    known += [datetime.fromtimestamp(int(committed), UTC)] if committed else []
+    moments += [datetime.fromtimestamp(int(committed), UTC)] if committed else []
     shown = now.astimezone().strftime("%Y-%m-%d %H:%M %z")
-    if known and max(known) > now + _MINUTES:
+    if moments and max(moments) > now + _MINUTES:
         return HealthReading(
             "clock",
             BAD,
@@ -99,31 +99,37 @@ def _owner(places: ServerPlaces) -> HealthReading:
         for folder in (places.store, places.root, places.target)
         if folder is not None and folder.exists()
     ]
-    strange = [folder for folder in folders if folder.stat().st_uid != os.geteuid()]
-    if not strange:
+    foreign = [folder for folder in folders if folder.stat().st_uid != os.geteuid()]
+    if not foreign:
         return HealthReading("owner", GOOD, _("文件夹都属于现在这个用户"))
     return HealthReading(
         "owner",
         BAD,
-        _("属于别的用户：{folders}").format(folders="、".join(map(str, strange))),
+        _("属于别的用户：{folders}").format(folders="、".join(map(str, foreign))),
         _("用 root 再运行一次 cunwu install-server，加 --user 和接收推送的用户"),
     )
 
 
 def _disk(places: ServerPlaces) -> Iterator[HealthReading]:
-    folder = next(one for one in (places.target, places.root, Path("/")) if one is not None and one.exists())
-    free, whole = shutil.disk_usage(folder).free, shutil.disk_usage(folder).total
-    is_full = free < min(_LEAST_SPACE, whole * _LEAST_SHARE * 4)
-    told = _("{folder} 还有 {free:.1f} GB").format(folder=folder, free=free / 1024**3)
+    folder = next(
+        candidate
+        for candidate in (places.target, places.root, Path("/"))
+        if candidate is not None and candidate.exists()
+    )
+    free, total = shutil.disk_usage(folder).free, shutil.disk_usage(folder).total
+    is_full = free < min(_LEAST_SPACE, total * _LEAST_SHARE * 4)
+    message = _("{folder} 还有 {free:.1f} GB").format(folder=folder, free=free / 1024**3)
     advice = _("腾出空间，或用 cunwu publish --keep 少留几次")
     state = BAD if free < _NO_SPACE else DOUBTFUL if is_full else GOOD
-    yield HealthReading("disk", state, told, advice if is_full else "")
+    yield HealthReading("disk", state, message, advice if is_full else "")
     stat = os.statvfs(folder)
-    # Some file systems have no fixed number of them.
+    # Some file systems have no fixed number of inodes.
     is_short = bool(stat.f_files) and stat.f_favail < stat.f_files * _LEAST_SHARE
-    told = _("还能放 {count} 个文件").format(count=stat.f_favail) if stat.f_files else _("文件个数没有限制")
+    message = (
+        _("还能放 {count} 个文件").format(count=stat.f_favail) if stat.f_files else _("文件个数没有限制")
+    )
     advice = _("磁盘的 inode 快用完了：删去小文件多的旧文件夹，或换一个更大的文件系统")
-    yield HealthReading("inodes", DOUBTFUL if is_short else GOOD, told, advice if is_short else "")
+    yield HealthReading("inodes", DOUBTFUL if is_short else GOOD, message, advice if is_short else "")
 
 
 def _identity(places: ServerPlaces) -> HealthReading:
@@ -141,19 +147,19 @@ def _identity(places: ServerPlaces) -> HealthReading:
 
 
 def _versions(places: ServerPlaces, engine: str) -> HealthReading:
-    made = engine_of(places.root)
-    if is_older(engine, made):
+    required = engine_of(places.root)
+    if is_older(engine, required):
         return HealthReading(
             "versions",
             BAD,
-            _("这里的程序是 {engine}，仓库是给 {made} 的").format(engine=engine, made=made),
-            _("把这台机器上的程序升级到 {made}").format(made=made),
+            _("这里的程序是 {engine}，仓库是给 {made} 的").format(engine=engine, made=required),
+            _("把这台机器上的程序升级到 {made}").format(made=required),
         )
-    if is_older(made, engine):
+    if is_older(required, engine):
         return HealthReading(
             "versions",
             DOUBTFUL,
-            _("这里的程序是 {engine}，仓库还是给 {made} 的").format(engine=engine, made=made),
+            _("这里的程序是 {engine}，仓库还是给 {made} 的").format(engine=engine, made=required),
             _("在自己的克隆里运行 cunwu upgrade，看过再加 --apply，提交、推送"),
         )
     return HealthReading("versions", GOOD, _("程序和仓库都是 {engine}").format(engine=engine))
@@ -164,10 +170,10 @@ def _private_root(places: ServerPlaces) -> HealthReading:
         return HealthReading(
             "private", DOUBTFUL, _("还没有县的仓库"), _("从自己的电脑推送一次，再运行 cunwu doctor")
         )
-    named = load_section(places.root / "site_config/county.yaml", places.root).text("private_content", "")
-    if not named:
+    setting = load_section(places.root / "site_config/county.yaml", places.root).text("private_content", "")
+    if not setting:
         return HealthReading("private", GOOD, _("本县没有不公开的名单"))
-    folder = places.root / named
+    folder = places.root / setting
     if folder.is_dir() and any(folder.iterdir()):
         return HealthReading("private", GOOD, _("名单在 {folder}").format(folder=folder.resolve()))
     return HealthReading(
@@ -179,7 +185,7 @@ def _private_root(places: ServerPlaces) -> HealthReading:
 
 
 def _certificates(places: ServerPlaces, now: datetime) -> Iterator[HealthReading]:
-    for path in dict.fromkeys((*places.certificates, *_served_with(places.target))):
+    for path in dict.fromkeys((*places.certificates, *_nginx_certificates(places.target))):
         end = certificate_end(path)
         if end is None:
             yield HealthReading(
@@ -189,34 +195,38 @@ def _certificates(places: ServerPlaces, now: datetime) -> Iterator[HealthReading
                 _("核对网站服务器的配置里写的路径"),
             )
             continue
-        told = _("{path} 用到 {day}").format(path=path, day=end.date().isoformat())
+        message = _("{path} 用到 {day}").format(path=path, day=end.date().isoformat())
         state = BAD if end < now else DOUBTFUL if end < now + _SOON else GOOD
         yield HealthReading(
-            "certificate", state, told, "" if state == GOOD else _("换新的证书，再重新载入网站服务器")
+            "certificate", state, message, "" if state == GOOD else _("换新的证书，再重新载入网站服务器")
         )
 
 
-def _served_with(target: Path | None) -> Iterator[Path]:
+def _nginx_certificates(target: Path | None) -> Iterator[Path]:
     """Yield the certificates that nginx shows for what is served from ``target``."""
     places = ("nginx.conf", "conf.d/*", "sites-enabled/*")
-    for path in (found for place in places for found in sorted(Path("/etc/nginx").glob(place))):
+    for path in (config_file for place in places for config_file in sorted(Path("/etc/nginx").glob(place))):
         try:
             text = path.read_text("utf-8")
         except (OSError, UnicodeDecodeError):
             continue
         if target is not None and str(target) in text:
-            yield from (Path(named) for named in _CERTIFICATE.findall(text))
+            yield from (Path(setting) for setting in _CERTIFICATE.findall(text))
 
 
 def _last_night(store: Path, now: datetime) -> HealthReading:
     try:
-        done = datetime.fromtimestamp((store / _NIGHT).stat().st_mtime, UTC)
+        last_success = datetime.fromtimestamp((store / _NIGHT).stat().st_mtime, UTC)
     except OSError:
-        done = None
+        last_success = None
     advice = _("看 {file} 里的原因；定时任务在不在：systemctl list-timers，或 /etc/cron.d").format(
         file=store / "cunwu-night.txt"
     )
-    if done is None:
+    if last_success is None:
         return HealthReading("night", DOUBTFUL, _("还没有一个夜里发布成功"), advice)
-    told = _("最近一次夜里发布成功：{moment}").format(moment=done.astimezone().strftime("%Y-%m-%d %H:%M"))
-    return HealthReading("night", *((GOOD, told) if now - done < _ONE_NIGHT else (BAD, told, advice)))
+    message = _("最近一次夜里发布成功：{moment}").format(
+        moment=last_success.astimezone().strftime("%Y-%m-%d %H:%M")
+    )
+    return HealthReading(
+        "night", *((GOOD, message) if now - last_success < _ONE_NIGHT else (BAD, message, advice))
+    )

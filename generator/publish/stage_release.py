@@ -1,4 +1,4 @@
-"""Stage release: a new release is put beside the old ones, and only what is new in it is copied."""
+"""Stages a release beside the earlier ones, copying only the files that are new."""
 
 from __future__ import annotations
 
@@ -40,9 +40,9 @@ _parse_manifest = lru_cache(maxsize=8)(sound_manifest)
 
 @dataclass(frozen=True, slots=True)
 class ReleaseDiff:
-    """What a release changed against the one before: files that are new, changed, gone, and the same.
+    """How many files a release added, changed, removed and left the same.
 
-    ``villages`` are the folders of those whose files are not what they were.
+    ``villages`` are the slugs of the villages whose files differ.
     """
 
     added: int
@@ -54,11 +54,11 @@ class ReleaseDiff:
 
 @dataclass(frozen=True, slots=True)
 class StagedRelease:
-    """A release that is being written in ``folder``: nobody sees it.
+    """A release that is being written in ``folder`` and is not served yet.
 
-    ``fresh`` are the trees that were made for it, ``known`` those that were there, ``before`` those of the
-    former release by the paths of their manifests, where they are trusted; ``copied`` are its own files that
-    were copied, ``linked`` those that are the former release's.
+    ``fresh`` are the village trees made for it, ``known`` the reused ones. ``before`` holds, by manifest
+    path, the trusted trees that the fresh ones replace. Of the portal's files, ``copied`` come from the built
+    site and ``linked`` from the release ``former``.
     """
 
     target: Path
@@ -75,7 +75,7 @@ class StagedRelease:
         return self
 
     def __exit__(self, *error: object) -> None:
-        """Remove all that was written for it and is not served."""
+        """Remove the draft folders of the release and of its new trees, unless they were placed."""
         shutil.rmtree(self.folder, ignore_errors=True)
         for tree in self.fresh:
             shutil.rmtree(tree.folder, ignore_errors=True)
@@ -86,8 +86,8 @@ def stage(
 ) -> StagedRelease:
     """Write the files of ``site``, as ``manifest`` names them, into a release below ``target``.
 
-    What is the same in the release before is not read: it was looked at when it was put there. With
-    ``is_whole`` nothing of before is trusted, and all is copied anew. Raises SetupError, OSError.
+    An unchanged village is not read: its tree was checked when it was made. With ``is_whole`` every file is
+    copied anew. Raises SetupError, OSError.
     """
     for place in (RELEASES, TREES):
         remove_unfinished(target / place)
@@ -97,12 +97,12 @@ def stage(
     trees = list_trees(target)
     before: dict[str, VillageTree] = {}
     fresh: list[VillageTree] = []
-    known: list[VillageTree] = []
+    reused: list[VillageTree] = []
     empty: list[tuple[VillageTree, VillageTree | None]] = []
     for part, root in manifest.parts.items():
         tree = None if is_whole else trees.find(part, root)
         if tree is not None:
-            known.append(tree)
+            reused.append(tree)
         else:
             paths = (part_at(site / part) or Manifest({})).files
             tree = begin_tree(target, part, root, paths, trees.next_turn(part, root))
@@ -111,16 +111,16 @@ def stage(
             empty.append((tree, before.get(part)))
             fresh.append(tree)
         link_tree(folder, tree)
-    for _filled in parallel_map(partial(_fill, site), empty):
+    for _filled in parallel_map(partial(_fill_tree, site), empty):
         pass
-    tops = {top for tree in (*fresh, *known) for top in tree.about.tops}
+    tops = {top for tree in (*fresh, *reused) for top in tree.about.tops}
     copied, linked = {MANIFEST}, set()
     _copy(site / MANIFEST, folder / MANIFEST)
     for path, digest in manifest.files.items():
-        if any(above in tops for above in _above(path)):
+        if any(above in tops for above in _parent_folders(path)):
             raise SetupError(_("清单不完整，请重新运行 cunwu build"), file=path)
-        is_known = not is_whole and former is not None and old.files.get(path) == digest
-        if is_known and former is not None and _is_same(site / path, former / path):
+        is_unchanged = not is_whole and former is not None and old.files.get(path) == digest
+        if is_unchanged and former is not None and _has_same_bytes(site / path, former / path):
             link_or_copy(former / path, folder / path)
             linked.add(path)
         elif _copy(site / path, folder / path):
@@ -130,7 +130,7 @@ def stage(
         folder,
         manifest,
         tuple(fresh),
-        tuple(known),
+        tuple(reused),
         frozenset(copied),
         frozenset(linked),
         former,
@@ -139,14 +139,17 @@ def stage(
 
 
 def place_staged(staged: StagedRelease, mark: str) -> Path:
-    """Let a staged release, with its trees, stand beside the others; return its folder."""
+    """Give a staged release and its new trees their final names; return the release's folder."""
     for tree in staged.fresh:
         place_tree(tree)
     return place_release(staged.target, staged.folder, mark)
 
 
 def change_between(former: Path | None, site: Path, trees: Iterable[VillageTree] = ()) -> ReleaseDiff:
-    """Return what the site in a folder changes against the release ``former``."""
+    """Return what the release in ``site`` changes against the release ``former``.
+
+    ``trees`` know how many files they have, which saves reading the manifests of unchanged villages.
+    """
     old, new = manifest_in(former), manifest_in(site)
     file_counts = {tree.about.part: tree.about.file_count for tree in trees}
     same, villages = 0, []
@@ -161,24 +164,24 @@ def change_between(former: Path | None, site: Path, trees: Iterable[VillageTree]
         if former is not None and new.parts.get(part) != root:
             before |= names_in(former / part)
             villages += [] if part in new.parts else [part.rpartition("/")[0]]
-    kept = before.keys() & after.keys()
-    equal = sum(before[path] == after[path] for path in kept)
+    common = before.keys() & after.keys()
+    equal = sum(before[path] == after[path] for path in common)
     return ReleaseDiff(
-        added=len(after) - len(kept),
-        changed=len(kept) - equal,
-        removed=len(before) - len(kept),
+        added=len(after) - len(common),
+        changed=len(common) - equal,
+        removed=len(before) - len(common),
         same=same + equal,
         villages=tuple(sorted(villages)),
     )
 
 
 def manifest_in(folder: Path | None) -> Manifest:
-    """Return the manifest of the site in ``folder``, one of nothing where there is none that holds."""
+    """Return the manifest of the site in ``folder``; an empty one where it is missing or invalid."""
     return (part_at(folder / MANIFEST) if folder is not None else None) or Manifest({})
 
 
 def part_at(path: Path) -> Manifest | None:
-    """Return the manifest in a file, None where there is none that holds."""
+    """Return the manifest in a file, None where it is missing or invalid."""
     try:
         return _parse_manifest(path.read_bytes())
     except OSError:
@@ -186,7 +189,7 @@ def part_at(path: Path) -> Manifest | None:
 
 
 def names_in(path: Path) -> dict[str, str]:
-    """Return the files that a manifest names; that its root holds was seen when it was put there."""
+    """Return the files that a published manifest names; its root was checked at publication."""
     try:
         files: dict[str, str] = json.loads(path.read_bytes())["files"]
     except (OSError, ValueError, KeyError):
@@ -194,26 +197,28 @@ def names_in(path: Path) -> dict[str, str]:
     return files
 
 
-def _fill(site: Path, task: tuple[VillageTree, VillageTree | None]) -> None:
-    """Copy the files of a village into its empty tree; one is the former tree's where that has the same."""
+def _fill_tree(site: Path, task: tuple[VillageTree, VillageTree | None]) -> None:
+    """Copy a village's files into its empty tree; hard-link those that the former tree has unchanged."""
     tree, former = task
     paths = (part_at(site / tree.about.part) or Manifest({})).files
-    known = (part_at(former.files / tree.about.part) or Manifest({})).files if former is not None else {}
+    former_files = (
+        (part_at(former.files / tree.about.part) or Manifest({})).files if former is not None else {}
+    )
     _copy(site / tree.about.part, tree.files / tree.about.part)
     for path, digest in paths.items():
-        is_same = former is not None and known.get(path) == digest
+        is_same = former is not None and former_files.get(path) == digest
         if not (is_same and former is not None and _link(former.files / path, tree.files / path)):
             _copy(site / path, tree.files / path)
 
 
 def link_or_copy(source: Path, goal: Path) -> None:
-    """Let ``goal`` hold what ``source`` does, on the disk once where it can be."""
+    """Hard-link ``goal`` to ``source``, or copy the file where linking fails."""
     if not _link(source, goal):
         _copy(source, goal)
 
 
 def copy_release(release: Path, folder: Path) -> None:
-    """Let the empty ``folder`` show all that ``release`` does, less the log and the last days beside it."""
+    """Link all of ``release`` into the empty ``folder``, except the log and the last days."""
     pending = [""]
     while pending:
         prefix = pending.pop()
@@ -232,38 +237,38 @@ def copy_release(release: Path, folder: Path) -> None:
                     link_or_copy(release / path, folder / path)
 
 
-def _copy(source: Path, goal: Path) -> bool:
-    """Copy a file; what is missing is said when the copy is held against its manifest."""
+def _copy(source: Path, destination: Path) -> bool:
+    """Copy a file; return False if it is missing, which the check against the manifest then reports."""
     if not source.is_file():
         return False
-    return _in_its_folder(partial(shutil.copyfile, source), goal)
+    return _create_with_parents(partial(shutil.copyfile, source), destination)
 
 
-def _link(source: Path, goal: Path) -> bool:
-    """Let ``goal`` be the same file as ``source``; return False where that cannot be."""
+def _link(source: Path, destination: Path) -> bool:
+    """Hard-link ``destination`` to ``source``; return False where that fails."""
     try:
-        return _in_its_folder(partial(os.link, source), goal)
+        return _create_with_parents(partial(os.link, source), destination)
     except OSError:
-        # Some disks know no second name for a file; one that is full says so when the copy is made.
+        # Some file systems have no hard links. A full disk raises again when the file is copied.
         return False
 
 
-def _in_its_folder(put: Callable[[Path], object], goal: Path) -> bool:
-    """Put a file at ``goal``; only the first of a folder finds that it has to be made."""
+def _create_with_parents(put: Callable[[Path], object], destination: Path) -> bool:
+    """Create the file ``destination`` with ``put``; make its folder only if the first try fails."""
     try:
-        put(goal)
+        put(destination)
     except FileNotFoundError:
-        goal.parent.mkdir(parents=True, exist_ok=True)
-        put(goal)
+        destination.parent.mkdir(parents=True, exist_ok=True)
+        put(destination)
     return True
 
 
-def _above(path: str) -> Iterable[str]:
+def _parent_folders(path: str) -> Iterable[str]:
     names = path.split("/")
     return ("/".join(names[:count]) for count in range(1, len(names)))
 
 
-def _is_same(source: Path, former: Path) -> bool:
+def _has_same_bytes(source: Path, former: Path) -> bool:
     try:
         return source.read_bytes() == former.read_bytes()
     except OSError:

@@ -1,4 +1,4 @@
-"""Sync bucket: a bucket is made to hold a release; of its villages only those are read that changed."""
+"""Makes a bucket hold a release, reading only the villages that changed."""
 
 from __future__ import annotations
 
@@ -32,9 +32,9 @@ from generator.publish.stage_release import manifest_in, names_in, part_at
 
 @dataclass(frozen=True, slots=True)
 class SyncResult:
-    """What was done to a bucket: objects put, taken away, and left as they were; bytes sent.
+    """How many objects were uploaded, deleted and left unchanged, and how many bytes were sent.
 
-    ``staged`` of those put had been brought before, and were only put in their place.
+    ``staged`` of the uploads had been staged by workers, and were only copied within the bucket.
     """
 
     put: int
@@ -47,57 +47,62 @@ class SyncResult:
 def mirror(folder: Path, bucket: Bucket, passing: str) -> SyncResult:
     """Make ``bucket`` hold the release in ``folder`` and nothing else; raises SetupError.
 
-    ``passing`` is the pattern of the pages that nobody may keep. First what pages need, then the pages,
-    village by village, last what says that the site is this one; what is gone is taken away after that. A
-    run that is broken off leaves pages that are whole, each old or new, and the next one goes on from there:
-    the bucket's own index says beforehand what may no longer be as it was. Of a village that did not change
-    nothing is read, here or there.
+    ``passing`` matches the pages that must not be cached. Assets go first, then the pages village by village,
+    then the top files such as the manifest; stale objects are deleted last. An interrupted run leaves each
+    page whole, old or new, and the next run resumes, because the index marks objects as uncertain before they
+    change. An unchanged village is read neither here nor in the bucket.
     """
     bucket.require_no_versions()
     manifest, headers = manifest_in(folder), Headers.of(passing)
-    root, is_kept = _root_of(bucket, folder, manifest)
-    own = objects_of(folder, own_files_below(folder), manifest.files, headers)
-    seals = {part: _seal_of(digest, headers) for part, digest in manifest.parts.items()}
+    root, is_current = _read_index(bucket, folder, manifest)
+    portal = objects_of(folder, own_files_below(folder), manifest.files, headers)
+    village_digests = {part: _village_digest(digest, headers) for part, digest in manifest.parts.items()}
     changed = [
-        part for part, seal in seals.items() if root.parts.get(part, IndexedVillage("", 0)).seal != seal
+        part
+        for part, village_digest in village_digests.items()
+        if root.parts.get(part, IndexedVillage("", 0)).seal != village_digest
     ]
-    vanished = [part for part in root.parts if part not in seals]
-    todo = plan(own, root.objects)
+    vanished = [part for part in root.parts if part not in village_digests]
+    todo = plan(portal, root.objects)
     waiting = frozenset(bucket.keys(STAGED))
-    with _uploader_for(bucket, waiting) as hands:
-        if is_kept and not (changed or vanished or todo.gone or any(todo.steps)):
+    with _uploader_for(bucket, waiting) as uploader:
+        if is_current and not (changed or vanished or todo.gone or any(todo.steps)):
             bucket.remove(sorted(waiting))
-            return SyncResult(0, 0, todo.same + sum(held.count for held in root.parts.values()), 0, 0)
+            return SyncResult(0, 0, todo.same + sum(indexed.count for indexed in root.parts.values()), 0, 0)
         unsure = {
             part: IndexedVillage("", root.parts[part].count if part in root.parts else 0) for part in changed
         }
         unsure |= {part: IndexedVillage("", root.parts[part].count) for part in vanished}
-        marks = {**root.objects, **{one.key: "" for step in todo.steps for one in step}}
-        _keep(bucket, INDEX, BucketIndex(marks, {**root.parts, **unsure}).content())
-        hands.put(todo.steps[0])
+        key_digests = {**root.objects, **{entry.key: "" for step in todo.steps for entry in step}}
+        _put_index(bucket, INDEX, BucketIndex(key_digests, {**root.parts, **unsure}).content())
+        uploader.put(todo.steps[0])
         stray, villages = set(todo.gone), []
         for part in changed:
-            village = _mirror_village(bucket, root, folder, part, manifest.parts[part], headers, hands)
+            village = _mirror_village(bucket, root, folder, part, manifest.parts[part], headers, uploader)
             villages.append(village.without_marks())
-            # What was the site's own may be a village's now.
+            # A key of the portal may belong to a village now.
             stray -= village.marks.keys()
         for step in todo.steps[1:]:
-            hands.put(step)
-        left = [_BucketVillage(part, {}, 0, tuple(_known_of(bucket, root, part)), 0) for part in vanished]
-        gone = _take_away(bucket, [*villages, *left], own, stray)
+            uploader.put(step)
+        left = [
+            _BucketVillage(part, {}, 0, tuple(_indexed_digests(bucket, root, part)), 0) for part in vanished
+        ]
+        gone = _delete_stale(bucket, [*villages, *left], portal, stray)
     bucket.remove([place_of_part(part) for part in vanished])
-    counts = {one.part: IndexedVillage(seals[one.part], one.count) for one in villages}
-    held = {part: counts.get(part) or root.parts[part] for part in seals}
-    _keep(bucket, INDEX, BucketIndex({key: one.mark for key, one in own.items()}, held).content())
+    counts = {entry.part: IndexedVillage(village_digests[entry.part], entry.count) for entry in villages}
+    indexed = {part: counts.get(part) or root.parts[part] for part in village_digests}
+    _put_index(
+        bucket, INDEX, BucketIndex({key: entry.mark for key, entry in portal.items()}, indexed).content()
+    )
     bucket.remove(sorted(waiting))
-    same = todo.same + sum(one.same for one in villages)
-    same += sum(one.count for part, one in held.items() if part not in counts)
-    return SyncResult(hands.done, gone, same, hands.sent, hands.staged)
+    same = todo.same + sum(entry.same for entry in villages)
+    same += sum(entry.count for part, entry in indexed.items() if part not in counts)
+    return SyncResult(uploader.done, gone, same, uploader.sent, uploader.staged)
 
 
 @dataclass(frozen=True, slots=True)
 class _BucketVillage:
-    """A village of which a bucket holds ``count`` objects as they are now, beside those that are ``gone``."""
+    """A village with ``count`` current objects in the bucket; the keys ``gone`` are still to be deleted."""
 
     part: str
     marks: Mapping[str, str]
@@ -106,13 +111,13 @@ class _BucketVillage:
     same: int
 
     def without_marks(self) -> _BucketVillage:
-        """Return the village with its marks only where they are needed again: there are thousands."""
+        """Drop the digests unless the deletion step needs them: there are thousands of villages."""
         return self if self.gone else replace(self, marks={})
 
 
 @dataclass(slots=True)
 class _Uploader:
-    """Puts objects side by side and counts what it did; ``waiting`` are keys of what was brought before."""
+    """Uploads objects in parallel and counts them; ``waiting`` are the keys of staged objects."""
 
     bucket: Bucket
     pool: ThreadPoolExecutor
@@ -122,17 +127,17 @@ class _Uploader:
     staged: int = 0
 
     def put(self, objects: Sequence[Object]) -> None:
-        """Put ``objects``; raises SetupError at the first that could not be."""
+        """Upload ``objects``; raises SetupError at the first failure."""
         for size in self.pool.map(self._put, objects):
             self.sent += size
             self.done += 1
-        self.staged += sum(staged_key(one) in self.waiting for one in objects)
+        self.staged += sum(staged_key(upload) in self.waiting for upload in objects)
 
-    def _put(self, one: Object) -> int:
-        if staged_key(one) in self.waiting:
-            self.bucket.copy(staged_key(one), one.key)
+    def _put(self, upload: Object) -> int:
+        if staged_key(upload) in self.waiting:
+            self.bucket.copy(staged_key(upload), upload.key)
             return 0
-        return put_object(self.bucket, one, one.key, one.content())
+        return put_object(self.bucket, upload, upload.key, upload.content())
 
 
 @contextmanager
@@ -145,24 +150,25 @@ def _uploader_for(bucket: Bucket, waiting: frozenset[str]) -> Iterator[_Uploader
             raise
 
 
-def _root_of(bucket: Bucket, folder: Path, manifest: Manifest) -> tuple[BucketIndex, bool]:
-    """Return what the bucket says it holds, and whether it says so in the form of today.
+def _read_index(bucket: Bucket, folder: Path, manifest: Manifest) -> tuple[BucketIndex, bool]:
+    """Return the root of the bucket's index, and whether the bucket has it in the current format.
 
-    One that kept all in one index, or that lost its index, is told apart by villages, once.
+    An index of format 2, or the listing of a bucket that lost its index, is split by village once.
     """
     content = bucket.read(INDEX)
     root = read_root(content) if content is not None else None
     if root is not None:
         return root, True
-    known = read_index_v2(content) if content is not None else None
-    if known is None:
-        known = dict.fromkeys(bucket.keys(), "")
-    own, villages = by_parts(known, {part: [part, *names_in(folder / part)] for part in manifest.parts})
-    for part, marks in villages.items():
-        if marks:
-            _keep(bucket, place_of_part(part), index_of_part(marks))
+    indexed = read_index_v2(content) if content is not None else None
+    if indexed is None:
+        indexed = dict.fromkeys(bucket.keys(), "")
+    portal, villages = by_parts(indexed, {part: [part, *names_in(folder / part)] for part in manifest.parts})
+    for part, key_digests in villages.items():
+        if key_digests:
+            _put_index(bucket, place_of_part(part), index_of_part(key_digests))
     return BucketIndex(
-        own, {part: IndexedVillage("", len(marks)) for part, marks in villages.items() if marks}
+        portal,
+        {part: IndexedVillage("", len(key_digests)) for part, key_digests in villages.items() if key_digests},
     ), False
 
 
@@ -173,64 +179,64 @@ def _mirror_village(
     part: str,
     digest: str,
     headers: Headers,
-    hands: _Uploader,
+    uploader: _Uploader,
 ) -> _BucketVillage:
-    """Put what is new of the village whose manifest ``part`` has the root ``digest``.
+    """Upload the new files of the village whose manifest ``part`` has the root ``digest``.
 
-    What it no longer has stays, and is marked in its index as not sure.
+    Stale objects stay for now, marked as uncertain in the village's index.
     """
-    found = part_at(folder / part)
-    if found is None or found.root != digest:
+    manifest = part_at(folder / part)
+    if manifest is None or manifest.root != digest:
         raise SetupError(_("文件和清单里写的不一样，没有放进存储桶：请重新生成、发布"), file=part)
-    digests = {**found.files, part: hashlib.sha256((folder / part).read_bytes()).hexdigest()}
+    digests = {**manifest.files, part: hashlib.sha256((folder / part).read_bytes()).hexdigest()}
     wanted = objects_of(folder, digests, digests, headers)
-    known = _known_of(bucket, root, part)
-    todo = plan(wanted, known)
-    changing = [one for step in todo.steps for one in step]
-    marks = {key: one.mark for key, one in wanted.items()}
+    indexed = _indexed_digests(bucket, root, part)
+    todo = plan(wanted, indexed)
+    changing = [upload for step in todo.steps for upload in step]
+    key_digests = {key: upload.mark for key, upload in wanted.items()}
     if changing:
-        unsure = dict.fromkeys((one.key for one in changing), "")
-        _keep(bucket, place_of_part(part), index_of_part(known | unsure))
+        unsure = dict.fromkeys((upload.key for upload in changing), "")
+        _put_index(bucket, place_of_part(part), index_of_part(indexed | unsure))
         for step in todo.steps:
-            hands.put(step)
-        _keep(bucket, place_of_part(part), index_of_part(marks | dict.fromkeys(todo.gone, "")))
-    return _BucketVillage(part, marks, len(marks), todo.gone, todo.same)
+            uploader.put(step)
+        _put_index(bucket, place_of_part(part), index_of_part(key_digests | dict.fromkeys(todo.gone, "")))
+    return _BucketVillage(part, key_digests, len(key_digests), todo.gone, todo.same)
 
 
-def _known_of(bucket: Bucket, root: BucketIndex, part: str) -> dict[str, str]:
-    """Return the marks that a bucket keeps of a village's objects; where they are lost, what lies there."""
+def _indexed_digests(bucket: Bucket, root: BucketIndex, part: str) -> dict[str, str]:
+    """Return the indexed digests of a village's objects; list the bucket where that index is lost."""
     content = bucket.read(place_of_part(part))
-    known = read_part(content) if content is not None else None
+    indexed = read_part(content) if content is not None else None
     was_there = part in root.parts and root.parts[part].count > 0
-    if known is not None or (content is None and not was_there):
-        return known or {}
-    slug, lying = part.rpartition("/")[0], bucket.keys()
-    return {key: "" for key in lying if _is_below(slug, key.split("/"), root)}
+    if indexed is not None or (content is None and not was_there):
+        return indexed or {}
+    slug, keys = part.rpartition("/")[0], bucket.keys()
+    return {key: "" for key in keys if _is_below(slug, key.split("/"), root)}
 
 
 def _is_below(slug: str, names: Sequence[str], root: BucketIndex) -> bool:
-    """Return whether an object is of a village by its name: in its folder, or in that of a language."""
+    """Return whether a key lies in a village's folder, directly or below a language's folder."""
     if names[0] == slug:
         return True
     return names[1:2] == [slug] and f"{names[0]}/{MANIFEST}" not in root.parts
 
 
-def _take_away(
-    bucket: Bucket, villages: Sequence[_BucketVillage], own: Mapping[str, Object], stray: Iterable[str]
+def _delete_stale(
+    bucket: Bucket, villages: Sequence[_BucketVillage], portal: Mapping[str, Object], stray: Iterable[str]
 ) -> int:
-    """Take away what villages no longer have, and ``stray``, less the site's ``own``; return how many."""
-    every = {key for keys in (stray, *(one.gone for one in villages)) for key in keys} - own.keys()
-    bucket.remove(sorted(every))
-    for one in villages:
-        if one.gone and one.marks:
-            _keep(bucket, place_of_part(one.part), index_of_part(one.marks))
-    return len(every)
+    """Delete the villages' stale objects and ``stray``, except keys in ``portal``; return how many."""
+    stale = {key for keys in (stray, *(village.gone for village in villages)) for key in keys} - portal.keys()
+    bucket.remove(sorted(stale))
+    for village in villages:
+        if village.gone and village.marks:
+            _put_index(bucket, place_of_part(village.part), index_of_part(village.marks))
+    return len(stale)
 
 
-def _seal_of(root: str, headers: Headers) -> str:
-    """Return a hash over all that decides how a village's objects are put: its manifest, and the rules."""
+def _village_digest(root: str, headers: Headers) -> str:
+    """Return a digest of all that decides a village's objects: its manifest root and the header rules."""
     return hashlib.sha256(f"{headers.told}\n{root}".encode()).hexdigest()
 
 
-def _keep(bucket: Bucket, key: str, content: bytes) -> None:
+def _put_index(bucket: Bucket, key: str, content: bytes) -> None:
     bucket.put(key, content, "application/json", "no-store")

@@ -1,6 +1,4 @@
-"""Upload staging: what a worker has made of a village is brought to the bucket, where nobody is led to it
-yet.
-"""
+"""Lets a worker upload a built village to the bucket's staging area, which no page links to."""
 
 from __future__ import annotations
 
@@ -23,10 +21,10 @@ _THREADS = 8
 
 @dataclass(frozen=True, slots=True)
 class StagingUploader:
-    """Brings villages to the bucket at ``address`` ("s3://name/prefix"), in whatever process it is called.
+    """Stages villages in the bucket at ``address`` ("s3://name/prefix"); can be sent to workers.
 
-    Each object waits below a name that is a hash of it, until ``mirror`` puts all in their place. ``passing``
-    is the pattern of the pages that show persons for some days only: these never wait.
+    Each object is stored under its digest until ``mirror`` copies it to its key. ``passing`` matches the
+    pages that show persons for some days only: these are never staged.
     """
 
     address: str
@@ -34,7 +32,7 @@ class StagingUploader:
     passing: str
 
     def __call__(self, site: Path, slug: str) -> int:
-        """Bring what the bucket's own manifest of the village does not name; return how many objects.
+        """Stage the files that differ from the village's manifest in the bucket; return how many.
 
         Raises SetupError where the bucket cannot be written to, and where a file is not as its manifest says.
         """
@@ -48,30 +46,30 @@ class StagingUploader:
         published = bucket.read(path)
         if published == content:
             return 0
-        known = (sound_manifest(published) or Manifest({})).files
-        new = {key: digest for key, digest in digests.items() if known.get(key) != digest}
+        published_files = (sound_manifest(published) or Manifest({})).files
+        new = {key: digest for key, digest in digests.items() if published_files.get(key) != digest}
         new[path] = hashlib.sha256(content).hexdigest()
-        whole = (
+        uncompressed = (
             Object(key, site / key, digest, headers.kind(key), headers.caching(key), is_packed=False)
             for key, digest in new.items()
         )
-        waiting = [one for one in whole if not one.is_passing]
-        with ThreadPoolExecutor(_THREADS) as hands:
+        uploads = [upload for upload in uncompressed if not upload.is_passing]
+        with ThreadPoolExecutor(_THREADS) as pool:
             try:
-                return sum(1 for _size in hands.map(lambda one: _bring(bucket, one), waiting))
+                return sum(1 for _size in pool.map(lambda upload: _stage_object(bucket, upload), uploads))
             except SetupError:
-                hands.shutdown(cancel_futures=True)
+                pool.shutdown(cancel_futures=True)
                 raise
 
 
 @cache
 def _bucket_at(address: str, endpoint: str) -> Bucket:
-    """Return the bucket, whose client takes longer to make than a village's objects to be named."""
+    """Return the bucket, once per process: creating a client costs more than listing a village's files."""
     return Bucket(address, endpoint)
 
 
-def _bring(bucket: Bucket, whole: Object) -> int:
-    content = whole.content()
-    packed = gzip_copy(whole.key, content) if is_put_packed(whole.key) else None
-    one = whole if packed is None else replace(whole, is_packed=True)
-    return put_object(bucket, one, staged_key(one), content if packed is None else packed)
+def _stage_object(bucket: Bucket, uncompressed: Object) -> int:
+    content = uncompressed.content()
+    packed = gzip_copy(uncompressed.key, content) if is_put_packed(uncompressed.key) else None
+    upload = uncompressed if packed is None else replace(uncompressed, is_packed=True)
+    return put_object(bucket, upload, staged_key(upload), content if packed is None else packed)

@@ -1,4 +1,4 @@
-"""Verify commitments: whether what is still said of a list of persons is what was bound while it hung."""
+"""Verifies lists of persons, and the pages of expired lists, against their list commitments."""
 
 from __future__ import annotations
 
@@ -25,64 +25,63 @@ _TAG = re.compile(r"<[^>]*>")
 
 
 def commitment_paths(paths: Iterable[str]) -> list[str]:
-    """Return those of a site's files that are seals of lists whose names are not shown any more."""
+    """Return the paths that are commitments of expired lists."""
     return [path for path in paths if path.endswith(SEAL_SUFFIX)]
 
 
 def verify_commitments(
     read: Read, paths: Sequence[str], entries: Sequence[LogEntry], language: Language | None = None
 ) -> Iterator[Finding]:
-    """Yield the closed lists of a site whose page does not say what their seal does, or whose seal is new.
+    """Yield a finding where an expired list's page differs from its commitment, or that is not logged.
 
-    ``paths`` are the site's files, ``language`` is that of its pages, whichever this program speaks. Each
-    seal must be one that the log registered: the first time it did so the list was still there, so the totals
-    shown today are those of then.
+    ``paths`` are the site's files, ``language`` is that of its pages. The log first recorded each commitment
+    while the list still existed, so a logged commitment proves that today's totals are the original ones.
     """
-    sealed = commitment_paths(paths)
-    if not sealed:
+    commitment_files = commitment_paths(paths)
+    if not commitment_files:
         return
     pages = _pages(paths)
     logged = {digest for entry in entries for digest in entry.changes.values()}
-    for path in sealed:
+    for path in commitment_files:
         content = read(path)
         if content is None:
-            continue  # that it is missing was said of the manifest
-        seal = read_commitment(content, path)
-        if isinstance(seal, Finding):
-            yield seal
+            continue  # the manifest check reports the missing file
+        commitment = read_commitment(content, path)
+        if isinstance(commitment, Finding):
+            yield commitment
             continue
         if entries and hashlib.sha256(content).hexdigest() not in logged:
             yield Finding.of("seal-not-logged", Place(path))
         page = pages.get(path.removesuffix(SEAL_SUFFIX))
         text = (read(page) if page is not None else None) or b""
         with use_language(language):
-            is_told = _says(text.decode("utf-8", "replace"), seal)
-        if not is_told:
+            matches = _page_states(text.decode("utf-8", "replace"), commitment)
+        if not matches:
             yield Finding.of("seal-page-differs", Place(page or path))
 
 
 def _pages(paths: Iterable[str]) -> dict[str, str]:
     """Return the page of each record by the name, without its suffix, of the file that publishes it."""
-    found = {}
+    pages = {}
     for path in paths:
         parts = path.split("/")
         if path.endswith(_PAGE) and len(parts) == 4:
             slug, item, stem, _page = parts
-            found[f"{slug}/data/{file_name(item, stem)}"] = path
-    return found
+            pages[f"{slug}/data/{file_name(item, stem)}"] = path
+    return pages
 
 
-def _says(page: str, seal: ListCommitment) -> bool:
-    # What is kept on one line stands in an element of its own, in the middle of a sentence.
+def _page_states(page: str, commitment: ListCommitment) -> bool:
+    # Drop the tags: text that must not wrap has an element of its own in the middle of a sentence.
     text = unescape(_TAG.sub("", page))
-    return all(any(words in text for words in ways) for ways in commitment_values(seal))
+    return all(any(words in text for words in spellings) for spellings in commitment_values(commitment))
 
 
 def verify_lists(package_reader: PackageReader, village: Village) -> list[Finding | None]:
-    """Return for each list that a village still holds None, or the finding that its seal is not its own."""
-    found: list[Finding | None] = []
+    """Return, for each list that a village still holds, None or a finding that its commitment is stale."""
+    results: list[Finding | None] = []
     for resource in package_reader.read_lists(village):
         if not resource.is_forgotten and resource.seal is not None and resource.salt:
-            is_own = resource.seal.binds(resource.table, resource.salt)
-            found.append(None if is_own else Finding.of("seal-stale", Place(resource.path)))
-    return found
+            matches = resource.seal.binds(resource.table, resource.salt)
+            results.append(None if matches else Finding.of("seal-stale", Place(resource.path)))
+    return results

@@ -1,4 +1,4 @@
-"""Verify folder: files on this machine are looked at by all cores, and again only where one has changed."""
+"""Verifies files on this machine on all cores, skipping those that are unchanged since they last passed."""
 
 from __future__ import annotations
 
@@ -30,9 +30,9 @@ _UNTIL = re.compile(rb' data-until="([0-9]{4}-[0-9]{2}-[0-9]{2})"')
 
 
 class Watched:
-    """Reads the files of a site, and remembers of each page until when it may show persons.
+    """Reads the files of a site, and notes the last day of each page that shows persons.
 
-    ``withheld`` are the files that the web server does not give any more because their day is over.
+    ``withheld`` are the files that the web server refuses because their list has expired.
     """
 
     def __init__(self, read: Callable[[str], bytes | None], withheld: set[str]) -> None:
@@ -42,13 +42,13 @@ class Watched:
     def __call__(self, path: str) -> bytes | None:
         """Return the content of a file, None where there is none."""
         content = self._read(path)
-        found = _UNTIL.search(content) if content is not None and path.endswith(".html") else None
-        if found is not None:
-            self.days[path] = date.fromisoformat(found[1].decode())
+        match = _UNTIL.search(content) if content is not None and path.endswith(".html") else None
+        if match is not None:
+            self.days[path] = date.fromisoformat(match[1].decode())
         return content
 
     def judged(self, findings: list[Finding], today: date) -> Iterator[Finding]:
-        """Yield ``findings``, what is withheld told from what is missing, and the lists that are over."""
+        """Yield ``findings``, with withheld files told apart from missing ones, then the expired lists."""
         for finding in findings:
             is_withheld = finding.code == "site-file-missing" and finding.place.file in self._withheld
             yield Finding.of("list-withheld", finding.place) if is_withheld else finding
@@ -59,10 +59,10 @@ class Watched:
 
 @dataclass(frozen=True, slots=True)
 class Memory:
-    """What was found sound before, by name, in the file ``path``; without one nothing is known, or kept.
+    """A cache of what passed verification, in the file ``path``; None turns it off.
 
-    ``place`` is what was looked at. The disk does not tell what was changed after ``before`` (ns).
-    With ``forgets`` all is looked at again.
+    ``place`` is the verified folder. File stats later than ``before`` (ns) are too recent to rely on. With
+    ``forgets`` the cache is written but not read.
     """
 
     path: Path | None
@@ -71,13 +71,13 @@ class Memory:
     forgets: bool = False
 
     def known(self) -> dict[str, list[Any]]:
-        """Return what was kept of the same place."""
+        """Return the cached entries if they are about the same folder."""
         content = read_cache(self.path) if self.path is not None and not self.forgets else None
-        form, place, known = json.loads(content) if content is not None else (_FORM, "", {})
-        return known if (form, place) == (_FORM, self.place) else {}
+        form, place, cached = json.loads(content) if content is not None else (_FORM, "", {})
+        return cached if (form, place) == (_FORM, self.place) else {}
 
     def keep(self, now: Mapping[str, Sequence[Any]]) -> None:
-        """Keep what is known now; where that cannot be written, all is looked at the next time."""
+        """Save the entries ``now``; if that fails, the next run verifies the files again."""
         if self.path is None:
             return
         with suppress(HaltError):
@@ -86,7 +86,7 @@ class Memory:
 
 @dataclass(frozen=True, slots=True)
 class _PartReport:
-    """What came of one part, its stamp ("" where the disk tells none), and until when pages show persons."""
+    """One part's findings, the digest of its file stats ("" if unreliable), and its pages' last days."""
 
     findings: Sequence[Finding]
     stamp: str
@@ -96,11 +96,10 @@ class _PartReport:
 
 @dataclass(slots=True)
 class FolderLook:
-    """Looks at the parts of the site in ``folder``.
+    """Verifies the parts of the site in ``folder``.
 
-    A part is not read again while its manifest, and size, time and place of each of its files, are the same.
-    Afterwards ``unread`` tells of how many files that was true, and ``days`` until when which page may show
-    persons.
+    A part is skipped while its manifest and the stats of its files are unchanged. Afterwards ``unread``
+    counts the skipped files, and ``days`` holds the last day of each page that shows persons.
     """
 
     folder: Path
@@ -110,16 +109,19 @@ class FolderLook:
 
     def __call__(self, parts: Sequence[SitePart]) -> Iterator[Sequence[Finding]]:
         """Yield what is wrong with each part, in their order."""
-        known, now = self.memory.known(), {}
-        tasks = [(part, known.get(part.name), self.memory.before) for part in parts]
-        looked = parallel_map(_look, tasks, make_tool=partial(_site_tool, self.folder))
-        for part, report in zip(parts, looked, strict=True):
+        cached, passed = self.memory.known(), {}
+        tasks = [(part, cached.get(part.name), self.memory.before) for part in parts]
+        reports = parallel_map(_verify_cached_part, tasks, make_tool=partial(_site_tool, self.folder))
+        for part, report in zip(parts, reports, strict=True):
             yield report.findings
             self.days |= report.days
             self.unread += 0 if report.is_read else len(part.files)
             if report.stamp and not report.findings:
-                now[part.name] = [report.stamp, {page: day.isoformat() for page, day in report.days.items()}]
-        self.memory.keep(now)
+                passed[part.name] = [
+                    report.stamp,
+                    {page: day.isoformat() for page, day in report.days.items()},
+                ]
+        self.memory.keep(passed)
 
 
 _SiteTool = tuple[Callable[[str], "bytes | None"], Path]
@@ -129,31 +131,31 @@ def _site_tool(folder: Path) -> _SiteTool:
     return reader_of(folder), folder
 
 
-def _look(tool: _SiteTool, task: tuple[SitePart, list[Any] | None, int]) -> _PartReport:
+def _verify_cached_part(tool: _SiteTool, task: tuple[SitePart, list[Any] | None, int]) -> _PartReport:
     read, folder = tool
-    part, known, before = task
-    stamp = _stamp(folder, part, before)
-    if known is not None and stamp == known[0]:
-        days = {page: date.fromisoformat(day) for page, day in known[1].items()}
-        return _PartReport((), stamp, days, is_read=False)
+    part, cached, before = task
+    stats_digest = _stats_digest(folder, part, before)
+    if cached is not None and stats_digest == cached[0]:
+        days = {page: date.fromisoformat(day) for page, day in cached[1].items()}
+        return _PartReport((), stats_digest, days, is_read=False)
     watched = Watched(read, set())
     findings = verify_part(watched, part)
-    return _PartReport(findings, stamp, watched.days)
+    return _PartReport(findings, stats_digest, watched.days)
 
 
-def _stamp(folder: Path, part: SitePart, before: int) -> str:
-    """Return what the manifest and the disk say of the files of a part without reading them, "" if unsure."""
+def _stats_digest(folder: Path, part: SitePart, before: int) -> str:
+    """Return a digest of a part's manifest and file stats, "" where the stats are unreliable."""
     paths = [*part.files, *(copy for copy, _original in part.copies)]
     try:
-        told = [(path, part.files.get(path), file_stat_digest(f"{folder}/{path}", before)) for path in paths]
+        stats = [(path, part.files.get(path), file_stat_digest(f"{folder}/{path}", before)) for path in paths]
     except StatUnreliableError:
         return ""
-    return digest(told)
+    return digest(stats)
 
 
 @dataclass(frozen=True, slots=True)
 class ListReport:
-    """How many lists of persons are still held, how many of them were not read again, and what is wrong."""
+    """How many lists the private root holds, how many of them were skipped, and the findings."""
 
     count: int
     unread: int
@@ -161,22 +163,22 @@ class ListReport:
 
 
 def look_at_lists(config: CountyConfig, memory: Memory) -> ListReport:
-    """Return whether the lists of ``config`` that are still held are those that were sealed."""
-    known, now = memory.known(), {}
+    """Compare the lists in the private root with their list commitments."""
+    cached, passed = memory.known(), {}
     count = unread = 0
-    wrong: list[Finding] = []
+    findings: list[Finding] = []
     villages = walk_county(config).villages
-    tasks = [(village, known.get(village.folder), memory.before) for village in villages]
-    looked = parallel_map(_look_at_lists, tasks, make_tool=partial(_list_tool, config))
-    for village, (stamp, lists, is_read) in zip(villages, looked, strict=True):
-        found = [finding for finding in lists if finding is not None]
-        wrong += found
+    tasks = [(village, cached.get(village.folder), memory.before) for village in villages]
+    reports = parallel_map(_verify_village_lists, tasks, make_tool=partial(_list_tool, config))
+    for village, (stats_digest, lists, is_read) in zip(villages, reports, strict=True):
+        mismatches = [finding for finding in lists if finding is not None]
+        findings += mismatches
         count += len(lists)
         unread += 0 if is_read else len(lists)
-        if stamp and not found:
-            now[village.folder] = [stamp, len(lists)]
-    memory.keep(now)
-    return ListReport(count, unread, tuple(wrong))
+        if stats_digest and not mismatches:
+            passed[village.folder] = [stats_digest, len(lists)]
+    memory.keep(passed)
+    return ListReport(count, unread, tuple(findings))
 
 
 _ListTool = tuple[PackageReader, CountyConfig]
@@ -186,28 +188,28 @@ def _list_tool(config: CountyConfig) -> _ListTool:
     return PackageReader(config), config
 
 
-def _look_at_lists(
+def _verify_village_lists(
     tool: _ListTool, task: tuple[Village, list[Any] | None, int]
 ) -> tuple[str, Sequence[Finding | None], bool]:
     reader, config = tool
-    village, known, before = task
+    village, cached, before = task
     settings = config.settings
     folders = [root / village.folder for root in (settings.content, settings.private_content) if root]
     try:
-        told = [tree_stats(str(folder), before, depth=1) for folder in folders if folder.is_dir()]
-        stamp = digest([tree_stats(str(config.root / "schemas"), before, depth=0), *told])
+        stats = [tree_stats(str(folder), before, depth=1) for folder in folders if folder.is_dir()]
+        stats_digest = digest([tree_stats(str(config.root / "schemas"), before, depth=0), *stats])
     except StatUnreliableError:
-        stamp = ""
-    if known is not None and stamp == known[0]:
-        return stamp, (None,) * known[1], False
-    return stamp, verify_lists(reader, village), True
+        stats_digest = ""
+    if cached is not None and stats_digest == cached[0]:
+        return stats_digest, (None,) * cached[1], False
+    return stats_digest, verify_lists(reader, village), True
 
 
 def reader_of(folder: Path) -> Callable[[str], bytes | None]:
-    """Return what reads a file of the site in ``folder`` by its path; None for one that is not there.
+    """Return a function that reads a file of the site in ``folder``, or gives None for a missing one.
 
-    A release shows its villages by links to the trees that lie beside the releases. Where a path leads is
-    asked once for each folder: there are hundreds of thousands of files.
+    Links may lead only into the release or to the village trees. They are resolved once per folder: there are
+    hundreds of thousands of files.
     """
     top = os.path.realpath(folder)
     trees = os.path.join(os.path.dirname(os.path.dirname(top)), TREES)  # noqa: PTH118, PTH120 (see above)
@@ -221,8 +223,8 @@ def reader_of(folder: Path) -> Callable[[str], bytes | None]:
             return None
         below, _slash, name = path.rpartition("/")
         if below not in places:
-            found = os.path.realpath(f"{top}/{below}")
-            places[below] = found if is_inside(found) else None
+            resolved = os.path.realpath(f"{top}/{below}")
+            places[below] = resolved if is_inside(resolved) else None
         place = places[below]
         file = f"{place}/{name}"
         if place is None or (os.path.islink(file) and not is_inside(os.path.realpath(file))):  # noqa: PTH114

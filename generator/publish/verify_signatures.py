@@ -1,4 +1,4 @@
-"""Verify signatures: whether the signatures and time stamps beside a log hold for its lines."""
+"""Verifies the signatures and time stamps of a log's lines, and its purge records."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from generator.model.log_signatures import NAMESPACE, LogSignature, read_signatu
 from generator.model.publication_log import PURGE, LogEntry, timestamp_path
 
 # Clocks differ, and an authority is asked at once; a line that is a day older was not written then.
-_FAR = timedelta(days=1)
+_MAX_CLOCK_GAP = timedelta(days=1)
 
 Tell = Callable[[str], None]
 
@@ -25,7 +25,7 @@ Tell = Callable[[str], None]
 def verify_signatures(
     entries: Sequence[LogEntry], content: bytes, allowed: Path, tell: Tell = lambda text: None
 ) -> Iterator[Finding]:
-    """Yield what does not hold of the signatures in ``content``; ``tell`` is told of those that do.
+    """Yield a finding for each invalid signature in ``content``; report valid ones to ``tell``.
 
     ``allowed`` is the list of allowed signers; take it from a revision that is trusted.
     """
@@ -40,7 +40,7 @@ def verify_signatures(
             code = "log-signature-early" if is_later else "log-signature-line"
             yield Finding.of(code, Place(SIGNATURES), **({"number": signature.number} if is_later else {}))
             continue
-        finding = _judge(entry, signature, allowed)
+        finding = _signature_finding(entry, signature, allowed)
         if finding is None:
             tell(
                 _("第 {number} 条：签名成立（{signer}）").format(number=entry.number, signer=signature.signer)
@@ -49,7 +49,7 @@ def verify_signatures(
             yield finding
 
 
-def _judge(entry: LogEntry, signature: LogSignature, allowed: Path) -> Finding | None:
+def _signature_finding(entry: LogEntry, signature: LogSignature, allowed: Path) -> Finding | None:
     place, facts = Place(SIGNATURES), {"number": entry.number, "signer": signature.signer}
     if signature.digest != entry.digest:
         problem = _("内容与签名不符，签名后被改动过")
@@ -68,7 +68,7 @@ def _judge(entry: LogEntry, signature: LogSignature, allowed: Path) -> Finding |
 
 
 def unsigned_newest(entries: Sequence[LogEntry], content: bytes, shown: str) -> Iterator[Finding]:
-    """Yield a finding where nobody signed the newest line of a log."""
+    """Yield a finding where the newest line of a log is unsigned."""
     signed = {(signature.number, signature.digest) for signature in read_signatures(content)[0]}
     if entries and (entries[-1].number, entries[-1].digest) not in signed:
         yield Finding.of("log-unsigned", Place(shown, entries[-1].number))
@@ -80,9 +80,9 @@ def verify_timestamps(
     authority: Path,
     tell: Tell = lambda text: None,
 ) -> Iterator[Finding]:
-    """Yield what does not hold of the time stamps that ``read`` returns; ``tell`` is told of those that do.
+    """Yield a finding for each invalid time stamp that ``read`` returns; report valid ones to ``tell``.
 
-    ``authority`` is a file with the certificates (PEM) of who is trusted to tell the time.
+    ``authority`` is a file with the certificates (PEM) of the trusted time stamp authorities.
     """
     for entry in entries:
         path = timestamp_path(entry.number)
@@ -98,17 +98,17 @@ def verify_timestamps(
         else:
             stamped = stamp.moment.strftime("%Y-%m-%d %H:%M:%S UTC")
             tell(_("第 {number} 条：时间戳成立（{stamped}）").format(number=entry.number, stamped=stamped))
-            if abs(stamp.moment - entry.moment) > _FAR:
+            if abs(stamp.moment - entry.moment) > _MAX_CLOCK_GAP:
                 yield Finding.of("log-stamp-late", Place(path), number=entry.number, stamped=stamped)
 
 
 def verify_purges(
     root: Path, entries: Sequence[LogEntry], purged: dict[str, frozenset[str] | None]
 ) -> Iterator[Finding]:
-    """Put into ``purged`` by the hash of each purge record the paths that it touched; None: it is not proved.
+    """Fill ``purged`` with the paths of each purge record, by its digest; None for an unproved record.
 
-    Yield reminders of those whose key ran out since, and of those that nobody signed where the county lists
-    no signers.
+    Yield a warning for a record whose key has expired since, and for an unsigned record where the county
+    lists no signers.
     """
     numbers = {entry.record: entry.number for entry in entries if entry.kind == PURGE}
     for path in list_records(root) if numbers else ():
@@ -121,8 +121,8 @@ def verify_purges(
             record = read_purge_record(path)
             verdict = verify_record(path, root / ALLOWED)
             if verdict.is_expired:
-                then = datetime.combine(record.day, time.max, UTC)
-                verdict = verify_record(path, root / ALLOWED, then)
+                signed_at = datetime.combine(record.day, time.max, UTC)
+                verdict = verify_record(path, root / ALLOWED, signed_at)
                 if verdict.holds:
                     facts = {"number": number, "signer": record.signer}
                     yield Finding.of("log-signature-expired", Place(f"{FOLDER}/{path.name}"), **facts)

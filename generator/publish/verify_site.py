@@ -1,4 +1,4 @@
-"""Verify site: whether a published site, its log and the repository say the same, and where they do not."""
+"""Finds where a published site, its log and the repository disagree."""
 
 from __future__ import annotations
 
@@ -29,9 +29,9 @@ from generator.pages.village.replaced_versions_list import NAME as REPLACED
 from generator.publish.precompress import decompresses_to, original_of
 
 Read = Callable[[str], bytes | None]
-# A site is looked at from so many threads, each taking so many files at a time: pages are small, and a
-# web server answers more than one question.
-_AT_ONCE, _BATCH = 8, 128
+# Threads that read a site, and files per batch: pages are small, and a web server answers
+# requests in parallel.
+_THREADS, _BATCH = 8, 128
 # Sites made before there were lists of replaced versions name the commit of each correction on its page.
 _PAGE, _COMMIT = "corrections/index.html", re.compile(rb"<code>[0-9a-f]{7,40}</code>")
 
@@ -40,7 +40,7 @@ _PAGE, _COMMIT = "corrections/index.html", re.compile(rb"<code>[0-9a-f]{7,40}</c
 class SitePart:
     """Files of a site with the SHA-256 that the manifest ``name`` gives them.
 
-    ``copies`` are compressed ones, each with the file that it opens to.
+    ``copies`` pairs each compressed file with its original.
     """
 
     name: str
@@ -57,33 +57,33 @@ def verify_site(
 ) -> Iterator[Finding]:
     """Yield what does not match the manifest of the site whose files ``read`` returns (None: not there).
 
-    ``names`` are all files of the site where they can be listed. Every file is read, unless ``look`` knows of
-    a quicker way to tell.
+    ``names`` are all files of the site, where they can be listed. Every file is read, unless ``look``
+    verifies the parts in its own way.
     """
     top = sound_manifest(read(MANIFEST))
     if top is None:
         yield Finding.of("site-no-manifest", Place(MANIFEST))
         return
     parts = {MANIFEST: top.files}
-    known = {MANIFEST, *top.files}
+    listed = {MANIFEST, *top.files}
     for part, root in sorted(top.parts.items()):
-        found = sound_manifest(read(part))
-        known |= {part} | (set() if found is None else set(found.files))
-        if found is None or found.root != root:
+        manifest = sound_manifest(read(part))
+        listed |= {part} | (set() if manifest is None else set(manifest.files))
+        if manifest is None or manifest.root != root:
             yield Finding.of("site-part-changed", Place(part))
         else:
-            parts[part] = found.files
-    home = {path: part for part, files in parts.items() for path in files}
+            parts[part] = manifest.files
+    part_of = {path: part for part, files in parts.items() for path in files}
     copies: dict[str, list[tuple[str, str]]] = {}
     extra = []
-    for path in sorted(set(names or ()) - known):
-        original = original_of(path, known)
+    for path in sorted(set(names or ()) - listed):
+        original = original_of(path, listed)
         if original is not None:
-            copies.setdefault(home.get(original, MANIFEST), []).append((path, original))
+            copies.setdefault(part_of.get(original, MANIFEST), []).append((path, original))
         elif not is_log_file(path):
             extra.append(Finding.of("site-file-extra", Place(path)))
     all_parts = [SitePart(part, files, tuple(copies.get(part, ()))) for part, files in parts.items()]
-    for findings in (look or partial(_look_by_threads, read))(all_parts):
+    for findings in (look or partial(_verify_in_threads, read))(all_parts):
         yield from findings
     yield from extra
 
@@ -103,10 +103,10 @@ def verify_part(read: Read, part: SitePart) -> list[Finding]:
     return findings
 
 
-def _look_by_threads(read: Read, parts: Sequence[SitePart]) -> Iterator[Sequence[Finding]]:
-    """Look at all parts from a few threads: a web server answers more than one question at a time."""
+def _verify_in_threads(read: Read, parts: Sequence[SitePart]) -> Iterator[Sequence[Finding]]:
+    """Verify all parts from a few threads: a web server answers requests in parallel."""
     batches = [batch for part in parts for batch in _batches(part)]
-    with ThreadPoolExecutor(_AT_ONCE) as pool:
+    with ThreadPoolExecutor(_THREADS) as pool:
         yield from pool.map(partial(verify_part, read), batches)
 
 
@@ -115,8 +115,8 @@ def _batches(part: SitePart) -> Iterator[SitePart]:
     paths = sorted(part.files)
     for start in range(0, max(1, len(paths)), _BATCH):
         files = {path: part.files[path] for path in paths[start : start + _BATCH]}
-        strange = set() if start else {original for _path, original in part.copies} - set(part.files)
-        copies = tuple(copy for copy in part.copies if copy[1] in files or copy[1] in strange)
+        unlisted = set() if start else {original for _path, original in part.copies} - set(part.files)
+        copies = tuple(copy for copy in part.copies if copy[1] in files or copy[1] in unlisted)
         yield SitePart(part.name, files, copies)
 
 
@@ -125,7 +125,7 @@ def _digest(content: bytes | None) -> str | None:
 
 
 def _is_copy(read: Read, path: str, original: str, expected: Mapping[str, str]) -> bool:
-    """Return whether the compressed file at ``path`` opens to what the manifest says of ``original``.
+    """Return whether the file at ``path`` decompresses to the manifest's digest of ``original``.
 
     A copy is served in the place of the file that the manifest names.
     """
@@ -174,8 +174,8 @@ def verify_log(
     if site is not None and (not entries or entries[-1].site != site):
         yield Finding.of("site-not-logged", Place(shown, len(entries) or None))
     elif entries and facts:
-        told = {"as_of": entries[-1].as_of.isoformat(), "engine": entries[-1].engine}
-        for name in (name for name, value in told.items() if facts.get(name, value) != value):
+        logged = {"as_of": entries[-1].as_of.isoformat(), "engine": entries[-1].engine}
+        for name in (name for name, value in logged.items() if facts.get(name, value) != value):
             yield Finding.of("log-facts", Place(shown, entries[-1].number, name))
 
 
@@ -235,16 +235,17 @@ def verify_history(
 
 
 def verify_corrections(read: Read, entries: Sequence[LogEntry], shown: str = LOG) -> Iterator[Finding]:
-    """Yield each version that was public and is no more, and of which the site whose files ``read`` returns
-    says nothing; ``entries`` are those of its log.
+    """Yield a finding for each replaced public version that the site does not list as corrected.
+
+    ``read`` returns the site's files; ``entries`` are its log.
     """
-    public = _until(entries)
-    now = state_after(public)
+    public = _entries_at_build(entries)
+    current = state_after(public)
     replaced = {
         (path, digest): entry.number
         for entry in reversed(public)
         for path, digest in entry.changes.items()
-        if digest and now.get(path) != digest and is_record(path)
+        if digest and current.get(path) != digest and is_record(path)
     }
     manifest = manifest_of_site(read) if replaced else None
     if manifest is None:
@@ -255,14 +256,16 @@ def verify_corrections(read: Read, entries: Sequence[LogEntry], shown: str = LOG
         if not any(_COMMIT.search(read(f"{home}/{_PAGE}") or b"") for home in homes):
             yield Finding.of("corrections-denied", Place(shown), count=len(replaced))
         return
-    told = {(one["record"], one["sha256"]) for content in lists for one in json.loads(content)["replaced"]}
+    disclosed = {
+        (one["record"], one["sha256"]) for content in lists for one in json.loads(content)["replaced"]
+    }
     for (path, digest), number in sorted(replaced.items()):
-        if (path, digest) not in told:
+        if (path, digest) not in disclosed:
             yield Finding.of("correction-missing", Place(path), number=number, digest=digest[:8])
 
 
-def _until(entries: Sequence[LogEntry]) -> Sequence[LogEntry]:
-    """Return ``entries`` until the publication that made the site: one put back knows no later ones."""
+def _entries_at_build(entries: Sequence[LogEntry]) -> Sequence[LogEntry]:
+    """Return ``entries`` up to the site's first publication: a restored site knows no later ones."""
     numbers = {entry.digest: entry.number for entry in entries}
     while entries and entries[-1].kind == ROLLBACK:
         entries = entries[: numbers.get(entries[-1].record, 0)]

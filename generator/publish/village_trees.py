@@ -1,6 +1,4 @@
-"""Village trees: the files of one village as they are published, kept once for all the releases that show
-them.
-"""
+"""A village tree holds one village's published files, stored once for all releases that link to it."""
 
 from __future__ import annotations
 
@@ -18,7 +16,7 @@ from generator.system.atomic_write import write_atomic
 
 TREES = "villages"
 _FILES, _ABOUT, _GIT = "files", "about.json", "git.json"
-# Of a root so much names a tree: as many bits as nobody finds twice.
+# A tree's name holds this many hex digits of its manifest's root: enough to rule out collisions.
 _DIGITS = 32
 _LINK = re.compile(rf"(\.\./)+{TREES}/(?P<tree>[^/]+)/{_FILES}/")
 _NAME = re.compile(r"(?P<stem>[^.].*-[0-9a-f]{32})(\.(?P<turn>[0-9]+))?")
@@ -34,17 +32,18 @@ class DisplayedList:
     paths: tuple[str, ...]
 
     def is_over(self, day: date, now: date | None) -> bool:
-        """Return whether nobody may see it on ``day``; ``now`` is its end as the register says today."""
+        """Return whether the list has expired on ``day``; ``now`` is its last day in today's register."""
         last = date.fromisoformat(self.end)
         return day > (min(last, now) if now is not None else last)
 
 
 @dataclass(frozen=True, slots=True)
 class TreeMetadata:
-    """What is known of a tree: its manifest's path, the folders that are linked to, the lists that it shows.
+    """A tree's manifest path, the folders that releases link to, and the lists that it shows.
 
-    ``mark`` names the rules by which it was found to be without personal data, "" where it was not looked at;
-    ``register`` is the SHA-256 of the register that says until when the lists hang.
+    ``mark`` is the digest of the privacy rules that the tree passed, "" if it was not scanned. ``register``
+    is the SHA-256 of the register that gave the lists' last days. ``file_count`` is the number of files in
+    the manifest, 0 if unknown.
     """
 
     part: str
@@ -57,7 +56,7 @@ class TreeMetadata:
 
 @dataclass(frozen=True, slots=True)
 class VillageTree:
-    """A village's files in ``folder``, beside what is known of them."""
+    """A village's files in ``folder``, with their metadata."""
 
     folder: Path
     about: TreeMetadata
@@ -73,43 +72,43 @@ class VillageTree:
         return self.folder.name.removeprefix(PART)
 
     def knowing(self, *, mark: str, lists: tuple[DisplayedList, ...], register: str) -> VillageTree:
-        """Return the tree with what is known of it put right, and written down."""
+        """Update the metadata on disk and return the updated tree."""
         tree = replace(self, about=replace(self.about, mark=mark, lists=lists, register=register))
         content = json.dumps(asdict(tree.about), ensure_ascii=False).encode()
         write_atomic(self.folder / _ABOUT, content)
         return tree
 
     def git_names(self) -> dict[str, str]:
-        """Return what git called each of the tree's folders when they were last put on a branch, by path."""
+        """Return the git tree id of each top folder, as saved by the last copy to a branch."""
         try:
-            kept = json.loads((self.folder / _GIT).read_bytes())
-            return {top: str(kept[top]) for top in self.about.tops}
+            tree_ids = json.loads((self.folder / _GIT).read_bytes())
+            return {top: str(tree_ids[top]) for top in self.about.tops}
         except (OSError, ValueError, KeyError, TypeError):
             return {}
 
     def keep_git_names(self, names: Mapping[str, str]) -> None:
-        """Write down what git calls each of the tree's folders: once placed, no file of it changes."""
-        kept = {top: names[top] for top in self.about.tops if top in names}
-        if kept != self.git_names():
-            write_atomic(self.folder / _GIT, json.dumps(kept, ensure_ascii=False).encode())
+        """Save the git tree id of each top folder; the files of a placed tree never change."""
+        tree_ids = {top: names[top] for top in self.about.tops if top in names}
+        if tree_ids != self.git_names():
+            write_atomic(self.folder / _GIT, json.dumps(tree_ids, ensure_ascii=False).encode())
 
 
 def begin_tree(target: Path, part: str, root: str, paths: Iterable[str], turn: int = 0) -> VillageTree:
     """Return an empty tree for the village whose manifest is ``part`` with ``root``; ``paths`` are its files.
 
-    ``turn`` tells it from those that are there already.
+    ``turn`` numbers the trees that have the same village and root.
     """
     name = f"{_stem(part, root)}.{turn}" if turn else _stem(part, root)
     folder = target / TREES / f"{PART}{name}"
     (folder / _FILES).mkdir(parents=True)
     slug = part.rpartition("/")[0]
     files = list(paths)
-    tops = sorted({top for path in (part, *files) if (top := _top(path, slug)) is not None})
+    tops = sorted({top for path in (part, *files) if (top := _village_folder(path, slug)) is not None})
     return VillageTree(folder, TreeMetadata(part, tuple(tops), file_count=len(files)))
 
 
 def place_tree(tree: VillageTree) -> VillageTree:
-    """Let a tree that is whole stand beside the others."""
+    """Rename a finished tree from its draft name to its final name."""
     placed = tree.folder.with_name(tree.name)
     tree.folder.rename(placed)
     return replace(tree, folder=placed)
@@ -117,48 +116,49 @@ def place_tree(tree: VillageTree) -> VillageTree:
 
 @dataclass(frozen=True, slots=True)
 class VillageTrees:
-    """The trees below a target: the folder of the last one made of each name, and how often it was made."""
+    """The trees below a target: for each village and root, the highest turn and its folder."""
 
     known: Mapping[str, tuple[int, Path]]
 
     def find(self, part: str, root: str) -> VillageTree | None:
         """Return the tree of the village whose manifest is ``part`` with ``root``, or None."""
-        found = self.known.get(_stem(part, root))
-        return read_tree(found[1]) if found is not None else None
+        newest = self.known.get(_stem(part, root))
+        return read_tree(newest[1]) if newest is not None else None
 
     def next_turn(self, part: str, root: str) -> int:
         """Return the turn of the next tree of that name."""
-        found = self.known.get(_stem(part, root))
-        return found[0] + 1 if found is not None else 0
+        newest = self.known.get(_stem(part, root))
+        return newest[0] + 1 if newest is not None else 0
 
 
 def list_trees(target: Path) -> VillageTrees:
     """Return the trees below ``target``."""
-    known: dict[str, tuple[int, Path]] = {}
+    newest: dict[str, tuple[int, Path]] = {}
     folder = target / TREES
     for path in folder.iterdir() if folder.is_dir() else ():
-        found = _NAME.fullmatch(path.name)
-        if found is not None:
-            turn = int(found["turn"] or 0)
-            known[found["stem"]] = max((turn, path), known.get(found["stem"], (turn, path)))
-    return VillageTrees(known)
+        match = _NAME.fullmatch(path.name)
+        if match is not None:
+            turn = int(match["turn"] or 0)
+            newest[match["stem"]] = max((turn, path), newest.get(match["stem"], (turn, path)))
+    return VillageTrees(newest)
 
 
 def read_tree(folder: Path) -> VillageTree | None:
     """Return the tree in ``folder``, or None where it is none, or is damaged."""
     try:
         with open(f"{folder}/{_ABOUT}", "rb", buffering=0) as file:  # noqa: PTH123 (thousands of villages)
-            kept = json.loads(file.read())
+            stored = json.loads(file.read())
         lists = tuple(
-            DisplayedList(one["item"], one["stem"], one["end"], tuple(one["paths"])) for one in kept["lists"]
+            DisplayedList(entry["item"], entry["stem"], entry["end"], tuple(entry["paths"]))
+            for entry in stored["lists"]
         )
         about = TreeMetadata(
-            kept["part"],
-            tuple(kept["tops"]),
+            stored["part"],
+            tuple(stored["tops"]),
             lists,
-            kept["mark"],
-            kept["register"],
-            int(kept.get("file_count", 0)),
+            stored["mark"],
+            stored["register"],
+            int(stored.get("file_count", 0)),
         )
     except (OSError, ValueError, KeyError, TypeError):
         return None
@@ -179,7 +179,7 @@ def tree_reader(trees: Iterable[VillageTree] = ()) -> Callable[[Path], VillageTr
 
 
 def link_tree(release: Path, tree: VillageTree) -> None:
-    """Let ``release`` show ``tree``, in the place of the one that it showed of that village before."""
+    """Link ``release`` to ``tree``, replacing its link to another tree of the village."""
     for top in tree.about.tops:
         destination = f"{'../' * (top.count('/') + 2)}{TREES}/{tree.name}/{_FILES}/{top}"
         try:
@@ -202,29 +202,29 @@ def tree_in(release: Path, part: str) -> VillageTree | None:
 
 def trees_of(release: Path, read: Callable[[Path], VillageTree | None] = read_tree) -> dict[str, VillageTree]:
     """Return the trees that ``release`` shows, by the paths of their manifests; ``read`` reads one."""
-    found: dict[str, VillageTree] = {}
+    by_part: dict[str, VillageTree] = {}
     trees = release.parents[1] / TREES
-    for name in sorted(_linked(release)):
+    for name in sorted(_linked_tree_names(release)):
         tree = read(trees / name)
         if tree is not None:
-            found[tree.about.part] = tree
-    return found
+            by_part[tree.about.part] = tree
+    return by_part
 
 
 def garbage_collect(target: Path) -> None:
-    """Remove the trees that no release shows, and what was left of some that were never placed."""
-    shown = {name for release in kept_releases(target) for name in _linked(release)}
+    """Remove unfinished trees, and trees that no release links to."""
+    in_use = {name for release in kept_releases(target) for name in _linked_tree_names(release)}
     trees = target / TREES
     if trees.is_dir():
         remove_unfinished(trees)
         for folder in trees.iterdir():
-            if folder.name not in shown:
+            if folder.name not in in_use:
                 shutil.rmtree(folder)
 
 
-def _linked(release: Path) -> set[str]:
-    """Return the names of the trees that ``release`` shows."""
-    found: set[str] = set()
+def _linked_tree_names(release: Path) -> set[str]:
+    """Return the names of the trees that ``release`` links to."""
+    names: set[str] = set()
     folders = [str(release)]
     while folders:
         with os.scandir(folders.pop()) as entries:
@@ -233,17 +233,17 @@ def _linked(release: Path) -> set[str]:
                 if entry.is_symlink():
                     link = _LINK.match(os.readlink(entry.path))  # noqa: PTH115 (hundreds of villages)
                     if link is not None:
-                        found.add(link["tree"])
+                        names.add(link["tree"])
                 elif entry.is_dir() and entry.name != LAST_DAYS:
                     folders.append(entry.path)
-    return found
+    return names
 
 
 def _stem(part: str, root: str) -> str:
     return f"{part.rpartition('/')[0].replace('/', '_')}-{root[:_DIGITS]}"
 
 
-def _top(path: str, slug: str) -> str | None:
-    """Return the folder of ``path`` that is the village's alone, in whichever language's folder it stands."""
+def _village_folder(path: str, slug: str) -> str | None:
+    """Return the village's folder in ``path``, with the language folder above it if there is one."""
     names = path.split("/")[:-1]
     return "/".join(names[: names.index(slug) + 1]) if slug in names else None

@@ -1,4 +1,4 @@
-"""Web server: what a web server has to know of a county's site, whichever server it is."""
+"""Headers, caching rules, redirects and options that the nginx and Caddy configurations share."""
 
 from __future__ import annotations
 
@@ -41,13 +41,13 @@ REVALIDATE = "no-cache"
 NO_STORE = "no-store"
 PASSING_ROBOTS = "noindex, noarchive, nosnippet"
 HASHED = r"^/assets/.*\.[0-9a-f]{8}\.[a-z0-9]+$"
-# What the pages and the offline keeper read, and what proves the site, must be of one moment with it.
+# Search indexes and manifests must be from the same release as the pages and service worker that read them.
 OF_ONE_MOMENT = r"(^|/)(search/[^/]+\.json|manifest\.json)$"
 DOWNLOADS = r"\.(csv|json|yaml|xml|ics|pdf|xlsx|zip|png|jpe?g|webp|svg|txt)$"
-# Below a server's root, with what is asked for between them: a folder that holds a file for each day on which
-# it may be served. What has no such folder shows nobody.
+# Prefix and suffix around a request's path, which name a folder with a file for each day on which the path
+# may be served. A path without such a folder shows no persons.
 LAST_DAY = (f"/{LAST_DAYS}/{PATHS}", MARK)
-# A former address and what follows it: nothing that could end a header or leave the site.
+# The path after a division code: no character that could end a header or leave the site.
 REST = r"[A-Za-z0-9_./-]*"
 
 KINDS: Mapping[str, tuple[str, ...]] = {
@@ -71,7 +71,7 @@ KINDS: Mapping[str, tuple[str, ...]] = {
     "image/jpeg": ("jpg", "jpeg"),
     "image/webp": ("webp",),
 }
-# Of these a browser must be told the character set.
+# The types that need a charset in their header.
 TEXTS = tuple(
     kind for kind in KINDS if kind.startswith("text/") or kind.endswith(("json", "jsonl", "yaml", "xml"))
 )
@@ -126,9 +126,9 @@ class ServerOptions:
 
 
 def caching_rules(passing: str) -> tuple[tuple[str, str], ...]:
-    """Return what may be kept of an address: patterns with their rules, the first that fits holds.
+    """Return path patterns with their Cache-Control values; the first match applies.
 
-    ``passing`` is the pattern of the pages that nobody may keep; what fits no pattern is ``REVALIDATE``.
+    ``passing`` matches the pages that must not be cached. A path that matches nothing gets ``REVALIDATE``.
     """
     return (passing, NO_STORE), (HASHED, IMMUTABLE), (OF_ONE_MOMENT, REVALIDATE), (DOWNLOADS, FIVE_MINUTES)
 
@@ -141,8 +141,8 @@ def temporary_pages_pattern(lists: Sequence[str], languages: Sequence[str] = ())
     if not lists:
         return r"^/\.$"
     below = f"(({'|'.join(languages)})/)?" if languages else ""
-    data = "|".join(file_name(name, "")[:-1] for name in lists)
-    return rf"^/{below}[^/]+/(({'|'.join(lists)})/|data/({data})-[0-9])"
+    file_names = "|".join(file_name(name, "")[:-1] for name in lists)
+    return rf"^/{below}[^/]+/(({'|'.join(lists)})/|data/({file_names})-[0-9])"
 
 
 def passing_lists(config: CountyConfig) -> tuple[str, ...]:
@@ -162,11 +162,11 @@ def served_folder(site: Path) -> Path:
 
 
 def require_serving(serving: ServerOptions) -> None:
-    """Raise SetupError where a server must not be configured like that, or its file could not say it."""
+    """Raise SetupError for options that are unsafe or cannot be written in a configuration file."""
     if serving.name and not _HOST.fullmatch(serving.name):
         raise SetupError(_("域名「{name}」只能有字母、数字、点和连字符").format(name=serving.name))
-    found = _LISTEN.fullmatch(serving.listen)
-    if serving.listen and (found is None or int(found["port"]) > 65535):
+    match = _LISTEN.fullmatch(serving.listen)
+    if serving.listen and (match is None or int(match["port"]) > 65535):
         raise SetupError(_("监听地址写成 8080 或 127.0.0.1:8080"))
     for path in (serving.site, serving.audit, serving.passwords, *(serving.certificate or ())):
         if path is not None and _UNSAFE.search(str(path)):
@@ -184,30 +184,30 @@ def require_serving(serving: ServerOptions) -> None:
 def redirects_by_code(villages: Iterable[Village]) -> dict[str, str]:
     """Return the slug to which each division code leads, in order of code.
 
-    A code that is now one village's own leads there, whoever bore it before, and that of a village which was
-    merged or split leads to its own pages unless another bears it now; a former one that several
-    claim leads nowhere, for nobody can say which is meant.
+    A code leads to the active village that has it, else to the merged or split village that had it,
+    else to the village that lists it as a former code. A code that several villages claim is ambiguous,
+    and leads nowhere.
     """
-    own: dict[str, list[str]] = {}
+    active: dict[str, list[str]] = {}
     closed: dict[str, list[str]] = {}
     former: dict[str, list[str]] = {}
     for village in villages:
         if not _SLUG.fullmatch(village.slug):
             continue
         if village.valid_to is None:
-            own.setdefault(village.code, []).append(village.slug)
+            active.setdefault(village.code, []).append(village.slug)
         else:
             closed.setdefault(village.code, []).append(village.slug)
         for code in village.former_codes:
             former.setdefault(code, []).append(village.slug)
     moved = {}
-    for code in sorted({*own, *closed, *former}):
-        slugs = own.get(code) or closed.get(code) or former.get(code, [])
+    for code in sorted({*active, *closed, *former}):
+        slugs = active.get(code) or closed.get(code) or former.get(code, [])
         if len(slugs) == 1 and len(code) == 12 and code.isascii() and code.isdigit():
             moved[code] = slugs[0]
     return moved
 
 
 def block(head: str, body: str) -> str:
-    """Return ``body`` in braces below ``head``, as both servers write what belongs together."""
+    """Return ``body`` in braces after ``head``, the block syntax of both servers."""
     return f"{head} {{\n{indent(body.strip(), '    ')}\n}}\n".lstrip()

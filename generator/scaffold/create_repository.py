@@ -1,6 +1,4 @@
-"""Create repository: the files with which a county's own repository starts, and the repository around
-them.
-"""
+"""Creates a county's repository and its first files."""
 
 from __future__ import annotations
 
@@ -30,7 +28,7 @@ _DEMO_NAME = N_("示范县（演示数据）")
 
 @dataclass(frozen=True, slots=True)
 class EngineVersion:
-    """The engine that founds: its ``version``, how pip is asked for it, and the code hosts wanted."""
+    """The engine that writes a repository: its ``version``, its pip requirement, and the code hosts."""
 
     version: str
     requirement: str
@@ -72,9 +70,9 @@ def county_files(answers: CountyAnswers | None, engine: EngineVersion, private: 
             "private": _quoted(private),
             "start": answers.start.isoformat(),
         }
-        files["site_config/county.yaml"] = _filled("county.yaml", settings)
+        files["site_config/county.yaml"] = _fill_template("county.yaml", settings)
     files[PEOPLE] = template_text("people.yaml").encode()
-    files["README.md"] = _filled("readme.md", facts)
+    files["README.md"] = _fill_template("readme.md", facts)
     ignored = template_text("gitignore")
     if answers is None:
         # The made-up lists lie beside the records, so that a clone works.
@@ -109,8 +107,8 @@ def write_repository_files(root: Path, files: Mapping[str, bytes]) -> None:
 def create_repository(root: Path, files: Mapping[str, bytes], message: str, driver: tuple[str, str]) -> str:
     """Write the files, guard the repository by hooks, commit, and return the commit's id.
 
-    ``driver`` are the commands by which git tells the rows of tables. Raises SetupError where git fails;
-    then, as on a full disk, nothing is left that would be in the way of the next try.
+    ``driver`` are the commands of git's diff driver for tables. Raises SetupError where git fails. After any
+    failure the new files are removed, so that the next try finds an empty folder.
     """
     root.mkdir(parents=True, exist_ok=True)
     before = set(root.iterdir())
@@ -138,7 +136,7 @@ def create_private_repository(folder: Path) -> None:
     init_repository(folder, tuple(files), _("建立不公开名单的仓库"))
 
 
-def _filled(name: str, facts: Mapping[str, str]) -> bytes:
+def _fill_template(name: str, facts: Mapping[str, str]) -> bytes:
     text = template_text(name)
     for key, value in facts.items():
         text = text.replace(f"@{key}@", value)

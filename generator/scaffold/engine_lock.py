@@ -1,4 +1,4 @@
-"""The engine's lock: which engine a repository was made for, where pip gets it, and what files it brought."""
+"""The engine lock: a repository's engine version, its pip requirement, and the files the engine wrote."""
 
 from __future__ import annotations
 
@@ -28,9 +28,9 @@ _FORMAT = "cunwu-engine/1"
 
 @dataclass(frozen=True, slots=True)
 class EngineLock:
-    """``engine`` is the version, ``requirement`` how pip is asked for it, ``hosts`` the pipelines' hosts.
+    """``engine`` is the version, ``requirement`` the line for pip, ``hosts`` the pipelines' code hosts.
 
-    ``files`` are SHA-256 by path, of the files as the engine brought them and not as they may stand now.
+    ``files`` holds the SHA-256 of each file as the engine wrote it, before any edit by the county.
     """
 
     engine: str
@@ -51,17 +51,17 @@ class EngineLock:
 
 
 def requirement_for(wanted: str, installed: str) -> str:
-    """Return the line by which pip is asked for the engine, of which version ``installed`` is running.
+    """Return the pip requirement for the engine; ``installed`` is the running version.
 
-    ``wanted`` is the file of a wheel, of which name and hash are taken, or a line as pip reads it; "" is the
-    engine that is running. Raises SetupError where such a file is no wheel of the engine.
+    ``wanted`` is a wheel file, whose version and digest are used, or a requirement line; "" means the running
+    engine. Raises SetupError where the file is not a wheel of the engine.
     """
     if wanted.endswith(".whl") and Path(wanted).is_file():
-        named = _WHEEL.fullmatch(Path(wanted).name)
-        if named is None:
+        match = _WHEEL.fullmatch(Path(wanted).name)
+        if match is None:
             raise SetupError(_("不是本程序的安装包，应当叫 cunwu-版本-py3-none-any.whl"), file=wanted)
-        return _line(named["version"], hashlib.sha256(Path(wanted).read_bytes()).hexdigest())
-    return wanted or _line(installed, _installed_digest())
+        return _requirement_line(match["version"], hashlib.sha256(Path(wanted).read_bytes()).hexdigest())
+    return wanted or _requirement_line(installed, _installed_digest())
 
 
 def is_pinned(requirement: str) -> bool:
@@ -74,29 +74,29 @@ def is_release(requirement: str, version: str) -> bool:
     return requirement.partition(" ")[0] == f"cunwu=={version}"
 
 
-def _line(version: str, digest: str) -> str:
+def _requirement_line(version: str, digest: str) -> str:
     return f"cunwu=={version} {_HASH}{digest}" if digest else f"cunwu=={version}"
 
 
 def _installed_digest() -> str:
-    """Return the SHA-256 of the wheel from which this engine was installed, "" where nobody can tell."""
-    own = distribution("cunwu")
+    """Return the SHA-256 of the wheel from which this engine was installed, "" if unknown."""
+    package = distribution("cunwu")
     try:
-        facts = json.loads(own.read_text(_ORIGIN) or "{}")
+        facts = json.loads(package.read_text(_ORIGIN) or "{}")
         digest = str(facts["archive_info"].get("hashes", {}).get("sha256", ""))
         wheel = Path(urllib.request.url2pathname(urllib.parse.urlsplit(facts["url"]).path))
     except (ValueError, KeyError, TypeError, AttributeError):
         return ""
     # The pip of Debian 12 notes no hash of a file; the file may still lie there.
-    return digest if _DIGEST.fullmatch(digest) else _digest_of(wheel, own.read_text("RECORD") or "")
+    return digest if _DIGEST.fullmatch(digest) else _digest_of(wheel, package.read_text("RECORD") or "")
 
 
 def _digest_of(wheel: Path, installed: str) -> str:
     """Return the SHA-256 of a wheel, "" where it is not there or holds other files than are ``installed``."""
-    named = _WHEEL.fullmatch(wheel.name)
+    match = _WHEEL.fullmatch(wheel.name)
     try:
         with ZipFile(wheel) as content:
-            record = content.read(f"cunwu-{named['version'] if named else ''}.dist-info/RECORD").decode()
+            record = content.read(f"cunwu-{match['version'] if match else ''}.dist-info/RECORD").decode()
     except (OSError, BadZipFile, KeyError, UnicodeDecodeError):
         return ""
     hashed = {line for line in record.splitlines() if "sha256=" in line}

@@ -1,4 +1,4 @@
-"""Init answers: what the first run asks of a county, and what is made of it."""
+"""Parses and checks the answers that ``cunwu init`` asks for."""
 
 from __future__ import annotations
 
@@ -79,7 +79,7 @@ def township_answer(text: str, county: str, known: Iterable[TownshipAnswer]) -> 
         )
     if any(name == other.name or code == other.code for other in taken):
         raise AnswerError(_("「{name}」或它的代码已经写过了").format(name=name))
-    folder = folder or _free(township_folder(name), {other.folder for other in taken})
+    folder = folder or _unused_folder(township_folder(name), {other.folder for other in taken})
     if not _FOLDER.fullmatch(folder) or folder in RESERVED_SLUGS or folder.startswith(COUNTY):
         raise AnswerError(
             _("「{folder}」不能作文件夹名：用小写字母、数字和短横，例如 qingxi").format(folder=folder)
@@ -96,7 +96,7 @@ def township_folder(name: str) -> str:
     return re.sub(r"[^a-z0-9]+", "-", spelled).strip("-")[:40]
 
 
-def _free(folder: str, taken: set[str]) -> str:
+def _unused_folder(folder: str, taken: set[str]) -> str:
     number, free = 2, folder
     while free in taken or free in RESERVED_SLUGS:
         free, number = f"{folder}-{number}", number + 1

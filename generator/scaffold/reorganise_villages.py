@@ -1,7 +1,7 @@
-"""Reorganise villages: merged, split, renamed or moved, and no record is touched.
+"""Merges, splits, renames or moves villages without touching a record.
 
-An old village closes in place: its folder, its address and its codes live on, its calendar stops, and it
-names who goes on. A new one begins in a folder of its own.
+An old village closes in place: its folder, address and codes stay, its calendar stops, and its file names its
+successors. A new village gets a new folder.
 """
 
 from __future__ import annotations
@@ -47,9 +47,9 @@ def close_and_succeed(
     existing: Sequence[Village],
     first: date,
 ) -> dict[Path, bytes]:
-    """Return the files of a change by which ``olds`` end and ``news``, or ``existing`` ones, go on.
+    """Return the files that close the villages ``olds``, with ``news`` and ``existing`` as successors.
 
-    ``first`` is the first day of those that go on. Raises ChangeError.
+    ``first`` is the successors' first day. Raises ChangeError.
     """
     files: dict[Path, bytes] = {}
     successors = (*(new.slug for new in news), *(village.slug for village in existing))
@@ -65,12 +65,12 @@ def close_and_succeed(
                 _("{village} {day} 才开始，不能在那以前撤销").format(village=old.name, day=old.valid_from)
             )
         path = config.settings.content / old.folder / _VILLAGE
-        text = _with_lines(path, {"valid_to": f'"{first - _ONE_DAY}"', "successors": _listed(successors)})
-        files[path] = _checked(
+        text = _with_lines(path, {"valid_to": f'"{first - _ONE_DAY}"', "successors": _yaml_list(successors)})
+        files[path] = _verified_bytes(
             config, path, text, replace(old, valid_to=first - _ONE_DAY, successors=successors)
         )
     for new in news:
-        files |= _begun(config, county, new, olds, first)
+        files |= _new_village_files(config, county, new, olds, first)
     return files
 
 
@@ -85,36 +85,40 @@ def renamed(config: CountyConfig, village: Village, name: str, code: str) -> dic
     if name and name != village.name:
         lines["name"], after = _quoted(name), replace(after, name=name)
     if code and code != village.code:
-        former = tuple(dict.fromkeys(one for one in (*village.former_codes, village.code) if one != code))
-        lines |= {"code": f'"{code}"', "former_codes": _listed(former)}
+        former = tuple(
+            dict.fromkeys(old_code for old_code in (*village.former_codes, village.code) if old_code != code)
+        )
+        lines |= {"code": f'"{code}"', "former_codes": _yaml_list(former)}
         after = replace(after, code=code, former_codes=former)
     if not lines:
         raise ChangeError(_("名称和代码都没有变"))
-    return {path: _checked(config, path, _with_lines(path, lines), after)}
+    return {path: _verified_bytes(config, path, _with_lines(path, lines), after)}
 
 
 def write_changes(config: CountyConfig, files: Mapping[Path, bytes]) -> list[Finding]:
-    """Write the files; where that would leave the county unsound, take them back and return why."""
+    """Write the files; if that causes new findings in the county, undo it and return the findings."""
     former = {path: path.read_bytes() if path.is_file() else None for path in files}
-    before = {(found.code, found.place) for found in walk_county(config).findings}
+    before = {(finding.code, finding.place) for finding in walk_county(config).findings}
     for path, content in files.items():
         path.parent.mkdir(parents=True, exist_ok=True)
         path.write_bytes(content)
-    wrong = [found for found in walk_county(config).findings if (found.code, found.place) not in before]
-    for path, kept in former.items() if wrong else ():
-        if kept is not None:
-            path.write_bytes(kept)
+    findings = [
+        finding for finding in walk_county(config).findings if (finding.code, finding.place) not in before
+    ]
+    for path, original in former.items() if findings else ():
+        if original is not None:
+            path.write_bytes(original)
             continue
         path.unlink()
         if not any(path.parent.iterdir()):
             path.parent.rmdir()
-    return wrong
+    return findings
 
 
-def _begun(
+def _new_village_files(
     config: CountyConfig, county: County, new: NewVillage, olds: Sequence[Village], first: date
 ) -> dict[Path, bytes]:
-    """Return the files of a village that begins, with kind, bodies and offices of those before it."""
+    """Return the files of a new village, with the kind, bodies and contacts of its predecessors."""
     if not _SLUG.fullmatch(new.slug):
         raise ChangeError(_("网址名「{slug}」只能用小写字母、数字和短横，最多 40 个").format(slug=new.slug))
     for village in county.villages:
@@ -156,30 +160,30 @@ def _with_lines(path: Path, lines: Mapping[str, str]) -> str:
         text += end
     for key, value in lines.items():
         # A key with what is indented, or listed, below it.
-        own = re.compile(rf"^{key}[ \t]*:.*(?:\r?\n(?:[ \t]+|- ).*)*\r?\n", re.MULTILINE)
+        key_block = re.compile(rf"^{key}[ \t]*:.*(?:\r?\n(?:[ \t]+|- ).*)*\r?\n", re.MULTILINE)
         line = f"{key}: {value}{end}"
-        match = own.search(text)
+        match = key_block.search(text)
         text = text[: match.start()] + line + text[match.end() :] if match else text + line
     return text
 
 
-def _checked(config: CountyConfig, path: Path, text: str, wanted: Village) -> bytes:
-    """Return the bytes of a changed file, after reading it again; ChangeError where it says more."""
+def _verified_bytes(config: CountyConfig, path: Path, text: str, wanted: Village) -> bytes:
+    """Return ``text`` as bytes; raises ChangeError unless it reads back as the village ``wanted``."""
     before = path.read_bytes()
     content = text.encode()
     path.write_bytes(content)
     try:
-        found = read_village(path.parent, config, wanted.township)
+        parsed = read_village(path.parent, config, wanted.township)
     finally:
         path.write_bytes(before)
-    if isinstance(found, Finding):
-        raise ChangeError(f"{found.message}。{found.hint}")
-    if found != wanted:
+    if isinstance(parsed, Finding):
+        raise ChangeError(f"{parsed.message}。{parsed.hint}")
+    if parsed != wanted:
         raise ChangeError(_("{path} 的写法特别，不能自动改，请手工改").format(path=config.shown(path)))
     return content
 
 
-def _listed(texts: Sequence[str]) -> str:
+def _yaml_list(texts: Sequence[str]) -> str:
     return "[" + ", ".join(_quoted(text) for text in texts) + "]"
 
 

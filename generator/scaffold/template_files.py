@@ -1,4 +1,4 @@
-"""Template files: what the installed engine brings for a county's own repository."""
+"""The files that the installed engine ships for a county's repository."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from generator.messages import _
 from generator.model.finding import SetupError
 
 _FILES = Path(__file__).parent / "files"
-# What the engine answers for in every county: `cunwu upgrade` renews it.
+# The folders that `cunwu upgrade` renews in every county.
 _KEPT_CURRENT = ("schemas", "site_config/profiles")
 # Where each file of a host's pipeline belongs; "all" is for every county.
 PIPELINES: Mapping[str, Mapping[str, str]] = {
@@ -25,7 +25,7 @@ PIPELINES: Mapping[str, Mapping[str, str]] = {
     "gitea": {"gitea.yml": ".gitea/workflows/cunwu.yml"},
 }
 HOSTS = tuple(name for name in PIPELINES if name != "all")
-# With which versions of what it depends on the engine was tried, each with its hashes.
+# The tested versions of the engine's dependencies, with their hashes.
 _PACKAGES = Path("requirements") / "run.lock"
 _COMMENT = "#"
 _SAMPLE = ("content", "content_private", "site_config/county.yaml")
@@ -44,31 +44,32 @@ def shipped_folder() -> Path:
 def current_files(hosts: tuple[str, ...]) -> dict[str, bytes]:
     """Return the files that the engine keeps current in a county, by path; ``hosts`` are the code hosts."""
     folder = shipped_folder()
-    found = {path: (folder / path).read_bytes() for path in _below(folder, _KEPT_CURRENT)}
+    files = {path: (folder / path).read_bytes() for path in _files_below(folder, _KEPT_CURRENT)}
     for group in ("all", *hosts):
-        for name, goal in PIPELINES[group].items():
-            found[goal] = (_FILES / name).read_bytes()
-    return dict(sorted(found.items()))
+        for name, destination in PIPELINES[group].items():
+            files[destination] = (_FILES / name).read_bytes()
+    return dict(sorted(files.items()))
 
 
 def locked_packages() -> str:
     """Return what the engine depends on, as pip reads it: versions, and the hashes of all their files."""
     lines = (shipped_folder() / _PACKAGES).read_text(encoding="utf-8").splitlines()
-    # Who needs a package is of use where the lock is made, not where it is obeyed.
-    kept = (line for line in lines if not line.lstrip().startswith(_COMMENT))
+    # The "via" comments help only where the lock is generated.
+    requirements = (line for line in lines if not line.lstrip().startswith(_COMMENT))
     return "".join(
-        f"{line}\n" for line in (f"# {_('程序用到的软件包和它们的指纹，随程序升级，不要手改')}", *kept)
+        f"{line}\n"
+        for line in (f"# {_('程序用到的软件包和它们的指纹，随程序升级，不要手改')}", *requirements)
     )
 
 
 def sample_files() -> dict[str, bytes]:
     """Return the records and settings of the made-up county, by path."""
     folder = shipped_folder()
-    return {path: (folder / path).read_bytes() for path in _below(folder, _SAMPLE)}
+    return {path: (folder / path).read_bytes() for path in _files_below(folder, _SAMPLE)}
 
 
 def template_text(name: str) -> str:
-    """Return the text of a file that is written once, with its blanks still open."""
+    """Return the text of a file that ``init`` writes once, with its placeholders unfilled."""
     return (_FILES / name).read_text(encoding="utf-8")
 
 
@@ -77,7 +78,7 @@ def script_folder() -> Path:
     return _FILES
 
 
-def _below(folder: Path, names: tuple[str, ...]) -> Iterator[str]:
+def _files_below(folder: Path, names: tuple[str, ...]) -> Iterator[str]:
     for name in names:
         paths = [folder / name] if (folder / name).is_file() else sorted((folder / name).rglob("*"))
         for path in paths:

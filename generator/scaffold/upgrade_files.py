@@ -1,6 +1,4 @@
-"""Upgrade files: what a newer engine changes in a county's repository, and what the county has made its
-own.
-"""
+"""Plans and applies a newer engine's changes to a county's repository, keeping the county's edits."""
 
 from __future__ import annotations
 
@@ -34,7 +32,7 @@ class FileAction(StrEnum):
     ADDED = "added"
     CHANGED = "changed"
     REMOVED = "removed"
-    # The county changed it, and so did the engine: the county's stays, somebody must look.
+    # Both changed the file: the county's version stays, and needs a person's review.
     KEPT = "kept"
     # The county changed it and the engine did not.
     OWN = "own"
@@ -44,7 +42,7 @@ class FileAction(StrEnum):
 
 @dataclass(frozen=True, slots=True)
 class UpgradeStep:
-    """One file of an upgrade: ``before`` is what lies there, ``after`` what the engine brings.
+    """One file of an upgrade: ``before`` is the county's content, ``after`` the new engine's.
 
     Either is None where there is no such file.
     """
@@ -87,11 +85,11 @@ class Upgrade:
 def plan_upgrade(root: Path, installed: str, wanted: str = "") -> Upgrade:
     """Return what the installed engine would change in the county at ``root``; raises SetupError.
 
-    ``wanted`` is where pip is to get the engine from, "" as before.
-    A file is judged by three hashes: as the lock's engine brought it, as it lies there, as it would be.
+    ``wanted`` is where pip is to get the engine from, "" as before. Each file is compared three ways: as the
+    old engine wrote it, as the county has it, and as the new engine ships it.
     """
     old = read_lock(root)
-    if _order(installed) < _order(old.engine):
+    if _version_numbers(installed) < _version_numbers(old.engine):
         raise SetupError(
             _("这个仓库是用 {old} 版建的，装的程序是 {new} 版，更旧。请先升级程序").format(
                 old=old.engine, new=installed
@@ -115,21 +113,21 @@ def apply_upgrade(root: Path, upgrade: Upgrade) -> None:
     for step in upgrade.steps:
         if step.fate is FileAction.REMOVED:
             (root / step.path).unlink()
-    # Last: whoever was interrupted starts again from the lock of before.
+    # Write the lock last, so that an interrupted upgrade starts again from the old lock.
     (root / LOCK).write_bytes(upgrade.new.content())
 
 
 def _steps(root: Path, locked: Mapping[str, str], files: Mapping[str, bytes]) -> Iterator[UpgradeStep]:
     for path in sorted({*locked, *files}):
-        before, after, base = _lying(root / path), files.get(path), locked.get(path)
+        before, after, base = _read_if_present(root / path), files.get(path), locked.get(path)
         if before == after:
             continue
-        fate = _fate(base, before, after)
-        if fate is not None:
-            yield UpgradeStep(path, fate, before, after)
+        action = _file_action(base, before, after)
+        if action is not None:
+            yield UpgradeStep(path, action, before, after)
 
 
-def _fate(base: str | None, before: bytes | None, after: bytes | None) -> FileAction | None:
+def _file_action(base: str | None, before: bytes | None, after: bytes | None) -> FileAction | None:
     ours = None if before is None else sha256(before)
     theirs = None if after is None else sha256(after)
     if ours is None:
@@ -139,9 +137,9 @@ def _fate(base: str | None, before: bytes | None, after: bytes | None) -> FileAc
     return FileAction.OWN if theirs == base else FileAction.KEPT
 
 
-def _lying(path: Path) -> bytes | None:
+def _read_if_present(path: Path) -> bytes | None:
     return path.read_bytes() if path.is_file() else None
 
 
-def _order(version: str) -> list[int]:
+def _version_numbers(version: str) -> list[int]:
     return [int(number) for number in _NUMBERS.findall(version)]
