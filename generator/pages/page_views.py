@@ -110,6 +110,11 @@ class PeriodView:
     statement: Markup | None = None
     things: tuple[ListLink, ...] = ()
 
+    @property
+    def downloads(self) -> tuple[tuple[str, str], ...]:
+        """Return ``download`` as a list of label and address, which counties' own templates loop over."""
+        return (self.download,) if self.download else ()
+
 
 @dataclass(frozen=True, slots=True)
 class ChartGroup:
