@@ -1,19 +1,23 @@
-"""Former names: programs written for an earlier version find what they import, and what belongs to it.
+"""Lets programs that were written for an earlier version import and call things by their former names.
 
-``former_names.tsv`` is the only list. A line is a former name, a tab and the name today: a module
-(``history.git``),
-what a module holds (``history.git:run_git``), a member of a class (``checks.judgement:Judgement.duties``)
-or an
-argument of any function (``=promises``). What is in no line kept its name. The list is read when a module
-is asked for that is not there, and never otherwise.
+``former_names.tsv`` is the only list, and is read only when an import asks for a module that does not exist.
+A line has two cells, separated by a tab; a name that is in no line is unchanged.
+
+- ``history.git``: a module, then its name today.
+- ``history.git:run_git``: a name in a module, then its place today.
+- ``checks.judgement:Judgement.duties``: a member of a class, then its place today.
+- ``=promises``: a parameter of any function, constructor or method, then its name today.
+- ``publish.staging:stage()``: a function or constructor, then its former parameters in order. An argument for
+  one that it no longer has is accepted and ignored.
 """
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from functools import cache, wraps
 from importlib import import_module
 from importlib.machinery import ModuleSpec
+from inspect import signature
 from operator import attrgetter
 from pathlib import Path
 from types import FunctionType, ModuleType
@@ -23,15 +27,22 @@ _TABLE = Path(__file__).with_name("former_names.tsv")
 
 
 class _FormerModule(ModuleType):
-    """Stands under a module's former name and hands out what its successor holds."""
+    """Stands under a module's former name and hands out the contents of its successor."""
 
     def __getattr__(self, name: str) -> Any:
         if name.startswith("__"):
             raise AttributeError(name)
-        names, module = _former_names(), self.__name__.removeprefix("generator.")
-        _bring_back_members(module)
-        found = _thing(names.get(f"{module}:{name}", f"{names[module]}:{name}"))
-        return _with_former_arguments(found) if isinstance(found, FunctionType) else found
+        table, module = _former_names(), self.__name__.removeprefix("generator.")
+        _add_former_members(module)
+        successor = _resolve(table.get(f"{module}:{name}", f"{table[module]}:{name}"))
+        parameters = table.get(f"{module}:{name}()", "").split()
+        if isinstance(successor, FunctionType):
+            return _accept_former_arguments(successor, parameters)
+        if isinstance(successor, type) and successor.__module__.startswith("generator."):
+            _adapt_methods(successor)
+            if parameters:
+                return _with_former_constructor(successor, self.__name__, name, tuple(parameters))
+        return successor
 
 
 class _Loader:
@@ -41,7 +52,7 @@ class _Loader:
 
     @staticmethod
     def exec_module(module: ModuleType) -> None:
-        """Run nothing: the successor is imported when it is first asked for something."""
+        """Run nothing: the successor is imported when a name is first looked up."""
 
 
 def find_module(name: str) -> ModuleSpec | None:
@@ -57,24 +68,57 @@ def _former_names() -> dict[str, str]:
     return {former: today for former, _, today in (line.partition("\t") for line in lines)}
 
 
-def _thing(place: str) -> Any:
+@cache
+def _renamed_parameters() -> dict[str, str]:
+    return {former[1:]: today for former, today in _former_names().items() if former.startswith("=")}
+
+
+def _resolve(place: str) -> Any:
     module, _, name = place.partition(":")
     return getattr(import_module(f"generator.{module}"), name)
 
 
 @cache
-def _bring_back_members(module: str) -> None:
+def _add_former_members(module: str) -> None:
     """Let the classes that were in ``module`` answer to the former names of their members, too."""
     for former, today in _former_names().items():
         if former.startswith(f"{module}:") and "." in former.partition(":")[2]:
-            owner, _, member = today.rpartition(".")
-            setattr(_thing(owner), former.rpartition(".")[2], property(attrgetter(member)))
+            home, _, path = today.partition(":")
+            owner, _, member = path.partition(".")
+            setattr(_resolve(f"{home}:{owner}"), former.rpartition(".")[2], property(attrgetter(member)))
 
 
-def _with_former_arguments(function: Callable[..., Any]) -> Callable[..., Any]:
+@cache
+def _adapt_methods(owner: type) -> None:
+    """Let the constructor and the public methods of ``owner`` take renamed keywords, too."""
+    for name, member in list(vars(owner).items()):
+        if name.startswith("_") and name != "__init__":
+            continue
+        if isinstance(member, FunctionType):
+            setattr(owner, name, _accept_former_arguments(member))
+        elif isinstance(member, classmethod | staticmethod):
+            setattr(owner, name, type(member)(_accept_former_arguments(member.__func__)))
+
+
+@cache
+def _with_former_constructor(base: Any, module: str, name: str, parameters: tuple[str, ...]) -> type:
+    """Return a subclass: the package itself still calls ``base`` with arguments in today's order."""
+    constructor = _accept_former_arguments(base.__init__, ("self", *parameters))
+    return type(name, (base,), {"__init__": constructor, "__module__": module, "__slots__": ()})
+
+
+def _accept_former_arguments(function: Callable[..., Any], former: Sequence[str] = ()) -> Callable[..., Any]:
+    """Return ``function``, wrapped where it has a renamed parameter or ``former`` lists its old ones."""
+    today = signature(function).parameters
+    renamed = {old: new for old, new in _renamed_parameters().items() if new in today and old not in today}
+    if not renamed and not former:
+        return function
+    dropped = {name for name in former if name not in today and name not in renamed}
+
     @wraps(function)
-    def call(*places: Any, **named: Any) -> Any:
-        names = _former_names()
-        return function(*places, **{names.get(f"={word}", word): value for word, value in named.items()})
+    def call(*arguments: Any, **keywords: Any) -> Any:
+        keywords = dict(**dict(zip(former, arguments, strict=False)), **keywords)
+        passed = {renamed.get(name, name): value for name, value in keywords.items() if name not in dropped}
+        return function(*arguments[len(former) :], **passed)
 
     return call

@@ -1,6 +1,4 @@
-"""Programs written for the first release: its modules, classes, functions and constants are found as they
-were.
-"""
+"""Programs written for the first release: its modules, classes, functions and constants are still found."""
 
 from __future__ import annotations
 
@@ -12,7 +10,8 @@ from pathlib import Path
 
 import pytest
 
-from tests.sample import ROOT, copy_sample
+from generator.config.county_config import load_config
+from tests.sample import AS_OF, ROOT, copy_sample
 
 HERE = Path(__file__).parent
 
@@ -75,3 +74,22 @@ def test_a_program_written_for_the_first_release_runs(tmp_path: Path):
         "7 sites built, 0 failed",
         "支出",
     ]
+
+
+def test_constructors_and_members_answer_to_their_released_names():
+    from generator.publish.displays import Registers  # type: ignore[import-not-found]
+
+    config = load_config(ROOT)
+
+    assert Registers(promises=config).promises is config
+    assert Registers(config=config).config is config
+
+
+def test_an_argument_that_is_no_longer_needed_is_accepted_in_its_former_place():
+    from generator.publish.publishing import Terms  # type: ignore[import-not-found]
+    from generator.publish.verifying import verify_site  # type: ignore[import-not-found]
+
+    assert Terms(print, map, AS_OF).day == Terms(scan=print, each=map, day=AS_OF).day == AS_OF
+    assert [finding.code for finding in verify_site({}.get, each=print)] == ["site-no-manifest"]
+    with pytest.raises(TypeError):
+        verify_site({}.get, never_was=print)

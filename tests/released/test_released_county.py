@@ -1,0 +1,77 @@
+"""A county that the first release made and published goes on with today's program.
+
+The first release wrote all the data here; never write them anew. ``county.fast-export`` is the county's
+repository, whose commits its log names: schemas, settings, register, seal, pipeline and its own template.
+``private/`` holds its list of persons. ``printed/`` and ``addresses.txt`` are what ``verbs.sh`` gave then.
+"""
+
+from __future__ import annotations
+
+import json
+import os
+import subprocess
+import sys
+from pathlib import Path
+
+import pytest
+
+from tests.commands.conftest import cunwu
+from tests.copies import lay
+from tests.git.repositories import Repo
+from tests.once import made_once
+
+HERE = Path(__file__).parent
+
+
+def run_verbs(work: Path) -> None:
+    """Unpack the county below ``work`` and run its script."""
+    repo = Repo(work / "county")
+    history = (HERE / "county.fast-export").read_bytes()
+    subprocess.run(["git", "fast-import", "--quiet"], input=history, cwd=repo.root, check=True)
+    repo.git("reset", "--quiet", "--hard")
+    lay(HERE / "private", work / "county-private/content")
+    environment = os.environ | {"PATH": f"{Path(sys.executable).parent}{os.pathsep}{os.environ['PATH']}"}
+    subprocess.run(["sh", HERE / "verbs.sh"], cwd=repo.root, env=environment, check=True)
+
+
+@pytest.fixture(scope="module")
+def work(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    return made_once(tmp_path_factory, "released", run_verbs)
+
+
+def without_new_keys(today: object, released: object) -> object:
+    """Return the JSON value ``today`` with only the keys that ``released`` has."""
+    if isinstance(today, dict) and isinstance(released, dict):
+        return {key: without_new_keys(today[key], released[key]) for key in today if key in released}
+    if isinstance(today, list) and isinstance(released, list) and len(today) == len(released):
+        return list(map(without_new_keys, today, released))
+    return today
+
+
+@pytest.mark.parametrize("verb", ["verify", "items", "import", "check", "diff"])
+def test_a_verb_prints_the_json_that_it_printed_then(work: Path, verb: str):
+    released = json.loads((HERE / "printed" / f"{verb}.json").read_bytes())
+    today = json.loads((work / f"{verb}.json").read_bytes())
+
+    assert without_new_keys(today, released) == released
+
+
+def test_every_page_feed_and_download_keeps_its_address(work: Path):
+    addresses = (HERE / "addresses.txt").read_text(encoding="utf-8").split()
+
+    assert [address for address in addresses if not (work / "www/current" / address).is_file()] == []
+
+
+def test_the_county_s_own_template_still_finds_its_variables(work: Path):
+    page = (work / "www/current/xi/finance/2026-03/index.html").read_text(encoding="utf-8")
+
+    assert "本县自己的版式" in page
+    assert "修二组水渠" in page
+    assert 'data/finance-2026-03.csv" download' in page
+
+
+def test_the_log_goes_on_and_site_seal_and_history_verify(work: Path):
+    done = cunwu("verify", work / "www/current", "--root", work / "county", "--head", "5e81efdf")
+
+    assert done.returncode == 0, done.stdout
+    assert "日志 2 条" in done.stdout
