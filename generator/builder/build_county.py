@@ -1,42 +1,47 @@
-"""Build county: from a county's root folder to its sites on disk, touching only what changed."""
+"""Builds a county: from its root folder to its sites on disk, touching only what changed."""
 
 from __future__ import annotations
 
 import time
-from collections.abc import Callable, Iterator, Mapping
-from dataclasses import dataclass, field
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import ExitStack
+from dataclasses import dataclass, field, replace
 from datetime import date
 from pathlib import Path
 from typing import Any
 
-from generator.builder.build_cache import BuildCache
-from generator.builder.build_index import (
-    BuildIndex,
-    BuiltVillage,
-    drop_overview,
-    load_overview,
-    save_overview,
-)
 from generator.builder.build_lock import LOCK_TIMEOUT, build_lock
 from generator.builder.build_paths import BuildPaths
-from generator.builder.build_portal import AUDIT, PORTAL, PortalContext, PortalVillage, write_portal
-from generator.builder.config_cache import load_setup
+from generator.builder.build_portal import PortalContext, PortalVillage, write_portal
+from generator.builder.built_sites import AUDIT, NEVER_BUILT, PORTAL, BuiltSites
+from generator.builder.config_cache import LoadedConfig, cached_config, cached_villages, layout_digest
+from generator.builder.digests import engine_version
 from generator.builder.executors import BuildExecutor, ProcessPool
-from generator.builder.find_changes import Changes, PendingBuild, SourceStats, find_changed_villages
-from generator.builder.jobs import BlockedByPrivacy, BuildContext, BuildFailure, BuildResult
-from generator.builder.record_history import RecordHistory
-from generator.builder.scan_other_files import other_file_leaks
-from generator.builder.write_output import is_unchanged, require_own_output, write_files
+from generator.builder.find_changes import find_changed_villages, open_roots
+from generator.builder.jobs import (
+    BlockedByPrivacy,
+    BuildContext,
+    BuildFailure,
+    BuildResult,
+    Result,
+    VillageJob,
+)
+from generator.builder.scan_other_files import has_stray_folders, other_file_leaks
+from generator.builder.village_output import manifest_at, village_files
+from generator.builder.write_output import require_own_output, write_files
+from generator.config.engine_version import engine_of, is_older
 from generator.config.settings import Settings
 from generator.git.repository_health import require_git
 from generator.messages import _
+from generator.model.finding import SetupError
+from generator.model.manifest import NAME as MANIFEST
 from generator.pages.templating.template_cache_guard import discard_foreign_cache
 from generator.privacy.require_private_root import require_private_root
 from generator.privacy.require_receipt_store import require_receipt_store
-from generator.readers.find_files import walk_county
-from generator.readers.village_cache import VillageCache
 from generator.reports.finding_json import finding_as_dict
-from generator.system.file_stats import racy_threshold
+from generator.system.cache_database import CacheDatabase, DamagedCacheError, delete_database, open_database
+from generator.system.cache_file import os_errors_as_messages, write_bytes_atomic
+from generator.system.file_stats import digest, racy_threshold
 
 __all__ = ["BuildPaths", "BuildReport", "run_build"]
 
@@ -61,6 +66,22 @@ class BuildReport:
     warnings: int = 0
     staged: int = 0
 
+    def add(self, result: Result) -> None:
+        """Count the result of one job."""
+        if isinstance(result, BuildFailure):
+            self.failures.append(result)
+            return
+        self.removed += result.removed
+        if isinstance(result, BlockedByPrivacy):
+            self.withheld.append(result)
+        elif not result.pages:
+            self.unchanged += 1
+        else:
+            self.built += 1
+            self.pages += result.pages
+            self.staged += result.staged
+            self.changed += result.changed
+
 
 def run_build(
     root: Path,
@@ -74,182 +95,183 @@ def run_build(
     patience: float = LOCK_TIMEOUT,
     tell: Callable[[str], None] = lambda text: None,
 ) -> BuildReport:
-    """Build all of a county's sites below ``root`` as on ``as_of``, or the day that it tells of the settings.
+    """Build all sites of the county at ``root`` for the day ``as_of``; raises SetupError.
 
-    Raises SetupError.
-
-    Pages of which the last build knows that they are right are not looked at again, unless ``is_whole``.
-    ``executor`` does the work; without one, ``workers`` processes of this machine do. Another build of the
-    same folder is waited for, ``patience`` seconds at most; ``tell`` is told so.
+    Pages of unchanged villages are trusted; ``is_whole`` hashes every record and every village's pages.
+    ``executor`` builds the villages; without one, ``workers`` processes of this machine do. Another build of
+    the same folder is waited for, ``patience`` seconds at most. ``tell`` receives notices for the operator.
     """
-    executor = executor or ProcessPool(workers)
+
+    def run_steps() -> BuildReport:
+        with open_database(places.cache) as cache, ExitStack() as stack:
+            build = _Build(root, places, as_of, tell, cache, stack)
+            if not build.finds_leaks_beside_villages():
+                jobs = build.find_jobs(is_whole=is_whole)
+                build.remove_gone_villages()
+                build.write_villages(jobs, executor or ProcessPool(workers), progress)
+                # The portal needs the memory that the jobs took.
+                del jobs
+                build.collect_findings()
+                build.write_portal()
+            return build.report
+
     with build_lock(places.states, patience=patience, tell=tell):
-        build = _Build(root, places, as_of, tell)
-        if not build.finds_leaks_beside_villages():
-            changes = build.find_changes(is_whole=is_whole)
-            build.write_villages(changes, executor, progress)
-            build.remove_gone_villages()
-            build.collect_findings()
-            build.write_portal(changes)
-            build.save_index(changes)
-        return build.report
+        require_own_output(root, (places.site, places.audit, places.states.parent))
+        try:
+            return run_steps()
+        except DamagedCacheError:
+            delete_database(places.cache)
+        try:
+            return run_steps()
+        except DamagedCacheError as error:
+            # Even a new cache fails, so the fault is the folder's.
+            with os_errors_as_messages(str(places.cache)):
+                raise OSError(0, str(error)) from error
 
 
 class _Build:
-    """The steps of one build, and what they share: the county, what the last build knew, and the report."""
+    """The steps of one build, and what they share: the county, the cache and the report."""
 
     def __init__(
         self,
         root: Path,
-        places: BuildPaths,
+        paths: BuildPaths,
         as_of: date | Callable[[Settings], date],
         tell: Callable[[str], None],
+        cache: CacheDatabase,
+        stack: ExitStack,
     ) -> None:
-        """Read the county's configuration and list its villages; raises SetupError."""
-        require_own_output(root, (places.site, places.audit, places.states.parent))
-        self._places, self._before = places, racy_threshold(time.time_ns())
-        self._setup = load_setup(root, places.states / "setup", self._before)
-        config = self._setup.config
-        if config.settings.lacks_lists:
-            tell(_("这里没有名单的仓库，不查名单，网页上也不显示"))
-        require_git(root, config.settings.content)
-        require_private_root(config)
-        require_receipt_store(config)
-        self._as_of = as_of if isinstance(as_of, date) else as_of(config.settings)
-        villages = VillageCache(places.states / "villages", self._setup.fingerprint, self._before)
-        self._county = walk_county(config, villages)
-        villages.save()
-        self._states = BuildCache(places.states)
-        self._order = BuildContext(
-            config, self._setup.fingerprint, self._as_of, places.site, places.states, self._county.townships
+        """Load the county's configuration and list its villages, while git compares the records."""
+        self._paths, self._cache = paths, cache
+        before = racy_threshold(time.time_ns())
+        self._loaded = _checked_config(root, cache, before, tell)
+        self._config = config = self._loaded.config
+        self._roots = open_roots(config.settings, before, stack)
+        self._layout = layout_digest(self._loaded, before)
+        self._county = cached_villages(self._loaded, cache, self._layout)
+        self._sites = BuiltSites(cache)
+        day = as_of if isinstance(as_of, date) else as_of(config.settings)
+        self._context = BuildContext(
+            config, self._loaded.fingerprint, day, paths.site, paths.states, self._county.townships
         )
-        self._is_index_valid = True
         self.report = BuildReport()
 
     def finds_leaks_beside_villages(self) -> bool:
         """Return whether files that belong to no village hold personal data: then nothing is written."""
-        memory = self._places.states / "guard"
-        self.report.errors = other_file_leaks(self._setup, self._county, self._as_of, memory, self._before)
+        key = digest((self._layout, self._context.as_of))
+        if not self._cache.get_json("clean scan", key):
+            self.report.errors = other_file_leaks(self._config, self._county, self._context.as_of)
+            if self._layout and not self.report.errors and not has_stray_folders(self._config, self._county):
+                self._cache.replace_json("clean scan", key, True)
         return bool(self.report.errors)
 
-    def find_changes(self, *, is_whole: bool) -> Changes:
-        """Return which villages must be built; ``is_whole`` asks every record and every page."""
-        config = self._setup.config
-        self._history = RecordHistory(config, self._places.states / "history" / "commits")
-        known = load_overview(self._places.overview, self._setup.fingerprint)
-        self._index = BuildIndex() if is_whole else known
-        discard_foreign_cache(self._order.templates)
-        sources = SourceStats(config, self._before)
-        changes = find_changed_villages(
-            self._county, self._order, self._history, self._states, self._index, sources
+    def find_jobs(self, *, is_whole: bool) -> list[VillageJob]:
+        """Return the villages that may have changed; after a refused publication that is every village."""
+        is_whole = is_whole or not self._paths.overview.is_file()
+        jobs = list(
+            find_changed_villages(
+                self._county, self._context, self._roots, self._sites, self._cache, is_whole=is_whole
+            )
         )
-        self.report.unchanged = len(self._county.villages) - len(changes.tasks)
-        return changes
-
-    def _invalidate_index(self) -> None:
-        # From here on sites are written: a build that is killed could not say which.
-        drop_overview(self._places.overview)
-        self._is_index_valid = False
+        self.report.unchanged = len(self._county.villages) - len(jobs)
+        return jobs
 
     def write_villages(
-        self, changes: Changes, executor: BuildExecutor, progress: Callable[[int, int, str], None]
+        self, jobs: Sequence[VillageJob], executor: BuildExecutor, progress: Callable[[int, int, str], None]
     ) -> None:
-        """Let ``executor`` build what must be built, and add what came out well to what is known."""
-        if changes.tasks:
-            self._invalidate_index()
-        ready = {one.task.village.slug: one for one in changes.tasks}
-        tasks = [one.task for one in changes.tasks]
-        report = self.report
-        for done, outcome in enumerate(executor.run_jobs(tasks, self._order), start=1):
-            if isinstance(outcome, BuildFailure):
-                report.failures.append(outcome)
-            elif isinstance(outcome, BlockedByPrivacy):
-                report.withheld.append(outcome)
-                report.removed += outcome.removed
-            else:
-                self._count(outcome)
-                self._know(ready[outcome.slug], changes)
-            progress(done, len(tasks), outcome.slug if isinstance(outcome, BuildResult) else outcome.name)
-        report.failures.sort(key=lambda failure: failure.slug)
-        report.withheld.sort(key=lambda withheld: withheld.slug)
-        # The portal needs the memory that they took.
-        changes.tasks.clear()
-
-    def _count(self, outcome: BuildResult) -> None:
-        report = self.report
-        report.built += 1
-        report.pages += outcome.pages
-        report.staged += outcome.staged
-        report.changed += outcome.changed
-        report.removed += outcome.removed
-
-    def _know(self, ready: PendingBuild, changes: Changes) -> None:
-        slug = ready.task.village.slug
-        state = self._states.load(slug)
-        if state is not None:
-            changed = ready.task.past.changed
-            changes.known[slug] = BuiltVillage.of(
-                slug, state, ready.identity, ready.sources, ready.past, changed
-            )
+        """Let ``executor`` run the jobs, and record each site that is valid afterwards."""
+        discard_foreign_cache(self._context.templates)
+        by_slug = {job.village.slug: job for job in jobs}
+        # Without its inputs, a village that fails or is killed halfway gets a job again in the next build.
+        self._sites.save({slug: replace(job.former, inputs="") for slug, job in by_slug.items()})
+        write_bytes_atomic(str(self._paths.overview), b"")
+        for done, result in enumerate(executor.run_jobs(jobs, self._context), start=1):
+            self.report.add(result)
+            if isinstance(result, BuildResult):
+                job = by_slug[result.slug]
+                # A file that changed during the build, or just before, may not be what the inputs describe.
+                is_settled = all(root.stat_digest(job.village.folder) for root in self._roots)
+                self._sites.save({result.slug: replace(result.site, inputs=job.inputs if is_settled else "")})
+            progress(done, len(jobs), result.slug if isinstance(result, BuildResult) else result.name)
+        self.report.failures.sort(key=lambda failure: failure.slug)
+        self.report.withheld.sort(key=lambda withheld: withheld.slug)
 
     def remove_gone_villages(self) -> None:
         """Remove the sites of villages whose folders no longer exist."""
-        present = {village.slug for village in self._county.villages} | {PORTAL, AUDIT}
-        for name in self._states.names():
-            if name in present:
-                continue
-            self._invalidate_index()
-            state = self._states.load(name)
-            if state is not None:
-                self.report.removed += write_files(self._places.site, [], state.stamps).removed
-            self._states.forget(name)
+        output, built = self._paths.site, self._sites.names() - {PORTAL, AUDIT}
+        if self._sites.get(PORTAL) is NEVER_BUILT:
+            # The cache is new, but the site may not be.
+            parts = manifest_at(output / MANIFEST).parts
+            built |= {part.partition("/")[0] for part in parts if part[:1].isalnum()}
+        for slug in built - {village.slug for village in self._county.villages}:
+            files = village_files(output, slug, self._config.settings.languages)
+            self.report.removed += write_files(output, [], files).removed
+            self._sites.forget(slug)
 
     def collect_findings(self) -> None:
-        """Put the errors of the county's folders, and of what was withheld, into the report."""
+        """Report the findings of the county's folders and of every village, built now or earlier."""
         findings, report = self._county.findings, self.report
         report.errors = [finding_as_dict(finding) for finding in findings if finding.is_error]
         report.warnings = len(findings) - len(report.errors)
         report.errors += [error for withheld in report.withheld for error in withheld.errors]
+        for village in self._county.villages:
+            site = self._sites.get(village.slug)
+            report.errors += site.errors
+            report.warnings += site.warnings
 
-    def write_portal(self, changes: Changes) -> None:
-        """Write the county's portal and the audit site, counting the findings of all villages."""
-        places, history = self._places, self._history
+    def write_portal(self) -> None:
+        """Write the county's portal and the audit site."""
+        paths, state = self._paths, self._roots[0].state
         context = PortalContext(
-            site=places.site,
-            audit=places.audit,
-            work=places.states / "downloads",
-            cache=self._order.templates,
-            notes=places.states / "notes",
-            as_of=self._as_of,
-            setup=self._setup.fingerprint,
-            engine=self._setup.engine,
-            head=history.head,
-            is_shallow=history.is_shallow,
+            site=paths.site,
+            audit=paths.audit,
+            work=paths.states / "downloads",
+            cache=self._context.templates,
+            as_of=self._context.as_of,
+            setup=self._loaded.fingerprint,
+            engine=self._loaded.engine,
+            head=state.head if state else "",
+            is_shallow=bool(state and state.is_shallow),
         )
-        villages = list(self._told(changes.known))
-        written = write_portal(
-            self._setup.config, self._county, villages, context, self._states, self._invalidate_index
-        )
+        villages = list(self._portal_villages())
+        written = write_portal(self._config, self._county, villages, context, self._sites, self._cache)
         self.report.changed += written.changed
         self.report.removed += written.removed
 
-    def save_index(self, changes: Changes) -> None:
-        """Keep what the next build may take as known, unless it is what the last one kept."""
-        now = BuildIndex(self._setup.fingerprint, self._history.mark, self._history.index, changes.known)
-        if now != self._index or not self._is_index_valid:
-            save_overview(self._places.overview, now)
-
-    def _told(self, known: Mapping[str, BuiltVillage]) -> Iterator[PortalVillage]:
-        """Yield what the portal says of each village that has a site, counting its findings."""
+    def _portal_villages(self) -> Iterator[PortalVillage]:
+        """Yield each village that has a site; one that could not be built now keeps its earlier pages."""
+        output, languages = self._paths.site, self._config.settings.languages
+        stale = {one.slug for one in self.report.failures} | {one.slug for one in self.report.withheld}
         for village in self._county.villages:
-            found, doubt = known.get(village.slug), ""
-            if found is None:
-                # It could not be built now; the portal goes on telling of the pages that it had before.
-                state = self._states.load(village.slug)
-                if state is None or not state.summary:
-                    continue
-                found = BuiltVillage.of(village.slug, state, "", "", "", ())
-                doubt = str(is_unchanged(self._places.site, state.stamps))
-            self.report.errors.extend(found.errors)
-            self.report.warnings += found.warnings
-            yield PortalVillage(village.slug, found.summary, found.root, doubt)
+            slug, site, doubt = village.slug, self._sites.get(village.slug), ""
+            if slug in stale:
+                files = village_files(output, slug, languages)
+                doubt = digest(sorted(name for name in files if (output / name).is_file()))
+            if site.summary:
+                yield PortalVillage(slug, site.summary, site.root, doubt)
+
+
+def _checked_config(
+    root: Path, cache: CacheDatabase, before: int, tell: Callable[[str], None]
+) -> LoadedConfig:
+    """Return the configuration of a county that is safe to build; raises SetupError."""
+    try:
+        loaded = cached_config(root, cache, before)
+    except SetupError:
+        _warn_of_old_engine(root, engine_version(), tell)
+        raise
+    _warn_of_old_engine(root, loaded.engine, tell)
+    if loaded.config.settings.lacks_lists:
+        tell(_("这里没有名单的仓库，不查名单，网页上也不显示"))
+    require_git(root, loaded.config.settings.content)
+    require_private_root(loaded.config)
+    require_receipt_store(loaded.config)
+    return loaded
+
+
+def _warn_of_old_engine(root: Path, engine: str, tell: Callable[[str], None]) -> None:
+    """Warn where the repository was made for a newer program, which may know more settings than this one."""
+    wanted = engine_of(root)
+    if is_older(engine, wanted):
+        warning = _("提醒：这里的程序是 {engine}，仓库是给 {made} 的。请先升级这里的程序，再生成、发布")
+        tell(warning.format(engine=engine, made=wanted))

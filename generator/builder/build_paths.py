@@ -1,4 +1,4 @@
-"""Build paths: where a build writes; light to import."""
+"""The folders and files that a build writes."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from pathlib import Path
 
 @dataclass(frozen=True, slots=True)
 class BuildPaths:
-    """Where a build writes: the public site, the audit site, and the one folder of all its caches.
+    """Where a build writes: the public site, the audit site, and the one folder of its cache.
 
     A pipeline keeps ``states`` from one run to the next, with the site; anybody may delete it at any time.
     """
@@ -23,6 +23,11 @@ class BuildPaths:
         return cls(root / "site", root / "site-audit", root / "build" / "state")
 
     @property
+    def cache(self) -> Path:
+        """Return the cache's database."""
+        return self.states / "cache.sqlite"
+
+    @property
     def overview(self) -> Path:
-        """Return the file of what the last build knew of every village; one that was killed leaves none."""
-        return self.states / "known"
+        """Return the empty file without which the next build hashes every page, as ``--whole`` does."""
+        return self.states / "pages-trusted"

@@ -115,7 +115,7 @@ def run_batch(brief: WorkerConfig, tasks: Sequence[VillageJob], scratch: str) ->
 
 def _delivered(result: Result, brief: WorkerConfig) -> Result:
     """Return what came of a task once its village was brought where the brief wants it to be."""
-    if brief.deliver is None or not isinstance(result, BuildResult):
+    if brief.deliver is None or not isinstance(result, BuildResult) or not result.pages:
         return result
     return replace(result, staged=brief.deliver(Path(brief.output), result.slug))
 

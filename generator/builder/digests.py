@@ -1,4 +1,4 @@
-"""Digests: a hash of everything that a village's site is made from."""
+"""Digests of everything that a village's site is made from."""
 
 from __future__ import annotations
 
@@ -65,23 +65,20 @@ def village_digest(
 ) -> VillageDigest:
     """Return the hash of one village: its set-up, its files from both roots, and their versions.
 
-    Of the receipts that its files name, ``store`` is asked only whether they are what they were.
+    Receipts count by their stats in ``store``; their bytes are not read.
     """
     digest = hashlib.blake2b(f"{setup}\0{village!r}\0{neighbours}\0".encode(), digest_size=16)
-    single = [file for file in (listing.publications, listing.village_file) if file is not None]
-    files = [*listing.files, *listing.seals, *single]
     receipts: dict[str, str] = {}
-    for file in files:
+    for file in listing.all_files:
         digest.update(f"{file.shown}\0{versions.of(file.shown)!r}\0".encode())
-        try:
-            with open(file.path, "rb", buffering=0) as content:  # noqa: PTH123 (tens of thousands of files)
-                read = content.read()
-                digest.update(hashlib.blake2b(read).digest())
-            if store is not None and _RECEIPT in read:
-                for found in _DIGEST.findall(read):
-                    receipts[found.decode()] = stamp = receipt_stat(store, found.decode())
-                    digest.update(stamp.encode())
-        except OSError:
-            digest.update(b"unreadable")
+        content = file.read()
+        if not isinstance(content, bytes):
+            digest.update(repr(content).encode())
+            continue
+        digest.update(hashlib.sha256(content).digest())
+        if store is not None and _RECEIPT in content:
+            for sha256 in _DIGEST.findall(content):
+                receipts[sha256.decode()] = stat = receipt_stat(store, sha256.decode())
+                digest.update(stat.encode())
     digest.update(repr(listing.findings).encode())
     return VillageDigest(digest.hexdigest(), receipts)

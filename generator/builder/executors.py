@@ -1,4 +1,4 @@
-"""Executors: who carries out the tasks of a build; here, processes of this machine."""
+"""The interface of an executor, and the executor that uses this machine's cores."""
 
 from __future__ import annotations
 
@@ -11,57 +11,43 @@ from generator.builder.jobs import BuildContext, BuildFailure, Result, VillageJo
 from generator.messages import _
 
 if TYPE_CHECKING:
-    from generator.builder.preforked_worker import PreforkedWorker
     from generator.builder.village_builder import VillageBuilder
-
-_FEW = 4
 
 
 class BuildExecutor(Protocol):
-    """Carries out tasks, wherever it has its hands."""
+    """Runs the jobs of a build, on this machine or on others."""
 
     def run_jobs(self, tasks: Sequence[VillageJob], order: BuildContext) -> Iterator[Result]:
-        """Yield what came of each task, in the order in which they are done; raises SetupError."""
+        """Yield the result of each job, in any order; raises SetupError."""
         ...
 
 
 @dataclass(frozen=True, slots=True)
 class ProcessPool:
-    """So many processes of this machine; a few tasks are not worth starting them for.
-
-    A ``hand`` does those few: it has loaded what building takes while this process looked for changes.
-    """
+    """Runs jobs in ``workers`` processes of this machine, a few jobs in the calling process."""
 
     workers: int
-    hand: PreforkedWorker | None = None
 
     def run_jobs(self, tasks: Sequence[VillageJob], order: BuildContext) -> Iterator[Result]:
-        """Yield what came of each task; one that ends its process is a failure of its village."""
-        left = {task.village.slug: task for task in tasks}
-        if self.hand is not None and 0 < len(tasks) <= _FEW:
-            for slug, result in self.hand.build(tasks, order):
-                del left[slug]
-                yield result
-        elif self.hand is not None:
-            self.hand.end()
-        # What a task needs is loaded only when there is one, and what processes need when there are many.
-        if not left:
+        """Yield the result of each job; a job whose process dies is a failure of its village."""
+        if not tasks:
             return
+        # A build without jobs loads neither readers nor templates.
         from generator.builder.village_builder import VillageBuilder
         from generator.system.parallel_map import parallel_map
 
         yield from parallel_map(
             _attempt,
-            tuple(left.values()),
+            tasks,
             workers=self.workers,
             make_tool=partial(VillageBuilder, order),
             lost=_interrupted,
         )
 
 
-def _attempt(builder: VillageBuilder, task: VillageJob) -> Result:
-    return builder.attempt(task)
+def _attempt(builder: VillageBuilder, job: VillageJob) -> Result:
+    return builder.attempt(job)
 
 
-def _interrupted(task: VillageJob) -> BuildFailure:
-    return BuildFailure(task.village.slug, task.village.name, _("工作进程中断，可能是内存不足"))
+def _interrupted(job: VillageJob) -> BuildFailure:
+    return BuildFailure(job.village.slug, job.village.name, _("工作进程中断，可能是内存不足"))

@@ -1,227 +1,120 @@
-"""Find changes: which villages' sites are what their records would make today, and which must be built."""
+"""Decides, without reading a record, which villages may have changed since the last build."""
 
 from __future__ import annotations
 
-import hashlib
 import os
-from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass, field, replace
+from collections.abc import Iterator
+from contextlib import ExitStack, suppress
 from pathlib import Path
 
-from generator.builder.build_cache import BuildCache, BuiltSite
-from generator.builder.build_index import BuildIndex, BuiltVillage
-from generator.builder.digests import VillageDigest, village_digest
-from generator.builder.jobs import BuildContext, VillageJob, manifest_path
-from generator.builder.record_history import (
-    HistoryByVillage,
-    PackedHistory,
-    RecordHistory,
-)
-from generator.builder.write_output import FileStat, file_stat, is_unchanged
-from generator.config.county_config import CountyConfig
-from generator.history.timeline import VillageHistory
-from generator.model.manifest import ManifestError, read_manifest
-from generator.model.village import Village
-from generator.pages.village.related_villages import VillageLink, VillageRelations
-from generator.readers.find_files import County, list_files
+from generator.builder.built_sites import BuiltSite, BuiltSites
+from generator.builder.jobs import BuildContext, VillageJob
+from generator.builder.write_output import is_unchanged
+from generator.config.settings import Settings
+from generator.git.queries import HeadState, known_folder_of, read_head_state
+from generator.git.work_tree import index_digests, uncommitted_in_background
+from generator.history.history_cache import HistoryCache, PackedHistory
+from generator.history.log_cache import LogCache
+from generator.model.finding import SetupError
+from generator.pages.village.related_villages import VillageRelations
+from generator.readers.find_files import County
 from generator.readers.receipt_store import receipt_stat, store_of
+from generator.system.cache_database import CacheDatabase
 from generator.system.file_stats import StatUnreliableError, digest, tree_stats
 
 
-@dataclass(frozen=True, slots=True)
-class PendingBuild:
-    """A village to be built, and what is to be known of it afterwards."""
+class ContentRoot:
+    """The public or the private root. Git starts comparing it at once, and ends with ``stack``.
 
-    task: VillageJob
-    identity: str
-    sources: str
-    past: str
-
-
-@dataclass(slots=True)
-class Changes:
-    """The villages in two heaps: ``known`` by slug, whose sites are right, and those to build."""
-
-    known: dict[str, BuiltVillage] = field(default_factory=dict)
-    tasks: list[PendingBuild] = field(default_factory=list)
-
-
-@dataclass(frozen=True, slots=True)
-class _Candidate:
-    """A village of which the overview does not tell that its site is right.
-
-    A state with the ``fingerprint`` remembers the history as it is now, whose mark is ``past``; "" where none
-    does. The state itself is loaded when it is asked for: after an upgrade all villages are in doubt.
+    Stats cannot vouch for a file that changed after ``before`` (ns).
     """
 
-    village: Village
-    neighbours: tuple[VillageLink, ...]
-    identity: str
-    sources: str
-    fingerprint: str
-    past: str
+    def __init__(self, path: Path, state: HeadState | None, before: int, stack: ExitStack) -> None:
+        self.state, self._path, self._before = state, path, before
+        self.uncommitted: dict[str, list[str]] = {}
+        self._index: dict[str, str] = {}
+        if state is not None:
+            self._wait_for_git = stack.enter_context(uncommitted_in_background(path, state.prefix))
+
+    def ask_git(self, folders: set[str], cache: CacheDatabase, kind: str) -> None:
+        """Sort git's answers by the villages' ``folders``; the index is listed only when it has changed."""
+        if self.state is None:
+            return
+        key = digest((str(self._path), self.state.index))
+        self._index = cache.get_json(kind, key) or {}
+        if not self._index:
+            self._index = index_digests(self._path)
+            cache.replace_json(kind, key, self._index)
+        for path in self._wait_for_git() if self._index else [""]:
+            if folder := known_folder_of(path, "", folders):
+                self.uncommitted.setdefault(folder, []).append(path)
+            elif path.endswith("/") or not path:
+                # A whole township is untracked, or the whole root.
+                self.uncommitted |= {name: [f"{name}/"] for name in folders if name.startswith(path)}
+
+    def digest(self, folder: str) -> str:
+        """Return a digest that changes with any file of a village: from git where it can, else from stats."""
+        return (folder not in self.uncommitted and self._index.get(folder)) or self.stat_digest(folder)
+
+    def stat_digest(self, folder: str) -> str:
+        """Return a digest of the stats of a village's files, "" where stats cannot vouch for them."""
+        path = f"{self._path}/{folder}"
+        try:
+            return digest(tree_stats(path, self._before, depth=1)) if os.path.isdir(path) else "none"  # noqa: PTH112
+        except StatUnreliableError:
+            return ""
+
+
+def open_roots(settings: Settings, before: int, stack: ExitStack) -> list[ContentRoot]:
+    """Return the public root and, where the county has one, the private root; raises SetupError."""
+    roots = [ContentRoot(settings.content, read_head_state(settings.content), before, stack)]
+    if settings.private_content is not None:
+        state = None
+        # Pages show nothing of the private history, so a damaged one only costs time.
+        with suppress(SetupError):
+            state = read_head_state(settings.private_content)
+        roots.append(ContentRoot(settings.private_content, state, before, stack))
+    return roots
 
 
 def find_changed_villages(
     county: County,
-    order: BuildContext,
-    past: RecordHistory,
-    states: BuildCache,
-    overview: BuildIndex,
-    sources: SourceStats,
-) -> Changes:
-    """Return which villages must be built; files are read only where stamps do not tell they are the same.
+    context: BuildContext,
+    roots: list[ContentRoot],
+    sites: BuiltSites,
+    cache: CacheDatabase,
+    *,
+    is_whole: bool,
+) -> Iterator[VillageJob]:
+    """Yield a job for each village whose inputs differ from its record, with ``is_whole`` for every village.
 
-    Raises SetupError where git fails.
+    The worker then compares contents, and builds only if they differ too. Raises SetupError where git fails.
     """
-    found = Changes()
-    # What was committed since is nothing to most villages.
-    moved = (
-        None if overview.history == past.mark else past.read(village.folder for village in county.villages)
-    )
-    doubts = _compare_with_index(county, order, past, overview, sources, moved, found)
-    if doubts:
-        parts = moved if moved is not None else _remembered(doubts, past, states)
-        _compare_digests(doubts, order, parts, states, found)
-    return found
-
-
-def _compare_digests(
-    doubts: Iterable[_Candidate],
-    order: BuildContext,
-    parts: HistoryByVillage | Mapping[str, VillageHistory],
-    states: BuildCache,
-    found: Changes,
-) -> None:
-    """Put each village in doubt where it belongs, by what its files hold and how its pages stand."""
-    store = store_of(order.config.settings)
-    for doubt in doubts:
-        village, (own, timeline) = doubt.village, parts[doubt.village.folder]
-        past = parts.mark(village.folder) if isinstance(parts, HistoryByVillage) else doubt.past
-        beside = f"{doubt.neighbours!r}{timeline.mark}"
-        listing = list_files(village, order.config)
-        made = village_digest(village, listing, order.setup, own, beside, store)
-        state = states.load(village.slug)
-        whole = _valid_state(state, village, made, order)
-        if whole is None:
-            task = VillageJob(village, made, doubt.neighbours, PackedHistory.of((own, timeline)))
-            found.tasks.append(PendingBuild(task, doubt.identity, doubt.sources, past))
-            continue
-        if whole is not state:
-            states.save(village.slug, whole)
-        known = BuiltVillage.of(village.slug, whole, doubt.identity, doubt.sources, past, own.changed)
-        found.known[village.slug] = replace(known, receipts=made.receipts)
-
-
-def _compare_with_index(
-    county: County,
-    order: BuildContext,
-    past: RecordHistory,
-    overview: BuildIndex,
-    sources: SourceStats,
-    moved: HistoryByVillage | None,
-    found: Changes,
-) -> list[_Candidate]:
-    """Put the villages of which the index tells that nothing changed where they belong; return the others.
-
-    ``moved`` is the history of each where HEAD is not where it was.
-    """
-    store, relatives = store_of(order.config.settings), VillageRelations(county)
-    changed: Mapping[str, frozenset[str]] | None = None
-    if moved is not None:
-        changed = moved.changed
-    elif overview.index != past.index:
-        changed = past.changed([village.folder for village in county.villages])
-    doubts: list[_Candidate] = []
+    config, public = context.config, roots[0]
+    folders = {village.folder for village in county.villages}
+    relations, shown = VillageRelations(county), config.shown(config.settings.content)
+    history = HistoryCache(config.settings.content, shown, public.state, cache, context.setup)
+    log = LogCache(config, folders, cache, context.setup)
+    head, is_shallow = (public.state.head, public.state.is_shallow) if public.state else ("", False)
+    for number, root in enumerate(roots):
+        root.ask_git(folders, cache, f"git index {number}")
     for village in county.villages:
-        neighbours, mark = relatives.of(village), sources.mark(village)
-        identity = digest((village, neighbours))
-        known = overview.villages.get(village.slug)
-        if (
-            known is not None
-            and mark
-            and known.sources == mark
-            and known.identity == identity
-            and known.holds_on(order.as_of)
-            and (moved is None or known.past == moved.mark(village.folder))
-            and all(receipt_stat(store, receipt) == stamp for receipt, stamp in known.receipts.items())
-            and (changed is None or known.changed == tuple(sorted(changed[village.folder])))
-            and known.is_intact(f"{order.output}/{manifest_path(village.slug)}")
-        ):
-            found.known[village.slug] = known
-        else:
-            fingerprint, told = (known.fingerprint, known.past) if known is not None else ("", "")
-            doubts.append(_Candidate(village, neighbours, identity, mark, fingerprint, told))
-    return doubts
+        folder, links, site = village.folder, relations.of(village), sites.get(village.slug)
+        files = [root.digest(folder) for root in roots]
+        uncommitted = public.uncommitted.get(folder, [])
+        past = (bool(head), is_shallow, history.digests.get(folder), log.digest(folder), uncommitted)
+        inputs = digest((context.setup, village, links, files, past)) if all(files) else ""
+        if is_whole or not inputs or inputs != site.inputs or not _is_current(site, context):
+            changed = frozenset(f"{shown}/{path}" for path in uncommitted)
+            packed = PackedHistory(head, history.packed(folder), changed, log.packed(folder), is_shallow)
+            yield VillageJob(village, inputs, links, packed, site)
 
 
-def _remembered(
-    doubts: Sequence[_Candidate], past: RecordHistory, states: BuildCache
-) -> HistoryByVillage | Mapping[str, VillageHistory]:
-    """Return the history of the villages in doubt: as their states remember it, or read through for all."""
-    folders = [doubt.village.folder for doubt in doubts]
-    changed = past.changed(folders) if folders else {}
-    parts = {}
-    for doubt in doubts:
-        state = states.load(doubt.village.slug)
-        if state is None or state.fingerprint != doubt.fingerprint:
-            return past.read(folders)
-        parts[doubt.village.folder] = past.part_of(state, changed[doubt.village.folder])
-    return parts
-
-
-def _valid_state(
-    state: BuiltSite | None, village: Village, made: VillageDigest, order: BuildContext
-) -> BuiltSite | None:
-    """Return the state of a site that is what its records make, its stamps as they are; None to build it."""
-    if state is None or state.fingerprint != made.text or not state.holds_on(order.as_of):
-        return None
-    if is_unchanged(order.output, state.stamps):
-        return state
-    stamps = restat_if_identical(order.output, manifest_path(village.slug), state)
-    return None if stamps is None else replace(state, stamps=stamps)
-
-
-def restat_if_identical(output: Path, manifest: str, state: BuiltSite) -> dict[str, FileStat] | None:
-    """Return the stamps of a village's files as they are now, where every byte is as it was written.
-
-    None where a file is missing or another one: ``manifest``, below ``output``, says what each must hold.
-    """
-    try:
-        told = read_manifest((output / manifest).read_bytes())
-        if told.root != state.root or {*told.files, manifest} != state.stamps.keys():
-            return None
-        for name, sha256 in told.files.items():
-            with (output / name).open("rb") as file:
-                if hashlib.file_digest(file, "sha256").hexdigest() != sha256:
-                    return None
-        return {name: file_stat(output / name) for name in state.stamps}
-    except (OSError, ManifestError):
-        return None
-
-
-class SourceStats:
-    """Marks of villages' folders, as they are on disk now."""
-
-    def __init__(self, config: CountyConfig, before: int) -> None:
-        settings = config.settings
-        roots = (settings.content, settings.private_content)
-        self._roots = [str(root) for root in roots if root is not None]
-        self._before = before
-
-    def mark(self, village: Village) -> str:
-        """Return what changes whenever a file of ``village`` in either root does.
-
-        It is "" where the stamps cannot tell: a link or a pipe lies there, a folder cannot be read, or a
-        file was changed so lately that it may be changed again within the same moment.
-        """
-        told: list[object] = []
-        try:
-            for root in self._roots:
-                folder = f"{root}/{village.folder}"
-                told.append(
-                    tree_stats(folder, self._before, depth=1) if os.path.isdir(folder) else None  # noqa: PTH112
-                )
-        except StatUnreliableError:
-            return ""
-        return digest(told)
+def _is_current(site: BuiltSite, context: BuildContext) -> bool:
+    """Return whether the day, the receipts and the manifest on disk still fit a village's record."""
+    store = store_of(context.config.settings) if site.receipts else None
+    return (
+        site.holds_on(context.as_of)
+        and all(receipt_stat(store, receipt) == stat for receipt, stat in site.receipts.items())
+        and is_unchanged(context.output, site.stamps)
+    )

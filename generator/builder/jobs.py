@@ -1,4 +1,4 @@
-"""Jobs: what a build asks of those who carry it out, and what they answer; light to import."""
+"""The jobs that a build hands to its workers, and their results."""
 
 from __future__ import annotations
 
@@ -7,9 +7,9 @@ from datetime import date
 from pathlib import Path
 from typing import Any
 
-from generator.builder.digests import VillageDigest
-from generator.builder.record_history import PackedHistory
+from generator.builder.built_sites import NEVER_BUILT, BuiltSite
 from generator.config.county_config import CountyConfig
+from generator.history.history_cache import PackedHistory
 from generator.model.manifest import NAME as MANIFEST
 from generator.model.village import Township, Village
 from generator.pages.village.related_villages import VillageLink
@@ -17,7 +17,7 @@ from generator.pages.village.related_villages import VillageLink
 
 @dataclass(frozen=True, slots=True)
 class BuildContext:
-    """Everything that all villages of one build have in common; ``setup`` is the set-up's fingerprint.
+    """Everything that all villages of one build have in common; ``setup`` is the configuration's digest.
 
     ``writer`` names this process among others that might write the same files, "" where there are none.
     """
@@ -40,24 +40,29 @@ class BuildContext:
 class VillageJob:
     """One village to build; ``villages`` are listed on a township office's home page.
 
-    ``past`` tells of its own files alone.
+    ``former`` is the record of its site on disk; ``inputs`` go into its new record.
     """
 
     village: Village
-    fingerprint: VillageDigest
+    inputs: str
     villages: tuple[VillageLink, ...]
     past: PackedHistory
+    former: BuiltSite = NEVER_BUILT
 
 
 @dataclass(frozen=True, slots=True)
 class BuildResult:
-    """What came of one task: files changed and removed, pages made; objects brought to a bucket."""
+    """A village whose site is valid: pages made, files changed and removed, objects uploaded to a bucket.
+
+    No pages were made where the site on disk proved to be unchanged.
+    """
 
     slug: str
     pages: int
     changed: int
     removed: int
     staged: int = 0
+    site: BuiltSite = NEVER_BUILT
 
 
 @dataclass(frozen=True, slots=True)

@@ -1,16 +1,27 @@
-"""Page groups: what of a site is written together, and left alone while it would be the same."""
+"""Writes the portal and the audit site in groups of pages, each rendered only when its inputs change."""
 
 from __future__ import annotations
 
 import hashlib
+import json
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass, replace
 from pathlib import Path
-from typing import TypeAlias
+from typing import Any, TypeAlias
 
-from generator.builder.build_cache import BuildCache, BuiltSite
-from generator.builder.write_output import FileStat, WriteResult, file_stat, is_unchanged, write_files
+from generator.builder.built_sites import BuiltSite, BuiltSites
+from generator.builder.village_output import manifest_at
+from generator.builder.write_output import (
+    FileStat,
+    WriteResult,
+    file_stat,
+    is_unchanged,
+    partial_files,
+    write_files,
+)
+from generator.model.manifest import NAME as MANIFEST
 from generator.model.site import File
+from generator.reports.village_summaries import pack_text, unpack_text
 
 # A file before it is made: its path, and what makes it.
 LazyFile: TypeAlias = tuple[str, Callable[[], bytes]]
@@ -18,7 +29,7 @@ LazyFile: TypeAlias = tuple[str, Callable[[], bytes]]
 
 @dataclass(frozen=True, slots=True)
 class PageGroup:
-    """Files that are made from what ``key`` tells; no other sheet of the site has the ``name``."""
+    """Files rendered together; ``key`` is the digest of their inputs, ``name`` unique in the site."""
 
     name: str
     key: str
@@ -27,11 +38,16 @@ class PageGroup:
 
 @dataclass(frozen=True, slots=True)
 class SiteTarget:
-    """A site that is written sheet by sheet below ``folder``; its state is called ``name``."""
+    """A site that is written group by group below ``folder``; its record is called ``name``."""
 
     name: str
     folder: Path
-    states: BuildCache
+    states: BuiltSites
+
+
+def recorded_groups(site: BuiltSite) -> dict[str, Any]:
+    """Return the summary of the portal's or audit site's record: "groups", "files" and "pages"."""
+    return dict(json.loads(unpack_text(site.summary))) if site.summary else {}
 
 
 def write_changed_groups(
@@ -41,49 +57,50 @@ def write_changed_groups(
     beside: Mapping[str, str],
     last: Callable[[Mapping[str, str]], File] | None = None,
 ) -> WriteResult:
-    """Write those of ``sheets`` that are not on disk as they would be made, and keep ``state`` with all.
+    """Write the groups that differ from what is on disk, then save ``state`` as the site's record.
 
-    What lies ``beside`` them is on disk already, each with its SHA-256. ``last`` makes one file more, of the
-    SHA-256 of all others.
+    The files ``beside`` them are on disk already, each with its SHA-256. ``last`` makes the manifest from the
+    SHA-256 of all other files.
     """
-    former = target.states.load(target.name)
-    parts, carried, drawings = {}, dict[str, FileStat](), list[LazyFile]()
-    for sheet in sheets:
-        kept = _kept(former, sheet, target.folder)
-        if kept is None:
-            own = list(sheet.make())
-            drawings += own
-            parts[sheet.name] = [sheet.key, [path for path, _make in own]]
+    former = target.states.get(target.name)
+    recorded = recorded_groups(former)
+    groups, unchanged, pending = {}, dict[str, FileStat](), list[LazyFile]()
+    for group in sheets:
+        key, paths = recorded.get("groups", {}).get(group.name, ("", ()))
+        stats = {path: former.stamps[path] for path in paths}
+        if key == group.key and is_unchanged(target.folder, stats):
+            unchanged |= stats
         else:
-            parts[sheet.name] = [sheet.key, list(kept)]
-            carried |= kept
-    digests = {path: former.summary["files"][path] for path in carried} if former is not None and last else {}
+            files = list(group.make())
+            pending += files
+            paths = [path for path, _make in files]
+        groups[group.name] = [group.key, paths]
+    digests = {path: recorded["files"][path] for path in unchanged} if last else {}
     digests |= beside
-    paths = [path for path, _make in drawings]
-    left = target.states.begin(target.name, [*paths, *carried, *beside], target.folder)
-    gone = (path for path in left if path not in beside and path not in carried)
-    written = write_files(target.folder, _made(drawings, digests, last), gone)
-    stamps = carried | written.stamps | {path: file_stat(target.folder / path) for path in beside}
-    summary = state.summary | {"parts": parts, "files": digests}
-    target.states.save(target.name, replace(state, stamps=stamps, summary=summary))
+    earlier = _begin(target, former, [*(path for path, _make in pending), *beside])
+    written = write_files(target.folder, _render(pending, digests, last), earlier - {*beside, *unchanged})
+    stats = unchanged | written.stamps | {path: file_stat(target.folder / path) for path in beside}
+    summary = pack_text(json.dumps(recorded_groups(state) | {"groups": groups, "files": digests}))
+    target.states.save({target.name: replace(state, stamps=stats, summary=summary)})
     return written
 
 
-def _kept(former: BuiltSite | None, sheet: PageGroup, folder: Path) -> dict[str, FileStat] | None:
-    """Return the stamps of a sheet that is on disk as it would be made; None for any other."""
-    key, paths = former.summary.get("parts", {}).get(sheet.name, ("", ())) if former is not None else ("", ())
-    if former is None or key != sheet.key or any(path not in former.stamps for path in paths):
-        return None
-    stamps = {path: former.stamps[path] for path in paths}
-    return stamps if is_unchanged(folder, stamps) else None
+def _begin(target: SiteTarget, former: BuiltSite, paths: Iterable[str]) -> set[str]:
+    """Record that ``paths`` are being written, and return the files that earlier builds may have left.
+
+    If this build is killed, the next one finds its files, and their unfinished copies, by that record.
+    """
+    earlier = set(former.stamps or manifest_at(target.folder / MANIFEST).files)
+    target.states.save({target.name: BuiltSite(stamps=dict.fromkeys({*earlier, *paths}, (-1, -1)))})
+    return earlier if former.fingerprint else {*earlier, *partial_files(target.folder, earlier)}
 
 
-def _made(
-    drawings: Iterable[LazyFile],
+def _render(
+    files: Iterable[LazyFile],
     digests: dict[str, str],
     last: Callable[[Mapping[str, str]], File] | None,
 ) -> Iterator[File]:
-    for path, make in drawings:
+    for path, make in files:
         content = make()
         if last is not None:
             digests[path] = hashlib.sha256(content).hexdigest()

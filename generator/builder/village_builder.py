@@ -1,4 +1,4 @@
-"""Village builder: what one worker process needs to turn a village's folder into its site on disk."""
+"""A worker's part of the build: one village's folder becomes its site on disk."""
 
 from __future__ import annotations
 
@@ -12,7 +12,8 @@ from datetime import date, timedelta
 from itertools import chain
 from typing import Any
 
-from generator.builder.build_cache import BuildCache, BuiltSite
+from generator.builder.built_sites import BuiltSite
+from generator.builder.digests import VillageDigest, village_digest
 from generator.builder.jobs import (
     BlockedByPrivacy,
     BuildContext,
@@ -22,7 +23,8 @@ from generator.builder.jobs import (
     VillageJob,
     manifest_path,
 )
-from generator.builder.write_output import write_files
+from generator.builder.village_output import matches_manifest, village_files
+from generator.builder.write_output import file_stat, write_files
 from generator.checks.balances import clear_balance_cache
 from generator.checks.check_village import CheckedVillage
 from generator.checks.obligations import ObligationStatus
@@ -51,7 +53,9 @@ from generator.privacy.leaks import Leak
 from generator.privacy.privacy_gate import PrivacyGate, finding_of
 from generator.readers.find_files import list_files
 from generator.readers.package_reader import PackageReader
+from generator.readers.receipt_store import store_of
 from generator.reports.finding_json import finding_as_dict
+from generator.reports.village_summaries import pack_text
 from generator.system.gc_pause import gc_paused
 
 
@@ -59,74 +63,69 @@ class VillageBuilder:
     """Builds villages, one after the other; made once per process."""
 
     def __init__(self, order: BuildContext) -> None:
-        self._order = order
-        self._intake = PackageReader(order.config)
+        self._context = order
+        self._reader = PackageReader(order.config)
         root, cache = order.config.root, order.templates
         self._renderer = Renderer(root / "site_config" / "theme", cache)
-        self._shell = PageRenderer(root, order.config.settings, cache, order.setup)
-        self._states = BuildCache(order.states, order.writer)
-        self._guard = PrivacyGate(order.config, order.townships, order.as_of)
+        self._page_renderer = PageRenderer(root, order.config.settings, cache, order.setup)
+        self._gate = PrivacyGate(order.config, order.townships, order.as_of)
 
     def build(self, task: VillageJob) -> BuildResult | BlockedByPrivacy:
-        """Read, judge, draw and write one village; nothing is written before all of it is drawn.
+        """Read, check, render and write one village, unless its site on disk is what that would give.
 
-        Nor is it before the records and the finished pages were looked through for personal data.
+        Writes only after every page is rendered, and records and pages have passed the privacy scan.
         """
-        order = self._order
-        listing = list_files(task.village, order.config)
-        leaks = self._guard.leaks_of_records(task.village, listing)
+        context, village, former = self._context, task.village, task.former
+        config, slug = context.config, village.slug
+        listing = list_files(village, config)
+        commits, timeline = task.past.part()
+        surroundings = f"{task.villages!r}{timeline.mark}"
+        digest = village_digest(
+            village, listing, context.setup, commits, surroundings, store_of(config.settings)
+        )
+        on_disk = village_files(context.output, slug, config.settings.languages)
+        is_same = former.fingerprint == digest.text and former.holds_on(context.as_of)
+        if is_same and matches_manifest(context.output, slug, on_disk, former.root):
+            return BuildResult(slug, 0, 0, 0, site=self._with_manifest_stat(slug, former))
+        leaks = self._gate.leaks_of_records(village, listing)
         if any(leak.is_error for leak in leaks):
-            return self._withhold(task.village, leaks)
-        # Judged once; what was said is told again in each further language.
-        with lazy_messages() if order.config.languages else nullcontext():
-            records = read_with_receipts(self._intake, task.village, order.config, listing)
-            book = load_village(records, order.config, order.as_of, task.past.part())
-        sites = village_sites(book, self._renderer, tuple(kin.line() for kin in task.villages))
-        files = print_sites(self._shell, sites)
-        self._shell.keep()
-        site = sites[0][1]
+            return self._withhold(village, leaks, on_disk)
+        # Records are checked once; lazy messages can be worded again in each further language.
+        with lazy_messages() if config.languages else nullcontext():
+            records = read_with_receipts(self._reader, village, config, listing)
+            book = load_village(records, config, context.as_of, (commits, timeline))
+        sites = village_sites(book, self._renderer, tuple(link.line() for link in task.villages))
+        files = print_sites(self._page_renderer, sites)
+        self._page_renderer.keep()
         receipts = receipt_paths(book)
-        # In the ZIP is nothing but what was looked at as a file of its own.
-        looked_at = (file for file in files if not file.path.endswith(ZIP))
-        shown = self._guard.leaks_of_files(task.village, chain(looked_at, self._doubtful(receipts)))
-        if shown:
-            return self._withhold(task.village, shown)
-        slug, findings = task.village.slug, book.checked_village.findings
+        # Every member of the ZIP is scanned as a file of its own.
+        scanned = (file for file in files if not file.path.endswith(ZIP))
+        if shown := self._gate.leaks_of_files(village, chain(scanned, self._receipts_to_scan(receipts))):
+            return self._withhold(village, shown, on_disk)
         manifest = _manifest(files, receipts)
-        root = manifest.root
-        files.append(File(manifest_path(slug), manifest.content(root)))
-        left = self._states.begin(slug, chain((file.path for file in files), receipts), order.output)
-        written = write_files(order.output, chain(files, self._receipts(receipts)), left, order.writer)
-        state = BuiltSite(
-            fingerprint=task.fingerprint.text,
-            as_of=order.as_of,
-            valid_until=_valid_until(book),
-            stamps=written.stamps,
-            summary=summary_of(book)
-            | {"titles": titles_digest(site), "flagged": correction_facts(book)}
-            | {"news": correction_news(book), "per_household": household_facts(book)},
-            errors=[finding_as_dict(finding) for finding in findings if finding.is_error],
-            warnings=len(leaks) + sum(not finding.is_error for finding in findings),
-            receipts=task.fingerprint.receipts,
-            root=root,
-            history=task.past.told(),
-        )
-        self._states.save(slug, state)
+        site = _built_site(book, sites[0][1], digest, manifest.root, len(leaks))
+        files.append(File(manifest_path(slug), manifest.content(site.root)))
+        written = write_files(context.output, chain(files, self._receipts(receipts)), on_disk, context.writer)
+        pages = sum(len(edition.pages) for _language, edition in sites)
         return BuildResult(
-            slug, sum(len(made.pages) for _language, made in sites), written.changed, written.removed
+            slug, pages, written.changed, written.removed, site=self._with_manifest_stat(slug, site)
         )
+
+    def _with_manifest_stat(self, slug: str, site: BuiltSite) -> BuiltSite:
+        path = manifest_path(slug)
+        return replace(site, stamps={path: file_stat(self._context.output / path)})
 
     def attempt(self, task: VillageJob) -> Result:
-        """Build one village; its trouble must not cost the others their pages, and is reported whole.
+        """Build one village; an exception becomes a BuildFailure, so that the other villages go on.
 
-        Raises SetupError: that is everybody's trouble.
+        Raises SetupError, which concerns every village.
         """
         try:
             with gc_paused():
                 try:
                     return self.build(task)
                 finally:
-                    # Tables that are still known would be looked through, cell by cell.
+                    # The garbage collector would otherwise visit every cell of the cached tables.
                     clear_balance_cache()
         except SetupError:
             raise
@@ -136,22 +135,42 @@ class VillageBuilder:
     def _receipts(self, paths: Mapping[str, Stored]) -> Iterator[File]:
         """Yield receipts one by one: a village may have more of them than should be in memory at once."""
         for path, stored in paths.items():
-            yield receipt_file(self._order.config, path, stored)
+            yield receipt_file(self._context.config, path, stored)
 
-    def _doubtful(self, paths: Mapping[str, Stored]) -> Iterator[File]:
-        """Yield those receipts in which anything can be written: in pictures as we write them nothing can."""
+    def _receipts_to_scan(self, paths: Mapping[str, Stored]) -> Iterator[File]:
+        """Yield the receipts that can carry text or metadata; the JPEGs that we write cannot."""
         for file in self._receipts(paths):
             if not is_bare_jpeg(file.content):
                 yield file
 
-    def _withhold(self, village: Village, leaks: Iterable[Leak]) -> BlockedByPrivacy:
-        output = self._order.output
-        state = self._states.load(village.slug)
-        names = sorted(state.stamps) if state is not None else []
-        leaking = self._guard.leaking_files(village, output, names)
+    def _withhold(self, village: Village, leaks: Iterable[Leak], on_disk: set[str]) -> BlockedByPrivacy:
+        """Leave the village's earlier pages in place, except those that show personal data."""
+        output = self._context.output
+        leaking = self._gate.leaking_files(village, output, sorted(on_disk))
         removed = write_files(output, [], leaking).removed
         errors = [finding_as_dict(finding_of(leak)) for leak in leaks if leak.is_error]
         return BlockedByPrivacy(village.slug, village.name, errors, removed)
+
+
+def _built_site(book: VillageData, site: Site, digest: VillageDigest, root: str, leaks: int) -> BuiltSite:
+    """Return the record of a rendered village; ``leaks`` counts the privacy scan's warnings."""
+    findings = book.checked_village.findings
+    summary = summary_of(book) | {
+        "titles": titles_digest(site),
+        "flagged": correction_facts(book),
+        "news": correction_news(book),
+        "per_household": household_facts(book),
+    }
+    return BuiltSite(
+        fingerprint=digest.text,
+        as_of=book.checked_village.as_of,
+        valid_until=_valid_until(book),
+        summary=pack_text(json.dumps(summary, ensure_ascii=False, sort_keys=True)),
+        errors=[finding_as_dict(finding) for finding in findings if finding.is_error],
+        warnings=leaks + sum(not finding.is_error for finding in findings),
+        receipts=digest.receipts,
+        root=root,
+    )
 
 
 def _valid_until(book: VillageData) -> date | None:
@@ -183,14 +202,14 @@ def print_sites(shell: PageRenderer, sites: Iterable[tuple[Language | None, Site
 
 
 def titles_digest(site: Site) -> str:
-    """Return what changes with the titles of a village's pages: the portal must then be written anew.
+    """Return a digest of the titles of a village's pages, which the portal's search shows.
 
-    What a page's download holds is told there too, but not to the portal.
+    The file of titles also describes each page's download; the portal does not depend on that.
     """
     path = f"{search_url(site.url)}{TITLES}"
-    kept = json.loads(next(file.content for file in site.files if file.path == path))
-    told = [kept["name"], [page[:3] for page in kept["pages"]]]
-    return hashlib.sha256(json.dumps(told).encode()).hexdigest()[:16]
+    index = json.loads(next(file.content for file in site.files if file.path == path))
+    titles = [index["name"], [page[:3] for page in index["pages"]]]
+    return hashlib.sha256(json.dumps(titles).encode()).hexdigest()[:16]
 
 
 def summary_of(book: VillageData) -> dict[str, Any]:

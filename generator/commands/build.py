@@ -5,7 +5,6 @@ from __future__ import annotations
 import os
 import time
 from datetime import date
-from importlib.metadata import version
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -13,7 +12,6 @@ import click
 
 from generator.builder.build_lock import LOCK_TIMEOUT
 from generator.builder.build_paths import BuildPaths
-from generator.builder.preforked_worker import PreforkedWorker
 from generator.commands.common_options import (
     as_of_option,
     effective_date,
@@ -22,7 +20,6 @@ from generator.commands.common_options import (
     tell_pinned_day,
     workers_option,
 )
-from generator.config.engine_version import engine_of, is_older
 from generator.messages import N_, _
 
 if TYPE_CHECKING:
@@ -77,18 +74,12 @@ def build(
 ) -> None:
     """Build what changed and say what was done."""
     started = time.monotonic()
-    _tell_newer_engine(root)
     if content_from and not scheduler:
         raise click.UsageError(_("--content-from 要和 --scheduler 一起用"))
     if address and not scheduler:
         raise click.UsageError(
             _("--bucket 要和 --scheduler 一起用；一台机器生成的，用 cunwu publish --bucket")
         )
-    places, workers = BuildPaths.below(root), workers or os.cpu_count() or 1
-    # Where nothing is known all villages are to be built, and more hands than one are needed.
-    is_known = workers > 1 and not scheduler and places.overview.exists()
-    hand = PreforkedWorker.begin() if is_known else None
-    # It loads beside us what we need not.
     from generator.builder.build_county import run_build
     from generator.builder.executors import ProcessPool
 
@@ -96,7 +87,7 @@ def build(
         tell_pinned_day(as_of, settings)
         return effective_date(as_of, settings.as_of)
 
-    executor: BuildExecutor = ProcessPool(workers, hand)
+    executor: BuildExecutor = ProcessPool(workers or os.cpu_count() or 1)
     if scheduler:
         from generator.builder.dask_executor import DaskExecutor
 
@@ -107,31 +98,19 @@ def build(
             tell=lambda text: click.echo(text, err=True),
             deliver=_staging(root, address, endpoint) if address else None,
         )
-    try:
-        report = run_build(
-            root,
-            places,
-            as_of=judged_on,
-            executor=executor,
-            is_whole=is_whole,
-            progress=show_progress,
-            patience=wait,
-            tell=lambda text: click.echo(text, err=True),
-        )
-    finally:
-        if hand is not None:
-            hand.end()
+    report = run_build(
+        root,
+        BuildPaths.below(root),
+        as_of=judged_on,
+        executor=executor,
+        is_whole=is_whole,
+        progress=show_progress,
+        patience=wait,
+        tell=lambda text: click.echo(text, err=True),
+    )
     print_report(report, time.monotonic() - started)
     if report.failures or report.errors:
         raise SystemExit(1)
-
-
-def _tell_newer_engine(root: Path) -> None:
-    """Say that the repository was made for a newer program, which may know more settings than this."""
-    made, engine = engine_of(root), version("cunwu")
-    if is_older(engine, made):
-        told = _("提醒：这里的程序是 {engine}，仓库是给 {made} 的。请先升级这里的程序，再生成、发布")
-        click.echo(told.format(engine=engine, made=made), err=True)
 
 
 def _staging(root: Path, address: str, endpoint: str) -> StagingUploader:

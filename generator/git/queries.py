@@ -125,7 +125,9 @@ def read_head_state(folder: Path) -> HeadState | None:
     for name in (index, config):
         path = folder / name
         stat = path.stat() if path.is_file() else None
-        stamps.append((stat.st_size, stat.st_mtime_ns, stat.st_ino) if stat is not None else None)
+        stamps.append(
+            (stat.st_size, stat.st_mtime_ns, stat.st_ctime_ns, stat.st_ino) if stat is not None else None
+        )
     return HeadState(head, prefix, repr(stamps), shallow == "true")
 
 

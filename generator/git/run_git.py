@@ -5,8 +5,8 @@ from __future__ import annotations
 import re
 import shutil
 import subprocess
-import tempfile
-from collections.abc import Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping
+from contextlib import contextmanager
 from pathlib import Path
 from typing import IO
 
@@ -83,7 +83,7 @@ def run_git(
 
 
 def start_git(
-    folder: Path, *arguments: str, complaint: IO[bytes] | None = None, in_hook: bool = False
+    folder: Path, *arguments: str, complaint: IO[bytes] | int | None = None, in_hook: bool = False
 ) -> subprocess.Popen[bytes]:
     """Return a git that runs in ``folder`` and is read and written to meanwhile."""
     try:
@@ -98,8 +98,27 @@ def start_git(
         raise not_installed("git") from None
 
 
+@contextmanager
+def git_in_background(folder: Path, *arguments: str) -> Iterator[Callable[[], bytes]]:
+    """Start a git that only reads, and yield a function that waits for its output or raises SetupError."""
+
+    def wait() -> bytes:
+        output, error = process.communicate()
+        if process.returncode:
+            raise SetupError(git_error_message(error))
+        return output
+
+    with start_git(folder, *arguments, complaint=subprocess.PIPE) as process:
+        try:
+            yield wait
+        finally:
+            process.kill()
+
+
 def stream_git(folder: Path, *arguments: str) -> Iterator[bytes]:
     """Yield what git prints in ``folder`` piece by piece; raises SetupError where it fails."""
+    import tempfile
+
     with tempfile.TemporaryFile() as complaint:
         with start_git(folder, *arguments, complaint=complaint) as process:
             assert process.stdout is not None

@@ -1,9 +1,8 @@
-"""History index: a history sorted by village as it is told, each village's part of it made when asked for."""
+"""Sorts one pass over git's log by village, and assembles a village's file versions on demand."""
 
 from __future__ import annotations
 
-import hashlib
-from collections.abc import Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from datetime import date
 from struct import Struct
 from typing import Any, TypeVar
@@ -12,9 +11,8 @@ from generator.git.git_log import Commit, FileChange, GitLogItem
 from generator.git.queries import LastCommit
 from generator.history.timeline import FileVersion, add_version, main_line, passed_by
 
-# When it was told, by which commit, how alike; then how long the blob, the path and the former path are.
+# A packed change: its position in the log, its commit, similarity, and lengths of blob, path and former path.
 _HEAD = Struct("<IIBBHH")
-_PLACES, _REST = Struct("<II"), Struct("<BBHH")
 _OUTSIDE = "/"
 Entry = tuple[int, int, FileChange]
 Chains = dict[str, tuple[FileVersion, ...]]
@@ -23,16 +21,26 @@ Gathered = tuple[dict[str, LastCommit], Chains]
 
 
 class HistoryIndex:
-    """The changes of ``told``, newest first, to the files below ``prefix``, by the folder they lie in.
+    """The changes in the log ``told`` (newest first) to the files below ``prefix``, by folder.
 
-    They are kept in as few bytes as they take: of thousands of villages one is looked at at a time. Folders
-    between which files were moved are looked at together. ``folders`` are those that will be asked for;
-    findings name what is below ``prefix`` below ``shown``; ids are abbreviated to ``length`` digits.
+    Changes stay packed, since only one of thousands of villages is needed at a time. Folders between which
+    files were moved are assembled together. A folder is two levels deep unless ``folders`` names a shorter
+    one. Paths are returned below ``shown``, commit ids with ``length`` digits. Where the log holds only new
+    commits, ``earlier`` returns a folder's versions before them and ``first_day`` is their ``last_day``.
     """
 
     def __init__(
-        self, told: Iterable[GitLogItem], folders: Iterable[str], *, prefix: str, shown: str, length: int
+        self,
+        told: Iterable[GitLogItem],
+        folders: Iterable[str],
+        *,
+        prefix: str,
+        shown: str,
+        length: int,
+        earlier: Callable[[str], Gathered] | None = None,
+        first_day: date = date.min,
     ) -> None:
+        self._earlier, self._first_day = earlier, first_day
         self._known, self._prefix, self._length = frozenset(folders), prefix, length
         self._base = f"{shown}/" if shown else ""
         self._commits: list[Commit] = []
@@ -54,20 +62,25 @@ class HistoryIndex:
             self._open = together, self._followed(together)
         return self._open[1].get(folder, ({}, {}))
 
-    def mark(self, folder: str) -> str:
-        """Return what changes whenever what ``of`` tells of ``folder`` does, made in less time than that."""
-        told = hashlib.blake2b(f"{self._length}".encode(), digest_size=16)
-        together = self._joined.get(folder, frozenset((folder,)))
-        for _number, place, rest in sorted(entry for one in together for entry in self._packed(one)):
-            bringer = self._bringer.get(place, place)
-            days = f"{self._commits[place].id}{self._commits[bringer].id}{self._since.get(bringer)}"
-            told.update(days.encode() + rest)
-        return told.hexdigest()
+    @property
+    def folders(self) -> list[str]:
+        """Return the folders that the log touches, those that exchanged files side by side."""
+        touched = {*self._entries, *self._joined} - {""}
+        return sorted(touched, key=lambda folder: min(self._joined.get(folder, (folder,))))
+
+    @property
+    def last_day(self) -> date:
+        """Return the latest day of any commit on the main line."""
+        return max(self._since.values(), default=self._first_day)
+
+    def continues(self, commit: str) -> bool:
+        """Return whether the main line starts right after ``commit``, and no file moved between folders."""
+        return not self._joined and self._commits[max(self._since)].parents[:1] == (commit,)
 
     def all_versions(self) -> Chains:
         """Return all versions of every file, in order of path."""
         found: Chains = {}
-        for folder in {*self._entries, *self._joined}:
+        for folder in self.folders:
             found |= self.of(folder)[1]
         return dict(sorted(found.items()))
 
@@ -114,29 +127,20 @@ class HistoryIndex:
         places = {commit.id: place for place, commit in enumerate(self._commits)}
         since: dict[int, date] = {}
         bringer: dict[int, int] = {}
-        latest = date.min
+        latest = self._first_day
         for commit, brought in main_line(self._commits):
             latest = since[places[commit.id]] = max(latest, commit.day)
             bringer |= {places[one.id]: places[commit.id] for one in brought}
         return since, bringer
 
-    def _packed(self, folder: str) -> Iterator[tuple[int, int, bytes]]:
-        """Yield of each change when it was told, by which commit, and the rest as it is kept."""
-        entries = self._entries.get(folder, b"")
-        start = 0
-        while start < len(entries):
-            number, place, _similarity, *lengths = _HEAD.unpack_from(entries, start)
-            end = start + _HEAD.size + sum(lengths)
-            yield number, place, bytes(entries[start + _PLACES.size : end])
-            start = end
-
     def _unpacked(self, folder: str) -> Iterator[Entry]:
-        for number, place, rest in self._packed(folder):
-            similarity, *lengths = _REST.unpack_from(rest)
-            start = _REST.size
+        entries, start = bytes(self._entries.get(folder, b"")), 0
+        while start < len(entries):
+            number, place, similarity, *lengths = _HEAD.unpack_from(entries, start)
+            start += _HEAD.size
             parts = []
             for length in lengths:
-                parts.append(rest[start : start + length])
+                parts.append(entries[start : start + length])
                 start += length
             blob, path, former = parts
             change = FileChange(self._long(path), blob.hex(), self._long(former), similarity)
@@ -146,9 +150,16 @@ class HistoryIndex:
         """Return what ``folders``, between which files were moved, hold each."""
         entries = sorted((e for f in folders for e in self._unpacked(f)), key=lambda entry: entry[0])
         found: dict[str, Gathered] = {folder: ({}, {}) for folder in folders}
+        chains: dict[str, list[FileVersion]] = {}
+        if self._earlier is not None:
+            for folder in folders:
+                commits, versions = self._earlier(folder)
+                found[folder][0].update(commits)
+                chains |= {chain[-1].path: list(chain) for chain in versions.values()}
+        self._extend_chains(chains, entries)
         for path, version in self._latest(entries).items():
             found[self._folder(path)][0][self._named(path)] = version
-        for path, chain in sorted(self._chains(entries).items()):
+        for path, chain in sorted(chains.items()):
             if path.startswith(self._prefix):
                 found[self._folder(path)][1][self._named(path)] = tuple(chain)
         return found
@@ -168,8 +179,8 @@ class HistoryIndex:
                     versions.setdefault(path, LastCommit(commit.id[: self._length], commit.day))
         return versions
 
-    def _chains(self, entries: list[Entry]) -> dict[str, list[FileVersion]]:
-        """Return by path all versions of each file on the main line, oldest first."""
+    def _extend_chains(self, chains: dict[str, list[FileVersion]], entries: list[Entry]) -> None:
+        """Append each file's versions on the main line to its chain, oldest first."""
         sources: dict[tuple[int, str], Commit] = {}
         passed: dict[int, dict[str, dict[str, None]]] = {}
         for _number, place, change in entries:
@@ -178,7 +189,6 @@ class HistoryIndex:
                 sources.setdefault((bringer, change.path), self._commits[place])
                 if change.blob:
                     passed.setdefault(bringer, {}).setdefault(change.path, {})[change.blob] = None
-        chains: dict[str, list[FileVersion]] = {}
         for _number, place, change in sorted(entries, key=lambda entry: -entry[1]):
             if place not in self._since:
                 continue
@@ -187,7 +197,6 @@ class HistoryIndex:
             commit, since = self._commits[place], self._since[place]
             version = FileVersion(change.path, change.blob, commit, source, since, blobs)
             add_version(chains, change, version)
-        return chains
 
 
 def _interned(commit: Commit, shared: dict[Any, Any]) -> Commit:

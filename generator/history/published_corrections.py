@@ -5,26 +5,25 @@ blobs.
 from __future__ import annotations
 
 import hashlib
-from collections.abc import Container, Iterator, Mapping
+from collections.abc import Container, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
-from pathlib import Path
 
 from generator.checks.check_village import CheckedVillage
 from generator.checks.obligations import PUBLISHED
 from generator.config.county_config import CountyConfig
 from generator.git.cat_file import BlobReader
+from generator.git.queries import NO_VERSIONS, LastCommits, list_uncommitted, read_head_state, short_length
+from generator.history.log_cache import with_vanished_folders
 from generator.history.public_versions import (
     PublicVersion,
     log_by_folder,
     public_versions,
     record_of,
-    with_gone_villages,
-    with_moved_folders,
     with_renamed,
 )
 from generator.history.record_corrections import CorrectionHistory, PublishedFile, corrections_of
-from generator.history.timeline import Timeline
+from generator.history.timeline import NO_TIMELINE, Timeline, VillageHistory
 from generator.model.publication_log import NAME as LOG
 from generator.model.publication_log import read_log
 from generator.model.resource import Resource
@@ -33,6 +32,30 @@ from generator.readers.source_file import SEAL_SUFFIX
 
 # By record ("finance/2026-03.csv") the versions that publications showed.
 _Public = dict[str, tuple[PublicVersion, ...]]
+
+
+def read_histories(config: CountyConfig, folders: Sequence[str]) -> dict[str, VillageHistory]:
+    """Return the history of each of the villages' ``folders``, from git and the log; raises SetupError."""
+    # A build takes histories from its cache, and need not load their reader.
+    from generator.git.git_log import stream_commits
+    from generator.history.history_index import HistoryIndex
+
+    content = config.settings.content
+    timelines = with_log(dict.fromkeys(folders, NO_TIMELINE), config)
+    state = read_head_state(content)
+    if state is None:
+        return {folder: (NO_VERSIONS, timeline) for folder, timeline in timelines.items()}
+    shown, length = config.shown(content), short_length(content)
+    index = HistoryIndex(
+        stream_commits(content, state.head), folders, prefix=state.prefix, shown=shown, length=length
+    )
+    changed = list_uncommitted(content, shown, state.prefix, ["."])
+    histories = {}
+    for folder, last in LastCommits(state.head, {}, changed).parted(folders, shown).items():
+        commits, chains = index.of(folder)
+        timeline = Timeline(state.head, state.is_shallow, chains, timelines[folder].logged)
+        histories[folder] = replace(last, by_path=commits), timeline
+    return histories
 
 
 def with_log(parts: Mapping[str, Timeline], config: CountyConfig) -> dict[str, Timeline]:
@@ -45,28 +68,11 @@ def with_log(parts: Mapping[str, Timeline], config: CountyConfig) -> dict[str, T
         content = (config.root / LOG).read_bytes()
     except OSError:
         return dict(parts)
-    own = config.settings.content
-    base = f"{config.shown(own)}/"
-    places = {f"{base}{folder}": folder for folder in parts}
-    by_folder = log_by_folder(read_log(content)[0])
-    left = [place for place in by_folder if not (own / place.removeprefix(base)).is_dir()]
-    if left:
-        there = {f"{base}{path.parent.relative_to(own).as_posix()}" for path in own.glob("*/*/village.yaml")}
-        told = with_moved_folders(
-            by_folder, left, there | set(places), lambda place: _digests_in(own / place.removeprefix(base))
-        )
-        by_folder = with_gone_villages(told, left)
+    base = config.shown(config.settings.content)
+    places = {f"{base}/{folder}": folder for folder in parts}
+    by_folder = with_vanished_folders(log_by_folder(read_log(content)[0]), places, config)
     return {
         folder: replace(parts[folder], logged=by_folder.get(place, "")) for place, folder in places.items()
-    }
-
-
-def _digests_in(folder: Path) -> dict[str, str]:
-    """Return the SHA-256 of the records that lie in the folder of a village."""
-    return {
-        record_of(path.as_posix()): hashlib.sha256(path.read_bytes()).hexdigest()
-        for path in folder.glob("*/*")
-        if path.is_file()
     }
 
 

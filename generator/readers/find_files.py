@@ -12,7 +12,6 @@ from generator.config.county_config import CountyConfig, mask_digits, printable
 from generator.model.finding import Finding, Place
 from generator.model.village import Township, Village
 from generator.readers.source_file import SEAL_SUFFIX, SourceFile
-from generator.readers.village_cache import VillageCache
 from generator.readers.village_file import neighbour_findings, read_township, read_village
 
 COUNTY = "_county"
@@ -84,10 +83,10 @@ def office_phones(config: CountyConfig, county: County) -> list[str]:
     return [contact.phone for contact in contacts]
 
 
-def walk_county(config: CountyConfig, memory: VillageCache | None = None) -> County:
+def walk_county(config: CountyConfig, memory: object = None) -> County:
     """Return every village below the content roots; what fits nowhere is a finding.
 
-    ``memory`` knows what was read of the villages' own files before.
+    ``memory`` is ignored; programs written for 0.1 pass it.
     """
     findings: list[Finding] = []
     townships: list[Township] = []
@@ -109,7 +108,7 @@ def walk_county(config: CountyConfig, memory: VillageCache | None = None) -> Cou
                 )
             )
         else:
-            _walk_township(config, Path(entry.path), townships, villages, findings, memory)
+            _walk_township(config, Path(entry.path), townships, villages, findings)
     findings.extend(_unexpected_private(config, villages))
     unique = tuple(_unique_slugs(config, villages, findings))
     findings.extend(neighbour_findings(unique, config))
@@ -122,9 +121,8 @@ def _walk_township(
     townships: list[Township],
     villages: list[Village],
     findings: list[Finding],
-    memory: VillageCache | None,
 ) -> None:
-    township = memory.township(path, config) if memory else read_township(path, config)
+    township = read_township(path, config)
     if isinstance(township, Finding):
         findings.append(township)
         return
@@ -148,11 +146,7 @@ def _walk_township(
         if not entry.is_dir(follow_symlinks=False):
             findings.append(_unexpected(entry.path, config))
             continue
-        folder = Path(entry.path)
-        if memory is not None:
-            village = memory.village(folder, config, township.folder)
-        else:
-            village = read_village(folder, config, township.folder)
+        village = read_village(Path(entry.path), config, township.folder)
         if isinstance(village, Finding):
             findings.append(village)
         elif not _FOLDER.fullmatch(village.slug) or _is_taken(village.slug, config):

@@ -10,6 +10,7 @@ from typing import Any
 
 from generator.builder.build_portal import AggregateCache
 from generator.reports.village_summaries import SummaryCache, VillageSummary, digest_of_villages, pack_text
+from generator.system.cache_database import open_database
 
 
 def village(slug: str, **told: Any) -> VillageSummary:
@@ -25,10 +26,11 @@ def noted(path: Path, *asked: tuple[str, Sequence[VillageSummary]], is_all: bool
         made.append(name)
         return [one["slug"] for one in villages]
 
-    notes = AggregateCache(path, partial(digest_of_villages, "setup"))
-    for name, villages in asked:
-        assert notes.remember(name, villages, partial(summed, name)) == [one["slug"] for one in villages]
-    notes.save(is_all=is_all)
+    with open_database(path) as cache:
+        notes = AggregateCache(cache, partial(digest_of_villages, "setup"))
+        for name, villages in asked:
+            assert notes.remember(name, villages, partial(summed, name)) == [one["slug"] for one in villages]
+        notes.save(is_all=is_all)
     return made
 
 

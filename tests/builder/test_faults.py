@@ -16,10 +16,15 @@ import pytest
 
 from tests.builder.furnished import LEDGER, NOTE, WRITTEN, build, command, furnished, pages, started
 from tests.counties import ROOT, changed
+from tests.sample import tree
 
 
 def kept_files(root: Path) -> list[Path]:
-    return sorted(path for path in (root / "build").rglob("*") if path.is_file() and path.name != "lock")
+    return sorted(
+        path
+        for path in (root / "build").rglob("*")
+        if path.is_file() and path.name != "lock" and path.stat().st_size
+    )
 
 
 def _one_bit_flipped(path: Path, draw: random.Random) -> None:
@@ -76,6 +81,20 @@ def test_a_memory_of_which_some_files_are_damaged_or_gone_is_as_good_as_none(cop
     build(copied)
 
     assert pages(copied) == noted
+
+
+def test_without_a_cache_the_pages_of_deleted_records_and_villages_are_still_removed(copied, tmp_path):
+    clean = furnished(tmp_path / "clean")
+    for gone in ("dong/xi/notice", "dong/xi"):
+        for root in (copied, clean):
+            shutil.rmtree(root / "content" / gone)
+            shutil.rmtree(root / "content_private" / gone, ignore_errors=True)
+        (copied / "build/state/cache.sqlite").unlink()
+        shutil.rmtree(clean / "site", ignore_errors=True)
+        build(clean)
+
+        assert build(copied).removed
+        assert tree(copied / "site") == tree(clean / "site")
 
 
 def test_a_memory_of_other_records_is_not_taken_for_that_of_these(built, tmp_path, noted):

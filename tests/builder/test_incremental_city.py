@@ -204,8 +204,8 @@ def test_a_changed_sum_draws_the_boards_of_its_township_and_none_of_another(city
         drawn.extend(path for path, _make in drawings)
         return made(drawings, digests, last)
 
-    made = page_groups._made
-    monkeypatch.setattr(page_groups, "_made", watched)
+    made = page_groups._render
+    monkeypatch.setattr(page_groups, "_render", watched)
     a_month_is_not_published(city, random.Random(1))
     furnished.build(city)
 

@@ -15,9 +15,9 @@ from typing import Any
 import pytest
 
 from generator.builder import build_county
-from generator.builder.build_cache import BuildCache, BuiltSite
 from generator.builder.build_county import BuildPaths, run_build
-from generator.builder.config_cache import load_setup
+from generator.builder.built_sites import BuiltSite
+from generator.builder.config_cache import read_config
 from generator.builder.jobs import BuildContext, BuildResult, Result, VillageJob
 from generator.reports.county_check import check_county
 from generator.reports.village_summaries import SummaryCache, VillageSummary, pack_text
@@ -29,7 +29,6 @@ from tests.sample import AS_OF, copy_sample
 
 # A village of forty pages may cost a process so many bytes: a city has 4,338 of them.
 MOST_KEPT, MOST_SUMMED = 4_500, 500
-PAGES = [f"finance/2026-{n:02}/{name}" for n in range(40) for name in ("index.html", "data.csv", "data.xlsx")]
 
 
 class _Measured(Exception):
@@ -43,13 +42,14 @@ class Weighing:
         self.kept = 0
 
     def run_jobs(self, tasks: Sequence[VillageJob], order: BuildContext) -> Iterator[Result]:
-        states = BuildCache(order.states)
         for task in tasks:
             slug = task.village.slug
-            stamps = {f"{slug}/{page}": (1, 1) for page in PAGES}
+            stamps = {f"{slug}/manifest.json": (1, 1)}
             summary = summary_of(int(slug[1:]), task.village.name, task.village.township)
-            states.save(slug, BuiltSite(task.fingerprint.text, AS_OF, None, stamps, summary, root="0" * 64))
-            yield BuildResult(slug, len(stamps), len(stamps), 0)
+            site = BuiltSite(
+                task.inputs, AS_OF, None, stamps, pack_text(json.dumps(summary)), root=slug.zfill(64)
+            )
+            yield BuildResult(slug, 40, 120, 0, site=site)
         gc.collect()
         self.kept = tracemalloc.get_traced_memory()[0] if tracemalloc.is_tracing() else 0
         raise _Measured
@@ -83,8 +83,8 @@ def test_a_village_that_is_built_costs_the_first_process_a_few_kilobytes(
     shutil.rmtree(root / "content")
     add_villages(root, range(20))
     # What is loaded once is no village's.
-    setup = load_setup(root, tmp_path / "setup", 0)
-    monkeypatch.setattr(build_county, "load_setup", lambda *_told: setup)
+    setup = read_config(root)
+    monkeypatch.setattr(build_county, "cached_config", lambda *_told: setup)
     kept_by_build(root)
     tracemalloc.start()
     try:

@@ -19,10 +19,8 @@ import pytest
 
 from generator.builder import build_county as building
 from generator.builder.build_county import BuildPaths, run_build
-from generator.system import file_stats
 from tests.builder.furnished import LEDGER, NOTE, WRITTEN, build, command, furnished, pages, started
 from tests.counties import AS_OF, ROOT, changed
-from tests.git.recording import Records
 
 _DAY_NS = 86_400_000_000_000
 
@@ -189,105 +187,6 @@ def test_a_build_for_an_earlier_day_says_what_a_clean_build_of_that_day_says(cop
     assert pages(copied) == pages(fresh)
 
 
-@pytest.fixture
-def records(tmp_path: Path) -> Records:
-    """Return a county whose records were committed, and that was built."""
-    found = Records(furnished(tmp_path / "records"))
-    found.git("add", "content", "site_config", "schemas")
-    found.git("commit", "--quiet", "--message", "记录", day="2026-01-31")
-    build(found.root)
-    return found
-
-
-def test_a_commit_that_changes_no_record_changes_the_manifest_alone(records):
-    before = pages(records.root)
-    records.git("commit", "--quiet", "--allow-empty", "--message", "空", day="2026-02-01")
-
-    report = build(records.root)
-
-    after = pages(records.root)
-    assert report.built == 0
-    assert {name for name in after if after[name] != before[name]} == {"manifest.json"}
-
-
-def cut_off(records: Records, folder: Path) -> None:
-    """Put in the place of a repository one that holds the end of its history."""
-    source = f"file://{records.root}"
-    records.git("clone", "--quiet", "--no-checkout", "--depth=1", source, str(folder / "shallow"))
-    shutil.rmtree(records.root / ".git")
-    (folder / "shallow" / ".git").rename(records.root / ".git")
-
-
-@pytest.mark.parametrize(
-    "steps",
-    [
-        "edit add commit amend",
-        "edit commit undo",
-        "edit reset",
-        "edit commit stop_rebase go_on",
-        "edit commit side back merge",
-        "edit stash unstash",
-        "ignored commit shallow",
-        "windows commit",
-        "module",
-    ],
-)
-def test_whatever_git_is_told_between_builds_the_pages_are_those_of_a_clean_build(
-    records, tmp_path, monkeypatch, steps
-):
-    monkeypatch.setattr(file_stats, "RACY_NS", 0)
-    root = records.root
-    said = "改\n\n更正原因: 漏写\n"
-
-    def ignored() -> None:
-        records.write(".gitignore", "2026-02.csv\n")
-        records.write(LEDGER.replace("2026-01", "2026-02"), (root / LEDGER).read_bytes())
-
-    def windows() -> None:
-        """Check a ledger out as git does on Windows, in a county that was made by ``cunwu init``."""
-        shutil.copy2(ROOT / "generator/scaffold/files/gitattributes", root / ".gitattributes")
-        records.git("config", "core.autocrlf", "true")
-        (root / LEDGER).unlink()
-        records.git("checkout", "-q", "--", LEDGER)
-
-    def module() -> None:
-        other = Records(tmp_path / "other")
-        other.write("notes.txt", "别处的\n")
-        other.commit("2026-02-01")
-        allowed = ("-c", "protocol.file.allow=always")
-        records.git(*allowed, "submodule", "--quiet", "add", str(other.root), "other")
-
-    acts = {
-        "edit": lambda: changed(root, LEDGER, NOTE),
-        "add": lambda: records.git("add", "content"),
-        "commit": lambda: records.git("commit", "-qam", said, "--allow-empty", day="2026-03-01"),
-        "amend": lambda: records.git("commit", "-q", "--amend", "-m", f"{said}另写\n", day="2026-03-02"),
-        "undo": lambda: records.git("reset", "-q", "--hard", "HEAD~1"),
-        "reset": lambda: records.git("checkout", "-q", "--", "content"),
-        "stop_rebase": lambda: records.git(
-            "-c", "sequence.editor=sed -i s/^pick/edit/", "rebase", "-q", "-i", "HEAD~1"
-        ),
-        "go_on": lambda: records.git("-c", "core.editor=true", "rebase", "--continue"),
-        "side": lambda: records.git("checkout", "-q", "-b", "side", "HEAD~1"),
-        "back": lambda: records.git("checkout", "-q", "main"),
-        "merge": lambda: records.merge("side", "2026-03-03", "采用"),
-        "stash": lambda: records.git("stash", "--quiet"),
-        "unstash": lambda: records.git("stash", "pop", "--quiet"),
-        "ignored": ignored,
-        "shallow": lambda: cut_off(records, tmp_path),
-        "windows": windows,
-        "module": module,
-    }
-    for step in steps.split():
-        acts[step]()
-        build(root)
-        clean = tmp_path / "clean"
-        shutil.rmtree(clean, ignore_errors=True)
-        shutil.copytree(root, clean, symlinks=True, ignore=shutil.ignore_patterns(*WRITTEN))
-        build(clean)
-        assert pages(root) == pages(clean), step
-
-
 _LOADED = """
 import sys
 from generator.cli import main
@@ -300,7 +199,7 @@ except SystemExit as end:
     assert not end.code
 print(*sorted({name.partition(".")[0] for name in sys.modules}))
 """
-_HEAVY = {"mkdocs", "markdown", "yaml", "babel", "frictionless", "multiprocessing", "concurrent", "sqlite3"}
+_HEAVY = {"mkdocs", "markdown", "yaml", "babel", "frictionless", "multiprocessing", "concurrent"}
 
 
 def loaded(*words: str) -> set[str]:
@@ -317,7 +216,7 @@ def test_a_build_loads_no_more_than_it_needs(copied):
     changed(copied, LEDGER, NOTE)
     loaded(*words)
 
-    assert not loaded("--help") & (_HEAVY | {"jinja2", "csv", "decimal"})
+    assert not loaded("--help") & (_HEAVY | {"jinja2", "csv", "decimal", "sqlite3"})
     assert not loaded(*words) & (_HEAVY | {"jinja2"})
     changed(copied, LEDGER, NOTE[::-1])
     assert not loaded(*words) & (_HEAVY - {"yaml"})

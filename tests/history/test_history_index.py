@@ -11,10 +11,10 @@ from random import Random
 
 import pytest
 
-from generator.git.commit_cache import stream_commits_cached
-from generator.git.git_log import Commit, FileChange, GitLogItem, list_commits
-from generator.git.queries import read_versions, short_length
+from generator.git.git_log import Commit, FileChange, GitLogItem, list_commits, stream_commits
+from generator.git.queries import read_head_state, read_versions
 from generator.git.trailers import NO_TRAILERS
+from generator.history.history_cache import HistoryCache, PackedHistory
 from generator.history.history_index import HistoryIndex
 from generator.history.timeline import (
     FileVersion,
@@ -24,6 +24,7 @@ from generator.history.timeline import (
     passed_by,
     read_timeline,
 )
+from generator.system.cache_database import open_database
 from tests.git.recording import Records
 
 FOLDERS = ["dong/xi", "dong/bei", "dong/_township", "_county"]
@@ -36,9 +37,20 @@ def records(tmp_path: Path) -> Records:
     return Records(tmp_path / "county")
 
 
-def gathered(root: Path, place: str, memory: Path) -> HistoryIndex:
-    told = stream_commits_cached(root / place, memory)
-    return HistoryIndex(told, FOLDERS, prefix=f"{place}/", shown=place, length=short_length(root))
+class CachedHistory:
+    """The history as a build gets it, through the cache in the file ``memory``."""
+
+    def __init__(self, root: Path, place: str, memory: Path) -> None:
+        memory.parent.mkdir(parents=True, exist_ok=True)
+        state = read_head_state(root / place)
+        with open_database(memory) as cache:
+            history = HistoryCache(root / place, place, state, cache, "setup")
+            self._packed = {folder: history.packed(folder) for folder in FOLDERS}
+        self.head, self.digests = state.head, history.digests
+
+    def of(self, folder: str):
+        commits, timeline = PackedHistory(self.head, self._packed[folder], frozenset()).part()
+        return commits.by_path, timeline.by_path
 
 
 def last_commits(root: Path) -> dict[str, str]:
@@ -77,7 +89,7 @@ def require_same(root: Path, place: str, memory: Path) -> None:
     whole = followed(list_commits(root), place)
     assert read_timeline(root / place, place) == whole
     lines = whole.parted(FOLDERS, place)
-    found, last = gathered(root, place, memory), last_commits(root)
+    found, last = CachedHistory(root, place, memory), last_commits(root)
     for own in FOLDERS:
         versions, chains = found.of(own)
         own_paths = {path for path in last if path.startswith(f"{place}/{own}/")}
@@ -108,7 +120,7 @@ def test_the_part_of_a_village_is_the_same_whether_git_or_the_memory_tells_it(
 
     for _again in range(2):
         require_same(records.root, "content", memory)
-    versions, chains = gathered(records.root, "content", memory).of("dong/xi")
+    versions, chains = CachedHistory(records.root, "content", memory).of("dong/xi")
     assert (
         versions
         == read_versions(records.root / "content", "content").parted(FOLDERS, "content")["dong/xi"].by_path
@@ -126,7 +138,7 @@ def test_a_village_has_its_own_versions_wherever_the_records_lie(records: Record
         records.commit("2026-02-09")
 
         require_same(records.root, place, tmp_path / place)
-        found = gathered(records.root, place, tmp_path / place)
+        found = CachedHistory(records.root, place, tmp_path / place)
         assert len(found.of("dong/xi")[1][f"{place}/dong/xi/finance/2026-01.csv"]) == 2
         assert set(found.of("_county")[1]) == {f"{place}/_county/finance/2026-01.csv"}
 
@@ -166,8 +178,8 @@ def test_whatever_was_moved_merged_and_removed_each_part_is_that_of_the_whole(
 
 def test_a_village_s_mark_changes_with_its_own_part_and_with_no_other(records: Records, tmp_path: Path):
     def marks() -> dict[str, str]:
-        found = gathered(records.root, "content", tmp_path / "memory")
-        return {folder: found.mark(folder) for folder in FOLDERS}
+        found = CachedHistory(records.root, "content", tmp_path / "memory")
+        return {folder: found.digests.get(folder, "") for folder in FOLDERS}
 
     records.write(LEDGER, ROWS)
     records.write("content/dong/bei/finance/2026-01.csv", ROWS.replace("甲", "乙"))
@@ -190,6 +202,54 @@ def test_a_village_s_mark_changes_with_its_own_part_and_with_no_other(records: R
     assert len({first[own], second[own], third[own]}) == 3
     assert first[other] == second[other] == third[other] != fourth[other]
     assert third[own] == fourth[own]
+
+
+def test_only_new_commits_are_read_until_the_history_is_rewritten(
+    records: Records, tmp_path: Path, monkeypatch
+):
+    def watched(folder, revision, *, since):
+        starts.append(since)
+        return stream_commits(folder, revision, since=since)
+
+    starts, commits, memory = [], [], tmp_path / "cache"
+    for day, amends in (("2026-02-09", False), ("2026-02-02", False), ("2026-02-03", True)):
+        if amends:
+            records.git("reset", "--quiet", "--soft", "HEAD~1")
+        records.write(LEDGER, ROWS + day)
+        records.write("content/dong/xi/caf\udce9.csv", day)
+        commits.append(records.commit(day))
+        with monkeypatch.context() as patch:
+            patch.setattr("generator.git.git_log.stream_commits", watched)
+            CachedHistory(records.root, "content", memory)
+            CachedHistory(records.root, "content", memory)
+        require_same(records.root, "content", memory)
+
+    assert starts == ["", commits[0], ""]
+
+
+def test_a_cached_commit_that_a_merge_pushed_off_the_main_line_is_read_anew(records: Records, tmp_path: Path):
+    records.write(LEDGER, ROWS)
+    records.commit("2026-02-01")
+    records.git("checkout", "--quiet", "-b", "side")
+    records.write(LEDGER, ROWS + "x\n")
+    records.commit("2026-02-02")
+    require_same(records.root, "content", tmp_path / "cache")
+    records.git("checkout", "--quiet", "main")
+    records.merge("side", "2026-02-04", "采用")
+
+    require_same(records.root, "content", tmp_path / "cache")
+
+
+def test_a_shallow_history_that_was_deepened_is_read_anew(records: Records, tmp_path: Path):
+    for day in ("2026-02-01", "2026-02-02", "2026-02-03"):
+        records.write(LEDGER, ROWS + day)
+        records.commit(day)
+    clone = tmp_path / "clone"
+    records.git("clone", "--quiet", "--depth=1", f"file://{records.root}", str(clone))
+    for depth in (1, 2):
+        records.git("-C", str(clone), "fetch", "--quiet", f"--depth={depth}")
+
+        assert len(CachedHistory(clone, "content", tmp_path / "cache").of("dong/xi")[1][LEDGER]) == depth
 
 
 def history_of(villages: int, files: int) -> Iterator[GitLogItem]:

@@ -6,10 +6,11 @@ from pathlib import Path
 
 import pytest
 
-from generator.builder.build_cache import BuildCache
 from generator.builder.build_county import BuildPaths
+from generator.builder.config_cache import cached_config
 from generator.builder.write_output import require_own_output, write_files
 from generator.model.finding import SetupError
+from generator.system.cache_database import open_database
 from tests.counties import county_at, written
 from tests.git.repositories import Repo
 
@@ -33,7 +34,7 @@ def require(root: Path) -> None:
     [
         "site/xi/index.html",
         "site-audit/index.html",
-        "build/state/xi.json",
+        "build/state/cache.sqlite",
         "build/guard/xi.json",
         "build/history/commits.json",
         "build/templates/__jinja2_0.cache",
@@ -77,13 +78,15 @@ def test_a_link_in_a_commit_is_neither_read_nor_written_through(county: Repo, pa
     assert goal.read_text(encoding="utf-8") == "不动\n"
 
 
-@pytest.mark.parametrize(
-    "text", ["", "{", "[]", '{"form": 5}', "null", '{"form": 5, "stamps": {"../x": [1, 2]}}']
-)
-def test_a_state_that_says_something_else_is_none(tmp_path: Path, text: str):
-    written(tmp_path, "xi.json", text)
+def test_a_cached_configuration_cannot_call_a_function(county: Repo, tmp_path: Path):
+    later = 2**62
+    with open_database(tmp_path / "cache") as cache:
+        expected = cached_config(county.root, cache, later).fingerprint
+        [(key, _pickled)] = cache.items("config")
+        cache.put("config", key, f"cos\nmkdir\n(V{tmp_path}/called\ntR.".encode())
 
-    assert BuildCache(tmp_path).load("xi") is None
+        assert cached_config(county.root, cache, later).fingerprint == expected
+    assert not (tmp_path / "called").exists()
 
 
 def test_a_state_that_names_files_elsewhere_has_none_of_them_removed(tmp_path: Path):

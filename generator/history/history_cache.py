@@ -1,0 +1,124 @@
+"""Each village's git history in the build's cache; new commits update only the villages that they touch."""
+
+from __future__ import annotations
+
+import json
+from dataclasses import dataclass, replace
+from datetime import date
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+from generator.git.queries import HeadState, LastCommits, short_length
+from generator.git.run_git import git_output
+from generator.history.history_json import history_from_json, history_to_json
+from generator.history.timeline import Timeline, VillageHistory
+from generator.readers.find_files import COUNTY
+from generator.reports.village_summaries import digest_of, pack_text, unpack_text
+from generator.system.cache_database import CacheDatabase
+
+if TYPE_CHECKING:
+    from generator.history.history_index import Gathered, HistoryIndex
+
+_SUMMARY, _FOLDERS = "history", "history of folder"
+
+
+@dataclass(frozen=True, slots=True)
+class PackedHistory:
+    """A village's history as a job carries it: compressed, since thousands of jobs may be waiting.
+
+    ``facts`` come from ``history_to_json``, ``logged`` from the publication log; either may be empty.
+    ``changed`` are the uncommitted files, and untracked folders with a final "/".
+    """
+
+    head: str
+    facts: bytes
+    changed: frozenset[str]
+    logged: bytes = b""
+    is_shallow: bool = False
+
+    @classmethod
+    def of(cls, part: VillageHistory) -> PackedHistory:
+        """Return a village's history compressed."""
+        commits, timeline = part
+        facts = pack_text(json.dumps(history_to_json(commits, timeline)))
+        return cls(commits.head, facts, commits.changed, pack_text(timeline.logged), timeline.is_shallow)
+
+    def part(self) -> VillageHistory:
+        """Return the village's history unpacked."""
+        commits, timeline = LastCommits(self.head, {}, self.changed), Timeline(self.head, False, {})
+        if self.facts:
+            commits, timeline = history_from_json(
+                json.loads(unpack_text(self.facts)), self.head, self.changed
+            )
+        folders = tuple(path for path in self.changed if path.endswith("/"))
+        untracked = {path for path in commits.by_path if path.startswith(folders)}
+        logged = unpack_text(self.logged) if self.logged else ""
+        return (
+            replace(commits, changed=self.changed | untracked),
+            replace(timeline, is_shallow=self.is_shallow, logged=logged),
+        )
+
+
+class HistoryCache:
+    """The history of the records in ``content``, which findings name as ``shown``, at ``state``.
+
+    ``digests`` has one for each folder ("dong/xi"). Entries of another configuration than ``setup`` are not
+    used. Raises SetupError where git fails.
+    """
+
+    def __init__(
+        self, content: Path, shown: str, state: HeadState | None, cache: CacheDatabase, setup: str
+    ) -> None:
+        self._content, self._shown, self._cache = content, shown, cache
+        self.digests: dict[str, str] = {}
+        if state is not None:
+            self._update(state, setup)
+
+    def packed(self, folder: str) -> bytes:
+        """Return the ``facts`` of a folder's PackedHistory."""
+        return self._cache.require(_FOLDERS, folder) if folder in self.digests else b""
+
+    def _update(self, state: HeadState, setup: str) -> None:
+        length = short_length(self._content)
+        key = digest_of(setup, repr((state.prefix, state.is_shallow, length)))
+        # Fetching changes a shallow history without moving HEAD.
+        cached = None if state.is_shallow else self._cache.get_json(_SUMMARY, key)
+        index = None
+        if cached is not None:
+            head, day, self.digests = cached
+            if head == state.head:
+                return
+            if git_output(self._content, "merge-base", "--is-ancestor", head, state.head) is not None:
+                index = self._read(state, length, head, date.fromisoformat(day))
+                index = index if index.continues(head) else None
+        if index is None:
+            self.digests = {}
+            self._cache.delete(_FOLDERS)
+            index = self._read(state, length, "", date.min)
+        for folder in index.folders:
+            commits, chains = index.of(folder)
+            facts = PackedHistory.of(
+                (LastCommits("", commits, frozenset()), Timeline("", False, chains))
+            ).facts
+            self._cache.put(_FOLDERS, folder, facts)
+            self.digests[folder] = digest_of(facts)
+        self._cache.replace_json(_SUMMARY, key, [state.head, index.last_day.isoformat(), self.digests])
+
+    def _read(self, state: HeadState, length: int, since: str, day: date) -> HistoryIndex:
+        """Return the index of the commits after ``since``, which was made on ``day``; "" reads all."""
+        from generator.git.git_log import stream_commits
+        from generator.history.history_index import HistoryIndex
+
+        return HistoryIndex(
+            stream_commits(self._content, state.head, since=since),
+            [COUNTY],
+            prefix=state.prefix,
+            shown=self._shown,
+            length=length,
+            earlier=self._cached if since else None,
+            first_day=day,
+        )
+
+    def _cached(self, folder: str) -> Gathered:
+        commits, timeline = PackedHistory("", self.packed(folder), frozenset()).part()
+        return dict(commits.by_path), dict(timeline.by_path)
