@@ -55,9 +55,9 @@ VERBS: dict[str, str] = {
     "docs": N_("写出使用手册的网页：cunwu docs 手册，用浏览器打开里面的 index.html"),
     "export-docs": N_("把一个村导出为普通的 MkDocs 文档目录"),
 }
-# Verbs that Python or the model has for a name: their modules are called otherwise.
+# These verbs' names are taken, by Python and by the model.
 _MODULES = {"import": "import_sheets", "village": "change_village"}
-# Verbs that only tell something speak the language asked for; what the others write is the county's.
+# Only verbs that write no files follow CUNWU_LANG: files are always in the county's language.
 _TRANSLATED_COMMANDS = frozenset({"check", "items", "verify", "words"})
 ASKED = "CUNWU_LANG"
 _GC_THRESHOLD = 50_000
@@ -88,14 +88,14 @@ class LazyGroup(click.Group):
 
     def format_commands(self, ctx: click.Context, formatter: click.HelpFormatter) -> None:
         with formatter.section(_("命令")):
-            formatter.write_dl([(verb, _(told)) for verb, told in VERBS.items()])
+            formatter.write_dl([(verb, _(message)) for verb, message in VERBS.items()])
 
 
 def _in_source_language(callback: Callable[..., Any]) -> Callable[..., Any]:
     @wraps(callback)
-    def run(*places: Any, **named: Any) -> Any:
+    def run(*arguments: Any, **keywords: Any) -> Any:
         with use_language(None):
-            return callback(*places, **named)
+            return callback(*arguments, **keywords)
 
     return run
 
@@ -114,9 +114,9 @@ def main() -> None:
     """Run the command line; a broken set-up, or a full disk, is one message and exit code 3."""
     from generator.model.finding import HaltError, SetupError
 
-    # What is loaded stays to the end: looking through it for garbage every few objects finds none.
+    # Loaded modules live until the end, so frequent garbage collection would find nothing.
     gc.set_threshold(_GC_THRESHOLD)
-    # Nor is it given back piece by piece when the process ends: the system takes all of it at once.
+    # Skip garbage collection at exit: the system frees all memory at once.
     atexit.register(gc.freeze)
     _write_on_any_console()
     try:
@@ -130,20 +130,20 @@ def main() -> None:
         click.echo(_("设置有误：{problem}").format(problem=error), err=True)
         raise SystemExit(3) from None
     except OSError as error:
-        told = disk_problem(error)
-        if told is None:
+        message = disk_problem(error)
+        if message is None:
             raise
-        click.echo(told, err=True)
+        click.echo(message, err=True)
         raise SystemExit(3) from None
 
 
 def disk_problem(error: OSError) -> str | None:
     """Return what is wrong with the disk and what to do, None where ``error`` tells of anything else."""
-    # A person knows nothing of the draft that was to take the place of a file.
+    # Name the file itself, not its temporary copy.
     file = _DRAFT.sub(r"\1", str(error.filename2 or error.filename or ""))
     if error.errno in _FULL:
-        named = _("（{file}）").format(file=file) if file else ""
-        return _("磁盘满了，没有写完{file}。请腾出空间，再运行一次").format(file=named)
+        keywords = _("（{file}）").format(file=file) if file else ""
+        return _("磁盘满了，没有写完{file}。请腾出空间，再运行一次").format(file=keywords)
     if error.errno in _FORBIDDEN:
         return _(
             "不能读写 {file}：文件夹是只读的，或当前用户没有权限。请换一个文件夹，或用文件所属的用户运行"
@@ -172,7 +172,7 @@ def _numbered(error: UnicodeError) -> tuple[str, int]:
 
 
 def _language_from_environment() -> Language | None:
-    """Return the language that the environment asks the verbs to speak; nobody else's setting changes it."""
+    """Return the language that CUNWU_LANG names; the system's locale does not count."""
     code = os.environ.get(ASKED, "")
     if code in ("", SOURCE):
         return None

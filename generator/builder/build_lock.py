@@ -1,4 +1,4 @@
-"""Build lock: two builds never write into one folder."""
+"""Keeps two builds from writing into one folder."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ def build_lock(
 ) -> Iterator[None]:
     """Hold the lock of the builds whose caches lie in ``folder``; wait ``patience`` seconds for another.
 
-    ``tell`` is told that this one waits. Raises HaltError when patience is over.
+    ``tell`` receives the notice that this build waits. Raises HaltError when the time is up.
     """
 
     def waiting(process: str) -> None:

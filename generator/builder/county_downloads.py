@@ -1,4 +1,4 @@
-"""County downloads: all villages' records as files for analysis, made when a county asks for them."""
+"""Writes all villages' records as downloads for analysis, where the county's settings ask for them."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from generator.config.county_config import CountyConfig
 from generator.exports.export_county import BOTH, export_county
 from generator.pages.portal.downloads_page import DOWNLOADS, SQLITE, TABLES, Download, Downloads
 
-# The day and the owner of a packed file would be those of the build.
+# Fixed date and permissions keep the ZIP the same from build to build.
 _DAY = (1980, 1, 1, 0, 0, 0)
 _READABLE = 0o644 << 16
 _PIECE = 1 << 20

@@ -1,4 +1,4 @@
-"""Dask batches: a build's tasks in portions, by township, and how a process far away carries one out."""
+"""Splits a build's jobs into batches by township, and runs a batch on another machine."""
 
 from __future__ import annotations
 
@@ -24,11 +24,11 @@ from generator.model.village import Township
 LARGEST = 24
 
 _lock = threading.Lock()
-_opened: dict[WorkerConfig, VillageBuilder] = {}
+_builders: dict[WorkerConfig, VillageBuilder] = {}
 
 
 class UploadHook(Protocol):
-    """Brings a finished village elsewhere; it travels to other machines, and tells briefs apart."""
+    """Uploads a finished village; it must be picklable and hashable, as part of a WorkerConfig."""
 
     def __call__(self, site: Path, slug: str) -> int:
         """Return how many objects of the village below ``site`` were brought; raises SetupError."""
@@ -37,13 +37,12 @@ class UploadHook(Protocol):
 
 @dataclass(frozen=True, slots=True)
 class WorkerConfig:
-    """All that a process needs to open its own workshop: where the county is, and for which build.
+    """What a remote worker needs to make its own VillageBuilder.
 
-    ``root`` is a folder that it can see, or, where ``remote`` is the address of a git repository, the
-    county's place in that; ``commit`` is then what it fetches. ``private_content`` and ``receipts`` ("" for
-    none) are never in that repository: those in ``needed`` it must see. ``private_place`` is the first as
-    seen from the county's folder. ``setup`` is what it must find. ``deliver`` is what it does with each
-    village that it has built.
+    ``root`` is a shared folder or, where ``remote`` names a git repository, the county's path in it at
+    ``commit``. ``private_content`` and ``receipts`` ("" for none) are never in that repository; the worker
+    must see the folders in ``needed``. ``private_place`` is the private root relative to the county. The
+    worker's own configuration must have the digest ``setup``. It calls ``deliver`` with each village built.
     """
 
     root: str
@@ -69,7 +68,7 @@ def brief_of(
     place: str = "",
     deliver: UploadHook | None = None,
 ) -> WorkerConfig:
-    """Return ``order`` as it is told to others; ``place`` is where the county lies in the repository."""
+    """Return ``order`` for remote workers; ``place`` is the county's path in the repository."""
     settings = order.config.settings
     shared = (settings.private_content, settings.receipts)
     return WorkerConfig(
@@ -90,44 +89,44 @@ def brief_of(
 
 
 def shards_of(tasks: Sequence[VillageJob], largest: int = LARGEST) -> Iterator[tuple[VillageJob, ...]]:
-    """Yield the tasks township by township, in portions of at most ``largest`` villages."""
-    ordered = sorted(tasks, key=lambda task: task.village.folder)
-    for _township, group in groupby(ordered, key=lambda task: task.village.folder.partition("/")[0]):
-        own = tuple(group)
-        for start in range(0, len(own), largest):
-            yield own[start : start + largest]
+    """Yield the jobs township by township, in batches of at most ``largest`` villages."""
+    ordered = sorted(tasks, key=lambda job: job.village.folder)
+    for _township, group in groupby(ordered, key=lambda job: job.village.folder.partition("/")[0]):
+        jobs = tuple(group)
+        for start in range(0, len(jobs), largest):
+            yield jobs[start : start + largest]
 
 
 def run_batch(brief: WorkerConfig, tasks: Sequence[VillageJob], scratch: str) -> list[Result]:
-    """Build the villages of one shard in this process; ``scratch`` is a folder that only it uses.
+    """Build the villages of one batch in this process; ``scratch`` is the process's own folder.
 
-    A shard may come twice, when whoever had it first was lost: what is built is the same, and what was
-    half written is known. Raises SetupError where this machine does not see what the brief tells of.
+    A batch may run twice when its first worker was lost: the output is the same, and unfinished files are
+    removed. Raises SetupError where this machine cannot see the county.
     """
     with _lock:
-        workshop = _opened.get(brief)
-        if workshop is None:
-            workshop = _open(brief, Path(scratch))
-            _opened.clear()
-            _opened[brief] = workshop
-        return [_delivered(workshop.attempt(task), brief) for task in tasks]
+        builder = _builders.get(brief)
+        if builder is None:
+            builder = _open(brief, Path(scratch))
+            _builders.clear()
+            _builders[brief] = builder
+        return [_delivered(builder.attempt(job), brief) for job in tasks]
 
 
-def _delivered(result: Result, brief: WorkerConfig) -> Result:
-    """Return what came of a task once its village was brought where the brief wants it to be."""
-    if brief.deliver is None or not isinstance(result, BuildResult) or not result.pages:
+def _delivered(result: Result, worker_config: WorkerConfig) -> Result:
+    """Upload a newly built village where the build asks for that, and count the objects in the result."""
+    if worker_config.deliver is None or not isinstance(result, BuildResult) or not result.pages:
         return result
-    return replace(result, staged=brief.deliver(Path(brief.output), result.slug))
+    return replace(result, staged=worker_config.deliver(Path(worker_config.output), result.slug))
 
 
-def _open(brief: WorkerConfig, scratch: Path) -> VillageBuilder:
-    root = _root(brief, scratch)
+def _open(worker_config: WorkerConfig, scratch: Path) -> VillageBuilder:
+    root = _root(worker_config, scratch)
     _require(root / "site_config")
-    for folder in brief.needed:
+    for folder in worker_config.needed:
         _require(Path(folder))
     config = load_config(root)
     setup = config_digest(root)
-    if setup != brief.setup:
+    if setup != worker_config.setup:
         raise SetupError(
             _("工作机 {host} 上的程序或者设置，和发出任务的机器不一样：两边装同一个版本，再运行一次").format(
                 host=socket.gethostname()
@@ -135,31 +134,31 @@ def _open(brief: WorkerConfig, scratch: Path) -> VillageBuilder:
         )
     settings = replace(
         config.settings,
-        private_content=Path(brief.private_content) if brief.private_content else None,
-        receipts=Path(brief.receipts) if brief.receipts else None,
+        private_content=Path(worker_config.private_content) if worker_config.private_content else None,
+        receipts=Path(worker_config.receipts) if worker_config.receipts else None,
     )
     return VillageBuilder(
         BuildContext(
             replace(config, settings=settings),
             setup,
-            brief.as_of,
-            Path(brief.output),
-            Path(brief.states),
-            brief.townships,
+            worker_config.as_of,
+            Path(worker_config.output),
+            Path(worker_config.states),
+            worker_config.townships,
             writer=f"{socket.gethostname()}-{os.getpid()}",
         )
     )
 
 
-def _root(brief: WorkerConfig, scratch: Path) -> Path:
-    if not brief.remote:
-        return Path(brief.root)
-    root = clone_at(brief.remote, brief.commit, scratch) / brief.root
-    if brief.private_content and not (root / brief.private_place).exists():
+def _root(worker_config: WorkerConfig, scratch: Path) -> Path:
+    if not worker_config.remote:
+        return Path(worker_config.root)
+    root = clone_at(worker_config.remote, worker_config.commit, scratch) / worker_config.root
+    if worker_config.private_content and not (root / worker_config.private_place).exists():
         # The settings name a place relative to the county's folder: there it must lead to the lists.
-        place = Path(os.path.normpath(root / brief.private_place))
+        place = Path(os.path.normpath(root / worker_config.private_place))
         place.parent.mkdir(parents=True, exist_ok=True)
-        place.symlink_to(brief.private_content)
+        place.symlink_to(worker_config.private_content)
     return root
 
 

@@ -1,4 +1,4 @@
-"""Dask executor: a crew whose hands are the workers of a cluster, on as many machines as it has."""
+"""The executor that runs a build's jobs on the workers of a Dask cluster."""
 
 from __future__ import annotations
 
@@ -17,14 +17,14 @@ from generator.messages import _
 from generator.model.finding import SetupError
 
 _STRIKES = 3
-# Dask gives up on whatever waits on a worker that dies: a second time it is not the neighbour's fault.
+# Dask fails every task queued on a worker that dies, so only a repeated death is the village's own fault.
 _KILLED = 2
 _RESTART = 30
 
 
 @dataclass(slots=True)
-class _Shard:
-    """One portion of the work under way: its name at the scheduler, its villages, how often it failed."""
+class _Batch:
+    """A running batch: its name at the scheduler, its jobs, and how often it failed."""
 
     name: str
     tasks: tuple[VillageJob, ...]
@@ -33,13 +33,13 @@ class _Shard:
 
 @dataclass(slots=True)
 class DaskExecutor:
-    """The workers that the scheduler at ``scheduler`` ("tcp://host:port", "tls://…") knows.
+    """Runs jobs on the workers of ``scheduler`` ("tcp://host:port", "tls://…").
 
-    They read the county at the same path as this machine, or, with ``remote``, from that git repository at
-    the commit that stands here. When for ``patience`` seconds nothing at all was done, whoever still works
-    is started anew and its villages are given out one by one. ``portion`` villages are given out together;
-    for ``arrival`` seconds scheduler and workers are waited for. ``tell`` is told of what goes wrong;
-    ``deliver`` is what a worker does with each village that it has built.
+    Workers read the county at the same path as this machine or, with ``remote``, from that git repository at
+    this machine's HEAD. When no batch finishes for ``patience`` seconds, busy workers are restarted and their
+    villages submitted one by one. ``portion`` is the batch size, ``arrival`` the seconds to wait for
+    scheduler and workers. ``tell`` receives warnings; a worker calls ``deliver`` with each village that it
+    built.
     """
 
     scheduler: str
@@ -51,13 +51,13 @@ class DaskExecutor:
     deliver: UploadHook | None = None
 
     def run_jobs(self, tasks: Sequence[VillageJob], order: BuildContext) -> Iterator[Result]:
-        """Yield what came of each task; raises SetupError where the cluster cannot be used, or is lost.
+        """Yield the result of each job; raises SetupError where the cluster cannot be used, or is lost.
 
-        What was built before that stands: the next build goes on from there.
+        Villages that were finished until then need not be built again.
         """
         if not tasks:
             return
-        brief = self._brief(order)
+        brief = self._worker_config(order)
         with self._client() as client, client.as_current():
             yield from _DaskRun(client, brief, self.patience, self.tell).run_jobs(
                 shards_of(tasks, self.portion)
@@ -85,7 +85,7 @@ class DaskExecutor:
             ) from error
         return client
 
-    def _brief(self, order: BuildContext) -> WorkerConfig:
+    def _worker_config(self, order: BuildContext) -> WorkerConfig:
         if not self.remote:
             return brief_of(order, deliver=self.deliver)
         root, settings = order.config.root, order.config.settings
@@ -105,70 +105,70 @@ class DaskExecutor:
 
 @dataclass(slots=True)
 class _DaskRun:
-    """One build on a cluster: what was given out and has not come back."""
+    """One build on a cluster, with the batches that are still running."""
 
     client: Any
     brief: WorkerConfig
     patience: float
     tell: Callable[[str], None]
-    out: dict[Any, _Shard] = field(default_factory=dict)
+    running: dict[Any, _Batch] = field(default_factory=dict)
 
     def run_jobs(self, shards: Iterable[tuple[VillageJob, ...]]) -> Iterator[Result]:
         import distributed
 
         wait = cast(Any, distributed.wait)
         build = secrets.token_hex(4)
-        for number, shard in enumerate(shards):
-            self._give_out(_Shard(f"cunwu-{build}-{number}", shard))
+        for number, batch in enumerate(shards):
+            self._submit(_Batch(f"cunwu-{build}-{number}", batch))
         try:
-            while self.out:
+            while self.running:
                 try:
-                    done = wait(list(self.out), timeout=self.patience, return_when="FIRST_COMPLETED").done
+                    done = wait(list(self.running), timeout=self.patience, return_when="FIRST_COMPLETED").done
                 except TimeoutError:
-                    yield from self._shake()
+                    yield from self._restart_stuck_workers()
                     continue
                 for future in sorted(done, key=lambda future: future.key):
-                    yield from self._take_back(future)
+                    yield from self._collect(future)
         finally:
-            self.client.cancel(list(self.out), force=True)
+            self.client.cancel(list(self.running), force=True)
 
-    def _give_out(self, shard: _Shard) -> None:
+    def _submit(self, batch: _Batch) -> None:
         future = self.client.submit(
-            run_batch_on_worker, self.brief, shard.tasks, key=f"{shard.name}-{shard.strikes}", pure=False
+            run_batch_on_worker, self.brief, batch.tasks, key=f"{batch.name}-{batch.strikes}", pure=False
         )
-        self.out[future] = shard
+        self.running[future] = batch
 
-    def _take_back(self, future: Any) -> Iterator[Result]:
+    def _collect(self, future: Any) -> Iterator[Result]:
         from distributed.scheduler import KilledWorker
 
-        shard = self.out.pop(future)
+        batch = self.running.pop(future)
         try:
             yield from future.result()
         except SetupError:
             raise
         except KilledWorker:
             reason = _("做这个村的工作进程一再中断，可能是内存不足")
-            yield from self._again(shard, reason, shard.strikes + _KILLED)
+            yield from self._retry(batch, reason, batch.strikes + _KILLED)
         except CancelledError as error:
             raise SetupError(_("和调度器断开了：已经做好的都在，再运行一次，从断开的地方接着做")) from error
 
-    def _again(self, shard: _Shard, reason: str, strikes: int) -> Iterator[Result]:
-        """Give the villages of a shard out one by one; a single one that failed too often is a failure."""
-        if len(shard.tasks) > 1:
-            for number, task in enumerate(shard.tasks):
-                self._give_out(_Shard(f"{shard.name}-{number}", (task,)))
+    def _retry(self, batch: _Batch, reason: str, strikes: int) -> Iterator[Result]:
+        """Resubmit a batch's villages one by one; a single village that failed too often is a failure."""
+        if len(batch.tasks) > 1:
+            for number, job in enumerate(batch.tasks):
+                self._submit(_Batch(f"{batch.name}-{number}", (job,)))
         elif strikes >= _STRIKES:
-            village = shard.tasks[0].village
+            village = batch.tasks[0].village
             yield BuildFailure(village.slug, village.name, reason)
         else:
-            self._give_out(_Shard(shard.name, shard.tasks, strikes))
+            self._submit(_Batch(batch.name, batch.tasks, strikes))
 
-    def _shake(self) -> Iterator[Result]:
-        """Start those workers anew that have something in hand, and give that out again."""
+    def _restart_stuck_workers(self) -> Iterator[Result]:
+        """Restart the busy workers and resubmit their batches."""
         held = {str(key): worker for worker, keys in self.client.processing().items() for key in keys}
-        stuck = [(future, held[future.key]) for future in self.out if future.key in held]
+        stuck = [(future, held[future.key]) for future in self.running if future.key in held]
         if not stuck:
-            self._await_hands()
+            self._require_workers()
             return
         hosts = sorted({worker for _future, worker in stuck})
         self.tell(
@@ -176,21 +176,21 @@ class _DaskRun:
                 seconds=self.patience, workers=_("、").join(hosts)
             )
         )
-        again = [self.out.pop(future) for future, _worker in stuck]
+        again = [self.running.pop(future) for future, _worker in stuck]
         self.client.cancel([future for future, _worker in stuck], force=True)
         self.client.restart_workers(hosts, timeout=_RESTART, raise_for_error=False)
         reason = _("做了 {seconds:.0f} 秒还没有做完").format(seconds=self.patience)
-        for shard in again:
-            yield from self._again(shard, reason, shard.strikes + 1)
+        for batch in again:
+            yield from self._retry(batch, reason, batch.strikes + 1)
 
-    def _await_hands(self) -> None:
+    def _require_workers(self) -> None:
         if self.client.scheduler_info()["workers"]:
             return
         raise SetupError(_("工作机都不在了：已经做好的都在，接上工作机再运行一次，接着做"))
 
 
 def run_batch_on_worker(brief: WorkerConfig, tasks: Sequence[VillageJob]) -> list[Result]:
-    """Build a shard in the worker that is asked to, with its own folder for what it fetches."""
+    """Run a batch on the current Dask worker, which clones into its own local folder."""
     from distributed import get_worker
 
     return run_batch(brief, tasks, str(Path(get_worker().local_directory) / "cunwu"))

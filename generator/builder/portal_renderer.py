@@ -1,4 +1,4 @@
-"""Portal renderer: the pages of the portal and of the audit board, drawn when somebody asks for them."""
+"""Plans the page groups of the portal and the audit site; a page is rendered only when it is written."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ if TYPE_CHECKING:
 
 
 class PortalRenderer:
-    """Draws the sheets of the portal and of the board; what nobody asks for is not loaded either."""
+    """Makes the lazy page groups of the portal and the audit site."""
 
     def __init__(
         self,
@@ -43,16 +43,16 @@ class PortalRenderer:
         remember: Remember,
     ) -> None:
         root = config.root
-        self._promises, self._townships, self._summaries = config, townships, summaries
-        self._around, self._remember = around, remember
-        self._shell = PageRenderer(root, config.settings, around.cache, around.setup)
+        self._config, self._townships, self._summaries = config, townships, summaries
+        self._context, self._remember = around, remember
+        self._page_renderer = PageRenderer(root, config.settings, around.cache, around.setup)
         self._renderer = Renderer(root / "site_config" / "theme", around.cache)
 
     def portal(self) -> tuple[list[PageGroup], dict[str, str]]:
-        """Return the sheets of the portal, and the files that are on disk already, with their SHA-256."""
+        """Return the portal's page groups, and the SHA-256 of the downloads, which are on disk already."""
         downloads = self._downloads()
         plans = portal_plans(
-            self._promises,
+            self._config,
             self._townships,
             self._summaries,
             self._renderer,
@@ -61,66 +61,66 @@ class PortalRenderer:
             reading_pages(),
             self._remember,
         )
-        sheets = [self._sheet(part, site, language) for language, site, parts in plans for part in parts]
+        groups = [self._group(part, site, language) for language, site, parts in plans for part in parts]
         beside = {f"{DOWNLOADS}{file.name}": file.sha256 for file in downloads.files}
-        return [*sheets, self._lasting("assets", self._public)], beside
+        return [*groups, self._static_group("assets", self._public)], beside
 
     def board(self) -> list[PageGroup]:
-        """Return the sheets of the audit board."""
-        config = self._promises
+        """Return the audit site's page groups."""
+        config = self._config
         titles = {item.name: item.title for item in config.catalogue.latest()}
         allowed = load_allowances(config.root).entries
-        as_of = self._around.as_of
+        as_of = self._context.as_of
         plan = audit_plan(
             self._townships, self._summaries, as_of, self._renderer, titles, allowed, self._remember
         )
-        sheets = [self._sheet(part, plan.site, None) for part in plan.parts]
-        return [*sheets, self._lasting("assets", lambda: self._assets)]
+        groups = [self._group(part, plan.site, None) for part in plan.parts]
+        return [*groups, self._static_group("assets", lambda: self._assets)]
 
     def keep(self) -> None:
-        """Keep the chromes that were drawn, for later builds."""
-        self._shell.keep()
+        """Cache the rendered page frames for later builds."""
+        self._page_renderer.keep()
 
-    def _sheet(self, part: CachedPart, site: Site, language: Language | None) -> PageGroup:
+    def _group(self, part: CachedPart, site: Site, language: Language | None) -> PageGroup:
         def make() -> list[LazyFile]:
             with use_language(language):
-                return [self._drawing(one, site, language) for one in part.make()]
+                return [self._lazy_file(entry, site, language) for entry in part.make()]
 
-        key = digest_of_villages(self._around.setup, repr(part.told), part.villages)
+        key = digest_of_villages(self._context.setup, repr(part.told), part.villages)
         return PageGroup(part.name, key, make)
 
-    def _drawing(self, one: LazyPage | File, site: Site, language: Language | None) -> LazyFile:
-        if isinstance(one, File):
-            return one.path, partial(_content, one)
-        url, make = one
+    def _lazy_file(self, entry: LazyPage | File, site: Site, language: Language | None) -> LazyFile:
+        if isinstance(entry, File):
+            return entry.path, partial(_content, entry)
+        url, make = entry
         return page_path(url), partial(self._printed, make, site, language)
 
     def _printed(self, make: Callable[[], Page], site: Site, language: Language | None) -> bytes:
         with use_language(language):
-            return self._shell.print(site, make())
+            return self._page_renderer.print(site, make())
 
-    def _lasting(self, name: str, files: Callable[[], Sequence[File]]) -> PageGroup:
-        """Return the sheet of what is made from the set-up alone."""
-        key = digest_of_villages(self._around.setup, name, ())
+    def _static_group(self, name: str, files: Callable[[], Sequence[File]]) -> PageGroup:
+        """Return a group of files that depend on the configuration alone."""
+        key = digest_of_villages(self._context.setup, name, ())
         return PageGroup(name, key, lambda: [(file.path, partial(_content, file)) for file in files()])
 
     @cached_property
     def _assets(self) -> tuple[File, ...]:
-        return theme_files(self._promises.root, self._promises.settings, self._shell)
+        return theme_files(self._config.root, self._config.settings, self._page_renderer)
 
     def _public(self) -> tuple[File, ...]:
-        return (*self._assets, *public_files(self._shell, self._assets, self._promises.languages))
+        return (*self._assets, *public_files(self._page_renderer, self._assets, self._config.languages))
 
     def _titles(self, prefix: str) -> TitlesOf:
-        return partial(_titles_at, self._around.site / prefix)
+        return partial(_titles_at, self._context.site / prefix)
 
     def _downloads(self) -> Downloads:
-        if not self._promises.settings.has_downloads:
+        if not self._config.settings.has_downloads:
             return NO_DOWNLOADS
         from generator.builder.county_downloads import write_downloads
 
-        around = self._around
-        return write_downloads(self._promises, around.site, around.work, around.as_of)
+        context = self._context
+        return write_downloads(self._config, context.site, context.work, context.as_of)
 
 
 def _content(file: File) -> bytes:
@@ -130,7 +130,7 @@ def _content(file: File) -> bytes:
 def _titles_at(site: Path, slug: str) -> Mapping[str, Any] | None:
     """Return the list of titles that a village's site holds; None where it has none."""
     try:
-        found: Mapping[str, Any] = json.loads((site / search_url(f"{slug}/") / TITLES).read_bytes())
+        titles: Mapping[str, Any] = json.loads((site / search_url(f"{slug}/") / TITLES).read_bytes())
     except FileNotFoundError:
         return None
-    return found
+    return titles

@@ -1,4 +1,4 @@
-"""Render posters: from a county's root folder to the sheets that one village hangs out for one period."""
+"""Renders the posters of one village and period, starting from the county's root folder."""
 
 from __future__ import annotations
 
@@ -44,7 +44,7 @@ class Poster:
 
 @dataclass(frozen=True, slots=True)
 class Posters:
-    """What can be printed for a village; nothing while its records hold what must not get out."""
+    """A village's printable sheets; there are none while its records hold a leak."""
 
     book: VillageData
     leaks: tuple[Finding, ...]

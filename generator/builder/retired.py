@@ -5,9 +5,10 @@ They give the same answers without caching anything. Parameters keep the names t
 
 from __future__ import annotations
 
+import io
 import json
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
-from contextlib import ExitStack, suppress
+from contextlib import ExitStack, contextmanager, suppress
 from dataclasses import dataclass, field, replace
 from datetime import date
 from pathlib import Path
@@ -31,6 +32,7 @@ from generator.readers.find_files import County
 from generator.readers.village_file import read_township, read_village
 from generator.reports.village_summaries import unpack_text
 from generator.system.cache_database import DamagedCacheError, open_database
+from generator.system.cache_file import read_cache, write_cache
 from generator.system.file_stats import digest
 
 Parts = Mapping[str, VillageHistory]
@@ -165,3 +167,26 @@ def restored(output: Path, manifest: str, state: BuiltSite) -> dict[str, FileSta
     names = {*manifest_at(output / manifest).files, manifest}
     is_intact = matches_manifest(output, manifest.partition("/")[0], names, state.root)
     return {name: file_stat(output / name) for name in names} if is_intact else None
+
+
+@contextmanager
+def keeping(path: Path) -> Iterator[Callable[[bytes], None]]:
+    parts: list[bytes] = []
+    yield parts.append
+    keep_parts(path, parts)
+
+
+def keep_parts(path: Path, parts: Iterable[bytes]) -> None:
+    write_cache(path, b"".join(parts))
+
+
+def recalling(path: Path) -> io.BytesIO:
+    return io.BytesIO(read_cache(path) or b"")
+
+
+def by_key(lines: Iterable[bytes]) -> dict[bytes, bytes]:
+    return dict(line.split(b"\t", 1) for line in lines)
+
+
+def key_lines(kept: Mapping[bytes, bytes]) -> Iterator[bytes]:
+    return (key + b"\t" + value for key, value in kept.items())

@@ -1,4 +1,4 @@
-"""Write output: files written only when their bytes change, whole or not at all."""
+"""Writes a site's files, each atomically and only when its bytes change."""
 
 from __future__ import annotations
 
@@ -34,7 +34,7 @@ def write_files(folder: Path, files: Iterable[File], former: Iterable[str], writ
     Where others might be writing the same files, ``writer`` is a name that only this process has: then no
     two of them ever have the same file open.
     """
-    stamps: dict[str, FileStat] = {}
+    stats: dict[str, FileStat] = {}
     is_fresh: dict[str, bool] = {}
     changed = 0
     for file in files:
@@ -45,20 +45,20 @@ def write_files(folder: Path, files: Iterable[File], former: Iterable[str], writ
         if is_fresh[parent] or not _is_there(path, file.content):
             write_bytes_atomic(path, file.content, writer)
             changed += 1
-        stat = os.stat(path)  # noqa: PTH116 (asked once it is closed: some systems stamp it only then)
-        stamps[file.path] = (stat.st_size, stat.st_mtime_ns)
-    removed = sum(_remove(folder, name) for name in former if name not in stamps)
-    return WriteResult(stamps, changed, removed)
+        stat = os.stat(path)  # noqa: PTH116 (after closing: some systems set the time only then)
+        stats[file.path] = (stat.st_size, stat.st_mtime_ns)
+    removed = sum(_remove(folder, name) for name in former if name not in stats)
+    return WriteResult(stats, changed, removed)
 
 
 def file_stat(path: Path) -> FileStat:
-    """Return the stamp of a file that is there."""
+    """Return size and modification time of an existing file."""
     stat = path.stat()
     return stat.st_size, stat.st_mtime_ns
 
 
 def partial_files(folder: Path, names: Iterable[str]) -> Iterator[str]:
-    """Yield the unfinished copies, whoever began them, in those folders in which ``names`` lie."""
+    """Yield the unfinished copies that any process left in the folders of ``names``."""
     for parent in sorted({name.rpartition("/")[0] for name in names}):
         try:
             inside = sorted(os.listdir(folder / parent))  # noqa: PTH208 (names are all that is needed)
@@ -70,8 +70,8 @@ def partial_files(folder: Path, names: Iterable[str]) -> Iterator[str]:
 
 def _is_there(path: str, content: bytes) -> bool:
     try:
-        with open(path, "rb", buffering=0) as known:  # noqa: PTH123
-            return os.fstat(known.fileno()).st_size == len(content) and known.read() == content
+        with open(path, "rb", buffering=0) as file:  # noqa: PTH123
+            return os.fstat(file.fileno()).st_size == len(content) and file.read() == content
     except (FileNotFoundError, IsADirectoryError):
         return False
 
@@ -79,7 +79,7 @@ def _is_there(path: str, content: bytes) -> bool:
 def _remove(folder: Path, name: str) -> bool:
     """Remove a file and the folders that it leaves empty; return whether it was there.
 
-    A name that leads out of ``folder`` was never ours, whatever a state says.
+    A name that leads out of ``folder`` was never ours, whatever a cache or manifest says.
     """
     if name.startswith("/") or ".." in name.split("/"):
         return False
@@ -120,8 +120,8 @@ _LOGS = f"{LOG.partition('.')[0]}*"
 def require_own_output(root: Path, folders: Iterable[Path]) -> None:
     """Raise SetupError where git keeps anything in ``folders``, or a link in the set-up or beside the log.
 
-    Pages, states and the guard's memory that came in a commit would be believed: a village that holds a
-    leak would pass for looked through. A link is written through, or what it leads to is published.
+    Pages or a cache that came in a commit would be trusted: a village that holds a
+    leak would pass for scanned. A link is written through, or what it leads to is published.
     """
     inside = [folder.relative_to(root).as_posix() for folder in folders if folder.is_relative_to(root)]
     listed = git_output(root, "ls-files", "--stage", "-z", "--", *inside, *SETUP, _LOGS) or ""

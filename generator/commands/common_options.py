@@ -72,7 +72,7 @@ def show_progress(done: int, total: int, name: str) -> None:
 
 
 def show_pictures_read(done: int, total: int) -> None:
-    """Say how many pictures were read; where no terminal waits for it, of a few nothing is said."""
+    """Show the progress of reading pictures; outside a terminal only when there are many."""
     if sys.stderr.isatty() or total >= _MANY_PICTURES:
         show_progress(done, total, _("张图片"))
 
@@ -115,8 +115,10 @@ def effective_date(as_of: date | None, pinned: date | None) -> date:
 def tell_pinned_day(asked: date | None, settings: Settings) -> None:
     """Say that a county which is no demonstration judges by a day of its settings, and not by today."""
     if asked is None and settings.as_of is not None and not settings.is_demo:
-        told = _("提醒：county.yaml 里写着 as_of: {day}，逾期和名单的期限都按那一天算；真正使用时删去这一行")
-        click.echo(told.format(day=settings.as_of), err=True)
+        warning = _(
+            "提醒：county.yaml 里写着 as_of: {day}，逾期和名单的期限都按那一天算；真正使用时删去这一行"
+        )
+        click.echo(warning.format(day=settings.as_of), err=True)
 
 
 def china_date(moment: datetime) -> date:

@@ -1,4 +1,4 @@
-"""Cat file: the bytes of old versions, read through one process of git that is kept open."""
+"""Reads the bytes of old versions through one long-running ``git cat-file``."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ def next_object(answer: IO[bytes]) -> tuple[str, bytes, bytes] | None:
 
 def _object_after(line: bytes, answer: IO[bytes]) -> tuple[str, bytes, bytes] | None:
     header = line.split()
-    # What is missing is named as it was asked for, in as many words as that has.
+    # Git repeats the name of a missing object, and the name may hold spaces.
     if len(header) != 3 or not header[2].isdigit():
         return None
     content = answer.read(int(header[2]))
@@ -50,7 +50,7 @@ class BlobReader:
         self._most = most
         self._in_hook = in_hook
         self._process: subprocess.Popen[bytes] | None = None
-        self._said: IO[bytes] | None = None
+        self._stderr: IO[bytes] | None = None
 
     def __enter__(self) -> BlobReader:
         return self
@@ -74,7 +74,7 @@ class BlobReader:
     def read_all(self, blobs: Iterable[str]) -> Iterator[bytes | None]:
         """Yield the bytes of each blob in the order asked, None as ``read`` does.
 
-        Raises SetupError where the repository is damaged: what cannot be read is not what was never there.
+        Raises SetupError where the repository is damaged: unreadable must not pass for missing.
         """
         process = self._started()
         assert process.stdin is not None
@@ -87,7 +87,7 @@ class BlobReader:
                 raise self._damaged(blob) from None
             line = process.stdout.readline()
             if not line:
-                # git gives up at what it cannot read; what is missing it calls so.
+                # Git exits at an unreadable object, but answers "missing" for an absent one.
                 raise self._damaged(blob)
             found = _object_after(line, process.stdout)
             if found is None:
@@ -112,23 +112,23 @@ class BlobReader:
 
     def _require_readable(self) -> None:
         """Raise SetupError where git complained: what it cannot read, or fetch, it may call missing."""
-        if self._said is not None:
-            self._said.seek(0)
-            said = self._said.read()
-            require_readable(said)
-            if _FETCHING.search(said):
+        if self._stderr is not None:
+            self._stderr.seek(0)
+            stderr = self._stderr.read()
+            require_readable(stderr)
+            if _FETCHING.search(stderr):
                 raise SetupError(unreached())
 
     def _ended(self) -> None:
-        if self._said is not None:
-            self._said.close()
-        self._process = self._said = None
+        if self._stderr is not None:
+            self._stderr.close()
+        self._process = self._stderr = None
 
     def _started(self) -> subprocess.Popen[bytes]:
         if self._process is None:
-            # A file, which never fills up as a pipe does that nobody reads.
-            self._said = tempfile.TemporaryFile()  # noqa: SIM115 (closed with the process)
+            # A file, because git would block on a full pipe.
+            self._stderr = tempfile.TemporaryFile()  # noqa: SIM115 (closed with the process)
             self._process = start_git(
-                self._folder, "cat-file", "--batch", complaint=self._said, in_hook=self._in_hook
+                self._folder, "cat-file", "--batch", complaint=self._stderr, in_hook=self._in_hook
             )
         return self._process

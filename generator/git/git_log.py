@@ -1,4 +1,4 @@
-"""Git log: every commit that a revision reaches and what each changed, from one pass over git."""
+"""Every commit that a revision reaches and its changed files, from one ``git log``."""
 
 from __future__ import annotations
 
@@ -48,7 +48,7 @@ class Commit:
         return self.id[:7]
 
 
-# A history told one by one: a commit, and after it each of its changes.
+# A streamed history: a commit, and after it each of its changes.
 GitLogItem = Commit | FileChange
 
 
@@ -72,28 +72,37 @@ def list_commits(folder: Path, revision: str = "HEAD", *, since: str = "") -> li
 
 def stream_commits(folder: Path, revision: str = "HEAD", *, since: str = "") -> Iterator[GitLogItem]:
     """Yield what ``list_commits`` returns one by one: each commit without its changes, and then those."""
-    form = f"{MARK}%H%x00%P%x00%an%x00%cn%x00%cI%x00%e%x00%B%x00"
+    log_format = f"{MARK}%H%x00%P%x00%an%x00%cn%x00%cI%x00%e%x00%B%x00"
     wanted = [revision, f"^{since}"] if since else [revision]
     log = stream_git(
         folder,
         *("log", "--topo-order", "--diff-merges=first-parent", "--root", "--raw", "--no-abbrev"),
-        *("-M", "-z", "--encoding=UTF-8", "--no-notes", "--no-color", f"--format={form}", *wanted, "--"),
+        *(
+            "-M",
+            "-z",
+            "--encoding=UTF-8",
+            "--no-notes",
+            "--no-color",
+            f"--format={log_format}",
+            *wanted,
+            "--",
+        ),
     )
-    for told in stream_log(log, parts=7):
-        yield _change(told) if isinstance(told, RawChange) else _commit(told)
+    for entry in stream_log(log, parts=7):
+        yield _change(entry) if isinstance(entry, RawChange) else _commit(entry)
 
 
 def whole_commits(stream: Iterable[GitLogItem]) -> Iterator[Commit]:
     """Yield the commits of ``stream`` with the changes that come after them."""
     head: Commit | None = None
     changes: list[FileChange] = []
-    for told in stream:
-        if isinstance(told, FileChange):
-            changes.append(told)
+    for entry in stream:
+        if isinstance(entry, FileChange):
+            changes.append(entry)
             continue
         if head is not None:
             yield replace(head, changes=tuple(changes))
-        head, changes = told, []
+        head, changes = entry, []
     if head is not None:
         yield replace(head, changes=tuple(changes))
 
@@ -106,9 +115,9 @@ def _change(change: RawChange) -> FileChange:
 
 
 def _commit(head: tuple[str, ...]) -> Commit:
-    own, parents, author, committer, moment, encoding, message = head
+    commit_id, parents, author, committer, moment, encoding, message = head
     return Commit(
-        id=own,
+        id=commit_id,
         parents=tuple(parents.split()),
         author=presentable(unspoilt(author, encoding)),
         committer=presentable(unspoilt(committer, encoding)),

@@ -1,4 +1,4 @@
-"""Parse raw log: what git's --raw says of commits and their files, told apart at NULs (-z)."""
+"""Parses the NUL-separated output of ``git log --raw -z`` and ``git diff --raw -z``."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ from dataclasses import dataclass
 
 from generator.git.commit_text import text_of
 
-# What a format handed to git begins with: no path and no id does.
+# Marks the start of a commit in the output: no path or id begins with it.
 MARK = "%x01"
 LINK = "120000"
 FILES = ("100644", "100755")
@@ -44,13 +44,13 @@ def parse_raw_log(listing: bytes, parts: int = 1) -> Iterator[RawCommit]:
     """
     head: tuple[str, ...] = ()
     changes: list[RawChange] = []
-    for told in stream_log([listing], parts):
-        if isinstance(told, RawChange):
-            changes.append(told)
+    for entry in stream_log([listing], parts):
+        if isinstance(entry, RawChange):
+            changes.append(entry)
             continue
         if head:
             yield RawCommit(head, tuple(changes))
-        head, changes = told, []
+        head, changes = entry, []
     if head:
         yield RawCommit(head, tuple(changes))
 

@@ -1,4 +1,4 @@
-"""Queries: which commit last touched each file, and every file that was ever committed."""
+"""Questions to git: HEAD, uncommitted files, each file's last commit, and the blobs that commits added."""
 
 from __future__ import annotations
 
@@ -110,25 +110,25 @@ def read_head_state(folder: Path) -> HeadState | None:
 
     Raises SetupError where it cannot be read.
     """
-    asked = ("--is-shallow-repository", "--git-path", "index", "--git-path", "config", "--show-prefix")
+    arguments = ("--is-shallow-repository", "--git-path", "index", "--git-path", "config", "--show-prefix")
     # The commit itself is read, not only its name.
-    found = git_output(folder, "rev-parse", *asked, "HEAD^{commit}")
+    found = git_output(folder, "rev-parse", *arguments, "HEAD^{commit}")
     if found is None:
         if head := head_commit(folder):
             require_readable_head(folder)
-            # It can be read, but is not what its name says.
+            # The object is readable, but its content does not match its id.
             raise SetupError(corruption_message(head))
         return None
     shallow, index, config, rest = found.split("\n", 3)
     prefix, _break, head = rest.rpartition("\n")
-    stamps = []
+    stats = []
     for name in (index, config):
         path = folder / name
         stat = path.stat() if path.is_file() else None
-        stamps.append(
+        stats.append(
             (stat.st_size, stat.st_mtime_ns, stat.st_ctime_ns, stat.st_ino) if stat is not None else None
         )
-    return HeadState(head, prefix, repr(stamps), shallow == "true")
+    return HeadState(head, prefix, repr(stats), shallow == "true")
 
 
 def list_uncommitted(folder: Path, shown: str, prefix: str, below: Iterable[str]) -> frozenset[str]:
@@ -137,9 +137,9 @@ def list_uncommitted(folder: Path, shown: str, prefix: str, below: Iterable[str]
 
 
 def _uncommitted(folder: Path, place: _Place, below: Iterable[str]) -> frozenset[str]:
-    asked = ("status", "--porcelain", "-z", "--no-renames", "--untracked-files=all", "--", *below)
+    arguments = ("status", "--porcelain", "-z", "--no-renames", "--untracked-files=all", "--", *below)
     # Where git cannot tell, nothing may pass for committed.
-    status = run_git(folder, "--literal-pathspecs", *asked).decode("utf-8", "surrogateescape")
+    status = run_git(folder, "--literal-pathspecs", *arguments).decode("utf-8", "surrogateescape")
     return frozenset(place.name(entry[3:]) for entry in status.split("\0") if len(entry) > 3)
 
 
@@ -187,7 +187,7 @@ class AddedBlob:
 
 @dataclass(frozen=True, slots=True)
 class MakerMessage:
-    """What the maker of a commit or of a tag wrote."""
+    """The message of a commit or a tag."""
 
     commit: str
     text: str

@@ -1,4 +1,4 @@
-"""Repository health: a history that is there but cannot be read is told, and never passes for none."""
+"""Tells a damaged repository from a missing one, so that an unreadable history never passes for none."""
 
 from __future__ import annotations
 
@@ -34,7 +34,7 @@ def require_git(*folders: Path) -> None:
 def head_commit(folder: Path) -> str:
     """Return the commit checked out around ``folder``, "" where nothing was ever committed.
 
-    Raises SetupError where something was, and it cannot be told what.
+    Raises SetupError where there are commits but HEAD cannot be resolved.
     """
     require_git(folder)
     found = git_output(folder, "rev-parse", "--verify", "--quiet", "HEAD")
@@ -55,7 +55,7 @@ def require_settled(folder: Path) -> None:
 def require_readable_head(folder: Path) -> None:
     """Raise SetupError where there is a history around ``folder`` whose last commit cannot be read.
 
-    Only this one is read: what all of it takes, and what it finds, is for ``cunwu verify``.
+    Only the last commit is read; ``cunwu verify`` reads the whole history.
     """
     if not has_git():
         return
@@ -70,11 +70,11 @@ def _require_none(folder: Path) -> None:
     if done.returncode:
         if not _lies_in_a_repository(folder):
             return
-        said = last_line(done.stderr)
-        is_none = said.startswith("fatal: not a git repository (")
-        raise SetupError(corruption_message(said) if is_none else git_error_message(done.stderr))
+        error = last_line(done.stderr)
+        is_none = error.startswith("fatal: not a git repository (")
+        raise SetupError(corruption_message(error) if is_none else git_error_message(done.stderr))
     log, packs = (folder / line for line in done.stdout.decode("utf-8", "surrogateescape").splitlines())
-    # Whoever commits leaves a line in the one, whoever clones or tidies up a file in the other.
+    # A commit leaves a line in the reflog; a clone or `git gc` leaves a pack.
     if (log.is_file() and log.stat().st_size) or any(packs.glob("*.pack")):
         if git_output(folder, "for-each-ref", "--count=1", "refs/heads"):
             raise SetupError(
@@ -87,6 +87,6 @@ def _require_none(folder: Path) -> None:
 
 
 def _lies_in_a_repository(folder: Path) -> bool:
-    own = folder.resolve()
-    places = [parent / ".git" for parent in (own, *own.parents)]
+    resolved = folder.resolve()
+    places = [parent / ".git" for parent in (resolved, *resolved.parents)]
     return any(place.is_file() or (place / "objects").is_dir() for place in places)

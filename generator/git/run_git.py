@@ -1,4 +1,4 @@
-"""Running git in a folder, whatever repository the caller itself stands in."""
+"""Runs git in a folder, independent of the user's settings, and puts its errors into words."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from generator.git.run_program import environment, not_installed, run_program
 from generator.messages import _
 from generator.model.finding import SetupError
 
-# Whoever asks, on whichever machine, must get the same answer: nobody's own settings count here.
+# These override the user's settings, so that git answers alike on every machine.
 _SETTINGS = (
     # How names, texts and ids are written.
     *("core.quotePath=false", "core.precomposeUnicode=true", "core.abbrev=auto", "log.abbrevCommit=false"),
@@ -38,21 +38,23 @@ _SETTINGS = (
 )
 _PLAIN = ("--no-optional-locks", *(word for setting in _SETTINGS for word in ("-c", setting)))
 _PIECE = 65_536
-# How git complains of its own files: what it only keeps to be quick, and what was committed.
+# Git's errors about a damaged index, damaged lookup files and damaged objects.
 _STAGED = re.compile(r"index file (corrupt|smaller)|unknown index entry|\.git/index\b")
-_AIDS = re.compile("multi-pack-index|commit-graph")
+_LOOKUP_FILES = re.compile("multi-pack-index|commit-graph")
 _UNREADABLE = re.compile("corrupt|inflate|unable to (read|unpack)|bad tree|could not parse|missing blob")
-_DAMAGE = re.compile(f"{_STAGED.pattern}|{_AIDS.pattern}|{_UNREADABLE.pattern}|bad object")
+_DAMAGE = re.compile(f"{_STAGED.pattern}|{_LOOKUP_FILES.pattern}|{_UNREADABLE.pattern}|bad object")
 _GONE = re.compile("not a git repository: (.+)")
-_MISSET = re.compile("bad (boolean |numeric )?config")
-# Where a part of the history lies elsewhere, and where all of it is somebody else's.
+_BAD_CONFIG = re.compile("bad (boolean |numeric )?config")
+# Its errors about a partial clone, and about a repository of another user.
 _PROMISED = re.compile("promisor remote")
 _FOREIGN = re.compile(r"dubious ownership in repository at '(.+)'|unsafe repository \('(.+)' is owned")
-_KEPT_BACK = re.compile("|".join(one.pattern for one in (_UNREADABLE, _MISSET, _GONE, _PROMISED, _FOREIGN)))
+_CANNOT_READ = re.compile(
+    "|".join(one.pattern for one in (_UNREADABLE, _BAD_CONFIG, _GONE, _PROMISED, _FOREIGN))
+)
 
 
 def command(folder: Path, *arguments: str) -> list[str]:
-    """Return the command line by which every git is started: in ``folder``, heeding nobody's own settings."""
+    """Return the command line that runs git in ``folder`` with our fixed settings."""
     return ["git", "-C", str(folder), *_PLAIN, *arguments]
 
 
@@ -85,7 +87,7 @@ def run_git(
 def start_git(
     folder: Path, *arguments: str, complaint: IO[bytes] | int | None = None, in_hook: bool = False
 ) -> subprocess.Popen[bytes]:
-    """Return a git that runs in ``folder`` and is read and written to meanwhile."""
+    """Start git in ``folder`` with pipes for input and output; its errors go to ``complaint``."""
     try:
         return subprocess.Popen(
             command(folder, *arguments),
@@ -136,7 +138,7 @@ def corruption_message(problem: str) -> str:
             "git 的暂存区坏了（{problem}）。提交过的都还在，没有改动任何东西："
             "请删去 .git/index，运行 git reset，再运行一次"
         ).format(problem=problem)
-    if _AIDS.search(problem):
+    if _LOOKUP_FILES.search(problem):
         return _(
             "git 为了快而记的索引坏了（{problem}）。提交过的都还在，没有改动任何东西："
             "请删去 .git/objects/pack/multi-pack-index 和 .git/objects/info/commit-graph，再运行一次"
@@ -176,7 +178,7 @@ def git_error_message(error: bytes) -> str:
         ).format(folder=gone[1])
     if _PROMISED.search(problem):
         return unreached()
-    if _MISSET.search(problem):
+    if _BAD_CONFIG.search(problem):
         return _("git 的设置有读不懂的地方（{problem}）。没有改动任何东西：请改好，再运行一次").format(
             problem=last_line(error)
         )
@@ -187,7 +189,7 @@ def git_error_message(error: bytes) -> str:
 
 def require_readable(error: bytes) -> None:
     """Raise SetupError where git complained, in ``error``, that it cannot or will not read what is there."""
-    if _KEPT_BACK.search(error.decode("utf-8", "replace")):
+    if _CANNOT_READ.search(error.decode("utf-8", "replace")):
         raise SetupError(git_error_message(error))
 
 

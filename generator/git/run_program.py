@@ -1,4 +1,4 @@
-"""Run program: other programs are started here, without what points git at a certain repository."""
+"""Starts other programs, without the variables that point git at a particular repository."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from pathlib import Path
 from generator.messages import _
 from generator.model.finding import SetupError
 
-# Somebody's own settings of git, which do not count here.
+# Variables that hold a user's preferences for git.
 _PERSONAL = frozenset(
     (
         *("GIT_ATTR_SOURCE", "GIT_DIFF_OPTS", "GIT_EXTERNAL_DIFF", "GIT_GLOB_PATHSPECS"),
@@ -35,14 +35,14 @@ def environment(*, in_hook: bool = False) -> dict[str, str]:
     staging area of the commit being made, to be seen. Without a hook it makes no difference.
     """
     left_out = _PERSONAL if in_hook else _PERSONAL | _LOCAL
-    kept = {key: value for key, value in os.environ.items() if key not in left_out}
-    brought = os.environ.get("GIT_QUARANTINE_PATH")
-    if brought and not in_hook:
-        # What a push brings can be read before it is taken, and nothing of ours is written there.
-        kept["GIT_ALTERNATE_OBJECT_DIRECTORIES"] = brought
-    # A commit is what was made, with the parents that it had: no replacement counts, nor a file of grafts.
-    kept |= {"GIT_NO_REPLACE_OBJECTS": "1", "GIT_GRAFT_FILE": ""}
-    return kept | {"LC_ALL": "C.UTF-8", "GIT_TERMINAL_PROMPT": "0"}
+    variables = {key: value for key, value in os.environ.items() if key not in left_out}
+    quarantine = os.environ.get("GIT_QUARANTINE_PATH")
+    if quarantine and not in_hook:
+        # Objects of a pending push stay readable, but we write nothing into its quarantine.
+        variables["GIT_ALTERNATE_OBJECT_DIRECTORIES"] = quarantine
+    # Replace refs and grafts would let git show another history than the committed one.
+    variables |= {"GIT_NO_REPLACE_OBJECTS": "1", "GIT_GRAFT_FILE": ""}
+    return variables | {"LC_ALL": "C.UTF-8", "GIT_TERMINAL_PROMPT": "0"}
 
 
 def run_program(

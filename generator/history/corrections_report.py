@@ -1,4 +1,4 @@
-"""Corrections report: a county's corrections in a span of days as text, HTML, CSV and JSON, to be filed."""
+"""Formats a county's corrections in a span of days as text, HTML, CSV and JSON."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ from generator.privacy.detect_personal_data import office_lines
 from generator.readers.damaged_text import FORMULA
 from generator.reports.report_html import begin_page, page_text, say
 
-# So many rows of one correction are told; ``cunwu diff`` tells all.
+# The report lists this many rows of a correction; ``cunwu diff`` lists all.
 _MOST_ROWS = 30
 _STYLE = """
 :root { color-scheme: light; }
@@ -36,7 +36,7 @@ table { border-collapse: collapse; width: 100%; margin: .6rem 0; }
 th, td { border: 1px solid #999; padding: .3rem .5rem; text-align: left; vertical-align: top; }
 th { background: #f2f2f2; white-space: nowrap; }
 td.money { text-align: right; white-space: nowrap; }
-td.told { min-width: 16rem; }
+td.new_record { min-width: 16rem; }
 .signed { display: flex; flex-wrap: wrap; gap: 1rem 3rem; margin-top: 2.5rem; }
 .signed span { min-width: 12rem; border-bottom: 1px solid #1c1c1c; padding-bottom: .2rem; }
 @media print {
@@ -49,7 +49,7 @@ td.told { min-width: 16rem; }
 
 
 @dataclass(frozen=True, slots=True)
-class _Entry:
+class _WordedCorrection:
     """One correction in words; nothing personal is repeated."""
 
     village: str
@@ -103,9 +103,22 @@ def corrections_csv(found: CountyCorrections) -> str:
             [_("更正"), "" if entry.is_unknown else f"{entry.money:.2f}", *map(_plain, (*cells, *more))]
         )
     for one in found.new:
-        told = (one.village.name, one.title, "", "", "", "", "", "", one.day.isoformat(), "", "", one.path)
-        writer.writerow([_("新公布"), "", *map(_plain, told)])
-    # Spreadsheets take a CSV without a mark for GBK.
+        new_record = (
+            one.village.name,
+            one.title,
+            "",
+            "",
+            "",
+            "",
+            "",
+            "",
+            one.day.isoformat(),
+            "",
+            "",
+            one.path,
+        )
+        writer.writerow([_("新公布"), "", *map(_plain, new_record)])
+    # Spreadsheets take a CSV without a byte order mark for GBK.
     return "\ufeff" + buffer.getvalue()
 
 
@@ -141,7 +154,7 @@ def corrections_html(found: CountyCorrections) -> str:
             say(row, str(number), "td")
             SubElement(row, "td", {"class": "money"}).text = _amount(entry)
             _cell(row, (f"{entry.village} {entry.title}", entry.kind, *_new(entry)))
-            _cell(row, entry.rows, "told")
+            _cell(row, entry.rows, "new_record")
             _cell(row, (_made(entry),))
             _cell(row, (entry.reason or _("未说明原因"),))
     if found.new:
@@ -200,30 +213,30 @@ def _new_heading(found: CountyCorrections) -> str:
     return _("新公布 {count} 份").format(count=len(found.new))
 
 
-def _amount(entry: _Entry) -> str:
-    """Return how much money a correction moved; where no two versions tell, that nobody knows."""
+def _amount(entry: _WordedCorrection) -> str:
+    """Return how much money a correction moved, or "unknown" where a version is missing."""
     if entry.is_unknown:
         return _("金额不明")
     return _("{amount} 元").format(amount=f"{entry.money:,.2f}") if entry.money else _("不涉及金额")
 
 
-def _made(entry: _Entry) -> str:
+def _made(entry: _WordedCorrection) -> str:
     """Return when, by whom and in which commit a correction was made."""
     commit = _("提交 {commit}").format(commit=entry.commit) if entry.commit else ""
     reviewed = _("{role}审核").format(role=entry.reviewed) if entry.reviewed else ""
     return " · ".join(part for part in (entry.day, entry.role, reviewed, commit) if part)
 
 
-def _reason(entry: _Entry) -> str:
+def _reason(entry: _WordedCorrection) -> str:
     return _("原因：{reason}").format(reason=entry.reason or _("未说明原因"))
 
 
-def _new(entry: _Entry) -> Iterator[str]:
+def _new(entry: _WordedCorrection) -> Iterator[str]:
     if entry.is_new:
         yield _("{day} 公布，同一段时间里又改").format(day=entry.published)
 
 
-def _entries(found: CountyCorrections) -> Iterator[_Entry]:
+def _entries(found: CountyCorrections) -> Iterator[_WordedCorrection]:
     kinds = kind_titles()
     for one in found.corrections:
         made = one.correction
@@ -231,7 +244,7 @@ def _entries(found: CountyCorrections) -> Iterator[_Entry]:
         role, reviewed, reason = (
             redact_text(text, "", offices) for text in (made.role, made.reviewed, made.reason)
         )
-        yield _Entry(
+        yield _WordedCorrection(
             village=one.village.name,
             title=_title_of(one),
             kind=kinds[made.kind],
@@ -250,14 +263,14 @@ def _entries(found: CountyCorrections) -> Iterator[_Entry]:
 
 
 def _title_of(one: CountyCorrection) -> str:
-    """Return what was corrected, and whose it was where that village is gone and its township tells."""
+    """Return the title of the corrected record, with its village where that village no longer exists."""
     subject = one.correction.subject
     is_own = subject.village == one.village.folder or subject.item is None
     return subject.title if is_own else f"{subject.village} {subject.title}"
 
 
 def _rows(one: CountyCorrection) -> Iterator[str]:
-    """Yield what became of the rows; of a file that was taken away, what they came to."""
+    """Yield a sentence for each changed row, or the totals of a deleted file."""
     for table in redacted(one.correction.gone).tables:
         yield from table_summary(table, 0)
     changes = redacted(one.correction.changes)

@@ -1,4 +1,4 @@
-"""County corrections: what all villages corrected in a span of days, and what they published anew."""
+"""Collects the corrections and the new records of all villages in a span of days."""
 
 from __future__ import annotations
 
@@ -111,14 +111,16 @@ def read_county_corrections(
     return CountyCorrections(title, first, last, tuple(corrections), tuple(new), timeline.is_shallow)
 
 
-def _with_gone(own: Timeline, whole: Timeline) -> Timeline:
-    """Return a village's timeline with the versions of all that the publication log tells of it.
+def _with_gone(timeline: Timeline, whole: Timeline) -> Timeline:
+    """Return a village's timeline, extended by every file that the publication log assigns to it.
 
-    A township is told of villages that are gone, folder and all.
+    A township's office inherits the files of deleted villages.
     """
-    told = {shown.path for versions in public_versions(own.logged).values() for shown in versions}
-    found = {path: whole.of(path) for path in told if path not in own.by_path}
-    return replace(own, by_path={**own.by_path, **found})
+    logged_paths = {
+        shown.path for versions in public_versions(timeline.logged).values() for shown in versions
+    }
+    inherited = {path: whole.of(path) for path in logged_paths if path not in timeline.by_path}
+    return replace(timeline, by_path={**timeline.by_path, **inherited})
 
 
 def _is_below(path: str, folders: Collection[str]) -> bool:
@@ -151,7 +153,7 @@ def _moved(table: TableChange) -> Decimal:
     rows: list[RowAt | RowChange] = [*entered.added, *entered.removed, *entered.changed]
     if any(field.role in MONEY_ROLES for field in schema.fields):
         return sum((weight_of(row, difference, schema) for row in rows), ZERO)
-    # What has balances alone, as debts do, is told by the largest of them.
+    # A table that has only balances, such as debts, counts by its largest balance.
     money = {field.name for field in schema.fields if field.unit == _MONEY}
     return sum((_largest(row, difference.columns.names, money) for row in rows), ZERO)
 

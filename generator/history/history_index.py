@@ -41,14 +41,14 @@ class HistoryIndex:
         first_day: date = date.min,
     ) -> None:
         self._earlier, self._first_day = earlier, first_day
-        self._known, self._prefix, self._length = frozenset(folders), prefix, length
+        self._folders, self._prefix, self._length = frozenset(folders), prefix, length
         self._base = f"{shown}/" if shown else ""
         self._commits: list[Commit] = []
         self._entries: dict[str, bytearray] = {}
         self._joined: dict[str, frozenset[str]] = {}
-        self._take(told)
-        self._since, self._bringer = self._line()
-        self._open: tuple[frozenset[str], dict[str, Gathered]] = frozenset(), {}
+        self._pack(told)
+        self._since, self._merged_by = self._line()
+        self._last_assembled: tuple[frozenset[str], dict[str, Gathered]] = frozenset(), {}
 
     @property
     def head(self) -> str:
@@ -58,9 +58,9 @@ class HistoryIndex:
     def of(self, folder: str) -> Gathered:
         """Return the last version of each file of ``folder``, and all versions of each."""
         together = self._joined.get(folder, frozenset((folder,)))
-        if self._open[0] != together:
-            self._open = together, self._followed(together)
-        return self._open[1].get(folder, ({}, {}))
+        if self._last_assembled[0] != together:
+            self._last_assembled = together, self._assemble(together)
+        return self._last_assembled[1].get(folder, ({}, {}))
 
     @property
     def folders(self) -> list[str]:
@@ -79,32 +79,32 @@ class HistoryIndex:
 
     def all_versions(self) -> Chains:
         """Return all versions of every file, in order of path."""
-        found: Chains = {}
+        by_folder: Chains = {}
         for folder in self.folders:
-            found |= self.of(folder)[1]
-        return dict(sorted(found.items()))
+            by_folder |= self.of(folder)[1]
+        return dict(sorted(by_folder.items()))
 
-    def _take(self, told: Iterable[GitLogItem]) -> None:
+    def _pack(self, log: Iterable[GitLogItem]) -> None:
         shared: dict[Any, Any] = {}
-        for number, one in enumerate(told):
-            if isinstance(one, Commit):
-                self._commits.append(_interned(one, shared))
+        for number, entry in enumerate(log):
+            if isinstance(entry, Commit):
+                self._commits.append(_interned(entry, shared))
                 continue
-            own = self._folder(one.path)
-            if one.former:
-                self._join(own, self._folder(one.former))
-            path, former = self._short(one.path), self._short(one.former)
-            blob = bytes.fromhex(one.blob)
+            folder = self._folder(entry.path)
+            if entry.former:
+                self._join(folder, self._folder(entry.former))
+            path, former = self._short(entry.path), self._short(entry.former)
+            blob = bytes.fromhex(entry.blob)
             place = len(self._commits) - 1
-            head = _HEAD.pack(number, place, one.similarity, len(blob), len(path), len(former))
-            self._entries.setdefault(own, bytearray()).extend(head + blob + path + former)
+            head = _HEAD.pack(number, place, entry.similarity, len(blob), len(path), len(former))
+            self._entries.setdefault(folder, bytearray()).extend(head + blob + path + former)
 
     def _folder(self, path: str) -> str:
         if not path.startswith(self._prefix):
             return ""
         names = path[len(self._prefix) :].split("/", 2)
-        own = "/".join(names[:2])
-        return own if own in self._known or names[0] not in self._known else names[0]
+        folder = "/".join(names[:2])
+        return folder if folder in self._folders or names[0] not in self._folders else names[0]
 
     def _join(self, one: str, other: str) -> None:
         if one != other:
@@ -113,25 +113,25 @@ class HistoryIndex:
 
     def _short(self, path: str) -> bytes:
         is_inside = path.startswith(self._prefix)
-        told = path[len(self._prefix) :] if is_inside else _OUTSIDE + path if path else ""
-        return told.encode("utf-8", "surrogateescape")
+        relative = path[len(self._prefix) :] if is_inside else _OUTSIDE + path if path else ""
+        return relative.encode("utf-8", "surrogateescape")
 
-    def _long(self, told: bytes) -> str:
-        path = told.decode("utf-8", "surrogateescape")
+    def _long(self, packed: bytes) -> str:
+        path = packed.decode("utf-8", "surrogateescape")
         if path.startswith(_OUTSIDE):
             return path[len(_OUTSIDE) :]
         return self._prefix + path if path else ""
 
     def _line(self) -> tuple[dict[int, date], dict[int, int]]:
-        """Return by place the day of each commit of the main line, and which of them brought each other."""
+        """Return, by position, each main-line commit's day and the merge that brought each other commit."""
         places = {commit.id: place for place, commit in enumerate(self._commits)}
         since: dict[int, date] = {}
-        bringer: dict[int, int] = {}
+        merge: dict[int, int] = {}
         latest = self._first_day
         for commit, brought in main_line(self._commits):
             latest = since[places[commit.id]] = max(latest, commit.day)
-            bringer |= {places[one.id]: places[commit.id] for one in brought}
-        return since, bringer
+            merge |= {places[one.id]: places[commit.id] for one in brought}
+        return since, merge
 
     def _unpacked(self, folder: str) -> Iterator[Entry]:
         entries, start = bytes(self._entries.get(folder, b"")), 0
@@ -146,23 +146,23 @@ class HistoryIndex:
             change = FileChange(self._long(path), blob.hex(), self._long(former), similarity)
             yield number, place, change
 
-    def _followed(self, folders: frozenset[str]) -> dict[str, Gathered]:
-        """Return what ``folders``, between which files were moved, hold each."""
+    def _assemble(self, folders: frozenset[str]) -> dict[str, Gathered]:
+        """Return last commits and versions for each of ``folders``, following files moved between them."""
         entries = sorted((e for f in folders for e in self._unpacked(f)), key=lambda entry: entry[0])
-        found: dict[str, Gathered] = {folder: ({}, {}) for folder in folders}
+        by_folder: dict[str, Gathered] = {folder: ({}, {}) for folder in folders}
         chains: dict[str, list[FileVersion]] = {}
         if self._earlier is not None:
             for folder in folders:
                 commits, versions = self._earlier(folder)
-                found[folder][0].update(commits)
+                by_folder[folder][0].update(commits)
                 chains |= {chain[-1].path: list(chain) for chain in versions.values()}
         self._extend_chains(chains, entries)
         for path, version in self._latest(entries).items():
-            found[self._folder(path)][0][self._named(path)] = version
+            by_folder[self._folder(path)][0][self._named(path)] = version
         for path, chain in sorted(chains.items()):
             if path.startswith(self._prefix):
-                found[self._folder(path)][1][self._named(path)] = tuple(chain)
-        return found
+                by_folder[self._folder(path)][1][self._named(path)] = tuple(chain)
+        return by_folder
 
     def _named(self, path: str) -> str:
         return self._base + path[len(self._prefix) :]
@@ -184,11 +184,11 @@ class HistoryIndex:
         sources: dict[tuple[int, str], Commit] = {}
         passed: dict[int, dict[str, dict[str, None]]] = {}
         for _number, place, change in entries:
-            if place in self._bringer:
-                bringer = self._bringer[place]
-                sources.setdefault((bringer, change.path), self._commits[place])
+            if place in self._merged_by:
+                merge = self._merged_by[place]
+                sources.setdefault((merge, change.path), self._commits[place])
                 if change.blob:
-                    passed.setdefault(bringer, {}).setdefault(change.path, {})[change.blob] = None
+                    passed.setdefault(merge, {}).setdefault(change.path, {})[change.blob] = None
         for _number, place, change in sorted(entries, key=lambda entry: -entry[1]):
             if place not in self._since:
                 continue
@@ -200,11 +200,11 @@ class HistoryIndex:
 
 
 def _interned(commit: Commit, shared: dict[Any, Any]) -> Commit:
-    """Return ``commit`` made of the texts that others have too."""
+    """Return ``commit`` without changes, sharing equal values with other commits to save memory."""
 
     def same(value: T) -> T:
-        kept: T = shared.setdefault(value, value)
-        return kept
+        first: T = shared.setdefault(value, value)
+        return first
 
     return Commit(
         same(commit.id),

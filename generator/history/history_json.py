@@ -1,4 +1,4 @@
-"""History JSON: what a history tells of one village's files, as JSON can keep it until HEAD moves."""
+"""Converts a village's history to JSON and back, for the cache and for jobs."""
 
 from __future__ import annotations
 
@@ -12,24 +12,24 @@ from generator.history.timeline import FileVersion, Timeline
 
 
 def history_to_json(versions: LastCommits, timeline: Timeline) -> dict[str, Any]:
-    """Return the versions and the timeline of one village as plain values; what changed since is no part."""
+    """Return a village's last commits and timeline as plain values, without its uncommitted files."""
     commits: dict[str, Commit] = {}
     chains: dict[str, list[list[Any]]] = {}
     for path, chain in timeline.by_path.items():
-        told = chains[path] = []
+        rows = chains[path] = []
         for version in chain:
             commits.setdefault(version.commit.id, version.commit)
             source = version.source
             if source is not None:
                 commits.setdefault(source.id, source)
-            told.append(
+            rows.append(
                 [
                     *(version.path, version.blob, version.commit.id),
                     *(source.id if source is not None else "", version.since.isoformat(), version.passed),
                 ]
             )
     return {
-        "versions": {path: [found.commit, found.day.isoformat()] for path, found in versions.by_path.items()},
+        "versions": {path: [last.commit, last.day.isoformat()] for path, last in versions.by_path.items()},
         "commits": {name: _commit_facts(commit) for name, commit in commits.items()},
         "chains": chains,
         "logged": timeline.logged,
@@ -40,14 +40,19 @@ def history_to_json(versions: LastCommits, timeline: Timeline) -> dict[str, Any]
 def history_from_json(
     facts: dict[str, Any], head: str, changed: frozenset[str]
 ) -> tuple[LastCommits, Timeline]:
-    """Return what ``facts`` tell, at ``head``, where the bytes of ``changed`` are not committed."""
-    commits = {name: _commit(name, kept) for name, kept in facts["commits"].items()}
+    """Return the history in ``facts`` at ``head``; ``changed`` are the uncommitted files."""
+    commits = {name: _commit(name, fields) for name, fields in facts["commits"].items()}
     by_path = {
         path: tuple(
             FileVersion(
-                own, blob, commits[commit], commits.get(source), date.fromisoformat(since), tuple(passed)
+                version_path,
+                blob,
+                commits[commit],
+                commits.get(source),
+                date.fromisoformat(since),
+                tuple(passed),
             )
-            for own, blob, commit, source, since, passed in chain
+            for version_path, blob, commit, source, since, passed in chain
         )
         for path, chain in facts["chains"].items()
     }
@@ -58,13 +63,13 @@ def history_from_json(
 
 
 def _commit_facts(commit: Commit) -> list[Any]:
-    said = commit.trailers
+    trailers = commit.trailers
     return [
         *(list(commit.parents), commit.author, commit.committer, commit.day.isoformat()),
-        [said.reason, said.reviewed, said.prepared, said.withdrawn],
+        [trailers.reason, trailers.reviewed, trailers.prepared, trailers.withdrawn],
     ]
 
 
-def _commit(name: str, kept: list[Any]) -> Commit:
-    parents, author, committer, day, said = kept
-    return Commit(name, tuple(parents), author, committer, date.fromisoformat(day), Trailers(*said), ())
+def _commit(name: str, fields: list[Any]) -> Commit:
+    parents, author, committer, day, trailers = fields
+    return Commit(name, tuple(parents), author, committer, date.fromisoformat(day), Trailers(*trailers), ())

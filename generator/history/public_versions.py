@@ -1,7 +1,7 @@
-"""Public versions: which versions of each record publications showed, by the publication log alone.
+"""Which versions of each record were public, according to the publication log alone.
 
-What was committed when, a clock may get wrong and a rewritten history forget; each line of the log holds the
-hash of the one before.
+A wrong clock or a rewritten history can falsify commits; each line of the log holds the hash of the one
+before.
 """
 
 from __future__ import annotations
@@ -33,7 +33,7 @@ class PublicContents:
 
     def of(self, digest: str) -> bytes | None:
         """Return the bytes with this SHA-256, None where they are nowhere in the file's history."""
-        self._look()
+        self._positions()
         return self._known.get(digest)
 
     def places_of(self, public: Sequence[PublicVersion]) -> list[int | None]:
@@ -42,7 +42,7 @@ class PublicContents:
         The same bytes may come back: each is the last that was there in time and leaves room for those
         that were shown after it.
         """
-        known = self._look()
+        known = self._positions()
         places: list[int | None] = []
         limit = len(self._versions)
         following: str | None = None
@@ -61,7 +61,7 @@ class PublicContents:
                 limit, following = place, shown.digest
         return places[::-1]
 
-    def _look(self) -> dict[str, list[int]]:
+    def _positions(self) -> dict[str, list[int]]:
         if self._places is None:
             self._places = {}
             digests = {"": ""}
@@ -110,27 +110,27 @@ def is_record(path: str) -> bool:
 
 
 def log_by_folder(entries: Sequence[LogEntry]) -> dict[str, str]:
-    """Return by village's folder what ``entries`` tell of its records, as ``public_versions`` reads it.
+    """Return the log's changes by village folder, as a text that ``public_versions`` parses.
 
-    It is kept as text, in few bytes: of thousands of villages one is looked at at a time.
+    Text takes little memory, and only one of thousands of villages is parsed at a time.
     """
-    told: dict[str, bytearray] = {}
+    texts: dict[str, bytearray] = {}
     for entry, day in zip(entries, days_of(entries), strict=True):
         folder = ""
         for path, digest in sorted(entry.changes.items()):
             match = _RECORD.fullmatch(path)
             if match is None:
                 continue
-            own = told.setdefault(match["folder"], bytearray())
+            text = texts.setdefault(match["folder"], bytearray())
             if match["folder"] != folder:
                 folder = match["folder"]
-                own += f"{_HEAD}{entry.number} {day} {entry.as_of} {entry.kind} {folder}\n".encode()
-            own += f"{digest or _GONE} {match['record']}\n".encode()
-    return {folder: lines.decode() for folder, lines in told.items()}
+                text += f"{_HEAD}{entry.number} {day} {entry.as_of} {entry.kind} {folder}\n".encode()
+            text += f"{digest or _GONE} {match['record']}\n".encode()
+    return {folder: lines.decode() for folder, lines in texts.items()}
 
 
 def public_versions(told: str) -> dict[str, tuple[PublicVersion, ...]]:
-    """Return by record ("finance/2026-03.csv") the versions that one village's text tells of, in order."""
+    """Return the versions in one village's log text, by record ("finance/2026-03.csv") and in order."""
     found: dict[str, list[PublicVersion]] = {}
     number, day, as_of, folder, is_back = 0, date.min, date.min, "", False
     for line in told.split("\n")[:-1]:
@@ -140,12 +140,12 @@ def public_versions(told: str) -> dict[str, tuple[PublicVersion, ...]]:
             day, as_of = date.fromisoformat(moment), date.fromisoformat(judged)
             continue
         digest, record = line.split(" ", 1)
-        own = found.setdefault(record, [])
-        if own and own[-1].line == number:
+        chain = found.setdefault(record, [])
+        if chain and chain[-1].line == number:
             # It left one folder and appeared in another by the same publication.
-            own.pop()
-        told_digest = "" if digest == _GONE else digest
-        own.append(PublicVersion(number, day, as_of, told_digest, f"{folder}/{record}", is_back))
+            chain.pop()
+        sha256 = "" if digest == _GONE else digest
+        chain.append(PublicVersion(number, day, as_of, sha256, f"{folder}/{record}", is_back))
     return {record: tuple(versions) for record, versions in found.items()}
 
 
@@ -155,16 +155,16 @@ def with_moved_folders(
     folders: Iterable[str],
     present: Callable[[str], Mapping[str, str]],
 ) -> dict[str, str]:
-    """Return what is ``told`` by folder, where a village moved what was told of it before as well.
+    """Return the log texts ``told``, the text of a moved village joined to that of its new folder.
 
-    Of the folders that are ``left``, each went on as the one in which most of its records turned up
-    unchanged. ``present`` returns the SHA-256 of the records in one of ``folders``, be it told of or not.
+    Each vanished folder in ``left`` continues as the folder in which most of its records turned up unchanged.
+    ``present`` returns the SHA-256 of the records in one of ``folders``, logged or not.
     """
     if not left:
         return dict(told)
     places = {(record, digest): folder for folder, record, digest in _first_seen(told, folders, present)}
     joined = dict(told)
-    # What moved twice is carried on in the order in which it was told.
+    # In the log's order, so that a village that moved twice is followed to the end.
     for folder in sorted(left, key=lambda own: _first_line(told[own])):
         states = {
             record: next((version.digest for version in reversed(versions) if version.digest), "")
@@ -178,7 +178,7 @@ def with_moved_folders(
 
 
 def with_gone_villages(told: Mapping[str, str], left: Iterable[str]) -> dict[str, str]:
-    """Return what is ``told`` by folder, that of villages which are ``left`` and went nowhere by township.
+    """Return the log texts ``told``, those of the deleted villages ``left`` moved to their township.
 
     Their records are called "qingshi/finance/2026-03.csv" there.
     """
@@ -197,18 +197,18 @@ def with_gone_villages(told: Mapping[str, str], left: Iterable[str]) -> dict[str
 
 
 def _first_seen(
-    told: Mapping[str, str], folders: Iterable[str], present: Callable[[str], Mapping[str, str]]
+    texts: Mapping[str, str], folders: Iterable[str], present: Callable[[str], Mapping[str, str]]
 ) -> Iterator[tuple[str, str, str]]:
     """Yield folder, record and SHA-256 of what turned up in a folder that the first publication lacked."""
-    beginning = min(map(_first_line, told.values()))
-    for folder, text in told.items():
+    beginning = min(map(_first_line, texts.values()))
+    for folder, text in texts.items():
         if _first_line(text) > beginning:
             block = text.removeprefix(_HEAD).split(f"\n{_HEAD}", 1)[0]
             for line in block.strip("\n").split("\n")[1:]:
                 digest, record = line.split(" ", 1)
                 yield folder, record, digest
     for folder in folders:
-        if folder not in told:
+        if folder not in texts:
             for record, digest in present(folder).items():
                 yield folder, record, digest
 
@@ -250,7 +250,7 @@ def _item_of(record: str) -> str:
 
 
 def _in_order(versions: Iterable[PublicVersion]) -> tuple[PublicVersion, ...]:
-    """Return versions under two names line by line; what went under one came under the other."""
+    """Merge the versions of a renamed record by line; its arrival replaces its removal in the same line."""
     by_line: dict[int, PublicVersion] = {}
     for version in sorted(versions, key=lambda own: (own.line, bool(own.digest))):
         by_line[version.line] = version

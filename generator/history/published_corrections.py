@@ -1,6 +1,4 @@
-"""Published corrections: those of one judged village, from the publication log, its timeline and its
-blobs.
-"""
+"""Reads a village's history and corrections from git and the publication log."""
 
 from __future__ import annotations
 
@@ -59,10 +57,9 @@ def read_histories(config: CountyConfig, folders: Sequence[str]) -> dict[str, Vi
 
 
 def with_log(parts: Mapping[str, Timeline], config: CountyConfig) -> dict[str, Timeline]:
-    """Return the timelines of villages, by folder, with what the county's publication log tells of each.
+    """Return the villages' timelines, by folder, each with its part of the publication log.
 
-    A broken line of the log tells nothing. What is told of a village that is gone, with its folder and all,
-    is told of its township.
+    Broken lines of the log are skipped. A deleted village's part goes to its township's office.
     """
     try:
         content = (config.root / LOG).read_bytes()
@@ -90,12 +87,12 @@ def read_corrections(
     checked_village: CheckedVillage, timeline: Timeline, config: CountyConfig
 ) -> CorrectionHistory:
     """Return what was changed after it was published; blobs are read only of what was."""
-    known = public_versions(timeline.logged)
-    if not timeline.head and not known:
+    logged = public_versions(timeline.logged)
+    if not timeline.head and not logged:
         return CorrectionHistory()
-    present = {record_of(own.path): own for own in _present(checked_village, config, known)}
-    digests = {record: own.digest for record, own in present.items()}
-    public = with_renamed(known, digests, _former_names(known, present, timeline))
+    present = {record_of(current.path): current for current in _present(checked_village, config, logged)}
+    digests = {record: current.digest for record, current in present.items()}
+    public = with_renamed(logged, digests, _former_names(logged, present, timeline))
     published = [
         *_there(checked_village, timeline, config, public, present),
         *_gone(checked_village, timeline, config, public, present),
@@ -107,11 +104,11 @@ def read_corrections(
         has_history=bool(timeline.head),
         is_shallow=timeline.is_shallow,
         logged={file.path: file.public[0].day for file in published if file.public},
-        replaced=tuple(_replaced(known, present)),
+        replaced=tuple(_replaced(logged, present)),
     )
 
 
-def _present(checked_village: CheckedVillage, config: CountyConfig, known: _Public) -> Iterator[_Present]:
+def _present(checked_village: CheckedVillage, config: CountyConfig, logged: _Public) -> Iterator[_Present]:
     """Yield the records that are there; of a list of persons the public root keeps only the seal."""
     content = config.settings.content
     shown = config.shown(content)
@@ -122,15 +119,15 @@ def _present(checked_village: CheckedVillage, config: CountyConfig, known: _Publ
         below = f"{resource.village.folder}/{resource.item.name}/{resource.stem}{SEAL_SUFFIX}"
         path = f"{shown}/{below}"
         seal = content / below
-        # Only of a seal that was published is asked whether it is still the same.
-        found = seal.read_bytes() if record_of(path) in known and seal.is_file() else None
+        # Only a published list commitment needs to be compared.
+        found = seal.read_bytes() if record_of(path) in logged and seal.is_file() else None
         digest = hashlib.sha256(found).hexdigest() if found is not None else ""
         yield _Present(resource, path, digest, found)
 
 
-def _former_names(known: _Public, present: Container[str], timeline: Timeline) -> Iterator[tuple[str, str]]:
+def _former_names(logged: _Public, present: Container[str], timeline: Timeline) -> Iterator[tuple[str, str]]:
     """Yield records that were published and are gone, each with what git says that it is called now."""
-    gone = {record for record in known if record not in present}
+    gone = {record for record in logged if record not in present}
     for path, versions in timeline.by_path.items() if gone else ():
         for version in versions:
             former = record_of(version.path)
@@ -148,22 +145,22 @@ def _there(
     """Yield the records that are there now and have more than one version."""
     posted = _posted(checked_village)
     last = _last_day(checked_village, config)
-    for record, own in present.items():
-        resource = own.resource
+    for record, current in present.items():
+        resource = current.resource
         day = posted.get((resource.item.name, resource.stem))
-        shown, versions = public.get(record, ()), timeline.of(own.path)
+        shown, versions = public.get(record, ()), timeline.of(current.path)
         if shown:
             # A list whose seal is missing is still the one that was sealed.
-            digest = own.digest or shown[-1].digest
+            digest = current.digest or shown[-1].digest
             if len(versions) > 1 or len(shown) > 1 or shown[-1].digest != digest:
-                now = PublicVersion(0, date.max, checked_village.as_of, digest, own.path)
-                subject = parse_record_path(own.path, config)
+                now = PublicVersion(0, date.max, checked_village.as_of, digest, current.path)
+                subject = parse_record_path(current.path, config)
                 yield PublishedFile(
                     *(resource.path, subject, versions, day, last),
-                    *((*shown, now), own.content, timeline.is_shallow),
+                    *((*shown, now), current.content, timeline.is_shallow),
                 )
         elif day is not None and len(versions) > 1:
-            yield PublishedFile(resource.path, parse_record_path(own.path, config), versions, day, last)
+            yield PublishedFile(resource.path, parse_record_path(current.path, config), versions, day, last)
 
 
 def _gone(
@@ -173,12 +170,12 @@ def _gone(
     public: _Public,
     present: Container[str],
 ) -> Iterator[PublishedFile]:
-    """Yield what was put out and is there no more."""
+    """Yield the records that were published and have been deleted."""
     posted = _posted(checked_village)
     last = _last_day(checked_village, config)
     folder = f"{config.shown(config.settings.content)}/{checked_village.package.village.folder}"
     for record, shown in public.items():
-        # Of a village that is gone its township tells, by the path that it had.
+        # A township's office lists a deleted village's record under its former path.
         path = f"{folder}/{record}" if record == record_of(record) else shown[-1].path
         subject = parse_record_path(path, config)
         if record not in present and subject.item is not None:
@@ -205,23 +202,23 @@ def _last_day(checked_village: CheckedVillage, config: CountyConfig) -> date:
     return checked_village.as_of if config.settings.as_of is not None else date.max
 
 
-def _replaced(known: _Public, present: Mapping[str, _Present]) -> Iterator[PublicVersion]:
-    """Yield the versions that were public and are what the records hold no more, each once."""
-    for record, versions in known.items():
-        own = present.get(record)
-        told = {(own.path, own.digest)} if own is not None else set()
+def _replaced(logged: _Public, present: Mapping[str, _Present]) -> Iterator[PublicVersion]:
+    """Yield each version that was public and has been replaced, once."""
+    for record, versions in logged.items():
+        current = present.get(record)
+        seen = {(current.path, current.digest)} if current is not None else set()
         for version in versions:
-            if version.digest and (version.path, version.digest) not in told:
-                told.add((version.path, version.digest))
+            if version.digest and (version.path, version.digest) not in seen:
+                seen.add((version.path, version.digest))
                 yield version
 
 
 def _posted(checked_village: CheckedVillage) -> dict[tuple[str, str], date]:
-    """Return by item and stem the first day on which the register says that something hung."""
+    """Return, by item and stem, the first day of posting in the register."""
     posted: dict[tuple[str, str], date] = {}
     for line in checked_village.package.publications:
         day = line.posted_from
         if line.kind == PUBLISHED and day is not None and day <= checked_village.as_of:
-            known = posted.get((line.item, line.stem), day)
-            posted[line.item, line.stem] = min(known, day)
+            first = posted.get((line.item, line.stem), day)
+            posted[line.item, line.stem] = min(first, day)
     return posted

@@ -1,4 +1,4 @@
-"""Record corrections: what was changed in a record after it was first published, version by version."""
+"""Finds the changes to a record after its first publication, version by version."""
 
 from __future__ import annotations
 
@@ -79,10 +79,10 @@ class Correction:
 
 @dataclass(frozen=True, slots=True)
 class CorrectionHistory:
-    """All corrections of one village, newest first; ``is_shallow`` tells that older ones cannot be seen.
+    """All corrections of one village, newest first; with ``is_shallow`` older ones may be missing.
 
-    ``logged`` is by path the day on which the publication log first tells of a record, ``replaced`` are the
-    versions that it tells of and that are public no more, in order.
+    ``logged`` is the day on which each record first appears in the publication log. ``replaced`` are the
+    logged versions that are no longer public, in order.
     """
 
     entries: tuple[Correction, ...] = ()
@@ -93,7 +93,7 @@ class CorrectionHistory:
 
     @property
     def is_told(self) -> bool:
-        """Return whether anything can be said of corrections, be it that there were none."""
+        """Return whether pages can say anything about corrections, if only that there were none."""
         return self.has_history or bool(self.entries)
 
     @property
@@ -113,11 +113,11 @@ LOST = CompareProblem(N_("公开过的内容在记录历史里找不到"))
 
 @dataclass(frozen=True, slots=True)
 class PublishedFile:
-    """A file that was published: where its page's record lies, its versions, and since when it hung.
+    """A published file: the path of its record, its versions, and the day of its posting.
 
-    ``public`` are the versions that publications showed, the last of them what the next one will; where the
-    publication log does not know the file there are none, and the days of its commits until ``last`` decide.
-    ``content`` is what the file holds now. ``is_shallow`` tells that its history was cut off.
+    ``public`` are the versions that publications showed, followed by the one that the next will show. It is
+    empty where the log does not know the file; the days of the file's commits until ``last`` decide then.
+    ``content`` is what the file holds now. ``is_shallow`` says that the clone lacks older commits.
     """
 
     path: str
@@ -133,10 +133,9 @@ class PublishedFile:
 def corrections_of(published: Iterable[PublishedFile], read: Read) -> tuple[Correction, ...]:
     """Return the corrections of one village's files, newest first.
 
-    What a publication showed, and a later one shows no more, was corrected, whatever day a commit claims.
-    Of a file that the log does not know, what was committed until the day on which it was posted was
-    drafting; where its history begins later, its first version is what was published. Periods that merely
-    follow another are left out.
+    A difference between two publications is a correction, whatever day its commit claims. For a file that the
+    log does not know, commits up to the day of posting are drafts; where the history begins later, the first
+    version counts as published. Periods that only carry on a corrected balance are left out.
     """
     found = [correction for file in published for correction in reversed(list(_of_file(file, read)))]
     groups: dict[tuple[str, str, str], list[Correction]] = {}
@@ -149,7 +148,7 @@ def corrections_of(published: Iterable[PublishedFile], read: Read) -> tuple[Corr
 
 
 def _group(correction: Correction) -> tuple[str, str, str]:
-    """Return what the files have in common of which one may follow from the other."""
+    """Return a key shared by files of which one may carry on another's balance."""
     subject = correction.subject
     slug = read_stem(subject.stem)[1] if subject.item is not None else correction.path
     # What one publication changed belongs together, in however many commits it was made.
@@ -176,7 +175,7 @@ def _of_file(file: PublishedFile, read: Read) -> Iterator[Correction]:
     first = file.public[0]
     until = min(first.day, file.last)
     if file.posted is not None and any(file.posted < version.since <= until for version in file.versions):
-        # It hung before there was a log: what was corrected until the first publication stays so.
+        # The file was posted before the log began: its earlier corrections still count.
         place = contents.places_of(file.public)[0]
         yield from _by_days(file, file.versions[: 0 if place is None else place + 1], read)
     yield from _by_log(file, contents)
@@ -206,13 +205,13 @@ def _by_days(file: PublishedFile, versions: Sequence[FileVersion], read: Read) -
         if changes or not was_there:
             yield _correction(file, version, CHANGED if was_there else RESTORED, changes)
         was_there = True
-        # A version that cannot be read is passed over: the next one is held against the last sound one.
+        # A version that cannot be read is skipped: the next is compared with the last readable one.
         if after is not None and (before is None or changes.unread != "after"):
             before = after
 
 
 def _by_log(file: PublishedFile, contents: PublicContents) -> Iterator[Correction]:
-    """Yield what a publication showed otherwise than the one before, as the commits between tell of it."""
+    """Yield the differences between successive publications, explained by the commits between them."""
     if len({(shown.digest, record_of(shown.path)) for shown in file.public}) == 1:
         return
     first = file.public[0]
@@ -240,13 +239,13 @@ def _by_log(file: PublishedFile, contents: PublicContents) -> Iterator[Correctio
             if kind == MOVED and not versions:
                 name = record_of(after.path)
                 versions = [version for version in file.versions if record_of(version.path) == name][:1]
-            told = _told_by(file, versions, since, before, after)
-            since = told.since
+            correction = _correction_from_commits(file, versions, since, before, after)
+            since = correction.since
             is_back = after.is_back and kind == CHANGED
             gone = _gone(sound, file.subject) if kind == REMOVED else FileChanges()
-            yield replace(told, kind=PUT_BACK if is_back else kind, changes=changes, gone=gone)
+            yield replace(correction, kind=PUT_BACK if is_back else kind, changes=changes, gone=gone)
         place = made
-        # A version that cannot be read is passed over; one that is lost cannot be held against the next.
+        # A version that cannot be read is skipped; a lost one cannot be compared with the next.
         if after.digest and (found is None or changes.unread != "after"):
             sound = found
 
@@ -266,17 +265,17 @@ def _public_tables(
     return tables_by_part(content, file.subject, near)
 
 
-def _told_by(
+def _correction_from_commits(
     file: PublishedFile, versions: Sequence[FileVersion], since: date, *shown: PublicVersion
 ) -> Correction:
-    """Return the change between two publications as the commits that made it, ``versions``, tell of it.
+    """Return the correction between two publications, with day, role and reason from its ``versions``.
 
-    It was made when the last of them was, but never before what it changed was public. Without a commit it
-    has the day on which the site was judged that showed it first.
+    Its day is that of the last commit, but never before the earlier version was public. Without a commit it
+    is the as-of day of the site that first showed the change.
     """
     before, after = shown
-    told = after.day if after.is_back else after.as_of
-    day = versions[-1].commit.day if versions else told
+    first_shown = after.day if after.is_back else after.as_of
+    day = versions[-1].commit.day if versions else first_shown
     reasons = [version.trailers.reason or version.trailers.withdrawn for version in versions]
     reviewed = [version.trailers.reviewed for version in versions]
     return Correction(

@@ -1,4 +1,4 @@
-"""Register corrections: what a village's register says of corrections, joined to those that can be proved."""
+"""Joins the corrections in a village's register to those that git or the log proves."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from generator.readers.record_path import RecordPath, parse_record_path
 
 @dataclass(frozen=True, slots=True)
 class RegisterLine:
-    """A line of the register that tells of a correction of the record at ``path``."""
+    """A line of the register that declares a correction of the record at ``path``."""
 
     path: str
     subject: RecordPath
@@ -29,7 +29,7 @@ class RegisterLine:
         return self.line.posted_from or self.line.reviewed_on or date.min
 
     def correction(self) -> Correction:
-        """Return the correction that nothing but this line tells of."""
+        """Return a correction for which this line is the only evidence."""
         return Correction(
             path=self.path,
             subject=self.subject,
@@ -45,7 +45,7 @@ class RegisterLine:
 
 
 def corrected_lines(package: Package, config: CountyConfig) -> Iterator[RegisterLine]:
-    """Yield the lines of a village's register that tell of a correction."""
+    """Yield the lines of a village's register that declare a correction."""
     paths = {(resource.item.name, resource.stem): resource.path for resource in package.resources}
     folder = f"{config.shown(config.settings.content)}/{package.village.folder}"
     for line in package.publications:
@@ -55,22 +55,22 @@ def corrected_lines(package: Package, config: CountyConfig) -> Iterator[Register
 
 
 def with_register(corrected: CorrectionHistory, lines: Iterable[RegisterLine]) -> CorrectionHistory:
-    """Return what was corrected with what the register says of it.
+    """Return the corrections with the register's explanations added.
 
-    A line speaks of the nearest change of its record that was made before its sheet came down: what is
-    changed later is not explained by it. A line that speaks of none is a correction of its own.
+    A line explains the nearest change of its record that was made before its sheet came down. A line that
+    explains no change is a correction of its own.
     """
     entries = list(corrected.entries)
     free = set(range(len(entries)))
-    for told in sorted(lines, key=lambda one: (one.path, one.day, one.line.attempt)):
-        until = max(told.day, told.line.posted_to or told.day)
-        spoken_of = [n for n in free if entries[n].path == told.path and entries[n].since <= until]
-        if not spoken_of:
-            entries.append(told.correction())
+    for declared in sorted(lines, key=lambda one: (one.path, one.day, one.line.attempt)):
+        until = max(declared.day, declared.line.posted_to or declared.day)
+        candidates = [n for n in free if entries[n].path == declared.path and entries[n].since <= until]
+        if not candidates:
+            entries.append(declared.correction())
             continue
-        nearest = min(spoken_of, key=lambda n: (abs(entries[n].since - told.day), n))
+        nearest = min(candidates, key=lambda n: (abs(entries[n].since - declared.day), n))
         free.discard(nearest)
-        entries[nearest] = _explained(entries[nearest], told.line)
+        entries[nearest] = _explained(entries[nearest], declared.line)
     entries.sort(key=lambda correction: correction.since, reverse=True)
     return replace(corrected, entries=tuple(entries))
 

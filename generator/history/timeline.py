@@ -1,4 +1,4 @@
-"""Timelines: all versions of every file on the main line, followed through renames."""
+"""All versions of every file on the main line, followed through renames."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from generator.git.queries import LastCommits, known_folder_of
 from generator.git.run_git import git_output
 from generator.git.trailers import NO_TRAILERS, Trailers
 
-# A file that is called otherwise afterwards is still the same file when this much of it, in percent, is.
+# A renamed file counts as the same file from this similarity on, in percent.
 _SAME_FILE = 90
 
 
@@ -35,7 +35,7 @@ class FileVersion:
 
     @property
     def trailers(self) -> Trailers:
-        """Return what was said of this version, by the merge or else by the commit that it brought."""
+        """Return the trailers of this version's merge, filled up from the merged commit."""
         own = self.commit.trailers
         brought = self.source.trailers if self.source is not None else NO_TRAILERS
         return Trailers(
@@ -71,13 +71,13 @@ class Timeline:
 
     @property
     def mark(self) -> str:
-        """Return a hash of all that was ever changed here; a file of one version adds nothing to it."""
+        """Return a digest of the log's text and of every file that has more than one version."""
         digest = hashlib.blake2b(f"{bool(self.head)}{self.is_shallow}".encode(), digest_size=16)
         digest.update(self.logged.encode())
         for path, versions in self.by_path.items():
             if len(versions) > 1:
-                told = "".join(f"\0{version.commit.id}{version.blob}" for version in versions)
-                digest.update(f"{path}{told}\n".encode("utf-8", "surrogateescape"))
+                ids = "".join(f"\0{version.commit.id}{version.blob}" for version in versions)
+                digest.update(f"{path}{ids}\n".encode("utf-8", "surrogateescape"))
         return digest.hexdigest()
 
     def parted(self, folders: Iterable[str], shown: str) -> dict[str, Timeline]:
@@ -116,18 +116,18 @@ def follow_files(
     commits: Iterable[Commit], prefix: str = "", shown: str = ""
 ) -> dict[str, tuple[FileVersion, ...]]:
     """Return the versions of each file below ``prefix``, named below ``shown``; ``commits`` newest first."""
-    # The index is made of what stands here.
+    # Imported here, since the index imports this module.
     from generator.history.history_index import HistoryIndex
 
-    told: list[Commit | FileChange] = []
+    log: list[Commit | FileChange] = []
     for commit in commits:
-        told.append(commit)
-        told += commit.changes
-    return HistoryIndex(told, (), prefix=prefix, shown=shown, length=0).all_versions()
+        log.append(commit)
+        log += commit.changes
+    return HistoryIndex(log, (), prefix=prefix, shown=shown, length=0).all_versions()
 
 
 def passed_by(change: FileChange, passed: Mapping[str, Iterable[str]]) -> tuple[str, ...]:
-    """Return which of the ``passed`` blobs, by path, the file of ``change`` held before it came to be so."""
+    """Return the blobs that the file of ``change`` held on a merged branch before its final one."""
     blobs = (*passed.get(change.path, ()), *passed.get(change.former, ()))
     return tuple(dict.fromkeys(blob for blob in blobs if blob != change.blob))
 

@@ -1,4 +1,4 @@
-"""Find files: which villages there are and which files each discloses, told from paths alone."""
+"""Lists a county's villages and each village's files, from paths alone."""
 
 from __future__ import annotations
 
@@ -52,7 +52,7 @@ class VillageFiles:
 class County:
     """All villages and offices, in order of folder; ``findings`` belong to none of them.
 
-    Their files are listed one village at a time (``list_named_files``): memory does not grow with them.
+    Their files are listed one village at a time (``list_files``): memory does not grow with them.
     """
 
     townships: tuple[Township, ...]
@@ -130,7 +130,7 @@ def _walk_township(
         findings.append(Finding.of("folder-name", Place(config.shown(path)), name=mask_digits(path.name)))
         return
     townships.append(township)
-    own = Village(
+    office = Village(
         path.name,
         township.name,
         township.code,
@@ -139,7 +139,7 @@ def _walk_township(
         f"{path.name}/{TOWNSHIP}",
         township.contacts,
     )
-    villages.append(own)
+    villages.append(office)
     for entry in _entries(path, config, findings):
         if entry.name in (TOWNSHIP, "township.yaml"):
             continue

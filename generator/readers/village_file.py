@@ -1,4 +1,4 @@
-"""Village files: village.yaml and township.yaml become a Village and a Township, or a finding."""
+"""Reads village.yaml and township.yaml into a Village and a Township, or a finding."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Village summaries: what the portal is told of thousands of villages, packed until it is asked for."""
+"""The villages' summaries for the portal, kept compressed until a value is needed."""
 
 from __future__ import annotations
 
@@ -9,53 +9,55 @@ import zlib
 from collections.abc import Iterable, Iterator, Mapping
 from typing import Any
 
-# What is asked of every village again and again, and takes little: the rest is unpacked each time.
-_AT_HAND = {"slug": 0, "name": 1, "kind": 2, "township": 3, "closed": 4, "households": 5}
+# These small values are needed often and stay in memory; the others are unpacked on each use.
+_RESIDENT = {"slug": 0, "name": 1, "kind": 2, "township": 3, "closed": 4, "households": 5}
 _SHARED = ("kind", "township")
 
 
 def pack_text(text: str) -> bytes:
-    """Return ``text`` in as few bytes as it takes; names of files in it need not be UTF-8."""
+    """Return ``text`` compressed; file names in it need not be UTF-8."""
     return zlib.compress(text.encode("utf-8", "surrogatepass"), 1)
 
 
 def unpack_text(content: bytes) -> str:
-    """Return the text that was ``pack_text``."""
+    """Return the text that ``pack_text`` compressed."""
     return zlib.decompress(content).decode("utf-8", "surrogatepass")
 
 
 class SummaryCache:
-    """Unpacks summaries; the last one stays open, since whoever asks one thing of a village asks another."""
+    """Unpacks summaries and keeps the last one, since callers ask several things of a village in a row."""
 
     def __init__(self) -> None:
         self._open = b""
-        self._told: dict[str, Any] = {}
+        self._summary: dict[str, Any] = {}
 
     def read(self, content: bytes) -> dict[str, Any]:
         """Return the summary that was packed as JSON into ``content``; it must not be changed."""
         if self._open is not content:
-            self._told = json.loads(unpack_text(content))
+            self._summary = json.loads(unpack_text(content))
             self._open = content
-        return self._told
+        return self._summary
 
 
 class VillageSummary(Mapping[str, Any]):
-    """What is told of one village, as the state of its site says: an object of JSON, most of it packed.
+    """One village's summary: a JSON object, most of it compressed.
 
-    ``mark`` changes with anything that is told, and with the ``doubt`` whether all of it still stands.
+    ``mark`` is a digest of the summary and of ``doubt`` (see PortalVillage).
     """
 
-    __slots__ = ("_at_hand", "_content", "_reader", "mark")
+    __slots__ = ("_content", "_reader", "_resident", "mark")
 
     def __init__(self, content: bytes, reader: SummaryCache, doubt: str = "") -> None:
         self._content, self._reader = content, reader
         self.mark = hashlib.blake2b(content, digest_size=16).digest() + doubt.encode()
-        told = reader.read(content)
-        self._at_hand = tuple(sys.intern(told[key]) if key in _SHARED else told[key] for key in _AT_HAND)
+        summary = reader.read(content)
+        self._resident = tuple(
+            sys.intern(summary[key]) if key in _SHARED else summary[key] for key in _RESIDENT
+        )
 
     def __getitem__(self, key: str) -> Any:
-        place = _AT_HAND.get(key)
-        return self._reader.read(self._content)[key] if place is None else self._at_hand[place]
+        place = _RESIDENT.get(key)
+        return self._reader.read(self._content)[key] if place is None else self._resident[place]
 
     def __iter__(self) -> Iterator[str]:
         return iter(self._reader.read(self._content))
@@ -65,21 +67,21 @@ class VillageSummary(Mapping[str, Any]):
 
 
 def digest_of(*told: str | bytes) -> str:
-    """Return a hash of texts and of what is packed; names of files in them need not be UTF-8."""
+    """Return a digest of texts and bytes; file names in them need not be UTF-8."""
     digest = hashlib.blake2b(digest_size=16)
     for part in told:
         content = part if isinstance(part, bytes) else part.encode("utf-8", "surrogatepass")
-        # What is packed may hold any byte: its length tells where it ends.
+        # A part may hold any byte, so its length marks its end.
         digest.update(f"{len(content)}\0".encode() + content)
     return digest.hexdigest()
 
 
 def digest_of_villages(setup: str, told: str, villages: Iterable[Mapping[str, Any]]) -> str:
-    """Return what changes with the set-up, with what is ``told`` and with the summaries of ``villages``."""
+    """Return a digest of the configuration's digest, a text, and the summaries of ``villages``."""
     return digest_of(setup, told, *map(_mark, villages))
 
 
 def _mark(village: Mapping[str, Any]) -> bytes:
-    # What has no mark would be held for unchanged.
+    # A summary without a digest would pass for unchanged.
     assert isinstance(village, VillageSummary), village
     return village.mark

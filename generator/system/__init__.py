@@ -1,1 +1,1 @@
-"""This machine: atomic writes, checksummed cache files, file stats, worker processes."""
+"""This machine: atomic writes, the cache, locks, file stats, worker processes."""

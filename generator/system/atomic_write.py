@@ -1,4 +1,4 @@
-"""Atomic write: a file that takes the place of another at once, so that nobody ever reads a half."""
+"""Replaces a file atomically, so that a reader never sees half of it."""
 
 from __future__ import annotations
 
@@ -68,12 +68,12 @@ def _in_place_of_folder(path: str, clears_folders: bool, act: Callable[[], _Done
 def remove_leftovers(folder: Path, names: str) -> None:
     """Remove what a process that was killed inside ``write_atomic`` left of the files ``names`` (a glob).
 
-    What a process that is still there is writing stays.
+    The drafts of running processes stay.
     """
     for path in folder.glob(f".{names}.*"):
         writer = path.name.rpartition(".")[2]
         if writer.isascii() and writer.isdigit() and _is_gone(int(writer)):
-            # Another may have removed it, or a system that cannot tell still has it open.
+            # Another process may have removed the draft or, on Windows, still have it open.
             with suppress(FileNotFoundError, PermissionError):
                 path.unlink()
 
@@ -82,7 +82,7 @@ if sys.platform != "win32":
 
     def _is_gone(writer: int) -> bool:
         if writer == os.getpid():
-            # Of an earlier process: in a container each has the same number.
+            # The draft is an earlier process's: in a container every run has the same process id.
             return True
         try:
             os.kill(writer, 0)
@@ -95,5 +95,5 @@ if sys.platform != "win32":
 else:
 
     def _is_gone(_writer: int) -> bool:
-        # Nobody can be asked here without ending him; a file that is being written cannot be removed.
+        # On Windows os.kill would end the process; but there an open file cannot be removed anyway.
         return True

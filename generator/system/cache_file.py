@@ -1,32 +1,27 @@
-"""Cache file: what is remembered from one run to the next, each with its hash: a damaged memory is none."""
+"""Checksummed cache files, for what workers and other verbs cache outside the build's database."""
 
 from __future__ import annotations
 
 import errno
 import hashlib
-import io
 import os
 import shutil
-from collections.abc import Callable, Iterable, Iterator, Mapping
-from contextlib import ExitStack, contextmanager
+from collections.abc import Iterator
+from contextlib import contextmanager
 from pathlib import Path
-from typing import BinaryIO
 
 from generator.messages import _
 from generator.model.finding import HaltError
 from generator.system.atomic_write import replacing, write_all
 
 PARTIAL = ".part"
-# Between a key and what is kept under it; JSON writes it otherwise, so it stands in a line once.
-_BREAK = b"\t"
 _DIGITS = 32
-_PIECE = 65_536
 _FULL = (errno.ENOSPC, errno.EDQUOT, errno.EFBIG)
 _NO_FOLDER = (errno.EEXIST, errno.ENOTDIR)
 
 
 def read_cache(path: Path) -> bytes | None:
-    """Return what was kept at ``path``; None where there is nothing, or not what was written."""
+    """Return the content cached at ``path``; None where the file is missing or damaged."""
     try:
         with open(path, "rb", buffering=0) as file:  # noqa: PTH123 (thousands of files)
             found = file.read()
@@ -45,84 +40,8 @@ def write_cache(path: Path, content: bytes, writer: str = "") -> None:
     write_bytes_atomic(str(path), _digest(content) + b"\n" + content, writer)
 
 
-@contextmanager
-def cache_writer(path: Path) -> Iterator[Callable[[bytes], None]]:
-    """Give what keeps one part after the other at ``path``, never all in memory, as ``write_cache`` does
-    the whole.
-
-    Nothing is kept unless the block comes to its end; raises HaltError.
-    """
-    make_folder(str(path.parent))
-    digest = hashlib.blake2b(digest_size=_DIGITS // 2)
-
-    with _replacing(str(path)) as file:
-        write_all(file, b" " * _DIGITS + b"\n")
-        waiting = bytearray()
-
-        def flush() -> None:
-            digest.update(waiting)
-            write_all(file, bytes(waiting))
-            waiting.clear()
-
-        def write(part: bytes) -> None:
-            waiting.extend(part)
-            if len(waiting) >= _PIECE:
-                flush()
-
-        yield write
-        flush()
-        os.lseek(file, 0, os.SEEK_SET)
-        write_all(file, digest.hexdigest().encode())
-
-
-def write_parts(path: Path, parts: Iterable[bytes]) -> None:
-    """Keep ``parts`` one after the other at ``path``; raises HaltError where it cannot be written."""
-    with cache_writer(path) as write:
-        for part in parts:
-            write(part)
-
-
-@contextmanager
-def open_cache(path: Path) -> Iterator[BinaryIO]:
-    """Open what was kept at ``path`` to be read piece by piece; it is empty where ``read_cache`` gives
-    None.
-    """
-    with ExitStack() as stack:
-        digest = hashlib.blake2b(digest_size=_DIGITS // 2)
-        try:
-            file = stack.enter_context(open(path, "rb"))  # noqa: PTH123
-            head = file.read(_DIGITS + 1)[:_DIGITS]
-            while piece := file.read(_PIECE):
-                digest.update(piece)
-        except OSError:
-            head = b""
-        if head != digest.hexdigest().encode():
-            yield io.BytesIO()
-            return
-        file.seek(_DIGITS + 1)
-        yield file
-
-
-def by_key(lines: Iterable[bytes]) -> dict[bytes, bytes]:
-    """Return by the key of each line the rest of it, unread: each was written by ``key_lines``."""
-    return dict(line.split(_BREAK, 1) for line in lines)
-
-
-def key_lines(kept: Mapping[bytes, bytes]) -> Iterator[bytes]:
-    """Yield a line for each key and what is kept under it, which is JSON and ends its line."""
-    return (key + _BREAK + told for key, told in kept.items())
-
-
-def read_lines(path: Path) -> Iterator[bytes]:
-    """Yield the lines of what was kept at ``path``, never all in memory; none where ``read_cache`` gives
-    None.
-    """
-    with open_cache(path) as file:
-        yield from file
-
-
 def remove_file(path: Path) -> None:
-    """Remove what was kept at ``path``, or lies in its place; raises HaltError where that cannot be."""
+    """Remove a file, or a folder in its place; raises HaltError."""
     with os_errors_as_messages(str(path)):
         try:
             path.unlink(missing_ok=True)
@@ -148,17 +67,11 @@ def write_bytes_atomic(path: str, content: bytes, writer: str = "") -> None:
 
     Raises HaltError; where writing fails nothing is left of the new one.
     """
-    with _replacing(path, writer) as file:
-        write_all(file, content)
-
-
-@contextmanager
-def _replacing(path: str, writer: str = "") -> Iterator[int]:
     with (
         os_errors_as_messages(path),
         replacing(path, partial_name(path, writer), clears_folders=True) as file,
     ):
-        yield file
+        write_all(file, content)
 
 
 @contextmanager

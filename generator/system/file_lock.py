@@ -1,4 +1,4 @@
-"""File lock: one process at a time holds a file, and one that ends, however it ends, holds nothing."""
+"""A lock on a file, which the system releases however its process ends."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ def file_lock(path: Path, waiting: Callable[[str], None], *, seconds: float = ma
     handle = os.open(path, os.O_RDWR | os.O_CREAT, 0o644)
     try:
         _wait(handle, waiting, time.monotonic() + seconds)
-        # Only so that whoever waits can be told for whom: a full disk does not keep anybody from going on.
+        # The process id only serves the message of a waiting process, so a full disk is no error here.
         with suppress(OSError):
             os.ftruncate(handle, 0)
             os.lseek(handle, 0, os.SEEK_SET)
@@ -38,15 +38,15 @@ def file_lock(path: Path, waiting: Callable[[str], None], *, seconds: float = ma
 
 
 def _wait(handle: int, waiting: Callable[[str], None], until: float) -> None:
-    is_told = False
+    is_announced = False
     while not _is_taken(handle):
         os.lseek(handle, 0, os.SEEK_SET)
         holder = os.read(handle, _DIGITS).decode("ascii", "replace")
         if time.monotonic() >= until:
             raise LockTimeoutError(holder)
-        if not is_told:
+        if not is_announced:
             waiting(holder)
-            is_told = True
+            is_announced = True
         time.sleep(_EVERY)
 
 

@@ -1,4 +1,4 @@
-"""File stats: whether files are those of the last build, told by the file system, without reading them."""
+"""Tells from file stats, without reading the files, whether they have changed."""
 
 from __future__ import annotations
 
@@ -7,28 +7,28 @@ import os
 import stat
 from collections.abc import Callable, Sequence
 
-# Two changes this close together may bear the same time: a file this young is not told by its stamp.
+# Two changes this close together may get the same timestamp, so the stat of so young a file proves nothing.
 RACY_NS = 2_000_000_000
 
 
 class StatUnreliableError(Exception):
-    """Stamps cannot tell: a link or a pipe lies there, a file is too young, a folder cannot be read."""
+    """Stats prove nothing here: there is a link, a pipe, too young a file or an unreadable folder."""
 
 
 def racy_threshold(now: int) -> int:
-    """Return the time from which on a file is too young at ``now`` (both ns) to be told by its stamp."""
+    """Return the time after which a change is too recent at ``now`` (both ns) for stats to be trusted."""
     return now - RACY_NS
 
 
 def file_stat_digest(path: str, before: int) -> tuple[int, int, int, int]:
-    """Return the stamp of a file; raises UntoldError, also where it was changed after ``before`` (ns)."""
+    """Return a file's size, times and inode; raises StatUnreliableError if it changed after ``before``."""
     try:
-        found = os.lstat(path)
+        status = os.lstat(path)
     except OSError:
         raise StatUnreliableError from None
-    if not stat.S_ISREG(found.st_mode):
+    if not stat.S_ISREG(status.st_mode):
         raise StatUnreliableError
-    return _stat(found, before)
+    return _stat(status, before)
 
 
 def is_hidden(name: str) -> bool:
@@ -39,11 +39,11 @@ def is_hidden(name: str) -> bool:
 def tree_stats(
     folder: str, before: int, *, depth: int, leave_out: Callable[[str], bool] = is_hidden
 ) -> list[object]:
-    """Return the names and stamps of what lies in ``folder``, ``depth`` folders deep, in order of name.
+    """Return the names and stats of what lies in ``folder``, ``depth`` folders deep, in order of name.
 
-    Raises UntoldError.
+    Raises StatUnreliableError.
     """
-    told: list[object] = []
+    stats: list[object] = []
     try:
         with os.scandir(folder) as listing:
             entries = sorted(listing, key=_name)
@@ -52,20 +52,20 @@ def tree_stats(
             if leave_out(name):
                 continue
             if entry.is_file(follow_symlinks=False):
-                told.append((name, *_stat(entry.stat(follow_symlinks=False), before)))
+                stats.append((name, *_stat(entry.stat(follow_symlinks=False), before)))
             elif not entry.is_dir(follow_symlinks=False):
                 raise StatUnreliableError
             elif depth:
-                told.append((name, tree_stats(entry.path, before, depth=depth - 1, leave_out=leave_out)))
+                stats.append((name, tree_stats(entry.path, before, depth=depth - 1, leave_out=leave_out)))
             else:
-                told.append(name)
+                stats.append(name)
     except OSError:
         raise StatUnreliableError from None
-    return told
+    return stats
 
 
 def digest(told: Sequence[object]) -> str:
-    """Return a hash of what was told; names of files need not be UTF-8."""
+    """Return a digest of the values' ``repr``; file names need not be UTF-8."""
     return hashlib.blake2b(repr(told).encode("utf-8", "surrogateescape"), digest_size=16).hexdigest()
 
 
@@ -73,9 +73,9 @@ def _name(entry: os.DirEntry[str]) -> str:
     return entry.name
 
 
-def _stat(found: os.stat_result, before: int) -> tuple[int, int, int, int]:
-    changed, written = found.st_ctime_ns, found.st_mtime_ns
+def _stat(status: os.stat_result, before: int) -> tuple[int, int, int, int]:
+    changed, written = status.st_ctime_ns, status.st_mtime_ns
     if changed > before or written > before:
         raise StatUnreliableError
-    # The time of change is told too: nobody can set it back.
-    return found.st_size, written, changed, found.st_ino
+    # Unlike the modification time, the change time cannot be set back.
+    return status.st_size, written, changed, status.st_ino

@@ -1,4 +1,4 @@
-"""GC pause: when a process looks for what nothing refers to any more."""
+"""Pauses the garbage collector while a village is built."""
 
 from __future__ import annotations
 
@@ -9,10 +9,10 @@ from contextlib import contextmanager
 
 @contextmanager
 def gc_paused() -> Iterator[None]:
-    """Look for garbage once after the block, not again and again in it.
+    """Collect garbage once after the block instead of repeatedly in it.
 
-    A village's records and pages refer to each other in one direction: nearly all of them are gone by
-    themselves, and what is left is new, so that nothing older is looked through.
+    A village's records and pages form few cycles, so reference counting frees nearly all of them. The rest is
+    in the youngest generation.
     """
     was_enabled = gc.isenabled()
     gc.disable()

@@ -1,4 +1,4 @@
-"""Parallel map: the same work on many villages is spread over processes of this machine."""
+"""The one process pool: spreads the same work on many tasks over this machine's cores."""
 
 from __future__ import annotations
 
@@ -20,9 +20,9 @@ if TYPE_CHECKING:
 
 # So few tasks are not worth starting processes for.
 _FEW = 4
-# So many tasks for each process: none is ever without one.
+# Tasks queued for each process, so that none runs idle.
 _WAITING = 4
-# From so many tasks on a fork, which carries all that this process knows of the villages, costs too much.
+# From this many tasks on, workers are spawned: a fork would inherit too much of the parent's memory.
 _MANY = 500
 _Task = TypeVar("_Task")
 _Result = TypeVar("_Result")
@@ -70,7 +70,7 @@ def submit_in_order(
 ) -> Iterator[tuple[_Task, Future[_Result]]]:
     """Yield each task with its future; no more than ``most`` are in the ``pool`` at a time.
 
-    A task that waits there takes as much memory again as one that waits here.
+    A submitted task is held twice, once of them pickled.
     """
     from concurrent.futures import Future
     from concurrent.futures.process import BrokenProcessPool
@@ -103,7 +103,7 @@ def _begin(make_tool: Callable[[], object] | None) -> None:
     global _tool  # noqa: PLW0603 (one for each process is what it is for)
     exit_with_parent()
     _tool = make_tool() if make_tool is not None else None
-    # What is loaded now stays to the end: it need not be looked through for garbage again and again.
+    # Everything loaded so far lives until the end, so the garbage collector may skip it.
     gc.collect()
     gc.freeze()
 
