@@ -4,6 +4,6 @@ from __future__ import annotations
 
 import os
 
-# Material prints a notice about MkDocs 2 when its theme is first loaded; it concerns whoever maintains
+# Material prints a notice about MkDocs 2 when its theme is first loaded; it concerns the maintainers of
 # this package, not the clerk who reads the terminal.
 os.environ.setdefault("NO_MKDOCS_2_WARNING", "1")

@@ -1,4 +1,4 @@
-"""Assets: the few files of the theme that pages really ask for."""
+"""Collects the few theme files that pages link to."""
 
 from __future__ import annotations
 
@@ -24,9 +24,9 @@ _LINK = re.compile(r'(?:href|src)="\./(assets/[^"#?]+)"')
 
 
 def theme_files(root: Path, settings: Settings, shell: PageRenderer | None = None) -> tuple[File, ...]:
-    """Return what every page links to below assets/; the theme's 14,500 icons stay where they are.
+    """Return the files below assets/ that every page links to, without the theme's 14,500 icons.
 
-    ``shell`` is the county's, where there is one already.
+    ``shell`` is the county's page renderer, if the caller already has one.
     """
     shell = shell or PageRenderer(root, settings)
     site = sample_site(settings)
@@ -40,25 +40,24 @@ def theme_files(root: Path, settings: Settings, shell: PageRenderer | None = Non
 def public_files(
     shell: PageRenderer, assets: Sequence[File], languages: Sequence[Language] = ()
 ) -> tuple[File, ...]:
-    """Return what only the public site holds beside ``assets``: search, and the keeper of pages seen once.
+    """Return the files that only the public site has: search scripts and the service worker.
 
-    The keeper stands at the top, so that it may keep every page below it, and at an address that never
-    changes, so that browsers find its next version; it knows the assets by name. Beside it stand the words
-    of the scripts in each of ``languages``.
+    The worker lies at the top, so that it may cache every page, and at a fixed address, so that browsers find
+    its next version. It lists ``assets`` by name, and the scripts' translations for each of ``languages``.
     """
     theme = shell.config.theme
     search = linked_files(theme, shell.config.extra["search"])
-    words = tuple(_words_of(shell, language) for language in languages if language.code != SOURCE)
-    tongues = linked_files(theme, [published_name(theme, TONGUES)] if languages else [])
-    head = f"self.cunwuAssets = {json.dumps([file.path for file in (*assets, *words, *tongues)])};\n"
+    words = tuple(_script_translations(shell, language) for language in languages if language.code != SOURCE)
+    language_styles = linked_files(theme, [published_name(theme, TONGUES)] if languages else [])
+    head = f"self.cunwuAssets = {json.dumps([file.path for file in (*assets, *words, *language_styles)])};\n"
     if languages:
         folders = [edition.prefix for edition in editions_of(languages) if edition.prefix]
         head += f"self.cunwuLanguages = {json.dumps(folders)};\n"
     worker = head.encode() + content_of(theme, "assets/worker.js")
-    return (*search, *words, *tongues, *linked_files(theme, [SHARE_PICTURE]), File(WORKER, worker))
+    return (*search, *words, *language_styles, *linked_files(theme, [SHARE_PICTURE]), File(WORKER, worker))
 
 
-def _words_of(shell: PageRenderer, language: Language) -> File:
+def _script_translations(shell: PageRenderer, language: Language) -> File:
     with use_language(language):
         return words_file(shell.config.theme, language.code)
 

@@ -1,4 +1,4 @@
-"""Material's style sheet, less the rules for what our pages never show: a fifth of its weight remains."""
+"""Removes the rules of Material's style sheet that our pages never use; a fifth of its size remains."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ import re
 from collections.abc import Container, Iterator
 from functools import lru_cache
 
-_SIGN = re.compile(r'"(?:\\.|[^"\\])*"|\'(?:\\.|[^\'\\])*\'|/\*.*?\*/|[{};]', re.DOTALL)
+_TOKEN = re.compile(r'"(?:\\.|[^"\\])*"|\'(?:\\.|[^\'\\])*\'|/\*.*?\*/|[{};]', re.DOTALL)
 _COMMENT = re.compile(r"/\*.*?\*/", re.DOTALL)
 _NEGATION = re.compile(r":not\([^()]*\)")
 _CLASS = re.compile(r"\.(-?[_a-zA-Z][\w-]*)")
@@ -15,7 +15,7 @@ _CLASSES = re.compile(r'class="([^"]*)"')
 _RIGHT_TO_LEFT = "[dir=rtl]"
 
 
-# A build asks twice, and the desk with each preview, for the same.
+# A build trims the same style sheet twice, and the web app does so for each preview.
 @lru_cache(maxsize=8)
 def trim(css: str, page: str, other_css: str = "") -> str:
     """Return the rules of ``css`` that can match ``page`` whatever its content, and the variables they want.
@@ -24,26 +24,26 @@ def trim(css: str, page: str, other_css: str = "") -> str:
     rest of the page's style, which may use the variables too.
     """
     classes = frozenset(name for names in _CLASSES.findall(page) for name in names.split())
-    kept = "".join(_kept_rules(css, classes))
+    trimmed = "".join(_matching_rules(css, classes))
     while True:
-        wanted = frozenset(_VARIABLE.findall(kept + other_css))
-        leaner = "".join(_without_variables(kept, wanted))
-        if leaner == kept:
-            return kept
-        kept = leaner
+        wanted = frozenset(_VARIABLE.findall(trimmed + other_css))
+        leaner = "".join(_without_variables(trimmed, wanted))
+        if leaner == trimmed:
+            return trimmed
+        trimmed = leaner
 
 
-def _kept_rules(css: str, classes: Container[str]) -> Iterator[str]:
+def _matching_rules(css: str, classes: Container[str]) -> Iterator[str]:
     for prelude, body in _rules(css):
         if body is None:
             yield prelude
         elif prelude.startswith(("@media", "@supports")):
-            if inner := "".join(_kept_rules(body, classes)):
+            if inner := "".join(_matching_rules(body, classes)):
                 yield f"{prelude}{{{inner}}}"
         elif prelude.startswith("@"):
-            if not prelude.startswith("@keyframes"):  # nothing that moves is left
+            if not prelude.startswith("@keyframes"):  # no animated element is left
                 yield f"{prelude}{{{body}}}"
-        elif selectors := [each for each in _selectors(prelude) if _can_match(each, classes)]:
+        elif selectors := [selector for selector in _selectors(prelude) if _can_match(selector, classes)]:
             yield f"{','.join(selectors)}{{{body}}}"
 
 
@@ -71,30 +71,30 @@ def _can_match(selector: str, classes: Container[str]) -> bool:
 
 
 def _rules(css: str) -> Iterator[tuple[str, str | None]]:
-    """Yield each rule as what stands before its braces and within; a statement has no braces."""
+    """Yield the prelude and the body of each rule; the body of a statement without braces is None."""
     depth = start = inside = 0
-    for sign in _SIGN.finditer(css):
-        match sign[0]:
+    for token in _TOKEN.finditer(css):
+        match token[0]:
             case "{":
                 depth += 1
                 if depth == 1:
-                    inside = sign.end()
+                    inside = token.end()
             case "}":
                 depth -= 1
                 if depth == 0:
-                    yield _COMMENT.sub("", css[start : inside - 1]).strip(), css[inside : sign.start()]
-                    start = sign.end()
+                    yield _COMMENT.sub("", css[start : inside - 1]).strip(), css[inside : token.start()]
+                    start = token.end()
             case ";" if depth == 0:
-                yield _COMMENT.sub("", css[start : sign.end()]).strip(), None
-                start = sign.end()
+                yield _COMMENT.sub("", css[start : token.end()]).strip(), None
+                start = token.end()
 
 
 def _declarations(body: str) -> Iterator[str]:
     start = 0
-    for sign in _SIGN.finditer(body):
-        if sign[0] == ";":
-            yield body[start : sign.start()]
-            start = sign.end()
+    for token in _TOKEN.finditer(body):
+        if token[0] == ";":
+            yield body[start : token.start()]
+            start = token.end()
     if body[start:].strip():
         yield body[start:]
 
@@ -102,9 +102,9 @@ def _declarations(body: str) -> Iterator[str]:
 def _selectors(prelude: str) -> Iterator[str]:
     """Yield the selectors between commas, those within brackets left whole."""
     depth, start = 0, 0
-    for place, sign in enumerate(prelude):
-        depth += (sign in "([") - (sign in ")]")
-        if sign == "," and depth == 0:
-            yield prelude[start:place]
-            start = place + 1
+    for position, character in enumerate(prelude):
+        depth += (character in "([") - (character in ")]")
+        if character == "," and depth == 0:
+            yield prelude[start:position]
+            start = position + 1
     yield prelude[start:]

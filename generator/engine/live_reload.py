@@ -1,4 +1,4 @@
-"""Live reload: the built site on this machine, rebuilt and shown anew whenever a record changes."""
+"""Serves the built site on this machine, and rebuilds and reloads it when a record changes."""
 
 from __future__ import annotations
 
@@ -27,12 +27,12 @@ def server_for(
     """Return a server that is not running yet."""
     host, port = address
     server = LiveReloadServer(builder=rebuild, host=host, port=port, root=str(output))
-    server.error_handler = lambda code: _lost_page(output) if code == 404 else None
+    server.error_handler = lambda code: _not_found_page(output) if code == 404 else None
     for path in watch:
         server.watch(str(path))
     return server
 
 
-def _lost_page(output: Path) -> bytes | None:
+def _not_found_page(output: Path) -> bytes | None:
     page = output / "404.html"
     return page.read_bytes() if page.is_file() else None

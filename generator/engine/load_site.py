@@ -1,4 +1,4 @@
-"""Load site: from a county's root folder to the finished site of one village."""
+"""Builds the site of one village in memory, from a county's root folder."""
 
 from __future__ import annotations
 
@@ -24,13 +24,13 @@ from generator.readers.package_reader import PackageReader
 def load_site(root: Path, village: str | None) -> Site:
     """Return the site of ``village`` (slug, code or name; None: the first), judged on the county's own day.
 
-    Without an ``as_of`` in the settings the day is that of the newest record, so that no clock is asked.
+    Without an ``as_of`` in the settings the day is that of the newest record, so that no clock is read.
     """
     config = load_config(root)
     require_valid_checks(config.catalogue)
     county = walk_county(config)
-    own = [known for known in county.villages if known.kind in ("village", "community")]
-    chosen = county.village_named(village) if village else (own[0] if own else None)
+    villages = [candidate for candidate in county.villages if candidate.kind in ("village", "community")]
+    chosen = county.village_named(village) if village else (villages[0] if villages else None)
     if chosen is None:
         raise SetupError(_("找不到村「{village}」").format(village=village or ""))
     records = read_with_receipts(PackageReader(config), chosen, config)
@@ -38,8 +38,8 @@ def load_site(root: Path, village: str | None) -> Site:
     if as_of is None:
         as_of = max((r.period.end for r in records[0].resources), default=config.settings.disclosure_start)
     book = load_village(records, config, as_of, read_history(chosen, config))
-    main = spoken_of(config.languages[0]) if config.languages else None
-    with use_language(main):
+    main_language = spoken_of(config.languages[0]) if config.languages else None
+    with use_language(main_language):
         site = village_site(book, Renderer(root / "site_config" / "theme"))
-    receipts = [receipt_file(config, path, one) for path, one in receipt_paths(book).items()]
+    receipts = [receipt_file(config, path, stored) for path, stored in receipt_paths(book).items()]
     return replace(site, files=(*site.files, *receipts))

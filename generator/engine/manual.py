@@ -1,4 +1,4 @@
-"""The manual: Markdown files of the package as finished pages in the same chrome as every site."""
+"""Builds the manual's Markdown chapters into a site with the usual page frame."""
 
 from __future__ import annotations
 
@@ -33,9 +33,9 @@ CHAPTERS = (
     "developers",
 )
 _STYLE = "assets/manual.css"
-# Where a portal has the villagers' chapter. No item can have this address: names of items have no hyphen.
+# The portal's address of the villagers' chapter. Item names have no hyphen, so none can collide with it.
 READING = "dictionary/how-to-read/"
-_MARK = re.compile(r"^<!-- generated: ([a-z-]+) -->$", re.MULTILINE)
+_GENERATED = re.compile(r"^<!-- generated: ([a-z-]+) -->$", re.MULTILINE)
 
 
 @dataclass(frozen=True, slots=True)
@@ -55,25 +55,30 @@ _PLAIN = str.maketrans("\n", " ", "`*")
 def manual_files(root: Path, settings: Settings, references: Mapping[str, str]) -> list[File]:
     """Return the manual as a site of its own; ``root`` lends the base configuration, ``settings`` the rest.
 
-    ``references`` are Markdown for the marks ``<!-- generated: name -->``; KeyError for a mark without one.
+    ``references`` hold the Markdown for each ``<!-- generated: name -->``; a missing one raises KeyError.
     """
     chapters = [read_chapter(name, references) for name in CHAPTERS]
     name = chapters[0].title
-    own = replace(
+    manual_settings = replace(
         settings, title=name, county_name=name, is_demo=False, site_url="", contacts=(), filing_numbers=()
     )
-    shell = PageRenderer(root, own)
-    shell.config.extra_css.append(published_name(shell.config.theme, _STYLE))
-    shell.config.extra["foot"] = _("本手册随程序提供，讲的就是这一版。")
-    nav = tuple(NavEntry(_("首页") if not one.url else one.title, one.url) for one in chapters)
-    pages = tuple(Page(one.url, one.title, one.summary, _marked(one), section=one.url) for one in chapters)
+    page_renderer = PageRenderer(root, manual_settings)
+    page_renderer.config.extra_css.append(published_name(page_renderer.config.theme, _STYLE))
+    page_renderer.config.extra["foot"] = _("本手册随程序提供，讲的就是这一版。")
+    nav = tuple(
+        NavEntry(_("首页") if not chapter.url else chapter.title, chapter.url) for chapter in chapters
+    )
+    pages = tuple(
+        Page(chapter.url, chapter.title, chapter.summary, _with_language(chapter), section=chapter.url)
+        for chapter in chapters
+    )
     site = Site(name, "", nav, pages, tuple(_pictures()), is_public=False)
-    printed = [File(page.path, shell.print(site, page)) for page in site.pages]
-    return [*printed, *site.files, *theme_files(root, own, shell)]
+    printed = [File(page.path, page_renderer.print(site, page)) for page in site.pages]
+    return [*printed, *site.files, *theme_files(root, manual_settings, page_renderer)]
 
 
-def _marked(chapter: Chapter) -> str:
-    """Return the content of a chapter of the manual, whose pages are said to be Chinese."""
+def _with_language(chapter: Chapter) -> str:
+    """Return a chapter's HTML; an English chapter gets ``lang="en"``, because the frame says Chinese."""
     if re.search(r"[\u4e00-\u9fff]", chapter.title):
         return chapter.content
     return f'<div lang="en">\n{chapter.content}\n</div>'
@@ -112,7 +117,7 @@ def read_chapter(name: str, references: Mapping[str, str]) -> Chapter:
 
     text = (FOLDER / f"{name}.md").read_text(encoding="utf-8")
     url = url_of(name)
-    filled = _MARK.sub(lambda marker: references[marker[1]], text)
+    filled = _GENERATED.sub(lambda marker: references[marker[1]], text)
     content = chapter_html(filled, url, {chapter: url_of(chapter) for chapter in CHAPTERS})
     title = text.partition("\n")[0].removeprefix("# ").strip()
     summary = text.split("\n\n")[1].translate(_PLAIN)

@@ -32,13 +32,13 @@ class _Links(Treeprocessor):
 
     def run(self, root: Element) -> None:
         for link in root.iter("a"):
-            name, suffix, mark = link.get("href", "").partition(".md")
+            name, suffix, fragment = link.get("href", "").partition(".md")
             if suffix and name in self._chapter_urls:
-                link.set("href", (self._base + self._chapter_urls[name] or "./") + mark)
-        for place in root.iter("p"):
-            for picture in place.iter("img"):
+                link.set("href", (self._base + self._chapter_urls[name] or "./") + fragment)
+        for paragraph in root.iter("p"):
+            for picture in paragraph.iter("img"):
                 picture.set("src", self._base + picture.get("src", ""))
-                place.set("tabindex", "0")
+                paragraph.set("tabindex", "0")
 
 
 class _Tables(Treeprocessor):
@@ -49,8 +49,8 @@ class _Tables(Treeprocessor):
             table.set("class", "rows")
             headings = ["".join(cell.itertext()) for cell in table.iter("th")]
             for row in table.iterfind("tbody/tr"):
-                for at, cell in enumerate(row):
-                    if at == 0:
+                for column, cell in enumerate(row):
+                    if column == 0:
                         cell.set("class", "lead")
                     else:
-                        cell.set("data-label", headings[at])
+                        cell.set("data-label", headings[column])

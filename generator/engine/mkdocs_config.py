@@ -1,4 +1,4 @@
-"""MkDocs config: the root's mkdocs.yml as MkDocs understands it, and what the county adds to it."""
+"""Loads the county's mkdocs.yml safely, and adds the county's settings to it."""
 
 from __future__ import annotations
 
@@ -18,10 +18,10 @@ from generator.model.site import Site
 if TYPE_CHECKING:
     from mkdocs.config.defaults import MkDocsConfig
 
-# Draws the QR code of a page; loaded when somebody asks for one.
+# Draws the QR code of a page; the browser loads it when a reader asks for the code.
 CODE_SCRIPT = "assets/qr.js"
-_FILE, _LOOK = "mkdocs.yml", "site_config/theme"
-_TRUTH = {"true": True, "false": False}
+_FILE, _THEME_FOLDER = "mkdocs.yml", "site_config/theme"
+_BOOLEANS = {"true": True, "false": False}
 NOTHING: Mapping[str, object] = MappingProxyType({})
 
 
@@ -33,7 +33,7 @@ def load_configuration(root: Path, settings: Settings) -> MkDocsConfig:
     config.load_dict(_values(root))
     theme = config.data.get("theme")
     if isinstance(theme, dict) and not (root / str(theme.get("custom_dir", ""))).is_dir():
-        # git keeps no empty folder: a county without a look of its own has none.
+        # git stores no empty folder, so a county without a custom theme has no theme folder.
         theme.pop("custom_dir", None)
     # The pages come finished from memory: no hook, no Markdown and no folder of documents takes part.
     config.load_dict({"hooks": [], "markdown_extensions": [], "plugins": [], "docs_dir": str(PACKAGE_THEME)})
@@ -48,12 +48,12 @@ def load_configuration(root: Path, settings: Settings) -> MkDocsConfig:
 def theme_folder(config: MkDocsConfig, root: Path) -> Path:
     """Return the folder of the county's own templates and assets; raises SetupError.
 
-    It must lie in the county's folder: what lies anywhere else is not the county's to publish.
+    The folder must lie inside ``root``: a county must not publish other files of the machine.
     """
-    folder = Path(config.theme.custom_dir or root / _LOOK)
+    folder = Path(config.theme.custom_dir or root / _THEME_FOLDER)
     if not folder.resolve().is_relative_to(root.resolve()):
         raise SetupError(
-            _("应当是县的文件夹里的一个文件夹，如 {folder}").format(folder=_LOOK),
+            _("应当是县的文件夹里的一个文件夹，如 {folder}").format(folder=_THEME_FOLDER),
             file=_FILE,
             key="theme.custom_dir",
         )
@@ -61,26 +61,26 @@ def theme_folder(config: MkDocsConfig, root: Path) -> Path:
 
 
 def _values(root: Path) -> dict[str, Any]:
-    """Return what mkdocs.yml says, read as any other file of the county; raises SetupError.
+    """Return the values of mkdocs.yml, read with our own YAML reader; raises SetupError.
 
-    MkDocs itself would make Python objects of it (``!!python/…``), put variables of the environment in
-    (``!ENV``) and read another file (``INHERIT``): whoever may write a line there would run code.
+    MkDocs' reader would create Python objects (``!!python/…``), insert environment variables (``!ENV``) and
+    read other files (``INHERIT``), so anyone who can edit the file could run code.
     """
     section = load_section(root / _FILE, root)
     return {name: _typed(section.plain(name)) for name in section.names()}
 
 
 def _typed(value: Any) -> Any:
-    """Return ``value`` with yes and no as MkDocs wants them; all else is text, lists and mappings."""
+    """Return ``value`` with "true" and "false" as booleans; the rest stays text, lists and mappings."""
     if isinstance(value, dict):
         return {key: _typed(inner) for key, inner in value.items()}
     if isinstance(value, list):
         return [_typed(inner) for inner in value]
-    return _TRUTH.get(value, value)
+    return _BOOLEANS.get(value, value)
 
 
 def complete_configuration(config: MkDocsConfig, settings: Settings) -> None:
-    """Add to ``config`` the package's own theme folder and what the templates want to know of the county."""
+    """Add the package's theme folder and the county's template variables to ``config``."""
     place_theme(config.theme)
     config.site_url = site_address(settings) or None
     config.extra.update(county_facts(settings))
@@ -91,12 +91,12 @@ def complete_configuration(config: MkDocsConfig, settings: Settings) -> None:
 
 
 def site_address(settings: Settings) -> str:
-    """Return the address at which the site will stand, ending in "/"; "" where nobody has said."""
+    """Return the site's public address, ending in "/"; "" if the settings give none."""
     return f"{settings.site_url.rstrip('/')}/" if settings.site_url else ""
 
 
 def county_facts(settings: Settings) -> dict[str, object]:
-    """Return what the templates print of the county, under the names that they use."""
+    """Return the county's variables for the theme's templates."""
     return {
         "county": settings.county_name,
         "portal": settings.title,
@@ -109,16 +109,16 @@ def county_facts(settings: Settings) -> dict[str, object]:
 def with_names(
     config: MkDocsConfig, heading: str, *, name: str, home: str, more: Mapping[str, object] = NOTHING
 ) -> MkDocsConfig:
-    """Return a copy of ``config`` that knows a site by its heading, its short name and its address.
+    """Return a copy of ``config`` with a site's heading, short name and address.
 
-    ``more`` is what a page in one of several languages has besides.
+    ``more`` holds the additional variables of a site with several languages.
     """
-    own = copy.copy(config)
+    site_config = copy.copy(config)
     extra = {**config.extra, "name": name, "home": home, **more}
-    own.data = {**config.data, "site_name": heading, "extra": extra}
-    return own
+    site_config.data = {**config.data, "site_name": heading, "extra": extra}
+    return site_config
 
 
 def short_name(site: Site) -> str:
-    """Return what the way back calls a site: 青石村 for 青石村 · 村务公开."""
+    """Return a site's name in the breadcrumbs: 青石村 for 青石村 · 村务公开."""
     return site.name.partition(" · ")[0]

@@ -1,4 +1,4 @@
-"""MkDocs export: a site as a plain folder of documents that stock MkDocs prints without this package."""
+"""Exports a site as a folder of documents that stock MkDocs builds without this package."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ _FENCES = str.maketrans({"`": "&#96;", "~": "&#126;"})
 
 
 def write_docs_tree(site: Site, settings: Settings, target: Path, *, root: Path) -> None:
-    """Write ``site`` below ``target`` as docs/, overrides/ and mkdocs.yml, with the county's own look."""
+    """Write ``site`` below ``target`` as docs/, overrides/ and mkdocs.yml, with the county's theme."""
     config = load_configuration(root, settings)
     for page in document_pages(site):
         write_bytes(target / "docs" / document_path(page.url), document_of(site, page).encode())
@@ -48,7 +48,7 @@ def signpost_to(site: Site) -> str:
 
 
 def stock_configuration(site: Site, config: MkDocsConfig) -> dict[str, Any]:
-    """Return the mkdocs.yml of the exported site: the root's own, less what only serves this package."""
+    """Return the mkdocs.yml of the exported site: the root's own, without the keys for this package."""
     stock: dict[str, Any] = yaml.safe_load(Path(config.config_file_path).read_bytes())
     stock["theme"]["custom_dir"] = "overrides"
     for key in ("docs_dir", "site_dir", "hooks"):
@@ -57,8 +57,8 @@ def stock_configuration(site: Site, config: MkDocsConfig) -> dict[str, Any]:
     if config.site_url:
         stock["site_url"] = config.site_url
     # The exported theme has its files under their plain names.
-    own = {"name": short_name(site), "home": site.url, "code_script": CODE_SCRIPT}
-    stock["extra"] = {**config.extra, **own}
+    site_extra = {"name": short_name(site), "home": site.url, "code_script": CODE_SCRIPT}
+    stock["extra"] = {**config.extra, **site_extra}
     stock["nav"] = document_nav(site)
     return stock
 
@@ -79,7 +79,7 @@ def write_bytes(path: Path, content: bytes) -> None:
 
 
 def document_pages(site: Site) -> tuple[Page, ...]:
-    """Return the pages that MkDocs can make; the page for lost addresses is the theme's business."""
+    """Return the pages that MkDocs can build; the theme provides the 404 page."""
     return tuple(page for page in site.pages if page.url != NOT_FOUND_PAGE)
 
 

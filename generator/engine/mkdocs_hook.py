@@ -38,7 +38,7 @@ class OneVillage:
         config.nav = document_nav(self.site)
 
     def on_env(self, env: jinja2.Environment, **_others: object) -> None:
-        """Let the templates speak."""
+        """Give the templates the translation function."""
         env.globals["_"] = _
 
     def on_files(self, files: Files, config: MkDocsConfig) -> None:
@@ -50,8 +50,8 @@ class OneVillage:
             files.append(MkDocsFile.generated(config, document_path(page.url), content=head))
         names = [*config.extra_css, *map(str, config.extra_javascript), config.theme["favicon"]]
         names.append(config.extra["code_script"])
-        for own in (*self.site.files, *linked_files(config.theme, names)):
-            files.append(MkDocsFile.generated(config, own.path, content=own.content))
+        for site_file in (*self.site.files, *linked_files(config.theme, names)):
+            files.append(MkDocsFile.generated(config, site_file.path, content=site_file.content))
 
     def on_page_content(self, html: str, page: MkDocsPage, **_others: object) -> str:
         """Return the finished content, whatever Markdown made of the empty document."""

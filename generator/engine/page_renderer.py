@@ -1,4 +1,4 @@
-"""Page renderer: Material's page around finished content, its chrome rendered once for many pages."""
+"""Wraps finished content in Material's layout; one page frame is rendered once for many pages."""
 
 from __future__ import annotations
 
@@ -37,24 +37,24 @@ if TYPE_CHECKING:
 
 @dataclass(frozen=True, slots=True)
 class PageFrame:
-    """Finished text (UTF-8), gap, finished text, gap, …, finished text."""
+    """A rendered layout: finished ``parts`` (UTF-8) with one named gap between each two."""
 
     parts: tuple[bytes, ...]
     gaps: tuple[str, ...]
 
     @classmethod
     def of(cls, rendered: str) -> PageFrame:
-        """Return the chrome of a page that was rendered with marks."""
+        """Return the frame of a page that was rendered with placeholders."""
         pieces = PLACEHOLDER.split(rendered)
         return cls.of_texts(pieces[::2], pieces[1::2])
 
     @classmethod
     def of_texts(cls, texts: Iterable[str], gaps: Iterable[str]) -> PageFrame:
-        """Return the chrome in which ``gaps`` stand between ``texts``."""
+        """Return the frame in which ``gaps`` stand between ``texts``."""
         return cls(tuple(text.encode() for text in texts), tuple(gaps))
 
     def fill(self, values: Mapping[str, str]) -> bytes:
-        """Return the page (UTF-8); ``values`` are finished HTML and are never looked at again."""
+        """Return the page (UTF-8); ``values`` are finished HTML and are inserted unchanged."""
         encoded = {gap: value.encode() for gap, value in values.items()}
         pieces = [b""] * (2 * len(self.parts) - 1)
         pieces[::2] = self.parts
@@ -62,90 +62,92 @@ class PageFrame:
         return b"".join(pieces)
 
 
-_FIELDS = tuple(known.name for known in fields(FrameKey))
+_FIELDS = tuple(key_field.name for key_field in fields(FrameKey))
 
 
 class PageFrameCache:
-    """The chromes that were printed with the set-up ``setup``, a file of ``folder`` for each menu."""
+    """Stores page frames in ``folder``, one file per menu; ``setup`` is the digest of the set-up."""
 
     def __init__(self, folder: Path, setup: str) -> None:
         self._folder, self._setup = folder, setup
 
     def of(self, menu: Menu) -> dict[FrameKey, PageFrame]:
-        """Return what is kept for ``menu``."""
-        kept = json.loads(read_cache(self._path(menu)) or b"{}")
-        if kept.get("setup") != self._setup or kept["menu"] != repr(menu):
+        """Return the cached frames of ``menu``."""
+        cached = json.loads(read_cache(self._path(menu)) or b"{}")
+        if cached.get("setup") != self._setup or cached["menu"] != repr(menu):
             return {}
         return {
-            FrameKey(**(spot | {"feeds": tuple(spot["feeds"])})): PageFrame.of_texts(texts, gaps)
-            for spot, texts, gaps in kept["chromes"]
+            FrameKey(**(key | {"feeds": tuple(key["feeds"])})): PageFrame.of_texts(texts, gaps)
+            for key, texts, gaps in cached["frames"]
         }
 
     def keep(self, menu: Menu, chromes: Mapping[FrameKey, PageFrame]) -> None:
-        """Keep ``chromes`` for ``menu``, beside those that other processes of this build printed."""
-        told = [
+        """Store the frames of ``menu``, merged with those that other processes of this build stored."""
+        entries = [
             (
-                {name: getattr(spot, name) for name in _FIELDS},
+                {name: getattr(key, name) for name in _FIELDS},
                 [part.decode() for part in page_frame.parts],
                 page_frame.gaps,
             )
-            for spot, page_frame in (self.of(menu) | dict(chromes)).items()
+            for key, page_frame in (self.of(menu) | dict(chromes)).items()
         ]
-        kept = {"setup": self._setup, "menu": repr(menu), "chromes": told}
-        write_cache(self._path(menu), json.dumps(kept, ensure_ascii=False).encode(), writer=str(os.getpid()))
+        cached = {"setup": self._setup, "menu": repr(menu), "frames": entries}
+        write_cache(
+            self._path(menu), json.dumps(cached, ensure_ascii=False).encode(), writer=str(os.getpid())
+        )
 
     def _path(self, menu: Menu) -> Path:
-        return self._folder / f"chromes-{hashlib.blake2b(repr(menu).encode(), digest_size=8).hexdigest()}"
+        return self._folder / f"frames-{hashlib.blake2b(repr(menu).encode(), digest_size=8).hexdigest()}"
 
 
-_MENUS_KEPT = 8  # villages mostly share one menu; the rest is for the portal, townships and odd ones out
+_MAX_MENUS = 8  # villages mostly share one menu; the rest is for the portal, townships and odd ones out
 
 
 @dataclass(slots=True)
 class _SiteState:
-    """What the site being printed needs at hand."""
+    """The values that all pages of the current site share."""
 
     site: Site
     name: str
     addresses: frozenset[str]
     menu: Menu
     feeds: frozenset[str]
-    chromes: dict[FrameKey, PageFrame] = field(default_factory=dict)
-    is_grown: bool = False
+    frames: dict[FrameKey, PageFrame] = field(default_factory=dict)
+    has_new_frames: bool = False
 
 
 class PageRenderer:
     """Puts pages into Material's templates; one per process.
 
     ``cache`` is a folder for compiled templates: compiling them takes longer than printing a village. With
-    ``setup``, the set-up's fingerprint, the chromes are kept there too, and MkDocs is loaded only for one
-    that was never printed before.
+    ``setup``, the digest of the set-up, page frames are cached there too, and MkDocs is loaded only for a
+    frame that is not in the cache.
     """
 
     def __init__(self, root: Path, settings: Settings, cache: Path | None = None, setup: str = "") -> None:
         self._root, self._settings, self._cache = root, settings, cache
         self._site_url = site_address(settings)
-        self._chromes: OrderedDict[Menu, dict[FrameKey, PageFrame]] = OrderedDict()
-        self._kept = PageFrameCache(cache, setup) if cache is not None and setup else None
-        self._made = ThemeTemplate.of(root, settings, cache) if self._kept is None else None
-        self._words: dict[str, str] = {}
-        self._desk: _SiteState | None = None
+        self._frames: OrderedDict[Menu, dict[FrameKey, PageFrame]] = OrderedDict()
+        self._frame_cache = PageFrameCache(cache, setup) if cache is not None and setup else None
+        self._loaded_template = ThemeTemplate.of(root, settings, cache) if self._frame_cache is None else None
+        self._translation_files: dict[str, str] = {}
+        self._site_state: _SiteState | None = None
 
     @property
-    def _press(self) -> ThemeTemplate:
-        if self._made is None:
-            self._made = ThemeTemplate.of(self._root, self._settings, self._cache)
-        return self._made
+    def _template(self) -> ThemeTemplate:
+        if self._loaded_template is None:
+            self._loaded_template = ThemeTemplate.of(self._root, self._settings, self._cache)
+        return self._loaded_template
 
     @property
     def config(self) -> MkDocsConfig:
         """Return the configuration of every site; raises SetupError when mkdocs.yml is missing or broken."""
-        return self._press.config
+        return self._template.config
 
     @property
     def styles(self) -> tuple[File, ...]:
-        """Return Material's style sheets, cut down to what a page of ours shows of them."""
-        return self._press.styles
+        """Return Material's style sheets, trimmed to the rules that our pages use."""
+        return self._template.styles
 
     def render(self, site: Site, page: Page) -> str:
         """Return the whole page as text, as ``print`` does."""
@@ -153,17 +155,17 @@ class PageRenderer:
 
     def print(self, site: Site, page: Page) -> bytes:
         """Return the whole page (UTF-8); everything but its content is escaped."""
-        desk = self._desk_for(site)
-        spot = frame_key(page, site, addresses=desk.addresses, heading=site.name, feeds=desk.feeds)
-        page_frame = desk.chromes.get(spot)
+        state = self._state_of(site)
+        key = frame_key(page, site, addresses=state.addresses, heading=site.name, feeds=state.feeds)
+        page_frame = state.frames.get(key)
         if page_frame is None:
-            page_frame = desk.chromes[spot] = self._render_chrome(desk.menu, spot)
-            desk.is_grown = True
+            page_frame = state.frames[key] = self._render_frame(state.menu, key)
+            state.has_new_frames = True
         return page_frame.fill(
             {
                 "base": base_of(page.url, self._site_url),
                 "own": home_of(page, site, self._site_url),
-                "name": escape_html(desk.name),
+                "name": escape_html(state.name),
                 "heading": escape_html(site.name),
                 "title": escape_html(page.title),
                 "plain": main_language_url(page, site.edition),
@@ -174,12 +176,12 @@ class PageRenderer:
         )
 
     def render_uncached(self, site: Site, page: Page) -> str:
-        """Return what ``render`` returns, from the templates directly: slow, and the proof of it."""
-        spot = frame_key(page, site, addresses=Menu.of(site).addresses(), heading=site.name)
-        return self._press.drawn(
+        """Return the same as ``render`` without page frames: slow, and the reference for tests."""
+        key = frame_key(page, site, addresses=Menu.of(site).addresses(), heading=site.name)
+        return self._template.drawn(
             context_of(
                 page,
-                section=None if spot.section is None else page.section,
+                section=None if key.section is None else page.section,
                 nav=site.nav,
                 base=base_of(page.url, self._site_url),
                 own=home_of(page, site, self._site_url),
@@ -190,77 +192,87 @@ class PageRenderer:
                     site.name,
                     name=short_name(site),
                     home=site.url,
-                    more=self._more(site.edition, site.editions, main_language_url(page, site.edition)),
+                    more=self._language_variables(
+                        site.edition, site.editions, main_language_url(page, site.edition)
+                    ),
                 ),
             )
         )
 
-    def _more(self, edition: Edition | None, editions: Sequence[Edition], plain: str) -> Mapping[str, object]:
-        """Return what the templates want to know of a page that stands in several languages."""
+    def _language_variables(
+        self, edition: Edition | None, editions: Sequence[Edition], plain: str
+    ) -> Mapping[str, object]:
+        """Return the template variables of a page that exists in several languages."""
         if edition is None:
             return NOTHING
-        if edition.code not in self._words:
+        if edition.code not in self._translation_files:
             is_source = edition.code == SOURCE
-            self._words[edition.code] = "" if is_source else words_file(self.config.theme, edition.code).path
+            self._translation_files[edition.code] = (
+                "" if is_source else words_file(self.config.theme, edition.code).path
+            )
         return {
             "top": edition.prefix,
             "edition": edition,
             "editions": editions,
             "plain": plain,
-            "words": self._words[edition.code],
-            "tongues": self._press.tongues,
+            "words": self._translation_files[edition.code],
+            "tongues": self._template.tongues,
             "county": translate_term(str(self.config.extra["county"])),
             "portal": translate_term(str(self.config.extra["portal"])),
         }
 
     def keep(self) -> None:
-        """Keep the chromes that were printed for the site at hand, for later builds."""
-        desk = self._desk
-        if desk is not None and desk.is_grown and self._kept is not None:
-            self._kept.keep(desk.menu, desk.chromes)
-            desk.is_grown = False
+        """Write the new page frames of the current site to the cache."""
+        state = self._site_state
+        if state is not None and state.has_new_frames and self._frame_cache is not None:
+            self._frame_cache.keep(state.menu, state.frames)
+            state.has_new_frames = False
 
-    def _desk_for(self, site: Site) -> _SiteState:
-        if self._desk is None or self._desk.site is not site:
+    def _state_of(self, site: Site) -> _SiteState:
+        if self._site_state is None or self._site_state.site is not site:
             self.keep()
             menu = Menu.of(site)
-            chromes = self._chromes.get(menu)
-            if chromes is None:
-                chromes = self._chromes[menu] = self._kept.of(menu) if self._kept is not None else {}
-            self._chromes.move_to_end(menu)
-            if len(self._chromes) > _MENUS_KEPT:
-                self._chromes.popitem(last=False)
-            self._desk = _SiteState(
-                site, short_name(site), menu.addresses(), menu, feed_addresses(site), chromes
+            frames = self._frames.get(menu)
+            if frames is None:
+                frames = self._frames[menu] = (
+                    self._frame_cache.of(menu) if self._frame_cache is not None else {}
+                )
+            self._frames.move_to_end(menu)
+            if len(self._frames) > _MAX_MENUS:
+                self._frames.popitem(last=False)
+            self._site_state = _SiteState(
+                site, short_name(site), menu.addresses(), menu, feed_addresses(site), frames
             )
-        return self._desk
+        return self._site_state
 
-    def _render_chrome(self, menu: Menu, spot: FrameKey) -> PageFrame:
+    def _render_frame(self, menu: Menu, key: FrameKey) -> PageFrame:
         heading = placeholder("heading")
         page = Page(
-            url=_stand_in_url(menu, spot),
-            title=heading if spot.repeats_heading else placeholder("title"),
+            url=_stand_in_url(menu, key),
+            title=heading if key.repeats_heading else placeholder("title"),
             description=placeholder("description"),
             content=placeholder("content"),
-            is_passing=spot.is_passing,
+            is_passing=key.is_passing,
         )
         context = context_of(
             page,
-            section=spot.section,
+            section=key.section,
             nav=menu.entries,
             base=placeholder("base"),
             own=placeholder("own"),
             address=placeholder("address") if self._site_url and menu.is_public else None,
-            feeds=spot.feeds,
+            feeds=key.feeds,
             config=with_names(
                 self.config,
                 heading,
                 name=placeholder("name"),
                 home=menu.home,
-                more=self._more(menu.edition, menu.editions, "" if spot.is_lost else placeholder("plain")),
+                more=self._language_variables(
+                    menu.edition, menu.editions, "" if key.is_lost else placeholder("plain")
+                ),
             ),
         )
-        return PageFrame.of(self._press.drawn(context))
+        return PageFrame.of(self._template.drawn(context))
 
 
 def feed_addresses(site: Site) -> frozenset[str]:
@@ -275,9 +287,9 @@ def main_language_url(page: Page, edition: Edition | None) -> str:
     return page.url.removeprefix(edition.prefix) if edition is not None else page.url
 
 
-def _stand_in_url(menu: Menu, spot: FrameKey) -> str:
-    if spot.is_lost:
+def _stand_in_url(menu: Menu, key: FrameKey) -> str:
+    if key.is_lost:
         return NOT_FOUND_PAGE
-    if spot.is_home:
+    if key.is_home:
         return menu.home
-    return spot.section if spot.is_section and spot.section is not None else placeholder("elsewhere")
+    return key.section if key.is_section and key.section is not None else placeholder("elsewhere")

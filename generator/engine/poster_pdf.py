@@ -1,4 +1,4 @@
-"""Poster PDFs: a finished sheet becomes a PDF; the only door to WeasyPrint."""
+"""Converts a poster's HTML to PDF; the only door to WeasyPrint."""
 
 from __future__ import annotations
 
@@ -36,8 +36,8 @@ def pdf_of(html: str) -> Pdf:
         for font in document.fonts.values():
             absent.update(font.missing)
 
-    nothing = weasyprint.URLFetcher(allowed_protocols=())
-    document = weasyprint.HTML(string=html, url_fetcher=nothing).render()
+    no_fetching = weasyprint.URLFetcher(allowed_protocols=())
+    document = weasyprint.HTML(string=html, url_fetcher=no_fetching).render()
     content = document.write_pdf(finisher=note_absent, pdf_tags=True)
     if _PROBE in absent:
         raise SetupError(
@@ -49,7 +49,7 @@ def pdf_of(html: str) -> Pdf:
 
 
 def _weasyprint() -> Any:
-    # It costs 0.6 s and needs libraries of the system: only posters load it.
+    # WeasyPrint takes 0.6 s to import and needs system libraries, so only posters load it.
     try:
         with contextlib.redirect_stdout(io.StringIO()):  # it prints a page of advice in English
             import weasyprint  # type: ignore[import-untyped]  # it has no types

@@ -1,4 +1,4 @@
-"""Public receipts: what of the store is published, checked once more as it is taken out."""
+"""Reads a receipt from the store for publication, and verifies its digest again."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from generator.readers.receipt_store import store_of, stored_of
 
 
 def receipt_file(config: CountyConfig, path: str, stored: Stored) -> File:
-    """Return a receipt as the file ``path``; raises OSError when it is no longer what it was a moment ago."""
+    """Return a receipt as the file ``path``; raises OSError if it changed since it was checked."""
     store = store_of(config.settings)
     content = None if store is None else store.get(stored.name)
     if content is None or stored_of(stored.sha256, stored.kind, content) != stored:

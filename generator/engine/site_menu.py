@@ -1,6 +1,4 @@
-"""Site menu: a site's navigation without the village's own address, so that villages of one shape share
-it.
-"""
+"""A site's navigation without the village's address, so that villages with the same items share it."""
 
 from __future__ import annotations
 
@@ -12,21 +10,21 @@ from generator.model.site import Edition, NavEntry, Page, Site
 
 NOT_FOUND_PAGE = "404.html"
 FEED = "feed.xml"
-# What search engines are told of a page that shows persons for some days.
+# The robots directive of a page that shows persons for a limited time.
 PASSING_ROBOTS = "noindex, noarchive, nosnippet"
-# Noncharacters: Unicode promises that no text contains them, so a mark is never mistaken for a name.
+# Unicode noncharacters occur in no text, so a name is never mistaken for a placeholder.
 _OPEN, _CLOSE = "\ufdd0", "\ufdd1"
 PLACEHOLDER = re.compile(f"{_OPEN}([a-z]+){_CLOSE}")
 
 
 def placeholder(gap: str) -> str:
-    """Return what stands in the rendered template where ``gap`` is to be filled."""
+    """Return the placeholder that stands for ``gap`` in a rendered template."""
     return f"{_OPEN}{gap}{_CLOSE}"
 
 
 @dataclass(frozen=True, slots=True)
 class Menu:
-    """Entries whose addresses begin with a mark where the site's own address belongs."""
+    """Navigation entries whose addresses begin with a placeholder instead of the site's address."""
 
     entries: tuple[NavEntry, ...]
     is_portal: bool
@@ -37,18 +35,20 @@ class Menu:
     @classmethod
     def of(cls, site: Site) -> Menu:
         """Return the menu of ``site``."""
-        entries = tuple(_unplaced(entry, site.url) if site.url != site.top else entry for entry in site.nav)
+        entries = tuple(
+            _entry_with_placeholder(entry, site.url) if site.url != site.top else entry for entry in site.nav
+        )
         is_portal = site.url == site.top
         return cls(entries, is_portal, site.is_public, site.edition, site.editions)
 
     @property
     def home(self) -> str:
-        """Return the address of the site's home, as the chrome knows it."""
+        """Return the address of the site's home page as it appears in a page frame."""
         return self.top if self.is_portal else placeholder("home")
 
     @property
     def top(self) -> str:
-        """Return where the portal stands in the language of this menu."""
+        """Return the portal's address in the language of this menu."""
         return self.edition.prefix if self.edition is not None else ""
 
     def addresses(self) -> frozenset[str]:
@@ -58,7 +58,7 @@ class Menu:
 
 @dataclass(frozen=True, slots=True)
 class FrameKey:
-    """Where a page stands in its site: all that tells its chrome from that of other pages."""
+    """Everything that makes one page's frame differ from other frames with the same menu."""
 
     section: str | None
     is_section: bool
@@ -72,9 +72,9 @@ class FrameKey:
 def frame_key(
     page: Page, site: Site, *, addresses: frozenset[str], heading: str, feeds: frozenset[str] = frozenset()
 ) -> FrameKey:
-    """Return where ``page`` stands; a section that the menu does not have is none at all.
+    """Return the key of the frame of ``page``; a section that is not in the menu counts as none.
 
-    ``feeds`` are the addresses of all feeds of the site: the page is told of its own and of its section's.
+    ``feeds`` are the addresses of all feeds of the site; a page links to the site's and its section's.
     """
     home = site.url if site.url != site.top else ""
     section: str | None = with_home_placeholder(page.section, home)
@@ -92,21 +92,21 @@ def frame_key(
 
 
 def feeds_of(page: Page, site: Site, feeds: frozenset[str]) -> tuple[str, ...]:
-    """Return those of ``feeds`` that tell of ``page``: the site's, and that of the page's section."""
+    """Return those of ``feeds`` that ``page`` links to: the site's, and that of the page's section."""
     wanted = dict.fromkeys((f"{site.url}{FEED}", f"{page.section}{FEED}"))
     return tuple(feed for feed in wanted if feed in feeds)
 
 
 def with_home_placeholder(url: str, home: str) -> str:
-    """Return ``url`` with a mark instead of ``home`` at its beginning."""
+    """Return ``url`` with a placeholder instead of ``home`` at its beginning."""
     return placeholder("home") + url[len(home) :] if home and url.startswith(home) else url
 
 
-def _unplaced(entry: NavEntry, home: str) -> NavEntry:
+def _entry_with_placeholder(entry: NavEntry, home: str) -> NavEntry:
     return NavEntry(
         entry.title,
         with_home_placeholder(entry.url, home),
-        tuple(_unplaced(child, home) for child in entry.children),
+        tuple(_entry_with_placeholder(child, home) for child in entry.children),
     )
 
 

@@ -1,4 +1,4 @@
-"""The theme's folders: the county's, ours and Material's, in this order, and what their scripts say."""
+"""Finds theme files (the county's, then ours, then Material's) and translates the scripts' messages."""
 
 from __future__ import annotations
 
@@ -17,19 +17,19 @@ if TYPE_CHECKING:
     from mkdocs.theme import Theme
 
 PACKAGE_THEME = Path(__file__).parent / "theme"
-# What only a search page asks for: the script, and the table that it loads with its data.
+# Loaded by search pages only: the script and its table of traditional characters.
 SEARCH_SCRIPTS = ("assets/search.js", "assets/traditional.js")
-# Both are asked for under names of their own: by browsers that look for a new version, by other programs.
+# These two names carry no digest: browsers poll the worker for updates, other programs fetch the picture.
 WORKER = "sw.js"
 SHARE_PICTURE = "assets/share.png"
-# The scripts that say something by themselves; the search page hands its words to its script.
+# The scripts that contain messages; the search script gets its messages from the search page.
 SPEAKING_SCRIPTS = ("assets/cunwu.js", "assets/reader.js", "assets/qr.js")
 _MESSAGE = re.compile(r'\b_\("((?:[^"\\]|\\.)*)"')
 _DIGEST = re.compile(r"\.[0-9a-f]{8}(?=\.\w+$)")
 
 
 def place_theme(theme: Theme) -> None:
-    """Let the package's templates stand behind the county's and before Material's."""
+    """Insert the package's templates in the search path, after the county's and before Material's."""
     if str(PACKAGE_THEME) not in theme.dirs:
         theme.dirs.insert(0 if theme.custom_dir is None else 1, str(PACKAGE_THEME))
 
@@ -78,12 +78,14 @@ def script_messages(theme: Theme) -> tuple[str, ...]:
     """Return every message of the scripts."""
     texts = (content_of(theme, name).decode() for name in SPEAKING_SCRIPTS)
     return tuple(
-        dict.fromkeys(json.loads(f'"{found}"') for text in texts for found in _MESSAGE.findall(text))
+        dict.fromkeys(json.loads(f'"{literal}"') for text in texts for literal in _MESSAGE.findall(text))
     )
 
 
 def words_file(theme: Theme, code: str) -> File:
-    """Return the file for the language being spoken, whose tag is ``code``."""
-    words = {message: told for message in script_messages(theme) if (told := _(message)) != message}
+    """Return the script with the translated messages of the current language, whose tag is ``code``."""
+    words = {
+        message: translation for message in script_messages(theme) if (translation := _(message)) != message
+    }
     content = f"self.cunwuWords = {json.dumps(words, ensure_ascii=False, indent=0)};\n".encode()
     return File(with_digest(f"assets/words.{code}.js", content), content)

@@ -1,4 +1,4 @@
-"""Theme template: Material's template with what it is told of a county, and the style sheets of its pages."""
+"""Loads Material's template with a county's configuration, and trims its style sheets."""
 
 from __future__ import annotations
 
@@ -35,10 +35,10 @@ _INDENT = re.compile(r"^[ \t]+", re.MULTILINE)
 
 
 class StripIndent(Extension):
-    """Takes the blanks off the beginning of every line of a template: a browser makes one blank of them all.
+    """Removes the indentation of a template, which a browser collapses anyway.
 
-    A seventh of what stands around a page is such blanks, and every page carries it. No template of
-    Material's or ours has preformatted text.
+    Indentation is a seventh of the frame of every page. No template of Material's or ours
+    has preformatted text.
     """
 
     def preprocess(self, source: str, name: str | None, filename: str | None = None) -> str:
@@ -46,7 +46,7 @@ class StripIndent(Extension):
         return _INDENT.sub("", source)
 
 
-# How one changes the language, and what turns round where it is written from right to left.
+# Styles for the language switch and for right-to-left scripts.
 TONGUES = "assets/tongues.css"
 _MATERIAL_STYLE = re.compile(r'href="\./(assets/stylesheets/[^"]+)"')
 _MAIN = "main.html"
@@ -54,7 +54,7 @@ _MAIN = "main.html"
 
 @dataclass(slots=True)
 class ThemeTemplate:
-    """Material's template with what it is told of the county, and its style sheets.
+    """Material's template with the county's configuration and the trimmed style sheets.
 
     ``look`` is the folder of the county's own templates.
     """
@@ -67,10 +67,10 @@ class ThemeTemplate:
 
     @classmethod
     def of(cls, root: Path, settings: Settings, cache: Path | None) -> ThemeTemplate:
-        """Return the press of the county at ``root``; raises SetupError where its look cannot be used."""
+        """Return the template of the county at ``root``; raises SetupError if its theme is broken."""
         config = load_configuration(root, settings)
-        look = theme_folder(config, root)
-        environment = sandboxed(config.theme.get_env(), look)
+        custom_theme = theme_folder(config, root)
+        environment = sandboxed(config.theme.get_env(), custom_theme)
         environment.filters["url"] = url_from_base
         environment.globals["_"] = _
         folder = cache_for(cache, type(environment)) if cache is not None else None
@@ -80,24 +80,24 @@ class ThemeTemplate:
         try:
             template = environment.get_template(_MAIN)
         except Exception as error:
-            _tell(error, look)
+            _raise_setup_error(error, custom_theme)
             raise
-        press = cls(config, template, look, published_name(config.theme, TONGUES))
-        press.styles = tuple(press._trimmed(settings))
-        config.extra["styles"] = [file.path for file in press.styles]
+        theme_template = cls(config, template, custom_theme, published_name(config.theme, TONGUES))
+        theme_template.styles = tuple(theme_template._trimmed_styles(settings))
+        config.extra["styles"] = [file.path for file in theme_template.styles]
         config.extra["search"] = [published_name(config.theme, name) for name in SEARCH_SCRIPTS]
-        return press
+        return theme_template
 
     def drawn(self, context: Mapping[str, object]) -> str:
-        """Return the template filled; raises SetupError where the county's own part of it is at fault."""
+        """Return the rendered template; raises SetupError for an error in a county's template."""
         try:
             return self.template.render(context)
         except Exception as error:
-            _tell(error, self.look)
+            _raise_setup_error(error, self.look)
             raise
 
-    def _trimmed(self, settings: Settings) -> Iterator[File]:
-        """Yield Material's style sheets, cut down to what a page of ours shows of them."""
+    def _trimmed_styles(self, settings: Settings) -> Iterator[File]:
+        """Yield Material's style sheets, trimmed to the rules that our pages use."""
         from generator.engine.css_trimmer import trim
 
         site = sample_site(settings)
@@ -114,17 +114,17 @@ class ThemeTemplate:
         )
         page = self.drawn(context)
         theme = self.config.theme
-        ours = "".join(content_of(theme, name).decode() for name in self.config.extra_css)
+        extra_css = "".join(content_of(theme, name).decode() for name in self.config.extra_css)
         for name in dict.fromkeys(_MATERIAL_STYLE.findall(page)):
-            content = trim(content_of(theme, name).decode(), page, ours).encode()
+            content = trim(content_of(theme, name).decode(), page, extra_css).encode()
             yield File(with_digest(name, content), content)
 
 
-def _tell(error: Exception, look: Path) -> None:
-    """Raise SetupError where a template of the county's own in ``look`` is at fault."""
-    told = template_error(error, _MAIN, look)
-    if told is not None:
-        raise told from error
+def _raise_setup_error(error: Exception, custom_theme: Path) -> None:
+    """Raise SetupError if ``error`` comes from one of the county's templates in ``custom_theme``."""
+    setup_error = template_error(error, _MAIN, custom_theme)
+    if setup_error is not None:
+        raise setup_error from error
 
 
 def context_of(
@@ -138,7 +138,7 @@ def context_of(
     feeds: Sequence[str],
     config: MkDocsConfig,
 ) -> dict[str, object]:
-    """Return what Material's templates look at, under the names that MkDocs gives it."""
+    """Return the variables of Material's templates, under the names that MkDocs uses."""
     meta: dict[str, object] = {"description": page.description or page.title, "feeds": feeds}
     if section is not None:
         meta["section"] = section
@@ -157,7 +157,7 @@ def sample_site(settings: Settings) -> Site:
 
 
 def base_of(url: str, site_url: str) -> str:
-    """Return the way from the page at ``url`` to the output folder, ending in "/"."""
+    """Return the relative path from the page at ``url`` to the output folder, ending in "/"."""
     # The 404 page is served at any address, so only an absolute path finds its style sheet.
     if url == NOT_FOUND_PAGE and site_url:
         return urlsplit(site_url).path or "/"
@@ -165,7 +165,7 @@ def base_of(url: str, site_url: str) -> str:
 
 
 def home_of(page: Page, site: Site, site_url: str) -> str:
-    """Return the way from ``page`` to the home of its site, ending in "/"."""
+    """Return the relative path from ``page`` to the home of its site, ending in "/"."""
     if page.url.startswith(site.url):
         return base_of(page.url[len(site.url) :], site_url)
     return f"{base_of(page.url, site_url)}{site.url}"
@@ -173,9 +173,9 @@ def home_of(page: Page, site: Site, site_url: str) -> str:
 
 @jinja2.pass_context
 def url_from_base(context: jinja2.runtime.Context, url: str) -> str:
-    """Return ``url`` as seen from the page; unlike MkDocs' filter it leaves room for a mark.
+    """Return ``url`` relative to the page; unlike MkDocs' filter this one preserves placeholders.
 
-    What stands below the site's home is told from there: most links of a page lead to its own village.
+    Addresses below the site's home start from there, because most links stay within the village.
     """
     home = context["config"]["extra"]["home"]
     if home and url.startswith(home):

@@ -1,4 +1,4 @@
-"""Cached parts: the pages of a site that are made together, and what they are made from."""
+"""Groups of pages that are rebuilt together, with the inputs that decide when."""
 
 from __future__ import annotations
 
@@ -10,19 +10,19 @@ from typing import Any, TypeAlias
 from generator.model.site import File, Page
 
 Summary: TypeAlias = Mapping[str, Any]
-# A page before it is made: its address, and what makes it.
+# A page that is not rendered yet: its address, and the function that renders it.
 LazyPage: TypeAlias = tuple[str, Callable[[], Page]]
-# Returns what the function makes of some villages, which is told as JSON: it may be known by its name from
-# before, where all that is told of these villages is the same.
+# Takes a name, villages and a function, and returns the function's result for these villages. The result must
+# be JSON; it may come from a cache under that name while the villages' summaries are unchanged.
 Remember: TypeAlias = Callable[[str, Sequence[Summary], Callable[[Sequence[Summary]], Any]], Any]
 
 
 @dataclass(frozen=True, slots=True)
 class CachedPart:
-    """Pages and files of a site which stay as they are while what they are made from does.
+    """Pages and files that are rebuilt only when their inputs change.
 
-    They are made from the set-up, from what is told of ``villages``, and from ``told``, whose ``repr`` tells
-    all the rest. No two parts of a site have one ``name``, nor a page or file of one path.
+    The inputs are the set-up, the summaries in ``villages``, and the ``repr`` of ``told``. Within a site,
+    each ``name`` and each output path belongs to one part only.
     """
 
     name: str
@@ -32,12 +32,12 @@ class CachedPart:
 
 
 def without_cache(_name: str, villages: Sequence[Summary], make: Callable[[Sequence[Summary]], Any]) -> Any:
-    """Remember nothing."""
+    """Return ``make(villages)``: a ``Remember`` that caches nothing."""
     return make(villages)
 
 
 def made_of(pages: Iterable[Page]) -> Iterator[LazyPage]:
-    """Yield pages that are made already."""
+    """Yield finished pages as lazy pages."""
     for page in pages:
         yield page.url, partial(_itself, page)
 
@@ -48,7 +48,7 @@ def _itself(page: Page) -> Page:
 
 def by_township(summaries: Iterable[Summary]) -> dict[str, list[Summary]]:
     """Return villages and offices by the folder of their township, in their order; "" is the county's."""
-    found: dict[str, list[Summary]] = {}
+    grouped: dict[str, list[Summary]] = {}
     for summary in summaries:
-        found.setdefault(summary["township"], []).append(summary)
-    return found
+        grouped.setdefault(summary["township"], []).append(summary)
+    return grouped

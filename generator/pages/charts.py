@@ -1,4 +1,4 @@
-"""Charts: bars drawn at build time, each with its figure in words beside it."""
+"""Bar charts drawn at build time, with the figure printed beside each bar."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ class Bar:
 class BarChart:
     """A titled list of bars; ``tone`` is "in", "out" or "plain".
 
-    It is "pairs" where each second bar answers the one before it.
+    ``tone`` is "pairs" if every second bar is compared with the bar before it.
     """
 
     title: str
@@ -50,5 +50,5 @@ def bar_chart(
 
 
 def bar_percent(value: Decimal, longest: Decimal) -> int:
-    """Return a bar's length; what is not nothing stays to be seen."""
+    """Return a bar's length in per cent; at least 1 for any value but zero, so that it stays visible."""
     return max(1, int(abs(value) * 100 / longest)) if value else 0

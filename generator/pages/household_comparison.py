@@ -1,4 +1,4 @@
-"""Household comparison: what a village took in, spent and paid out for each household, to be compared."""
+"""Computes income, spending and payments per household, and groups comparable villages."""
 
 from __future__ import annotations
 
@@ -17,10 +17,10 @@ from generator.pages.village.home_page import main_ledger_item
 from generator.pages.village_data import VillageData
 from generator.system.file_stats import digest
 
-# A class begins with so many households; fewer villages than LEAST in one are not compared.
+# The smallest number of households in each class; a class with fewer than LEAST villages is not compared.
 CLASSES = (0, 300, 600, 1000)
 LEAST = 5
-_NEWEST = 4
+_MAX_PERIODS = 4
 _QUARTER, _MONTHS = "quarter", 3
 _CENT = Decimal("0.01")
 
@@ -31,7 +31,7 @@ Fact = dict[str, str]
 class ComparisonGroup:
     """Villages that may be compared: one kind of village, one class, one figure over one period.
 
-    ``values`` are the name of each village and what came to each of its households, in order of folder.
+    ``values`` are each village's name and amount per household, in order of folder.
     """
 
     kind: str
@@ -48,7 +48,7 @@ class ComparisonGroup:
 
     @property
     def middle(self) -> Decimal:
-        """Return the figure that as many villages exceed as stay below; of an even number, a mean of two."""
+        """Return the median."""
         amounts, half = self.amounts, len(self.values) // 2
         if len(amounts) % 2:
             return amounts[half]
@@ -78,26 +78,26 @@ def per_household(amount: Decimal, households: int) -> Decimal:
 def household_facts(book: VillageData) -> list[Fact]:
     """Return the sums of a village that can be compared: money by quarter, payments list by list.
 
-    A quarter counts only when every month of it is published; each list tells its total, never a row.
+    A quarter counts only when every month of it is published; each list gives its total, never a row.
     """
     return [*_money(book), *_payments(book)]
 
 
 def _money(book: VillageData) -> Iterator[Fact]:
     name = main_ledger_item(book)
-    found = [book.summaries[r.path] for r in book.items.get(name or "", ()) if r.path in book.summaries]
+    summaries = [book.summaries[r.path] for r in book.items.get(name or "", ()) if r.path in book.summaries]
     quarters = [
         (quarter, list(group))
-        for quarter, group in groupby(found, lambda s: Period.holding(s.resource.period.start, _QUARTER))
+        for quarter, group in groupby(summaries, lambda s: Period.holding(s.resource.period.start, _QUARTER))
     ]
-    whole = [(quarter, group) for quarter, group in quarters if _is_whole(quarter, group)]
-    for quarter, group in whole[-_NEWEST:]:
+    complete = [(quarter, group) for quarter, group in quarters if _is_complete(quarter, group)]
+    for quarter, group in complete[-_MAX_PERIODS:]:
         for account in sum_periods(group):
             for figure, amount in ((_("收入"), account.income), (_("支出"), account.expense)):
                 yield _fact(figure, account.entity, quarter, amount)
 
 
-def _is_whole(quarter: Period, group: Sequence[LedgerSummary]) -> bool:
+def _is_complete(quarter: Period, group: Sequence[LedgerSummary]) -> bool:
     periods = {summary.resource.period for summary in group}
     is_quarterly = periods == {quarter}
     months = [period for period in periods if period.kind == "month"]
@@ -109,8 +109,8 @@ def _payments(book: VillageData) -> Iterator[Fact]:
     by_scheme: dict[tuple[str, str], list[Resource]] = {}
     for resource in lists:
         by_scheme.setdefault((resource.item.name, resource.slug), []).append(resource)
-    for found in by_scheme.values():
-        for resource in found[-_NEWEST:]:
+    for resources in by_scheme.values():
+        for resource in resources[-_MAX_PERIODS:]:
             column = resource.item.schema.name_of("amount")
             closed = book.closed.get(resource.path)
             sums = closed.sums if closed is not None else totals_of(resource.table)
@@ -119,24 +119,24 @@ def _payments(book: VillageData) -> Iterator[Fact]:
 
 
 def _fact(figure: str, entity: str, period: Period, amount: Decimal) -> Fact:
-    told = {"figure": figure, "entity": entity, "amount": str(amount)}
-    return told | {"since": period.start.isoformat(), "period": period.title}
+    fact = {"figure": figure, "entity": entity, "amount": str(amount)}
+    return fact | {"since": period.start.isoformat(), "period": period.title}
 
 
 def households_digest(summaries: Sequence[Mapping[str, Any]]) -> str:
-    """Return what changes with anything that is compared, and with whose households nobody told.
+    """Return a digest of the compared figures and of the villages without a number of households.
 
-    It is "" where nobody told any.
+    It is "" if no village states its households.
     """
     if not any(s.get("households") for s in summaries):
         return ""
-    told = [
+    inputs = [
         (s["name"], s["kind"], s["closed"], s["households"], s.get("per_household", ()))
         if s.get("households")
         else s["name"]
         for s in summaries
     ]
-    return digest(told)
+    return digest(inputs)
 
 
 def comparison_groups(summaries: Sequence[Mapping[str, Any]]) -> list[ComparisonGroup]:
@@ -144,7 +144,7 @@ def comparison_groups(summaries: Sequence[Mapping[str, Any]]) -> list[Comparison
 
     Where no period has enough of them, the one that most have, the newest of these.
     """
-    found: dict[tuple[str, int, str, str], dict[tuple[str, str], list[tuple[str, Decimal]]]] = {}
+    amounts_by_group: dict[tuple[str, int, str, str], dict[tuple[str, str], list[tuple[str, Decimal]]]] = {}
     for summary in summaries:
         if not summary.get("households") or summary["closed"]:
             continue
@@ -152,10 +152,10 @@ def comparison_groups(summaries: Sequence[Mapping[str, Any]]) -> list[Comparison
         for fact in summary.get("per_household", ()):
             key = (summary["kind"], size_class(households), fact["figure"], fact["entity"])
             amount = per_household(Decimal(fact["amount"]), households)
-            periods = found.setdefault(key, {})
+            periods = amounts_by_group.setdefault(key, {})
             periods.setdefault((fact["since"], fact["period"]), []).append((summary["name"], amount))
     groups = []
-    for (kind, size, figure, entity), periods in sorted(found.items()):
+    for (kind, size, figure, entity), periods in sorted(amounts_by_group.items()):
         enough = [period for period in sorted(periods) if len(periods[period]) >= LEAST]
         most = max(len(values) for values in periods.values())
         period = enough[-1] if enough else max(p for p in periods if len(periods[p]) == most)

@@ -27,15 +27,15 @@ from generator.pages.village_data import VillageData
 
 HOUSEHOLDS = "households/"
 _WIDTH, _HEIGHT, _EDGE, _DOT = 320, 28, 8, 5
-# From so many villages on there are columns instead of dots: how wide a stretch each is of, and how high.
+# Above DOTS villages a histogram replaces the dots; the width of its columns, and its height.
 DOTS, _COLUMN, _TALL = 60, 4, 48
-# Rows of one page of the board, and where those stand whose households nobody told.
-_MOST, _UNKNOWN = 500, f"{HOUSEHOLDS}unknown/"
+# Rows per audit page, and the address of the villages without a number of households.
+_ROWS_PER_PAGE, _UNKNOWN = 500, f"{HOUSEHOLDS}unknown/"
 _KINDS = {"village": N_("村"), "community": N_("社区")}
 
 
 def own_lines(book: VillageData) -> tuple[str, ...]:
-    """Return what a village's home says of its own figures per household; nothing of any other village."""
+    """Return the village's figures per household for its home page; no other village is mentioned."""
     households = book.village.households
     if not households:
         return ()
@@ -55,7 +55,7 @@ def own_lines(book: VillageData) -> tuple[str, ...]:
 def households_page(summaries: Sequence[Mapping[str, Any]], renderer: Renderer) -> Page:
     """Return the portal's page: for each class and figure a strip of unnamed dots, and the same in words.
 
-    It stands at the county's level: when one village changes, no page of another has to be made anew.
+    The comparison is on the portal, so that a change in one village rebuilds no other village.
     """
     groups = comparison_groups(summaries)
     shown = [
@@ -95,14 +95,16 @@ def household_pages(
     summaries: Sequence[Mapping[str, Any]], renderer: Renderer
 ) -> Iterator[tuple[str, Callable[[], Page]]]:
     """Yield the board's pages of many villages, by address: the groups, then each with its villages."""
-    found = comparison_groups(summaries)
-    groups = [group for group in found if len(group.values) >= LEAST]
-    few = [(_title(group), len(group.values)) for group in found if len(group.values) < LEAST]
+    all_groups = comparison_groups(summaries)
+    groups = [group for group in all_groups if len(group.values) >= LEAST]
+    few = [(_title(group), len(group.values)) for group in all_groups if len(group.values) < LEAST]
     unknown = [summary["name"] for summary in summaries if not summary.get("households")]
-    cut = [(group, list(parts_of(((one, 1) for one in group.values), _MOST))) for group in groups]
-    bases = [f"{HOUSEHOLDS}{number}/" for number in range(1, len(cut) + 1)]
-    shown = [(_title(group), _text(group), base) for (group, _parts), base in zip(cut, bases, strict=True)]
-    missing = list(parts_of(((name, 1) for name in unknown), _MOST))
+    paged = [
+        (group, list(parts_of(((value, 1) for value in group.values), _ROWS_PER_PAGE))) for group in groups
+    ]
+    bases = [f"{HOUSEHOLDS}{number}/" for number in range(1, len(paged) + 1)]
+    shown = [(_title(group), _text(group), base) for (group, _parts), base in zip(paged, bases, strict=True)]
+    missing = list(parts_of(((name, 1) for name in unknown), _ROWS_PER_PAGE))
     front = partial(
         renderer.content,
         "audit_household_groups.html.j2",
@@ -114,7 +116,7 @@ def household_pages(
     )
     title = _("每户比较")
     yield HOUSEHOLDS, lambda: Page(HOUSEHOLDS, title, title, front(), section=HOUSEHOLDS)
-    for (group, parts), base in zip(cut, bases, strict=True):
+    for (group, parts), base in zip(paged, bases, strict=True):
         yield from _group_pages(_title(group), _text(group), parts, base, renderer)
     if missing:
         named = [[(name, None) for name in part] for part in missing]
@@ -132,9 +134,9 @@ def _group_pages(
 
     def make(url: str, part: Sequence[tuple[str, Decimal | None]]) -> Page:
         values = [(name, amount(value) if value is not None else "") for name, value in part]
-        doors = [(str(number), other, other == url) for number, other in enumerate(urls, start=1)]
+        links = [(str(number), other, other == url) for number, other in enumerate(urls, start=1)]
         content = renderer.content(
-            "audit_household_group.html.j2", url, title=title, text=text, values=values, doors=doors
+            "audit_household_group.html.j2", url, title=title, text=text, values=values, doors=links
         )
         return Page(url, title, title, content, section=HOUSEHOLDS)
 
@@ -163,20 +165,17 @@ def _text(group: ComparisonGroup) -> str:
 
 
 def _strip(group: ComparisonGroup) -> Markup:
-    """Return a line with a dot for each village where its figure lies; which is whose cannot be told.
-
-    Of many villages it returns a column for each stretch of the line, as high as they are many there.
-    """
+    """Return an axis with one anonymous dot per village, or a histogram if there are many villages."""
     amounts = group.amounts
     first, span = amounts[0], amounts[-1] - amounts[0]
     width = _WIDTH - 2 * _EDGE
-    places = [_EDGE + (int((value - first) * width / span) if span else width // 2) for value in amounts]
+    positions = [_EDGE + (int((value - first) * width / span) if span else width // 2) for value in amounts]
     if is_crowded(group):
-        return _columns(Counter(place - place % _COLUMN for place in places))
+        return _histogram(Counter(position - position % _COLUMN for position in positions))
     middle = _HEIGHT // 2
     dots = "".join(
-        f'<circle cx="{place}" cy="{middle}" r="{_DOT}" fill="currentColor" fill-opacity="0.45"/>'
-        for place in places
+        f'<circle cx="{position}" cy="{middle}" r="{_DOT}" fill="currentColor" fill-opacity="0.45"/>'
+        for position in positions
     )
     return Markup(  # noqa: S704 (nothing but numbers is put in)
         f'<svg viewBox="0 0 {_WIDTH} {_HEIGHT}" width="100%" height="{_HEIGHT}" aria-hidden="true">'
@@ -190,12 +189,12 @@ def is_crowded(group: ComparisonGroup) -> bool:
     return len(group.values) > DOTS
 
 
-def _columns(counts: Mapping[int, int]) -> Markup:
+def _histogram(counts: Mapping[int, int]) -> Markup:
     most = max(counts.values())
     foot = _TALL - 1
     columns = "".join(
-        f"M{place + _COLUMN // 2} {foot}v-{max(1, counts[place] * (_TALL - 2) // most)}"
-        for place in sorted(counts)
+        f"M{position + _COLUMN // 2} {foot}v-{max(1, counts[position] * (_TALL - 2) // most)}"
+        for position in sorted(counts)
     )
     return Markup(  # noqa: S704 (nothing but numbers)
         f'<svg viewBox="0 0 {_WIDTH} {_TALL}" width="100%" height="{_TALL}" aria-hidden="true">'

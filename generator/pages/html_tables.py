@@ -1,4 +1,4 @@
-"""HTML tables: rows as cards on a phone and as a table on a desk, finished HTML."""
+"""Renders rows as HTML that shows as cards on a phone and as a table on a wide screen."""
 
 from __future__ import annotations
 
@@ -18,11 +18,11 @@ from generator.model.receipt import ROLE
 from generator.model.table import Table
 from generator.pages.templating.escaping import escape_html, needs_escaping
 
-# What the line of a folded row shows beside its name: the day, and what it came to or how it stands.
+# The columns that a folded row shows beside its name: the date, and an amount or a status.
 _LINE_ROLES = {"date": "line day", "income": "line in", "expense": "line out", "balance": "line left"}
 _SUMS = ("amount", "closing", "votes", "count")
 _STATES = ("post", "outcome", "stage", "category")
-# A row is folded when a tap has at least so much more to show.
+# A row is folded only if that hides at least this many columns.
 _WORTH_FOLDING = 3
 _LEADING_ROLES = ("lead", "person", "candidate", "stage", "round", "body", "series")
 
@@ -46,7 +46,7 @@ class TableLayout:
 
     @classmethod
     def of(cls, schema: TableSchema, hidden: Sequence[str] = (), *, folded: bool = False) -> TableLayout:
-        """Return the form for ``schema``: the column that names the row comes first.
+        """Return the layout for ``schema``: the column that names the row comes first.
 
         Where rows are ``folded`` and have enough columns, a phone shows a line of each: name, day and sum.
         """
@@ -54,7 +54,7 @@ class TableLayout:
         lead = next((f for role in _LEADING_ROLES for f in visible if f.role == role), visible[0])
         fields = (lead, *(field for field in visible if field is not lead))
         head = "".join(f'<th scope="col"{_classes(field)}>{escape(heading(field))}</th>' for field in fields)
-        line = _line_of(fields[1:]) if folded else {}
+        line = _summary_columns(fields[1:]) if folded else {}
         if len(fields) - 1 - len(line) < _WORTH_FOLDING:
             line = {}
         labels = [
@@ -68,12 +68,12 @@ class TableLayout:
 
     @classmethod
     def of_filled(cls, table: Table) -> TableLayout:
-        """Return the form for ``table`` without the columns that nobody filled in, or that name receipts."""
+        """Return the layout for ``table`` without the empty optional columns and the column of receipts."""
         return cls.of(table.schema, unfilled_columns(table))
 
 
 def unfilled_columns(table: Table) -> tuple[str, ...]:
-    """Return the columns of ``table`` that nobody filled in, or that name receipts."""
+    """Return the optional columns of ``table`` that are empty, and the column of receipts."""
     return tuple(
         field.name
         for field in table.schema.fields
@@ -89,18 +89,18 @@ def heading(field: Field) -> str:
     return translate_term(field.name)
 
 
-def _line_of(fields: Sequence[Field]) -> dict[str, str]:
+def _summary_columns(fields: Sequence[Field]) -> dict[str, str]:
     """Return the columns that stand in the line of a folded row, each with its further classes."""
     by_role = {field.role: field.name for field in reversed(fields) if field.role}
     if "closing" in by_role:
-        # What is left tells more than that nothing came and went.
+        # The closing balance is more useful than income and expense, which are often zero.
         by_role = {role: name for role, name in by_role.items() if role not in ("income", "expense")}
     line = {by_role[role]: classes for role, classes in _LINE_ROLES.items() if role in by_role}
     if "income" in by_role:
         return line
     sums = [field.name for field in fields if field.is_numeric and field.unit == "元"]
     named = (by_role[role] for role in (*_SUMS, *_STATES) if role in by_role)
-    # Of a table without a sum of its own the last one says how things stand: 已完成.
+    # Without an amount or a status, the last money column shows the progress: 已完成.
     rest = next(named, sums[-1] if sums else None)
     if rest is not None:
         line[rest] = _LINE_ROLES["balance"] if rest == by_role.get("closing") else "line"
@@ -119,7 +119,7 @@ def _classes(field: Field, further: str = "") -> str:
 
 def _kind_of(field: Field) -> str:
     if field.is_numeric:
-        # What an amount is made of is read in passing; the amount keeps a line of its own.
+        # Quantity and rate are secondary; the amount keeps a line of its own.
         return "num rate" if field.role in ("quantity", "standard") else "num"
     if field.role == ROLE:
         return "papers"
@@ -139,8 +139,8 @@ def rows_html(
 ) -> Markup:
     """Return the whole table; an empty table says so.
 
-    ``total`` is the column in which a row says that it is a sum of others, and the word it says; ``drawn``
-    are columns whose cells are finished HTML; ``keys`` are what the rows are called in addresses.
+    ``total`` is the column and the word that mark a total row; ``drawn`` are columns whose cells are finished
+    HTML; ``keys`` give the rows their anchors.
     """
     caption = caption or ngettext("共 {count} 条，全部列出", len(table)).format(count=len(table))
     drawn = drawn or {}
@@ -153,7 +153,7 @@ def rows_html(
     pieces: list[str | Sequence[str]] = list(_openings(table, total, keys))
     for opening, column in zip(form.opens, columns, strict=True):
         pieces += (opening, column)
-    rows = _laid_out((*pieces, "</td></tr>\n"), len(table))
+    rows = _interleave((*pieces, "</td></tr>\n"), len(table))
     if not len(table):
         nothing = escape(_("没有记录"))
         rows = [f'<tr><td class="lead" colspan="{len(form.fields)}">{nothing}</td></tr>\n']
@@ -163,7 +163,7 @@ def rows_html(
 
 
 def _openings(table: Table, total: tuple[str, str], keys: Sequence[str]) -> Iterator[str | Sequence[str]]:
-    """Yield the pieces that open the rows; a row that is a sum of others is told apart."""
+    """Yield the pieces of the rows' opening tags; a total row gets the class "sum"."""
     label, word = total
     tag, end = ('<tr id="n', '">') if keys else ("<tr", ">")
     yield tag
@@ -176,16 +176,16 @@ def _openings(table: Table, total: tuple[str, str], keys: Sequence[str]) -> Iter
         yield end
 
 
-def _laid_out(pieces: Sequence[str | Sequence[str]], count: int) -> list[str]:
-    """Return what stands in ``count`` rows, one after the other: a piece is the same in all, or has one each.
+def _interleave(pieces: Sequence[str | Sequence[str]], count: int) -> list[str]:
+    """Return the pieces of ``count`` rows in order; a piece is one text for all rows, or one per row.
 
-    Laid out column by column, all rows are then joined at once: nothing is put together twice.
+    The list is filled column by column, so that the caller joins the whole table once.
     """
     width = len(pieces)
-    laid = [""] * (width * count)
-    for place, piece in enumerate(pieces):
-        laid[place::width] = [piece] * count if isinstance(piece, str) else piece
-    return laid
+    interleaved = [""] * (width * count)
+    for position, piece in enumerate(pieces):
+        interleaved[position::width] = [piece] * count if isinstance(piece, str) else piece
+    return interleaved
 
 
 def places_of(field: Field) -> int | None:
@@ -207,28 +207,28 @@ def format_column(field: Field, values: Sequence[Any], texts: Sequence[str] = ()
         if field.type == "integer" and not field.unit:
             return ["" if value is None else str(value) for value in values]
         places = places_of(field)
-        if texts and (written := _as_texts(values, texts, places)) is not None:
+        if texts and (written := _format_from_texts(values, texts, places)) is not None:
             return written
         form = ",f" if places is None else f",.{places}f"
         return ["" if value is None else format(value, form) for value in values]
-    is_listed = "enum" in field.constraints
-    if field.type == "string" and not is_listed:
+    is_enum = "enum" in field.constraints
+    if field.type == "string" and not is_enum:
         cells = ["" if value is None else value for value in values]
-        # Almost no cell holds a mark that HTML knows: one search over the column spares a call per cell.
+        # Few cells need escaping: one search of the whole column saves a call per cell.
         return list(map(escape_html, cells)) if needs_escaping("\n".join(cells)) else cells
-    # Words of a list come again and again, and so do days: what each is printed as is asked once.
-    known = {value: _printed(value, is_listed=is_listed) for value in set(values)}
-    return [known[value] for value in values]
+    # Enum values and dates repeat, so each distinct value is formatted once.
+    formatted = {value: _escaped_cell(value, is_enum=is_enum) for value in set(values)}
+    return [formatted[value] for value in values]
 
 
-def _printed(value: Any, *, is_listed: bool) -> str:
+def _escaped_cell(value: Any, *, is_enum: bool) -> str:
     if value is None:
         return ""
-    return escape_html(translate_term(value) if is_listed else value)
+    return escape_html(translate_term(value) if is_enum else value)
 
 
-def _as_texts(values: Sequence[Any], texts: Sequence[str], places: int | None) -> list[str] | None:
-    """Return numbers as printed, from how they are written; None where that does not tell."""
+def _format_from_texts(values: Sequence[Any], texts: Sequence[str], places: int | None) -> list[str] | None:
+    """Return formatted numbers derived from their source texts; None if a text is not plain enough."""
     distinct = list(set(texts))  # rates, quantities and empty cells repeat
     if not are_plain_numbers(distinct, places):
         return None
@@ -243,12 +243,12 @@ def _as_texts(values: Sequence[Any], texts: Sequence[str], places: int | None) -
 
 def are_plain_numbers(texts: Sequence[str], places: int | None) -> bool:
     """Return whether all ``texts`` are numbers below a million with so many ``places``, or empty."""
-    return _plain(places).fullmatch("\n".join(texts)) is not None
+    return _plain_numbers_pattern(places).fullmatch("\n".join(texts)) is not None
 
 
 @cache
-def _plain(places: int | None) -> re.Pattern[str]:
-    """Return the form of such lines."""
+def _plain_numbers_pattern(places: int | None) -> re.Pattern[str]:
+    """Return the pattern of lines that are each empty or a plain number."""
     if places is None:
         number = r"(?:[1-9][0-9]{0,2}|0)(?:\.[0-9]+)?"
     else:

@@ -1,4 +1,4 @@
-"""Ledger summary: what each accounting entity received, spent and kept; sums never mix entities."""
+"""Sums up what each accounting entity received, spent and kept; sums never mix entities."""
 
 from __future__ import annotations
 
@@ -37,7 +37,7 @@ class LargestExpense:
 
 @dataclass(frozen=True, slots=True)
 class LedgerSummary:
-    """What one money table says in total, per entity, and by category over all rows that are no transfers.
+    """The totals of one money table per entity, and per category without transfers.
 
     ``income`` and ``expense`` are what the table itself calls its two sides: 收入 and 支出, 存入 and 支取.
     """
@@ -55,7 +55,7 @@ class LedgerSummary:
 
 
 def covered_until(resource: Resource, as_of: date) -> date | None:
-    """Return the last day of which a money table tells: its period's end, or its last entry until then.
+    """Return the last day that a money table covers: its period's end, or its last entry until then.
 
     None for a table without dates whose period is still running.
     """
@@ -67,9 +67,9 @@ def covered_until(resource: Resource, as_of: date) -> date | None:
 
 
 def is_money_table(resource: Resource) -> bool:
-    """Return whether the resource states a balance law and is fit to be summed."""
-    laws = resource.item.laws
-    return not resource.is_held_back and ("running_balance" in laws or "period_balance" in laws)
+    """Return whether the resource has a balance check and is not held back."""
+    checks = resource.item.laws
+    return not resource.is_held_back and ("running_balance" in checks or "period_balance" in checks)
 
 
 def unit_of(resource: Resource) -> str:
@@ -123,14 +123,14 @@ def summarise(resource: Resource) -> LedgerSummary:
             if is_transfer:
                 continue
             if income:
-                key = (entity, _told_apart(category or "", spent, income_name))
+                key = (entity, _category_label(category or "", spent, income_name))
                 counts[0] += 1
                 income_by[key] = income_by.get(key, ZERO) + income
             if expense:
-                key = (entity, _told_apart(category or "", earned, expense_name))
+                key = (entity, _category_label(category or "", earned, expense_name))
                 counts[1] += 1
                 expense_by[key] = expense_by.get(key, ZERO) + expense
-                # What was taken back is no spending.
+                # A reversal is negative, and never the largest expense.
                 if expense > (largest[entity].amount if entity in largest else ZERO):
                     largest[entity] = LargestExpense(label or category or "", day, expense)
     return LedgerSummary(
@@ -146,8 +146,8 @@ def summarise(resource: Resource) -> LedgerSummary:
     )
 
 
-def _told_apart(category: str, of_other_side: Container[str], side: str) -> str:
-    """Return a category, or that an amount of this ``side`` was booked under one of the other.
+def _category_label(category: str, of_other_side: Container[str], side: str) -> str:
+    """Return ``category``, with a remark if it belongs to the other side of the ledger.
 
     Else a page would say that the village's money comes from 其他支出.
     """
@@ -164,15 +164,15 @@ def _column(resource: Resource, role: str, default: list[Any]) -> Any:
 
 
 def _accounts(resource: Resource, entity_name: str | None) -> tuple[EntityTotals, ...]:
-    laws = resource.item.laws
-    by = list(laws.get("running_balance", laws.get("period_balance", {})).get("by", ()))
+    checks = resource.item.laws
+    by = list(checks.get("running_balance", checks.get("period_balance", {})).get("by", ()))
     position = by.index(entity_name) if entity_name in by else None
     sums: dict[str, list[Decimal]] = {}
     for flow in flows_of(resource):
         entity = str(flow.series[position]) if position is not None else ""
-        found = sums.setdefault(entity, [ZERO] * 5)
+        totals = sums.setdefault(entity, [ZERO] * 5)
         for index, value in enumerate((flow.opening, flow.income, flow.expense, flow.moved, flow.closing)):
-            found[index] += value
+            totals[index] += value
     return tuple(EntityTotals(entity, *values) for entity, values in sums.items())
 
 
@@ -181,16 +181,16 @@ def sum_periods(summaries: Iterable[LedgerSummary]) -> tuple[EntityTotals, ...]:
     joined: dict[str, EntityTotals] = {}
     for summary in summaries:
         for account in summary.accounts:
-            known = joined.get(account.entity)
-            if known is None:
+            earlier = joined.get(account.entity)
+            if earlier is None:
                 joined[account.entity] = account
                 continue
             joined[account.entity] = EntityTotals(
                 account.entity,
-                known.opening,
-                known.income + account.income,
-                known.expense + account.expense,
-                known.moved + account.moved,
+                earlier.opening,
+                earlier.income + account.income,
+                earlier.expense + account.expense,
+                earlier.moved + account.moved,
                 account.closing,
             )
     return tuple(joined.values())
@@ -199,8 +199,8 @@ def sum_periods(summaries: Iterable[LedgerSummary]) -> tuple[EntityTotals, ...]:
 def by_category(sums: Iterable[dict[tuple[str, str], Decimal]], entity: str) -> list[tuple[str, Decimal]]:
     """Return the categories of one entity with their sums, largest first, ties in order of name."""
     joined: dict[str, Decimal] = {}
-    for found in sums:
-        for (owner, category), value in found.items():
+    for period_sums in sums:
+        for (owner, category), value in period_sums.items():
             if owner == entity:
                 joined[category] = joined.get(category, ZERO) + value
     return sorted(joined.items(), key=lambda entry: (-entry[1], entry[0]))

@@ -35,7 +35,7 @@ def join_sentences(first: str, second: str) -> str:
 def rounded_amount(value: Decimal, unit: str = YUAN) -> str:
     """Return a number as one says it: 12.3 万元 from ten thousand up, else to the unit's own places.
 
-    What is rounded is the same in every language: where nobody counts in 万, 12.3 万元 is ¥123,000.
+    Rounding is the same in every language: in a language without 万, 12.3 万元 is ¥123,000.
     """
     if abs(value) < _WAN:
         return in_unit(plain_amount(value), unit)
@@ -66,7 +66,7 @@ def dialled_digits(phone: str) -> str:
 
 
 def size_text(size: int) -> str:
-    """Return the size of a file as one says it: 12 KB, 3.4 MB; never nothing for what is there."""
+    """Return a file size such as 12 KB or 3.4 MB; kilobytes are rounded up, so a small file is not 0."""
     if size < _MEGA:
         return _("{size} KB").format(size=-(-size // _KILO))
     return _("{size} MB").format(size=(Decimal(size) / _MEGA).quantize(Decimal("0.1"), ROUND_HALF_UP))

@@ -1,4 +1,4 @@
-"""Page views: everything that a page's template prints, decided beforehand."""
+"""The values that page templates print, all computed beforehand."""
 
 from __future__ import annotations
 
@@ -37,7 +37,7 @@ class Equation:
 class DocumentBlock:
     """One list of a document: a heading and its rows, or numbered articles.
 
-    ``jumps`` lead to the articles of a long list: number, title, and what people call what it is about.
+    ``jumps`` link to the articles of a long list: number, title, and everyday words for the subject.
     """
 
     title: str
@@ -70,10 +70,10 @@ class SourceReference:
 class PeriodView:
     """One resource's page; ``remark`` warns a reader of a text that is no longer in force.
 
-    ``closed`` says that the village is no more; its page at ``home_url`` names those that go on.
-    ``notes`` say what of a published table still asks for an explanation; ``receipts`` are those of the
-    whole period, not of a row. ``statement`` is the same rows as ``table``, with a column for each entity.
-    ``things`` are those of which a document tells.
+    ``closed`` is the notice of a dissolved village, whose page at ``home_url`` names its successors.
+    ``notes`` are the warnings about a published table. ``receipts`` belong to the whole period, not to a row.
+    ``statement`` has the rows of ``table`` with a column per entity. ``things`` are the projects, contracts
+    and funds that a document names.
     """
 
     title: str
@@ -120,7 +120,7 @@ class PeriodView:
 class ChartGroup:
     """Charts that are looked at together, such as those of one accounting entity.
 
-    ``table`` tells period by period both sides that the charts after the first show one by one.
+    ``table`` lists income and expense per period; the charts after the first show the same figures.
     """
 
     title: str
@@ -160,7 +160,7 @@ class MoneyCard:
 
 @dataclass(frozen=True, slots=True)
 class MenuEntry:
-    """A door on the home page."""
+    """A large link on a home page."""
 
     title: str
     note: str
@@ -169,10 +169,10 @@ class MenuEntry:
 
 @dataclass(frozen=True, slots=True)
 class HomeView:
-    """A village's home page; ``ledger`` leads to the rows behind the newest of its money.
+    """A village's home page; ``ledger`` links to the newest ledger.
 
-    ``week`` is what matters these days, ``largest`` the newest ledger's largest expense. ``doors`` are the
-    entries of ``menu`` that stand open; the others are folded away.
+    ``week`` lists current dates and notices, ``largest`` is the newest ledger's largest expense. ``doors``
+    are the entries of ``menu`` that are always visible; the others are folded away.
     """
 
     name: str

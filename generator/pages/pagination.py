@@ -1,4 +1,4 @@
-"""Pagination: from how many villages on the portal and the boards are split, and how lists become parts."""
+"""Splits the lists of the portal and the audit site into pages when there are many villages."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ from typing import Any, TypeVar
 
 from generator.model.village import Township
 
-# More villages than this are no list that somebody scrolls through on a phone.
+# A longer list is too long to scroll through on a phone.
 MAX_VILLAGES_ON_ONE_PAGE = 100
 _VILLAGES = ("village", "community")
 _COUNTY_DIGITS = 6
@@ -26,7 +26,7 @@ def is_paged(summaries: Sequence[Mapping[str, Any]]) -> bool:
 
 
 def parts_of(entries: Iterable[tuple[T, int]], most: int) -> Iterator[list[T]]:
-    """Yield entries, each given with its weight, in parts of at most ``most``; what weighs more is alone."""
+    """Yield weighted entries in parts that weigh at most ``most``; a heavier entry gets its own part."""
     part: list[T] = []
     size = 0
     for entry, weight in entries:
@@ -45,13 +45,13 @@ def part_url(base: str, number: int) -> str:
 
 
 def township_titles(townships: Sequence[Township]) -> dict[str, str]:
-    """Return what each township is called, by folder: of two with one name the county's code tells which."""
-    known: dict[str, int] = {}
+    """Return the title of each township by folder; equal names get their county's code added."""
+    counts: dict[str, int] = {}
     for township in townships:
-        known[township.name] = known.get(township.name, 0) + 1
+        counts[township.name] = counts.get(township.name, 0) + 1
     return {
         township.folder: f"{township.name}（{township.code[:_COUNTY_DIGITS]}）"
-        if known[township.name] > 1
+        if counts[township.name] > 1
         else township.name
         for township in townships
     }

@@ -1,12 +1,12 @@
-"""Pinyin: how the name of a village is spelled in Latin letters."""
+"""Spells and sorts Chinese names in pinyin."""
 
 from __future__ import annotations
 
 from functools import cache
 from pathlib import Path
 
-# The characters that each syllable writes, drawn from pypinyin (MIT). A character of several readings stands
-# under each, where it is not the usual one after a mark: 单 is read dan, 'chan and 'shan.
+# The characters of each syllable, drawn from pypinyin (MIT). A character with several readings is listed
+# under each; an apostrophe marks the rarer ones: 单 is read dan, 'chan and 'shan.
 SYLLABLES = Path(__file__).with_name("pinyin.txt").read_text(encoding="utf-8")
 _LATIN = "abcdefghijklmnopqrstuvwxyz"
 _RARE = "'"
@@ -38,20 +38,21 @@ def _readings_or_itself(character: str) -> tuple[str, ...]:
 def spelling(name: str) -> str:
     """Return every reading of every character: 单家村 is "dan/chan/shan jia cun".
 
-    What has no reading is left as it is written, in small letters.
+    A character without a reading is kept, in lower case.
     """
-    return " ".join("/".join(_readings_or_itself(mark)) for mark in name if not mark.isspace())
+    return " ".join("/".join(_readings_or_itself(character)) for character in name if not character.isspace())
 
 
 def typed(name: str) -> str:
     """Return what a reader types for ``name``: all of its usual reading, and the first letters of it."""
-    usual = [_readings_or_itself(mark)[0] for mark in name if not mark.isspace()]
+    usual = [_readings_or_itself(character)[0] for character in name if not character.isspace()]
     return f"{''.join(usual)} {''.join(syllable[0] for syllable in usual)}"
 
 
 def order_of(name: str) -> tuple[str, str]:
-    """Return what sorts ``name`` as a Chinese dictionary does: by its usual readings, then as written."""
-    return " ".join((_readings(mark) or (f"{_LAST}{mark}",))[0] for mark in name), name
+    """Return the sort key of a Chinese dictionary: by its usual readings, then as written."""
+    readings = (_readings(character) or (f"{_LAST}{character}",) for character in name)
+    return " ".join(usual for usual, *_rare in readings), name
 
 
 def letter_of(name: str) -> str:

@@ -1,4 +1,4 @@
-"""Public table: what of a private table may be shown today, and how a name in it is masked."""
+"""Decides what a private table may show today, and masks the names in it."""
 
 from __future__ import annotations
 
@@ -29,8 +29,8 @@ _DOTS = "·•・‧．"
 def public_table(resource: Resource, obligation: Obligation | None) -> Table | None:
     """Return the resource's table as it may be shown today; None where only its totals may be.
 
-    Lists of persons show names while they hang, in full or masked as their schema says, and then totals
-    only, or masked names for as long as the county keeps them.
+    While a list of persons is on display it shows names, in full or masked as its schema says. Afterwards it
+    shows only totals, or masked names for as long as the county keeps the list.
     """
     item, table = resource.item, resource.table
     if not item.is_private:
@@ -43,10 +43,10 @@ def public_table(resource: Resource, obligation: Obligation | None) -> Table | N
 
 @dataclass(frozen=True, slots=True)
 class Totals:
-    """What may be said of a list whose names may not be shown: how many rows, and the sums of its columns.
+    """The public figures of a list whose names are hidden: its number of rows and its column sums.
 
-    ``standard`` is what all were paid for one unit, by the unit, and ``groups`` what each group was paid; of
-    lists that were sealed by version 0.1 they are not known.
+    ``standard`` is the common rate by unit, ``groups`` the total of each group. List commitments written by
+    version 0.1 have neither.
     """
 
     rows: int
@@ -56,16 +56,16 @@ class Totals:
 
 
 def totals_of_closed(resource: Resource) -> Totals:
-    """Return the totals of a list, told from its seal when that is all that is left."""
+    """Return the totals of a list; those of a deleted list come from its list commitment."""
     if resource.is_forgotten and resource.seal is not None:
-        seal = resource.seal
-        return Totals(seal.rows, seal.totals, seal.standard, seal.groups)
+        commitment = resource.seal
+        return Totals(commitment.rows, commitment.totals, commitment.standard, commitment.groups)
     table = resource.table
     return Totals(len(table), totals_of(table), standard_of(table), group_totals_of(table))
 
 
 def is_on_display(obligation: Obligation | None) -> bool:
-    """Return whether what answers ``obligation`` hangs today."""
+    """Return whether the record of ``obligation`` is on display today."""
     return obligation is not None and obligation.display is not None and obligation.display.is_running
 
 
@@ -81,14 +81,14 @@ def masked(table: Table) -> Table:
 
 
 def csv_for_spreadsheets(content: bytes) -> bytes:
-    """Return a CSV with the mark without which a spreadsheet in Chinese takes it for GBK."""
+    """Return a CSV with a byte order mark; without one, Chinese spreadsheets read it as GBK."""
     return content if content.startswith(UTF8_BOM) else UTF8_BOM + content
 
 
 def csv_bytes(table: Table) -> bytes:
     """Return a table as CSV: UTF-8, LF, cells as committed."""
     text = "\n".join((",".join(table.texts), *map(",".join, zip(*table.texts.values(), strict=True)), ""))
-    # With no more commas and ends of lines than were just put in, and no quotes, no cell needs any.
+    # No cell needs quoting if the text has no quotes, and only the commas and line ends just inserted.
     ends, commas = len(table) + 1, (len(table) + 1) * (len(table.texts) - 1)
     is_plain = '"' not in text and "\r" not in text
     if is_plain and commas and text.count(",") == commas and text.count("\n") == ends:

@@ -1,4 +1,4 @@
-"""Renderer: views become finished content through templates that only set type."""
+"""Renders views into page content through Jinja templates."""
 
 from __future__ import annotations
 
@@ -58,14 +58,14 @@ class Renderer:
         self._environment.filters["aside"] = small_suffix
         self._theme = theme
         self._prefix = ""
-        self._spoken: dict[str, jinja2.Environment] = {}
+        self._environments: dict[str, jinja2.Environment] = {}
         self._templates: dict[tuple[str, str], jinja2.Template] = {}
-        self._own = frozenset(
+        self._item_templates = frozenset(
             path.relative_to(theme).as_posix() for path in sorted((theme / "items").glob("*.html.j2"))
         )
 
     def below(self, prefix: str) -> Renderer:
-        """Return one for the pages of another language, which stand below ``prefix`` ("en/")."""
+        """Return a renderer for another language, whose pages lie below ``prefix`` ("en/")."""
         other = copy.copy(self)
         other._prefix = prefix
         return other
@@ -73,7 +73,8 @@ class Renderer:
     def content(self, template: str, url: str, **context: Any) -> str:
         """Return ``template`` filled for the page at ``url``; ``link`` in it makes addresses relative.
 
-        ``data`` is where the files of the page's folder stand, seen from the page: "" in the main language.
+        ``data`` is the relative path to the page's folder in the main language, which holds the files; in the
+        main language itself it is "".
         """
         data = relative_link_function(url, self._prefix)(f"{url}.").removesuffix(".") if self._prefix else ""
         try:
@@ -81,44 +82,44 @@ class Renderer:
                 link=relative_link_function(url, self._prefix), data=data, **context
             )
         except Exception as error:
-            told = template_error(error, template, self._theme)
-            if told is None:
+            setup_error = template_error(error, template, self._theme)
+            if setup_error is None:
                 raise
-            raise told from error
+            raise setup_error from error
 
     def _template(self, name: str) -> jinja2.Template:
-        """Return a template in the language being spoken, whose words are compiled into it."""
+        """Return a template compiled for the current language."""
         language = spoken_language()
         code = language.code if language is not None else ""
         template = self._templates.get((code, name))
         if template is None:
             template = self._templates[code, name] = self._environment_in(code).get_template(name)
-            # For every page these are copied, which of a chain of mappings is done name by name.
+            # Jinja copies the globals for every page, and a dict copies much faster than a ChainMap.
             template.globals = dict(template.globals)
         return template
 
     def _environment_in(self, code: str) -> jinja2.Environment:
-        """Return the templates in the language being spoken, which is called ``code``."""
-        if code not in self._spoken:
+        """Return the environment of the current language, whose tag is ``code``."""
+        if code not in self._environments:
             environment = self._environment.overlay()
             environment.globals = dict(self._environment.globals)
-            # For all templates once: imported in a template they would be looked up for each page.
+            # The macros are globals: an import in a template would be resolved again for each page.
             for name, template in _MACROS.items():
                 environment.globals[name] = environment.get_template(template).module
-            self._spoken[code] = environment
-        return self._spoken[code]
+            self._environments[code] = environment
+        return self._environments[code]
 
     def template_for(self, item: DisclosureItem) -> str:
         """Return the county's own template for the item, or its layout's."""
         name = f"items/{item.name}.html.j2"
-        return name if name in self._own else f"layouts/{item.layout}.html.j2"
+        return name if name in self._item_templates else f"layouts/{item.layout}.html.j2"
 
 
 def relative_link_function(url: str, prefix: str = "") -> Callable[[str], str]:
     """Return a function from addresses below the output folder to links relative to ``url``.
 
-    Of a language whose pages stand below ``prefix`` both are addresses of the main language's pages; what
-    is no page is there once for all languages.
+    ``url`` and the targets are written without a language's ``prefix``. Links to pages stay in the language;
+    other files exist once for all languages.
     """
     base = "../" * url.count("/")
     above = base + "../" * prefix.count("/")

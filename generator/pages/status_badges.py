@@ -1,4 +1,4 @@
-"""Status badges: how a duty stands, in a few words and a colour."""
+"""Shows the status of an obligation in a few words and a colour."""
 
 from __future__ import annotations
 
@@ -51,7 +51,7 @@ def state_titles() -> dict[str, str]:
 
 
 def chip_of(obligation: Obligation) -> Badge:
-    """Return the state of a duty as a chip; a state that may pass tomorrow is told by its date."""
+    """Return the badge of an obligation; a status that may change tomorrow carries its date."""
     if obligation.resource is not None and obligation.resource.is_held_back:
         return Badge(_("待更正"), "held")
     if obligation.display is not None and obligation.display.is_running and not obligation.days_late:
@@ -74,15 +74,15 @@ def chip_of(obligation: Obligation) -> Badge:
 
 
 def note_of(obligation: Obligation, times: int = 0) -> str:
-    """Return one line on when a duty was or is to be met, and that it was corrected so many ``times``."""
+    """Return when an obligation was met or is due, and how many ``times`` its record was corrected."""
     if obligation.is_open and obligation.due is not None:
         if obligation.due.is_binding:
             return _("应在 {day}前公开").format(day=day(obligation.due.day))
         return _("建议在 {day}前公开").format(day=day(obligation.due.day))
     if obligation.state is ObligationStatus.NIL:
-        why = redact_text(obligation.publication.note) if obligation.publication is not None else ""
+        reason = redact_text(obligation.publication.note) if obligation.publication is not None else ""
         nothing = _("村里登记：本期没有这一项")
-        return _("{nothing}，{why}").format(nothing=nothing, why=why) if why else nothing
+        return _("{nothing}，{why}").format(nothing=nothing, why=reason) if reason else nothing
     posted = _("已在网上公开，没有张贴登记")
     if obligation.publication is not None and obligation.publication.posted_from is not None:
         posted = _("{day}张贴").format(day=day(obligation.publication.posted_from))

@@ -1,4 +1,4 @@
-"""Village data: one judged village with what its pages look up again and again."""
+"""One checked village, with the lookups that its pages share."""
 
 from __future__ import annotations
 
@@ -27,11 +27,11 @@ from generator.pages.village.thing_finder import ThingId, Things
 
 @dataclass(frozen=True, slots=True)
 class VillageData:
-    """A judged village: duties and public tables by path, summaries of its money tables, items by name.
+    """A checked village: obligations, public tables and ledger summaries by path, resources by item.
 
-    A list that may not be shown today has no table here; what it added up to is in ``closed``. ``receipts``
-    says by SHA-256 what is stored of the receipts that the tables name, ``replies`` by path what was
-    answered. ``prefix`` is where the pages of this language stand ("en/"); addresses do not hold it.
+    A list that may not be shown today has no table; its totals are in ``closed``. ``receipts`` are the stored
+    receipts by SHA-256, ``replies`` the published answers by path. ``prefix`` is the folder of the current
+    language ("en/"); the addresses returned here do not include it.
     """
 
     checked_village: CheckedVillage
@@ -50,7 +50,7 @@ class VillageData:
 
     @property
     def village(self) -> Village:
-        """Return whose book it is."""
+        """Return the village itself."""
         return self.checked_village.package.village
 
     @property
@@ -71,7 +71,7 @@ class VillageData:
         return f"{self.url}{resource.item.name}/{resource.stem}/"
 
     def thing_url(self, thing: ThingId) -> str:
-        """Return the address of a thing's page, which no period's can be."""
+        """Return the address of a thing's page; "no-" keeps it apart from the addresses of periods."""
         item, key = thing
         return f"{self.item_url(item)}no-{key}/"
 
@@ -82,25 +82,27 @@ class VillageData:
     def shown_items(self) -> list[DisclosureItem]:
         """Return the items that this village discloses or owes by law.
 
-        They stand by category; what villagers come for leads, then what is published most often.
+        They are sorted by category; within one, the county's featured items lead, then the most frequent.
         """
-        order, doors = list(self.config.settings.categories), self.config.settings.doors
-        owed = {duty.item.name for duty in self.checked_village.obligations if _has_a_page(duty)}
+        order, featured = list(self.config.settings.categories), self.config.settings.doors
+        owed = {
+            obligation.item.name for obligation in self.checked_village.obligations if _has_a_page(obligation)
+        }
         items = [self.latest_item(name) for name in owed | set(self.items)]
         return sorted(
             items,
             key=lambda item: (
                 order.index(item.category),
-                item.name not in doors,
+                item.name not in featured,
                 CADENCES.index(item.cadence),
                 item.name,
             ),
         )
 
 
-def _has_a_page(duty: Obligation) -> bool:
-    """Return whether something was said of a duty, or the law sets its day: all else is a mere suggestion."""
-    return duty.publication is not None or (duty.due is not None and duty.due.is_binding)
+def _has_a_page(obligation: Obligation) -> bool:
+    """Return whether an obligation is in the register or has a binding due date; others are suggestions."""
+    return obligation.publication is not None or (obligation.due is not None and obligation.due.is_binding)
 
 
 def village_data(
@@ -110,9 +112,9 @@ def village_data(
     receipts: Mapping[str, Stored] | None = None,
     corrections: CorrectionHistory = NO_CORRECTIONS,
 ) -> VillageData:
-    """Return the book of a judged village; ``receipts`` says what is stored, by SHA-256.
+    """Return the data of a checked village; ``receipts`` are the stored receipts by SHA-256.
 
-    What the village's register calls a correction is one of its ``corrections`` from here on.
+    The corrections in the village's register are added to ``corrections``.
     """
     resources = checked_village.package.resources
     obligations = {
@@ -135,7 +137,7 @@ def village_data(
         closed={
             r.path: totals_of_closed(r) for r in resources if r.path in projected and r.path not in tables
         },
-        items={name: tuple(found) for name, found in items.items()},
+        items={name: tuple(item_resources) for name, item_resources in items.items()},
         receipts=receipts or {},
         replies=replies_in(resources, tables),
         things=Things(resources, tables),
@@ -161,7 +163,7 @@ def load_village(
 
 
 def read_history(village: Village, config: CountyConfig) -> VillageHistory:
-    """Return what git and the publication log tell of one village's records."""
+    """Return the history of one village's records, from git and the publication log."""
     content = config.settings.content
     shown = config.shown(content)
     versions = read_versions(content, shown)

@@ -67,19 +67,19 @@ def test_a_mark_of_the_chrome_within_a_page_is_left_alone(shell: PageRenderer, v
     assert f"<title>{mark} - " in html
 
 
-def test_villages_of_one_menu_share_their_chromes_and_strangers_are_forgotten(root: Path, settings: Settings):
+def test_villages_of_one_menu_share_their_frames_and_strangers_are_forgotten(root: Path, settings: Settings):
     shell = PageRenderer(root, settings)
     for number in range(30):
         site = village_named(f"{number}村", f"v{number}/")
         for page in site.pages:
             shell.render(site, page)
-    shared = len(shell._chromes)
+    shared = len(shell._frames)
     for number in range(30):
         page = Page("w/", "", "", "")
         shell.render(Site("村", "w/", (NavEntry(f"{number}", "w/"),), (page,)), page)
 
     assert shared == 1
-    assert len(shell._chromes) <= 8
+    assert len(shell._frames) <= 8
 
 
 def test_the_current_entry_is_marked_and_its_category_stands_open(shell: PageRenderer, village: Site):

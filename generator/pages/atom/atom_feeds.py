@@ -1,4 +1,4 @@
-"""Atom feeds: what was disclosed last as Atom (RFC 4287): a village's, each of its items', the county's."""
+"""Atom feeds (RFC 4287) of the newest disclosures of a village, of each item, and of the county."""
 
 from __future__ import annotations
 
@@ -22,18 +22,18 @@ from generator.pages.village_data import VillageData
 
 NEWEST = 30  # entries of a village's feed or an item's
 NEWEST_OF_COUNTY = 50
-# What XML cannot say at all, be it escaped or not.
-_UNSAYABLE = re.compile("[\x00-\x08\x0b\x0c\x0e-\x1f]|[\ud800-\udfff\ufffe\uffff]")
+# Characters that XML forbids, even when escaped.
+_INVALID_IN_XML = re.compile("[\x00-\x08\x0b\x0c\x0e-\x1f]|[\ud800-\udfff\ufffe\uffff]")
 _MIDNIGHT = "T00:00:00+08:00"
-# When something was posted, its address, and its title behind the name of its village.
+# The day of posting, the address, and the title with the village's name in front.
 Posted: TypeAlias = tuple[str, str, str]
-# A name that nobody can own (RFC 2606), so that a county may move to another address and keep its ids.
+# A reserved domain (RFC 2606), so that a county keeps its ids when it moves to another address.
 _AUTHORITY = "tag:cunwu.invalid,2025"
 
 
 @dataclass(frozen=True, slots=True)
 class FeedHeader:
-    """What stands over a feed: addresses are below ``base``, which is the site's own."""
+    """The metadata of a feed; addresses are relative to ``base``, the address of the site."""
 
     title: str
     author: str
@@ -51,13 +51,13 @@ def feed_url(home: str) -> str:
 def feed_files(book: VillageData, pages: Sequence[Page]) -> Iterator[File]:
     """Yield the village's feed and one for each item of which something was disclosed.
 
-    Nothing that lists persons is in them. Dates are those of the register and of corrections, so that the
+    Feeds leave out all lists of persons. Dates are those of the register and of corrections, so that the
     same records give the same bytes on every day.
     """
-    known = {page.url: page for page in pages if not page.is_passing}
+    page_by_url = {page.url: page for page in pages if not page.is_passing}
     entries: list[tuple[str, str, str]] = []
     for resource in searchable(book):
-        page = known.get(book.resource_url(resource))
+        page = page_by_url.get(book.resource_url(resource))
         if page is not None:
             updated, text = _entry_of(book, resource, page)
             entries.append((updated, page.url, text))
@@ -76,16 +76,16 @@ def feed_files(book: VillageData, pages: Sequence[Page]) -> Iterator[File]:
     yield feed_file(feed_url(book.url), head, entries, since)
     for item in book.shown_items():
         url = book.item_url(item.name)
-        own = [entry for entry in entries if entry[1].startswith(url)]
-        if own:
+        item_entries = [entry for entry in entries if entry[1].startswith(url)]
+        if item_entries:
             below = f"{item.name}/"
             title = feed_title(village.name, item.title)
             head = FeedHeader(title, village.name, feed_id(settings, url), absolute or "../", below, below)
-            yield feed_file(feed_url(url), head, own, since)
+            yield feed_file(feed_url(url), head, item_entries, since)
 
 
 def newest_posted(titles: Iterable[tuple[str, Mapping[str, Any]]]) -> list[Posted]:
-    """Return what was posted last of villages, whose own lists of ``titles`` stand behind their addresses."""
+    """Return the newest postings; ``titles`` are pairs of a village's slug and its list of titles."""
     return nlargest(NEWEST_OF_COUNTY, _posted(titles))
 
 
@@ -109,7 +109,7 @@ def _posted(titles: Iterable[tuple[str, Mapping[str, Any]]]) -> Iterator[Posted]
 
 
 def feed_title(village: str, what: str) -> str:
-    """Return what a feed about ``what`` of a village is called."""
+    """Return the title of a village's feed about ``what``."""
     return _("{village}：{what}").format(village=village, what=what)
 
 
@@ -130,13 +130,13 @@ def _entry_of(book: VillageData, resource: Resource, page: Page) -> tuple[str, s
     corrected = book.corrections.of(resource.path)
     days = [line.posted_from for line in lines if line is not None and line.posted_from is not None]
     posted = [day for day in days if day <= as_of]
-    # What nobody registered has the first day of its period, which is never still to come.
+    # An unregistered record is dated to the first day of its period, which is never in the future.
     published = (posted[0] if posted else resource.period.start).isoformat()
     changed = [*posted, *(correction.since for correction in corrected if correction.since <= as_of)]
     updated = max(changed).isoformat() if changed else published
     reason = next((why for _day, why in newest_reason(book, resource.path)), "")
-    said = "" if page.description.endswith(page.title) else page.description
-    summary = _("更正：{reason}").format(reason=reason) if reason else said
+    description = "" if page.description.endswith(page.title) else page.description
+    summary = _("更正：{reason}").format(reason=reason) if reason else description
     address = page.url.removeprefix(book.url)
     entry_id = feed_id(book.config.settings, page.url)
     return updated, feed_entry(entry_id, page.title, address, published, updated, summary)
@@ -144,11 +144,11 @@ def _entry_of(book: VillageData, resource: Resource, page: Page) -> tuple[str, s
 
 def feed_entry(entry_id: str, title: str, address: str, published: str, updated: str, summary: str) -> str:
     """Return one entry: days are ISO dates, ``address`` is below the feed's base."""
-    said = f"<summary>{_safe(summary)}</summary>" if summary else ""
+    summary_xml = f"<summary>{_escape_xml(summary)}</summary>" if summary else ""
     return (
-        f"<entry><id>{_safe(entry_id)}</id><title>{_safe(title)}</title>"
-        f'<link rel="alternate" type="text/html" href="{_safe(address)}"/>'
-        f"<published>{published}{_MIDNIGHT}</published><updated>{updated}{_MIDNIGHT}</updated>{said}</entry>\n"
+        f"<entry><id>{_escape_xml(entry_id)}</id><title>{_escape_xml(title)}</title>"
+        f'<link rel="alternate" type="text/html" href="{_escape_xml(address)}"/>'
+        f"<published>{published}{_MIDNIGHT}</published><updated>{updated}{_MIDNIGHT}</updated>{summary_xml}</entry>\n"
     )
 
 
@@ -167,17 +167,17 @@ def feed_file(
     subtitle = subtitle or _("最近公开和更正的，最多 {count} 条；名单不在里面").format(count=most)
     text = (
         '<?xml version="1.0" encoding="utf-8"?>\n'
-        f'<feed xmlns="http://www.w3.org/2005/Atom" xml:lang="zh-CN" xml:base="{_safe(head.base)}">\n'
-        f"<id>{_safe(head.id)}</id><title>{_safe(head.title)}</title><subtitle>{_safe(subtitle)}</subtitle>\n"
-        f"<updated>{updated}{_MIDNIGHT}</updated><author><name>{_safe(head.author)}</name></author>\n"
-        f'<link rel="self" type="application/atom+xml" href="{_safe(feed_url(head.feed))}"/>'
-        f'<link rel="alternate" type="text/html" href="{_safe(head.page) or "./"}"/>\n'
+        f'<feed xmlns="http://www.w3.org/2005/Atom" xml:lang="zh-CN" xml:base="{_escape_xml(head.base)}">\n'
+        f"<id>{_escape_xml(head.id)}</id><title>{_escape_xml(head.title)}</title><subtitle>{_escape_xml(subtitle)}</subtitle>\n"
+        f"<updated>{updated}{_MIDNIGHT}</updated><author><name>{_escape_xml(head.author)}</name></author>\n"
+        f'<link rel="self" type="application/atom+xml" href="{_escape_xml(feed_url(head.feed))}"/>'
+        f'<link rel="alternate" type="text/html" href="{_escape_xml(head.page) or "./"}"/>\n'
         f"{''.join(entry[2] for entry in newest)}</feed>\n"
     )
     return File(path, text.encode("utf-8"))
 
 
-def _safe(text: str) -> str:
+def _escape_xml(text: str) -> str:
     if text.isprintable() and not needs_escaping(text):
         return text
-    return escape(_UNSAYABLE.sub("", text), quote=False).replace('"', "&quot;")
+    return escape(_INVALID_IN_XML.sub("", text), quote=False).replace('"', "&quot;")

@@ -29,10 +29,10 @@ CORRECTIONS = "corrections/"
 
 
 def correction_news(book: VillageData) -> list[dict[str, str]]:
-    """Return the newest corrections of a village as feeds tell them; none of a list of persons.
+    """Return the feed data of a village's newest corrections, leaving out lists of persons.
 
-    ``url`` is below the village's home, "" where the record has no page any more. Two corrections of one
-    record in one commit do not occur, so that record and commit tell each from all others.
+    ``url`` is relative to the village's home, "" if the record no longer has a page. Record and commit
+    identify a correction, because one commit corrects a record only once.
     """
     news = []
     for correction in book.corrections.entries:
@@ -40,7 +40,7 @@ def correction_news(book: VillageData) -> list[dict[str, str]]:
         if item is not None and item.is_private:
             continue
         view = correction_view(book, correction)
-        told = [view.heading, _("原因：{reason}").format(reason=view.reason), *view.sums]
+        sentences = [view.heading, _("原因：{reason}").format(reason=view.reason), *view.sums]
         news.append(
             {
                 "url": view.url.removeprefix(book.url),
@@ -48,7 +48,7 @@ def correction_news(book: VillageData) -> list[dict[str, str]]:
                 "title": view.title,
                 "day": correction.since.isoformat(),
                 "commit": correction.commit,
-                "text": _("；").join(told),
+                "text": _("；").join(sentences),
             }
         )
         if len(news) == NEWEST:
@@ -57,7 +57,7 @@ def correction_news(book: VillageData) -> list[dict[str, str]]:
 
 
 def correction_feed(book: VillageData) -> Iterator[File]:
-    """Yield the village's feed of corrections; none where there is no page of them that leads to it."""
+    """Yield the village's feed of corrections, if the village has a page of corrections."""
     if not book.corrections.is_told:
         return
     settings, village, url = book.config.settings, book.village, corrections_url(book)
@@ -65,19 +65,19 @@ def correction_feed(book: VillageData) -> Iterator[File]:
     below = url.removeprefix(book.url)
     title = feed_title(village.name, _("更正"))
     head = FeedHeader(title, village.name, feed_id(settings, url), base, below, below)
-    entries = [_entry(book.config, book.url, "", one, below) for one in correction_news(book)]
+    entries = [_entry(book.config, book.url, "", news, below) for news in correction_news(book)]
     since = settings.disclosure_start.isoformat()
     yield feed_file(feed_url(url), head, entries, since, subtitle=_subtitle(NEWEST))
 
 
 def newest_corrections(config: CountyConfig, summaries: Iterable[Mapping[str, Any]]) -> list[Corrected]:
     """Return the entries of what was corrected last; ``summaries`` hold the ``news`` of each village."""
-    told = (
-        _entry(config, f"{summary['slug']}/", f"{summary['name']} ", one, "")
+    entries = (
+        _entry(config, f"{summary['slug']}/", f"{summary['name']} ", news, "")
         for summary in summaries
-        for one in summary.get("news", ())
+        for news in summary.get("news", ())
     )
-    return nlargest(NEWEST_OF_COUNTY, told)
+    return nlargest(NEWEST_OF_COUNTY, entries)
 
 
 def county_correction_feed(config: CountyConfig, corrected: Iterable[Corrected]) -> File:
@@ -96,10 +96,12 @@ def _subtitle(most: int) -> str:
     return _("公开以后改过的，最多 {count} 条；名单不在里面").format(count=most)
 
 
-def _entry(config: CountyConfig, home: str, owner: str, one: Mapping[str, str], otherwise: str) -> Corrected:
-    """Return one correction's day, id and text; ``otherwise`` is where to lead when its page is gone."""
-    entry_id = feed_id(config.settings, f"{home}{one['record']}/{one['commit']}")
-    below = one["url"] or (CORRECTIONS if owner else otherwise)
+def _entry(
+    config: CountyConfig, home: str, owner: str, news: Mapping[str, str], fallback_url: str
+) -> Corrected:
+    """Return one correction's day, id and XML; it links to ``fallback_url`` if the record's page is gone."""
+    entry_id = feed_id(config.settings, f"{home}{news['record']}/{news['commit']}")
+    below = news["url"] or (CORRECTIONS if owner else fallback_url)
     address = f"{home}{below}" if owner else below
-    title = _("{title} 更正").format(title=f"{owner}{one['title']}")
-    return one["day"], entry_id, feed_entry(entry_id, title, address, one["day"], one["day"], one["text"])
+    title = _("{title} 更正").format(title=f"{owner}{news['title']}")
+    return news["day"], entry_id, feed_entry(entry_id, title, address, news["day"], news["day"], news["text"])

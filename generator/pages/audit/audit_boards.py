@@ -1,4 +1,4 @@
-"""The boards of some villages: how punctual they are, how each item stands; a county's, or a township's."""
+"""The audit pages on timeliness and on the status of each item, for a county or a township."""
 
 from __future__ import annotations
 
@@ -18,9 +18,9 @@ BOARD = "items/"
 
 @dataclass(frozen=True, slots=True)
 class AuditScope:
-    """Where a board stands, and whose it is: ``title`` is written before its heading.
+    """The address and menu section of an audit page; ``title`` is put before its heading.
 
-    ``doors`` lead to the boards beside it: title, address, and whether it is this one.
+    ``doors`` link to the related pages: title, address, and whether it is the current page.
     """
 
     url: str

@@ -1,4 +1,4 @@
-"""The audit board: which villages were late, for those who supervise and for nobody else."""
+"""Plans the audit site, which shows supervisors, and only them, which villages were late."""
 
 from __future__ import annotations
 
@@ -25,9 +25,9 @@ ALLOWED = "allowed/"
 
 @dataclass(frozen=True, slots=True)
 class AuditPlan:
-    """The audit site before its pages are made: of many villages no more than one page need be at hand.
+    """The audit site before rendering, so that only one page at a time has to be in memory.
 
-    ``site`` has none yet: they are made by the ``parts``.
+    ``site`` has no pages; the ``parts`` render them.
     """
 
     site: Site
@@ -45,8 +45,8 @@ def audit_plan(
 ) -> AuditPlan:
     """Return the boards; villages stand in order of folder, never of merit.
 
-    ``titles`` are those of the items, by name; ``allowances`` are what the privacy guard lets stand: the
-    set-up says both. Where there are many villages, each township has boards of its own.
+    ``titles`` are the items' titles by name, ``allowances`` the allowlist; both come from the set-up. With
+    many villages, each township gets its own boards.
     """
     villages = villages_of(summaries)
     nav = (
@@ -61,7 +61,7 @@ def audit_plan(
     else:
         make = partial(_boards, townships, villages, as_of, renderer, titles)
         boards = (CachedPart("boards", (as_of.isoformat(), townships), make, villages),)
-    allowed = CachedPart(ALLOWED, allowances, partial(_allowed, allowances, renderer))
+    allowed = CachedPart(ALLOWED, allowances, partial(_allowlist_page, allowances, renderer))
     return AuditPlan(Site(_("公开时效（内部）"), "", nav, (), is_public=False), (*boards, allowed))
 
 
@@ -82,8 +82,8 @@ def _boards(
     yield HOUSEHOLDS, partial(households_board, villages, renderer)
 
 
-def _allowed(allowances: Sequence[AllowlistEntry], renderer: Renderer) -> Iterator[LazyPage]:
-    """Yield the list of what may stand although it looks personal: why, and who answers for it."""
+def _allowlist_page(allowances: Sequence[AllowlistEntry], renderer: Renderer) -> Iterator[LazyPage]:
+    """Yield the page of the allowlist: each entry with its reason and the role responsible."""
     rows = [
         (
             entry.file,

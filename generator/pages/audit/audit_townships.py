@@ -23,12 +23,13 @@ from generator.pages.renderer import Renderer
 from generator.pages.status_badges import state_titles
 
 TIMELINESS = "townships/"
-# How many of the longest overdue stand in front.
+# The number of longest overdue records on the front page.
 FIRST = 50
-# What one page may hold, and what its rows add to it, in bytes: each cell tells a phone its heading.
-_MOST = 120_000
+# The size limit of a page, and the estimated size of each kind of row, in bytes; for phones, every cell
+# repeats its heading.
+_MAX_PAGE_BYTES = 120_000
 _ROW, _LATE, _CELL, _CORRECTION, _SUMS = 1_000, 450, 90, 900, 450
-# What is summed up of each village beside its records' states.
+# The counts of a village that are summed besides the statuses of its records.
 _SUMMED = ("short", "held", "corrected")
 # A township's folder, and its ``township_sums``.
 Sums = tuple[str, Mapping[str, Any]]
@@ -44,36 +45,40 @@ def township_boards(
 ) -> Iterator[CachedPart]:
     """Yield the boards: the county's sums, then those of each township's villages."""
     names = township_titles(townships)
-    own = by_township(villages)
-    present = [(township.folder, own[township.folder]) for township in townships if township.folder in own]
-    sums = [(folder, remember(f"sums {folder}", found, township_sums)) for folder, found in present]
-    late = _longest_overdue([told for _folder, told in sums], [found for _folder, found in present], names)
-    told = (as_of.isoformat(), names, sums)
-    yield CachedPart(TIMELINESS, (told, late), partial(_fronts, sums, late, names, as_of, renderer))
-    yield CachedPart(BOARD, told, partial(_items_front, sums, names, titles, renderer))
-    yield CachedPart(CORRECTIONS, told, partial(_corrections_front, sums, names, renderer))
-    for folder, found in present:
-        make = partial(_boards_of, folder, found, names, as_of, renderer, titles)
-        yield CachedPart(f"{TIMELINESS}{folder}/", (told[0], names[folder]), make, found)
-    marks = [remember(f"households {folder}", found, households_digest) for folder, found in present]
-    yield CachedPart(HOUSEHOLDS, marks, partial(household_pages, villages, renderer))
+    grouped = by_township(villages)
+    present = [
+        (township.folder, grouped[township.folder]) for township in townships if township.folder in grouped
+    ]
+    sums = [(folder, remember(f"sums {folder}", members, township_sums)) for folder, members in present]
+    late = _longest_overdue(
+        [totals for _folder, totals in sums], [members for _folder, members in present], names
+    )
+    inputs = (as_of.isoformat(), names, sums)
+    yield CachedPart(TIMELINESS, (inputs, late), partial(_fronts, sums, late, names, as_of, renderer))
+    yield CachedPart(BOARD, inputs, partial(_items_front, sums, names, titles, renderer))
+    yield CachedPart(CORRECTIONS, inputs, partial(_corrections_front, sums, names, renderer))
+    for folder, members in present:
+        make = partial(_boards_of, folder, members, names, as_of, renderer, titles)
+        yield CachedPart(f"{TIMELINESS}{folder}/", (inputs[0], names[folder]), make, members)
+    digests = [remember(f"households {folder}", members, households_digest) for folder, members in present]
+    yield CachedPart(HOUSEHOLDS, digests, partial(household_pages, villages, renderer))
 
 
 def township_sums(villages: Sequence[Summary]) -> dict[str, Any]:
-    """Return what the county's boards say of a township, and where its longest overdue records are told."""
+    """Return a township's totals for the county's boards, and the indexes of its longest overdue records."""
     counts: Counter[str] = Counter()
     newest: dict[str, Counter[str]] = {}
-    own = dict.fromkeys(_SUMMED, 0)
+    totals = dict.fromkeys(_SUMMED, 0)
     overdue = []
-    for place, village in enumerate(villages):
+    for position, village in enumerate(villages):
         counts.update(village["counts"])
         for key in _SUMMED:
-            own[key] += village[key]
+            totals[key] += village[key]
         for item, (_period, state) in village["newest"].items():
             newest.setdefault(item, Counter())[state] += 1
         late = enumerate(village["late"])
-        overdue += [[entry["due"], place, number] for number, entry in late if not entry["posted"]]
-    return own | {
+        overdue += [[entry["due"], position, number] for number, entry in late if not entry["posted"]]
+    return totals | {
         "count": len(villages),
         "counts": counts,
         "newest": newest,
@@ -87,13 +92,17 @@ def _longest_overdue(
     sums: Sequence[Mapping[str, Any]], villages: Sequence[Sequence[Summary]], names: Mapping[str, str]
 ) -> list[dict[str, str]]:
     """Return the records that are overdue longest in the whole county; ``villages`` are by township."""
-    overdue = ((day, own, *spot) for own, told in enumerate(sums) for day, *spot in told["overdue"])
-    found = []
-    for _day, own, place, number in nsmallest(FIRST, overdue):
-        village = villages[own][place]
+    overdue = (
+        (day, township, *indexes)
+        for township, totals in enumerate(sums)
+        for day, *indexes in totals["overdue"]
+    )
+    records = []
+    for _day, township, position, number in nsmallest(FIRST, overdue):
+        village = villages[township][position]
         entry = village["late"][number]
-        found.append({"name": village["name"], "township": names[village["township"]], **entry})
-    return found
+        records.append({"name": village["name"], "township": names[village["township"]], **entry})
+    return records
 
 
 def _boards_of(
@@ -105,29 +114,29 @@ def _boards_of(
     titles: Mapping[str, str],
 ) -> Iterator[LazyPage]:
     items = len({item for village in villages for item in village["newest"]})
-    own = {folder: names[folder]}
+    township_name = {folder: names[folder]}
 
     def boards(base: str, weight: Callable[[Summary], int]) -> Iterator[tuple[list[Summary], AuditScope]]:
-        cut = list(parts_of(((village, weight(village)) for village in villages), _MOST))
-        urls = [part_url(f"{base}{folder}/", number) for number in range(1, len(cut) + 1)]
-        for part, url in zip(cut, urls, strict=True):
-            doors = [*_beside(folder, base)]
-            doors += [(str(n), other, other == url) for n, other in enumerate(urls, 1) if len(urls) > 1]
+        parts = list(parts_of(((village, weight(village)) for village in villages), _MAX_PAGE_BYTES))
+        urls = [part_url(f"{base}{folder}/", number) for number in range(1, len(parts) + 1)]
+        for part, url in zip(parts, urls, strict=True):
+            links = [*_related_links(folder, base)]
+            links += [(str(n), other, other == url) for n, other in enumerate(urls, 1) if len(urls) > 1]
             section = "" if base == TIMELINESS else base
             yield (
                 part,
-                AuditScope(url, section, _("{township}：").format(township=names[folder]), tuple(doors)),
+                AuditScope(url, section, _("{township}：").format(township=names[folder]), tuple(links)),
             )
 
-    for part, place in boards(TIMELINESS, lambda village: _ROW + _LATE * len(village["late"])):
-        yield place.url, partial(timeliness_board, part, own, as_of, renderer, place)
-    for part, place in boards(BOARD, lambda village: _CELL * (items + 1)):
-        yield place.url, partial(items_board, part, titles, renderer, place)
-    for part, place in boards(CORRECTIONS, lambda village: _CORRECTION * len(village.get("flagged", ()))):
-        yield place.url, partial(corrections_board, part, own, renderer, place)
+    for part, scope in boards(TIMELINESS, lambda village: _ROW + _LATE * len(village["late"])):
+        yield scope.url, partial(timeliness_board, part, township_name, as_of, renderer, scope)
+    for part, scope in boards(BOARD, lambda village: _CELL * (items + 1)):
+        yield scope.url, partial(items_board, part, titles, renderer, scope)
+    for part, scope in boards(CORRECTIONS, lambda village: _CORRECTION * len(village.get("flagged", ()))):
+        yield scope.url, partial(corrections_board, part, township_name, renderer, scope)
 
 
-def _beside(folder: str, here: str) -> Iterator[tuple[str, str, bool]]:
+def _related_links(folder: str, here: str) -> Iterator[tuple[str, str, bool]]:
     boards = {TIMELINESS: _("公开时效"), BOARD: _("各项公开情况"), CORRECTIONS: _("更正情况")}
     yield from ((title, f"{base}{folder}/", base == here) for base, title in boards.items())
 
@@ -140,24 +149,24 @@ def _fronts(
     renderer: Renderer,
 ) -> Iterator[LazyPage]:
     """Yield the county's sums, township by township, below what is overdue longest."""
-    cut = list(parts_of(((one, _SUMS) for one in sums), _MOST))
-    urls = ["", *(part_url(TIMELINESS, number) for number in range(2, len(cut) + 1))]
-    doors = [(_first_of(part, names), url) for part, url in zip(cut, urls, strict=True)]
-    whole = {
+    parts = list(parts_of(((township, _SUMS) for township in sums), _MAX_PAGE_BYTES))
+    urls = ["", *(part_url(TIMELINESS, number) for number in range(2, len(parts) + 1))]
+    links = [(_range_title(part, names), url) for part, url in zip(parts, urls, strict=True)]
+    county_totals = {
         "as_of": as_of,
-        "count": sum(told["count"] for _folder, told in sums),
-        "overdue": sum(told["counts"]["overdue"] for _folder, told in sums),
+        "count": sum(totals["count"] for _folder, totals in sums),
+        "overdue": sum(totals["counts"]["overdue"] for _folder, totals in sums),
     }
-    for part, url in zip(cut, urls, strict=True):
-        facts = whole | {
+    for part, url in zip(parts, urls, strict=True):
+        facts = county_totals | {
             "late": () if url else late,
-            "rows": [_row(folder, told, names) for folder, told in part],
-            "doors": [(title, other, other == url) for title, other in doors],
+            "rows": [_row(folder, totals, names) for folder, totals in part],
+            "doors": [(title, other, other == url) for title, other in links],
         }
         yield url, partial(_front, url, facts, renderer)
 
 
-def _first_of(part: Sequence[Sums], names: Mapping[str, str]) -> str:
+def _range_title(part: Sequence[Sums], names: Mapping[str, str]) -> str:
     return _("{first}到{last}").format(first=names[part[0][0]], last=names[part[-1][0]])
 
 
@@ -167,9 +176,9 @@ def _front(url: str, facts: Mapping[str, Any], renderer: Renderer) -> Page:
     return Page(url, title, title, content, section="")
 
 
-def _row(folder: str, told: Mapping[str, Any], names: Mapping[str, str]) -> dict[str, Any]:
-    counts = told["counts"]
-    return {key: told[key] for key in (*_SUMMED, "count")} | {
+def _row(folder: str, totals: Mapping[str, Any], names: Mapping[str, str]) -> dict[str, Any]:
+    counts = totals["counts"]
+    return {key: totals[key] for key in (*_SUMMED, "count")} | {
         "title": names[folder],
         "typed": typed(names[folder]),
         "url": f"{TIMELINESS}{folder}/",
@@ -182,21 +191,21 @@ def _row(folder: str, told: Mapping[str, Any], names: Mapping[str, str]) -> dict
 def _items_front(
     sums: Sequence[Sums], names: Mapping[str, str], titles: Mapping[str, str], renderer: Renderer
 ) -> Iterator[LazyPage]:
-    """Yield of each item how many villages' newest period stands how, and the doors to the townships."""
+    """Yield the page that counts, per item, the villages in each status, and links to the townships."""
     states = state_titles()
-    found: dict[str, Counter[str]] = {}
-    for _folder, told in sums:
-        for item, counts in told["newest"].items():
-            found.setdefault(item, Counter()).update(counts)
+    counts_by_item: dict[str, Counter[str]] = {}
+    for _folder, totals in sums:
+        for item, counts in totals["newest"].items():
+            counts_by_item.setdefault(item, Counter()).update(counts)
 
     def make() -> Page:
         rows = [
             (titles.get(item, item), [counts.get(state, 0) for state in states])
-            for item, counts in sorted(found.items())
+            for item, counts in sorted(counts_by_item.items())
         ]
-        doors = [(names[folder], f"{BOARD}{folder}/", told["count"]) for folder, told in sums]
+        links = [(names[folder], f"{BOARD}{folder}/", totals["count"]) for folder, totals in sums]
         content = renderer.content(
-            "audit_items.html.j2", BOARD, states=list(states.values()), rows=rows, townships=doors
+            "audit_items.html.j2", BOARD, states=list(states.values()), rows=rows, townships=links
         )
         return Page(BOARD, _("各项公开情况"), _("各项公开情况"), content, section=BOARD)
 
@@ -206,10 +215,10 @@ def _items_front(
 def _corrections_front(
     sums: Sequence[Sums], names: Mapping[str, str], renderer: Renderer
 ) -> Iterator[LazyPage]:
-    """Yield how often each question is asked in the county, and the doors to the townships where any is."""
+    """Yield the page that counts each flag in the county, and links to the townships with flags."""
     counts: Counter[str] = Counter()
-    for _folder, told in sums:
-        counts.update(told["flags"])
+    for _folder, totals in sums:
+        counts.update(totals["flags"])
 
     def make() -> Page:
         content = renderer.content(
@@ -217,9 +226,9 @@ def _corrections_front(
             CORRECTIONS,
             rules=flag_lines(counts),
             townships=[
-                (names[folder], f"{CORRECTIONS}{folder}/", told["flagged"])
-                for folder, told in sums
-                if told["flagged"]
+                (names[folder], f"{CORRECTIONS}{folder}/", totals["flagged"])
+                for folder, totals in sums
+                if totals["flagged"]
             ],
         )
         return Page(CORRECTIONS, _("更正情况"), _("更正情况"), content, section=CORRECTIONS)

@@ -1,4 +1,4 @@
-"""Flags: which corrections ask for an explanation, by rules that stand beside them; for supervisors only."""
+"""Flags the corrections that need an explanation, and shows supervisors the rule behind each flag."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ _REPEATED = 2
 
 
 def flag_rules() -> dict[str, tuple[str, str]]:
-    """Return each flag with what it is called and the rule behind it, a question and no verdict."""
+    """Return the title and the rule of each flag; a rule is worded as a question, not a verdict."""
     return {
         "late": (
             _("张贴期满后才改"),
@@ -123,14 +123,14 @@ def corrections_board(
         for village in villages
         for fact in _facts(village)
     ]
-    told = flag_counts(villages)
-    content = renderer.content("audit_corrections.html.j2", place.url, place=place, rules=told, rows=rows)
+    counts = flag_counts(villages)
+    content = renderer.content("audit_corrections.html.j2", place.url, place=place, rules=counts, rows=rows)
     title = _("更正情况")
     return Page(place.url, f"{place.title}{title}", title, content, section=place.section)
 
 
 def flag_counts(villages: Sequence[Mapping[str, Any]]) -> list[tuple[str, str, int]]:
-    """Return each flag as it is called, its rule, and how many corrections have it."""
+    """Return each flag's title, its rule, and how many corrections have it."""
     return flag_lines(count_flags(villages))
 
 
@@ -140,7 +140,7 @@ def count_flags(villages: Sequence[Mapping[str, Any]]) -> Counter[str]:
 
 
 def flag_lines(counts: Mapping[str, int]) -> list[tuple[str, str, int]]:
-    """Return each flag as it is called, its rule, and its count."""
+    """Return each flag's title, its rule, and its count."""
     return [(title, rule, counts.get(flag, 0)) for flag, (title, rule) in flag_rules().items()]
 
 

@@ -1,4 +1,4 @@
-"""Data Packages: what a village publishes, as CSV with its schemas, for stock tools to check."""
+"""Publishes a village's records as CSV files with schemas, which stock Data Package tools can check."""
 
 from __future__ import annotations
 
@@ -20,12 +20,12 @@ from generator.readers.source_file import SEAL_SUFFIX
 
 COPY_SUFFIX = "-excel.csv"
 _JSON = json.JSONEncoder(ensure_ascii=False)
-_TEXTS: dict[tuple[int, tuple[str, ...]], tuple[TableSchema, str]] = {}
+_SCHEMA_JSON: dict[tuple[int, tuple[str, ...]], tuple[TableSchema, str]] = {}
 
 
 @dataclass(frozen=True, slots=True)
 class PackageEntry:
-    """One resource of a Data Package: what is said of it, and the ``schema`` (JSON) of its own columns.
+    """One resource of a Data Package: its properties, and the ``schema`` (JSON) of its own columns.
 
     ``schema_name`` is the same for all resources with that schema.
     """
@@ -50,13 +50,13 @@ class ResourceFiles:
 
 
 def publish_resource(book: VillageData, resource: Resource) -> ResourceFiles:
-    """Return the files that publish one resource: none of one held back, of a closed list its seal."""
+    """Return the downloads of one resource: none if held back, the list commitment of a closed list."""
     table = book.tables.get(resource.path)
     folder = f"{book.url}data/"
     name = file_name(resource.item.name, resource.stem)
     if table is None and resource.path in book.closed and resource.seal is not None:
-        seal = _hashed(f"{folder}{name}{SEAL_SUFFIX}", seal_bytes(resource.seal))
-        return ResourceFiles((seal,), (), seal.path, seal.sha256)
+        commitment = _hashed(f"{folder}{name}{SEAL_SUFFIX}", seal_bytes(resource.seal))
+        return ResourceFiles((commitment,), (), commitment.path, commitment.sha256)
     if table is None:
         return ResourceFiles((), (), "", "")
     if resource.item.is_document:
@@ -65,8 +65,8 @@ def publish_resource(book: VillageData, resource: Resource) -> ResourceFiles:
     if content is None:
         content = csv_for_spreadsheets(csv_bytes(table))
     elif table.is_completed:
-        has_mark = content.startswith(UTF8_BOM)
-        content = csv_for_spreadsheets(csv_bytes(table)) if has_mark else csv_bytes(table)
+        has_bom = content.startswith(UTF8_BOM)
+        content = csv_for_spreadsheets(csv_bytes(table)) if has_bom else csv_bytes(table)
     file = _hashed(f"{folder}{name}.csv", content)
     entry = _entry(resource.item, name, file, resource.title, table)
     readable = csv_for_spreadsheets(content)
@@ -104,8 +104,8 @@ def _schema_name(item: DisclosureItem, table: Table, number: int) -> str:
     """
     since = f"-{item.valid_from}" if item.valid_from else ""
     chosen = [
-        str(place)
-        for place, field in enumerate(table.schema.fields, start=1)
+        str(position)
+        for position, field in enumerate(table.schema.fields, start=1)
         if field.is_optional and field.name in table.texts
     ]
     more = f"-with-{'-'.join(chosen)}" if chosen else ""
@@ -131,7 +131,7 @@ def _entry(
 
 
 def entry_line(described: Mapping[str, Any], schema: str) -> str:
-    """Return a resource of a package as its line of JSON: what is said of it, then its ``schema`` (JSON)."""
+    """Return a resource of a package as its line of JSON: its properties, then its ``schema`` (JSON)."""
     return f'{_JSON.encode(described)[:-1]}, "schema": {schema}}}'
 
 
@@ -142,18 +142,18 @@ def package_text(described: Mapping[str, Any], lines: Iterable[str]) -> str:
 
 
 def schema_text(schema: Any) -> str:
-    """Return what a package says of the columns of a resource as JSON: a Table Schema, without blanks."""
+    """Return a Table Schema as compact JSON."""
     return json.dumps(schema, ensure_ascii=False, separators=(",", ":"))
 
 
 def _schema_of(schema: TableSchema, header: tuple[str, ...]) -> str:
     """Return the Table Schema of a file with the columns ``header`` as JSON."""
     # Keyed by identity, with the schema kept alive beside it: schemas live as long as the process.
-    known = _TEXTS.get((id(schema), header))
-    if known is None or known[0] is not schema:
+    cached = _SCHEMA_JSON.get((id(schema), header))
+    if cached is None or cached[0] is not schema:
         descriptor = table_schema_descriptor(replace(schema, fields=schema.columns_of(header)))
-        known = _TEXTS[id(schema), header] = (schema, schema_text(descriptor))
-    return known[1]
+        cached = _SCHEMA_JSON[id(schema), header] = (schema, schema_text(descriptor))
+    return cached[1]
 
 
 def item_descriptor(item: DisclosureItem) -> dict[str, Any]:
@@ -173,9 +173,9 @@ def package_file(
 ) -> File:
     """Return the village's datapackage.json; its resources are in order of name.
 
-    Each says itself what its columns are, so that a county of thousands of villages does not have tens of
-    thousands of copies of the same schemas (a package may not point outside its own folder); with
-    ``has_schema_files`` it names the file beside it that says so.
+    Each resource has its schema inline: a package may not point outside its folder, and thousands of
+    villages would need tens of thousands of equal schema files. With ``has_schema_files`` each resource
+    names a schema file instead.
     """
     village = book.village
     entries = entries_of(published.values())
@@ -193,5 +193,5 @@ def package_file(
 
 def entries_of(published: Iterable[ResourceFiles]) -> list[PackageEntry]:
     """Return the resources of a package in order of name."""
-    entries = (entry for found in published for entry in found.entries)
+    entries = (entry for downloads in published for entry in downloads.entries)
     return sorted(entries, key=lambda entry: str(entry.described["name"]))

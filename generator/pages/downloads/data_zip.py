@@ -1,4 +1,4 @@
-"""Data ZIP: its Data Package as a ZIP, the same bytes wherever it is made."""
+"""Packs a village's Data Package into a ZIP that has the same bytes on every machine."""
 
 from __future__ import annotations
 
@@ -22,18 +22,18 @@ _READABLE = 0o100644 << 16
 def zipped_package(book: VillageData, published: Mapping[str, ResourceFiles]) -> File:
     """Return all that a village publishes as data, less every list of persons, in one ZIP.
 
-    Each schema is a file of its own: what is not packed would hold it once for every table.
+    Each schema is a separate file: inline, the uncompressed ZIP would repeat it for every table.
     """
-    open_to_all = {
+    public = {
         resource.path: published[resource.path]
         for resource in book.checked_village.package.resources
         if not resource.item.is_private
     }
     folder = f"{book.url}data/"
-    schemas = {entry.schema_name: entry.schema for entry in entries_of(open_to_all.values())}
-    files = [file for found in open_to_all.values() for file in found.files]
+    schemas = {entry.schema_name: entry.schema for entry in entries_of(public.values())}
+    files = [file for downloads in public.values() for file in downloads.files]
     files += [File(f"{folder}{name}.json", schema.encode()) for name, schema in schemas.items()]
-    files.append(package_file(book, open_to_all, has_schema_files=True))
+    files.append(package_file(book, public, has_schema_files=True))
     files.sort(key=lambda file: file.path)
     return File(
         f"{folder}{NAME}", uncompressed_zip((file.path.removeprefix(folder), file.content) for file in files)
@@ -43,16 +43,16 @@ def zipped_package(book: VillageData, published: Mapping[str, ResourceFiles]) ->
 def uncompressed_zip(files: Iterable[tuple[str, bytes]]) -> bytes:
     """Return a ZIP of ``files``, whose names are ASCII, in their order.
 
-    Nothing is packed: what a library packs depends on its version, and these bytes are to be made anew. It
-    is written here since the standard library takes ten times as long, for every village of a build.
+    Nothing is compressed, because compressed bytes depend on the library's version and builds must be
+    reproducible. ``zipfile`` would take ten times as long, for every village of a build.
     """
     parts: list[bytes] = []
     listing: list[bytes] = []
     offset = 0
     for path, content in files:
-        name, size, check = path.encode("ascii"), len(content), zlib.crc32(content)
-        local = _LOCAL.pack(b"PK\3\4", _VERSION, 0, 0, 0, _DAY, check, size, size, len(name), 0)
-        about = (_VERSION | _UNIX, _VERSION, 0, 0, 0, _DAY, check, size, size, len(name), 0, 0, 0, 0)
+        name, size, crc = path.encode("ascii"), len(content), zlib.crc32(content)
+        local = _LOCAL.pack(b"PK\3\4", _VERSION, 0, 0, 0, _DAY, crc, size, size, len(name), 0)
+        about = (_VERSION | _UNIX, _VERSION, 0, 0, 0, _DAY, crc, size, size, len(name), 0, 0, 0, 0)
         listing += (_CENTRAL.pack(b"PK\1\2", *about, _READABLE, offset), name)
         parts += (local, name, content)
         offset += len(local) + len(name) + size

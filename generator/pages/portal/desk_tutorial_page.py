@@ -1,4 +1,4 @@
-"""Desk tutorial page: the clerk's way through the desk in six steps, each with a picture of it."""
+"""The portal's tutorial for clerks: six steps through the web app, each with a screenshot."""
 
 from __future__ import annotations
 
@@ -78,10 +78,10 @@ def how_page(renderer: Renderer, section: str) -> Page:
             "title": _(step),
             "text": _(text),
             "picture": f"{HOW}{name}",
-            "seen": _(seen),
+            "seen": _(alt_text),
             "size": _size(_content(name)),
         }
-        for step, text, name, seen in _STEPS
+        for step, text, name, alt_text in _STEPS
     ]
     content = renderer.content("how.html.j2", HOW, title=title, steps=steps)
     return Page(HOW, title, _("报账员从一张表到公开的页面，六步"), content, section=section)
@@ -99,5 +99,5 @@ def _content(name: str) -> bytes:
 
 def _size(content: bytes) -> tuple[int, int]:
     """Return how wide and how high a PNG is shown, in CSS pixels: its head begins with both."""
-    width, height = (int.from_bytes(content[place : place + 4], "big") for place in (16, 20))
+    width, height = (int.from_bytes(content[offset : offset + 4], "big") for offset in (16, 20))
     return width // _SCALE, height // _SCALE

@@ -1,4 +1,4 @@
-"""The data dictionary: what each item and each column means, for whoever reads the tables."""
+"""The data dictionary, which explains each item and each column to readers of the tables."""
 
 from __future__ import annotations
 
@@ -43,18 +43,18 @@ def dictionary_pages(config: CountyConfig, renderer: Renderer) -> Iterator[Page]
 
 
 def dictionary_files(config: CountyConfig) -> Iterator[File]:
-    """Yield what each item, and the register, promises, as a descriptor that programs read."""
+    """Yield the schema of each item, and of the register, as a JSON descriptor."""
     for item in (*config.catalogue.latest(), config.catalogue.register):
-        told = json.dumps(item_descriptor(item), ensure_ascii=False, indent=1)
-        yield File(f"{DICTIONARY}{item.name}.json", f"{told}\n".encode())
+        descriptor = json.dumps(item_descriptor(item), ensure_ascii=False, indent=1)
+        yield File(f"{DICTIONARY}{item.name}.json", f"{descriptor}\n".encode())
 
 
 def _front(config: CountyConfig, items: Sequence[DisclosureItem], renderer: Renderer) -> Page:
-    every = (*items, config.catalogue.register)
+    all_items = (*items, config.catalogue.register)
     groups = [
-        (title, found)
+        (title, members)
         for key, title in config.settings.categories.items()
-        if (found := [item for item in every if item.category == key])
+        if (members := [item for item in all_items if item.category == key])
     ]
     content = renderer.content(
         "dictionary.html.j2", DICTIONARY, categories=groups, door=codes_door(config.codes)
@@ -100,10 +100,13 @@ def _item(config: CountyConfig, item: DisclosureItem, renderer: Renderer) -> Pag
 
 
 def _disclosures(config: CountyConfig, item: DisclosureItem) -> Iterator[tuple[str, str]]:
-    """Yield what of the rule on collective finance an item discloses, where it discloses any."""
-    found = config.codes.disclosed_by(item.name)
-    if found:
-        yield _("对应的财务公开内容"), _("、").join(translate_term(disclosure.title) for disclosure in found)
+    """Yield the required disclosures of collective finance that an item covers, if any."""
+    disclosures = config.codes.disclosed_by(item.name)
+    if disclosures:
+        yield (
+            _("对应的财务公开内容"),
+            _("、").join(translate_term(disclosure.title) for disclosure in disclosures),
+        )
 
 
 def _rows(schema: TableSchema) -> Iterator[dict[str, str]]:
@@ -136,5 +139,5 @@ def privacy_lines(item: DisclosureItem) -> Iterator[tuple[str, str]]:
     ]
     if styles:
         yield _("遮盖"), _("；").join(styles)
-    never = _("身份证号、账号、电话、住址") + (_("、出生年月、病情和原因") if item.is_private else "")
-    yield _("不许有的列"), never
+    forbidden = _("身份证号、账号、电话、住址") + (_("、出生年月、病情和原因") if item.is_private else "")
+    yield _("不许有的列"), forbidden

@@ -1,4 +1,4 @@
-"""Guide pages: how a clerk fills in one item: what, when, an example, the common mistakes, the way in."""
+"""A clerk's guide to one item: columns, due dates, an example, common mistakes and the commands."""
 
 from __future__ import annotations
 
@@ -49,7 +49,9 @@ def guide_page(
         "when": list(_when(config, item, kinds)),
         "tables": tables,
         "names": [translate_term(field.name) for field in item.schema.filled_in],
-        "examples": [] if item.is_document else [_shown(row, item.schema) for row in example_rows(item)],
+        "examples": []
+        if item.is_document
+        else [_example_cells(row, item.schema) for row in example_rows(item)],
         "mistakes": list(mistake_lines(item)),
         "steps": list(_steps(item)),
     }
@@ -59,7 +61,7 @@ def guide_page(
 
 
 def _when(config: CountyConfig, item: DisclosureItem, kinds: Mapping[str, str]) -> Iterator[str]:
-    """Yield when an item is due: by whose rule, or only as a wish."""
+    """Yield when an item is due: by statute, or as a suggestion."""
     if item.cadence == "standing":
         yield _("长期公开：有变化时更新，没有规定的日子")
         return
@@ -67,19 +69,19 @@ def _when(config: CountyConfig, item: DisclosureItem, kinds: Mapping[str, str]) 
     rule = config.profile.rule_for(item.name, item.cadence)
     if rule is not None:
         yield _("{text}（{basis}）").format(
-            text=_counted(text, rule), basis=config.law.articles[rule.basis].citation
+            text=_with_deadline(text, rule), basis=config.law.articles[rule.basis].citation
         )
-    free = [_(kinds[kind]) for kind in item.applies_to if rule is None or kind not in rule.applies_to]
-    if free:
+    unregulated = [_(kinds[kind]) for kind in item.applies_to if rule is None or kind not in rule.applies_to]
+    if unregulated:
         suggested = text.format(days=config.profile.suggested_days, unit=_("天"))
         yield _("{kinds}没有查到规定公开到哪一天的，建议：{text}").format(
-            kinds=_("、").join(free), text=suggested
+            kinds=_("、").join(unregulated), text=suggested
         )
     if item.cadence != "event":
         yield _("本期没有发生的，也要在公开登记簿写「本期无」")
 
 
-def _counted(text: str, rule: DueRule) -> str:
+def _with_deadline(text: str, rule: DueRule) -> str:
     return text.format(days=rule.days_after_end, unit=_("个工作日") if rule.in_workdays else _("天"))
 
 
@@ -93,7 +95,7 @@ def _columns(schema: TableSchema) -> Iterator[dict[str, str]]:
         }
 
 
-def _shown(row: dict[str, str], schema: TableSchema) -> list[dict[str, str | bool]]:
+def _example_cells(row: dict[str, str], schema: TableSchema) -> list[dict[str, str | bool]]:
     return [
         {"name": translate_term(field.name), "text": row[field.name], "is_number": field.is_numeric}
         for field in schema.filled_in
@@ -128,7 +130,7 @@ def _steps(item: DisclosureItem) -> Iterator[tuple[str, str]]:
 
 
 def mistake_lines(item: DisclosureItem) -> Iterator[str]:
-    """Yield the common mistakes of ``item``: those that its columns invite, then those of its laws."""
+    """Yield the common mistakes of ``item``: those that its columns invite, then those of its checks."""
     fields = item.schema.fields
     keys = item.schema.primary_key or tuple(f.name for f in fields if f.constraints.get("unique"))
     if keys:
@@ -145,8 +147,8 @@ def mistake_lines(item: DisclosureItem) -> Iterator[str]:
     money = _names(f for f in fields if f.unit == "元")
     if money:
         yield _("把元写成万元，或几格合并写一个数：{columns}按元写，每行各写各的").format(columns=money)
-    for law in item.laws:
-        yield _(CHECK_MISTAKES[law])
+    for check in item.laws:
+        yield _(CHECK_MISTAKES[check])
     if item.is_private:
         yield _("把身份证号、银行账号、电话、住址写进表里：这些一律不收，请整列删去")
 

@@ -1,4 +1,4 @@
-"""Help pages: what the code on a wall is, and which pages a phone keeps without network."""
+"""The portal's help on the QR codes of posters, and on reading without a network."""
 
 from __future__ import annotations
 

@@ -71,9 +71,9 @@ def portal_site(
 ) -> Site:
     """Return the portal, all of it, in one language; ``titles`` are the villages' own lists, by address."""
     site, parts = portal_plan(config, townships, summaries, renderer, titles.get, downloads, readings)
-    made = [one for part in parts for one in part.make()]
-    pages = tuple(one[1]() for one in made if not isinstance(one, File))
-    return replace(site, pages=pages, files=tuple(one for one in made if isinstance(one, File)))
+    outputs = [output for part in parts for output in part.make()]
+    pages = tuple(output[1]() for output in outputs if not isinstance(output, File))
+    return replace(site, pages=pages, files=tuple(output for output in outputs if isinstance(output, File)))
 
 
 def portal_plan(
@@ -89,23 +89,25 @@ def portal_plan(
 ) -> tuple[Site, tuple[CachedPart, ...]]:
     """Return the portal without pages, with empty feeds, and the parts that make all of it.
 
-    ``summaries`` are of all villages and offices, in order of folder. ``titles`` returns the list of titles
-    that the site of an address holds (``titles_file``), ``main`` that in the county's main language where
-    another is spoken: then there are no files but those that are told in words. ``downloads`` are the files
-    of the whole county, where it has them; ``readings`` are the villagers' chapter of the manual, by
-    language: what a language lacks is in the source's.
+    ``summaries`` cover all villages and offices, in order of folder. ``titles`` returns a village's list of
+    titles (``titles_file``). ``main`` is given outside the main language and returns the main language's
+    list; the plan then has only the files with translated text. ``downloads`` are the county-wide files, if
+    any. ``readings`` hold the villagers' chapter of the manual by language, and are looked up only when a
+    page needs them.
     """
     nav = _nav(townships, summaries)
-    own = by_township(villages_of(summaries))
-    compared = [remember(f"households {folder}", found, households_digest) for folder, found in own.items()]
+    grouped = by_township(villages_of(summaries))
+    compared = [
+        remember(f"households {folder}", villages, households_digest) for folder, villages in grouped.items()
+    ]
     is_compared = any(compared)
-    doors = partial(_doors, config, summaries, readings, downloads, is_compared=is_compared)
+    entries = partial(_home_entries, config, summaries, readings, downloads, is_compared=is_compared)
     parts = [
-        CachedPart("pages", nav, partial(_lasting_pages, config, renderer, readings)),
+        CachedPart("pages", nav, partial(_static_pages, config, renderer, readings)),
         CachedPart(
             "names",
             (nav, names_fingerprint(summaries), townships, is_compared, bool(downloads.files)),
-            partial(_name_pages, config, townships, summaries, renderer, doors),
+            partial(_name_pages, config, townships, summaries, renderer, entries),
         ),
         *search_parts(townships, summaries, titles, main, remember),
     ]
@@ -117,7 +119,7 @@ def portal_plan(
     if main is not None:
         return site, tuple(parts)
     feeds = _feed_parts(config, by_township(summaries), titles, remember)
-    parts += [CachedPart("files", "", partial(_lasting_files, config)), *feeds]
+    parts += [CachedPart("files", "", partial(_static_files, config)), *feeds]
     return replace(site, files=tuple(File(feed.name, b"") for feed in feeds)), tuple(parts)
 
 
@@ -133,7 +135,7 @@ def portal_plans(
 ) -> tuple[tuple[Language | None, Site, tuple[CachedPart, ...]], ...]:
     """Return the portal's plan in each language of the county, the main one with the files first.
 
-    ``titles`` returns the villages' lists of titles in the language whose pages stand in a folder.
+    ``titles`` takes a language's address prefix and returns the lookup of titles in that language.
     """
     parts: list[tuple[CachedPart, ...]] = []
 
@@ -142,31 +144,33 @@ def portal_plans(
             return remember(f"{prefix}{name}", villages, make)
 
         main = titles("") if prefix else None
-        own = renderer.below(prefix) if prefix else renderer
-        site, found = portal_plan(
-            config, townships, summaries, own, titles(prefix), downloads, readings, remembered, main
+        localised = renderer.below(prefix) if prefix else renderer
+        site, planned = portal_plan(
+            config, townships, summaries, localised, titles(prefix), downloads, readings, remembered, main
         )
-        parts.append(tuple(_placed(part, prefix) for part in found) if prefix else found)
+        parts.append(tuple(_prefixed_part(part, prefix) for part in planned) if prefix else planned)
         return site
 
     sites = build_per_language(config.languages, plan)
-    return tuple((language, site, own) for (language, site), own in zip(sites, parts, strict=True))
+    return tuple(
+        (language, site, site_parts) for (language, site), site_parts in zip(sites, parts, strict=True)
+    )
 
 
-def _placed(part: CachedPart, prefix: str) -> CachedPart:
-    """Return a part whose pages and files stand below the folder of their language."""
+def _prefixed_part(part: CachedPart, prefix: str) -> CachedPart:
+    """Return ``part`` with a language's ``prefix`` before its name and all its paths."""
 
     def make() -> Iterator[LazyPage | File]:
-        for one in part.make():
-            if isinstance(one, File):
-                yield replace(one, path=f"{prefix}{one.path}")
-            elif one[0] not in ONCE:
-                yield f"{prefix}{one[0]}", partial(_placed_one, one[1], prefix)
+        for output in part.make():
+            if isinstance(output, File):
+                yield replace(output, path=f"{prefix}{output.path}")
+            elif output[0] not in ONCE:
+                yield f"{prefix}{output[0]}", partial(_prefixed_page, output[1], prefix)
 
     return replace(part, name=f"{prefix}{part.name}", make=make)
 
 
-def _placed_one(make: Callable[[], Page], prefix: str) -> Page:
+def _prefixed_page(make: Callable[[], Page], prefix: str) -> Page:
     return placed_page(make(), "", prefix)
 
 
@@ -176,10 +180,10 @@ def _reading_page(readings: Mapping[str, Page]) -> Page | None:
     return readings.get(language.code if language is not None else SOURCE) or readings.get(SOURCE)
 
 
-def _lasting_pages(
+def _static_pages(
     config: CountyConfig, renderer: Renderer, readings: Mapping[str, Page]
 ) -> Iterator[LazyPage]:
-    """Yield the pages that tell of no village."""
+    """Yield the pages that depend on no village."""
     reading = _reading_page(readings)
     pages = [
         *([reading] if reading is not None else []),
@@ -199,12 +203,12 @@ def _name_pages(
     townships: Sequence[Township],
     summaries: Sequence[Summary],
     renderer: Renderer,
-    doors: Callable[[], Sequence[MenuEntry]],
+    entries: Callable[[], Sequence[MenuEntry]],
 ) -> Iterator[LazyPage]:
-    """Yield the pages on which the villages stand by name."""
+    """Yield the pages that list villages by name."""
     names = names_parts(townships, summaries) if is_paged(summaries) else ()
     pages = [
-        _home(config, townships, summaries, renderer, doors()),
+        _home(config, townships, summaries, renderer, entries()),
         county_search_page(config, townships, summaries, renderer, names),
         *names_pages(names, renderer),
     ]
@@ -219,20 +223,20 @@ def _downloads(downloads: Downloads, renderer: Renderer) -> Iterator[LazyPage]:
     return made_of([downloads_page(downloads, renderer)])
 
 
-def _lasting_files(config: CountyConfig) -> tuple[File, ...]:
+def _static_files(config: CountyConfig) -> tuple[File, ...]:
     return (*dictionary_files(config), *how_pictures())
 
 
 def _feed_parts(
-    config: CountyConfig, own: Mapping[str, Sequence[Summary]], titles: TitlesOf, remember: Remember
+    config: CountyConfig, grouped: Mapping[str, Sequence[Summary]], titles: TitlesOf, remember: Remember
 ) -> tuple[CachedPart, CachedPart]:
     def posted_of(villages: Sequence[Summary]) -> list[Posted]:
-        found = ((s["slug"], told) for s in villages if (told := titles(s["slug"])) is not None)
-        return newest_posted(found)
+        entries = ((s["slug"], listing) for s in villages if (listing := titles(s["slug"])) is not None)
+        return newest_posted(entries)
 
     def newest(what: str, make: Callable[[Sequence[Summary]], Any]) -> list[Any]:
-        found = (remember(f"{what} {folder}", villages, make) for folder, villages in own.items())
-        return nlargest(NEWEST_OF_COUNTY, chain.from_iterable(found))
+        entries = (remember(f"{what} {folder}", villages, make) for folder, villages in grouped.items())
+        return nlargest(NEWEST_OF_COUNTY, chain.from_iterable(entries))
 
     posted = newest("posted", posted_of)
     corrected = newest("corrected", partial(newest_corrections, config))
@@ -253,7 +257,7 @@ def _nav(townships: Sequence[Township], summaries: Sequence[Summary]) -> tuple[N
     return tuple(entries)
 
 
-def _doors(
+def _home_entries(
     config: CountyConfig,
     summaries: Sequence[Summary],
     readings: Mapping[str, Page],
@@ -261,22 +265,22 @@ def _doors(
     *,
     is_compared: bool,
 ) -> list[MenuEntry]:
-    """Return what the home page leads to beside the villages."""
-    doors = [
+    """Return the home page's links other than those to villages."""
+    entries = [
         MenuEntry(_("搜索"), _("找村名，找各村公开的标题"), search_url("")),
         MenuEntry(_("数据字典"), _("每张表每一列是什么意思"), DICTIONARY),
     ]
     if (reading := _reading_page(readings)) is not None:
-        doors.insert(1, MenuEntry(_("怎样看"), _("看懂账、颜色、提问、大字和朗读"), reading.url))
+        entries.insert(1, MenuEntry(_("怎样看"), _("看懂账、颜色、提问、大字和朗读"), reading.url))
     if is_compared:
-        doors.append(MenuEntry(_("每户多少钱"), _("和户数相近的村比，不排名次"), HOUSEHOLDS))
+        entries.append(MenuEntry(_("每户多少钱"), _("和户数相近的村比，不排名次"), HOUSEHOLDS))
     if downloads.files:
-        doors.append(MenuEntry(_("下载数据"), _("全县各村公开的数据，供统计和分析"), DOWNLOADS))
+        entries.append(MenuEntry(_("下载数据"), _("全县各村公开的数据，供统计和分析"), DOWNLOADS))
     if any(summary["kind"] == "county" for summary in summaries):
-        doors.insert(
+        entries.insert(
             0, MenuEntry(translate_term(config.settings.county_name), _("补贴标准、通知"), "county/")
         )
-    return doors
+    return entries
 
 
 def _home(
@@ -284,13 +288,13 @@ def _home(
     townships: Sequence[Township],
     summaries: Sequence[Summary],
     renderer: Renderer,
-    doors: Sequence[MenuEntry],
+    entries: Sequence[MenuEntry],
 ) -> Page:
     settings = config.settings
     common = {
         "title": translate_term(settings.title),
         "count": len(villages_of(summaries)),
-        "doors": doors,
+        "doors": entries,
         "contacts": [(translate_term(c.title), c.phone, translate_term(c.hours)) for c in settings.contacts],
     }
     lines = village_lines(summaries)
@@ -302,7 +306,7 @@ def _home(
             "portal.html.j2",
             "",
             townships=[(t.name, f"{t.folder}/", lines.get(t.folder, [])) for t in townships],
-            typed={line.title: typed(line.title) for own in lines.values() for line in own},
+            typed={line.title: typed(line.title) for links in lines.values() for line in links},
             **common,
         )
     return Page("", translate_term(settings.title), translate_term(settings.title), content, section="")

@@ -1,4 +1,4 @@
-"""The portal's home where there are many villages: townships by letter, each the door to its villages."""
+"""Lists townships by letter on the portal's home page when there are many villages."""
 
 from __future__ import annotations
 
@@ -40,10 +40,10 @@ def township_doors(
     slugs = {summary["slug"] for summary in summaries}
     counts = Counter(summary["township"] for summary in villages_of(summaries))
     titles = township_titles(townships)
-    doors = []
-    for township in sorted(townships, key=lambda one: order_of(one.name)):
+    links = []
+    for township in sorted(townships, key=lambda entry: order_of(entry.name)):
         has_page = township.folder in slugs
-        doors.append(
+        links.append(
             TownshipLink(
                 titles[township.folder],
                 f"{township.folder}/",
@@ -53,5 +53,5 @@ def township_doors(
             )
         )
     return tuple(
-        (letter, tuple(found)) for letter, found in groupby(doors, key=lambda door: letter_of(door.title))
+        (letter, tuple(group)) for letter, group in groupby(links, key=lambda link: letter_of(link.title))
     )

@@ -1,4 +1,4 @@
-"""Required disclosures page: where each thing that collective finance must disclose is, and the accounts."""
+"""The page that maps the required disclosures of collective finance to items, and lists the accounts."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ CODES = "dictionary/finance-codes/"
 
 
 def codes_door(codes: CodeLists) -> MenuEntry | None:
-    """Return the way to the page, or None where there is nothing on it."""
+    """Return the link to the page, or None if the page would be empty."""
     if not codes.disclosures and not codes.accounts:
         return None
     return MenuEntry(_title(codes), _("每一项在哪里公开，科目现在叫什么、以前叫什么"), CODES)
@@ -29,7 +29,7 @@ def codes_page(config: CountyConfig, renderer: Renderer, section: str) -> Page:
     """Return the page, to be marked in the menu as part of ``section``."""
     codes = config.codes
     versions = config.catalogue.versions
-    titles = {name: found[-1].title for name, found in versions.items()}
+    titles = {name: item_versions[-1].title for name, item_versions in versions.items()}
     titles[config.catalogue.register.name] = config.catalogue.register.title
     title = _title(codes)
     view = {

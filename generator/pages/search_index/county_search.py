@@ -1,4 +1,4 @@
-"""County search: villages by name and pinyin, and the titles of their pages by township."""
+"""The portal's search: villages by name and pinyin, and their page titles by township."""
 
 from __future__ import annotations
 
@@ -36,10 +36,12 @@ def county_search_page(
     Where there are too many for one page it leads to ``names``, the pages of them.
     """
     url = search_url("")
-    titles = township_titles(townships) if names else {one.folder: one.name for one in townships}
-    found = [] if names else sorted(summaries, key=lambda summary: order_of(summary["name"]))
-    lines = (ListLink(s["name"], titles.get(s["township"], ""), None, f"{s['slug']}/") for s in found)
-    settled = {summary["township"] for summary in summaries}
+    titles = (
+        township_titles(townships) if names else {township.folder: township.name for township in townships}
+    )
+    by_name = [] if names else sorted(summaries, key=lambda summary: order_of(summary["name"]))
+    lines = (ListLink(s["name"], titles.get(s["township"], ""), None, f"{s['slug']}/") for s in by_name)
+    with_villages = {summary["township"] for summary in summaries}
     description = _("在{village}公开的内容里找").format(village=config.settings.county_name)
     content = renderer.content(
         "search.html.j2",
@@ -48,7 +50,11 @@ def county_search_page(
         how=_("村名可以打汉字，也可以打拼音或者拼音首字母，例如 qsc；也可以打要找的事，例如 道路硬化。"),
         words=search_words() | (_more_words() if names else {}),
         meant=config.everyday_words,
-        townships=[(one.folder, titles[one.folder]) for one in townships if one.folder in settled],
+        townships=[
+            (township.folder, titles[township.folder])
+            for township in townships
+            if township.folder in with_villages
+        ],
         heading=_("全部村和单位，按拼音排"),
         letters=by_letter(lines),
         names=names,
@@ -58,7 +64,7 @@ def county_search_page(
 
 
 def _more_words() -> dict[str, str]:
-    """Return what the script says beside ``search_words`` where not everything is loaded."""
+    """Return the script's additional messages for a county whose index is loaded in parts."""
     return {
         "common": _("「{query}」很多村名里都有，请再打一个字。"),
         "choose": _("要找各村公开的标题，请先选乡镇。"),
@@ -74,32 +80,34 @@ def search_parts(
 ) -> Iterator[CachedPart]:
     """Yield the list of all villages, and for each township a file of its villages' ``titles``.
 
-    The list says of each township how many kB its file weighs on the wire, so that a phone need not guess.
-    Where there are many villages the list holds none: they stand in files by letter.
-
-    Titles in another than the county's ``main`` language each stand beside that of the main one: both are
-    found. The names of villages are the same in every language, and their list stands with the main one's
-    files alone.
+    The list gives each township file's compressed size in kB, so that a phone can show it before loading.
+    With many villages the names are in files by letter instead. In another language each title is paired with
+    the ``main`` language's, so that both are found. Village names are the same in every language, and are
+    listed in the main language only.
     """
-    own = by_township(summaries)
+    grouped = by_township(summaries)
     shards: list[tuple[str, str, int]] = []
     for township in ("", *(township.folder for township in townships)):
-        found = own.get(township, ())
-        weight = remember(f"titles {township}", found, partial(_weight, titles, main))
-        if weight:
-            shards.append((township, _shard_name(township), weight))
+        villages = grouped.get(township, ())
+        size = remember(f"titles {township}", villages, partial(_shard_size, titles, main))
+        if size:
+            shards.append((township, _shard_name(township), size))
             yield CachedPart(
-                f"titles {township}", "", partial(_shard_file, township, found, titles, main), found
+                f"titles {township}", "", partial(_shard_file, township, villages, titles, main), villages
             )
     if main is not None:
-        yield CachedPart(VILLAGES, shards, lambda: (_listed({}, shards),))
+        yield CachedPart(VILLAGES, shards, lambda: (_villages_file({}, shards),))
         return
-    known = (names_fingerprint(summaries), townships)
+    names_key = (names_fingerprint(summaries), townships)
     if not is_paged(summaries):
-        yield CachedPart(VILLAGES, (known, shards), lambda: (_listed(_rows(townships, summaries), shards),))
+        yield CachedPart(
+            VILLAGES, (names_key, shards), lambda: (_villages_file(_rows(townships, summaries), shards),)
+        )
         return
-    yield CachedPart("letters", known, partial(names_files, townships, summaries))
-    yield CachedPart(VILLAGES, (known, shards), lambda: (_listed(names_index(townships, summaries), shards),))
+    yield CachedPart("letters", names_key, partial(names_files, townships, summaries))
+    yield CachedPart(
+        VILLAGES, (names_key, shards), lambda: (_villages_file(names_index(townships, summaries), shards),)
+    )
 
 
 def _rows(townships: Sequence[Township], summaries: Sequence[Summary]) -> dict[str, Any]:
@@ -108,12 +116,12 @@ def _rows(townships: Sequence[Township], summaries: Sequence[Summary]) -> dict[s
     return {"villages": rows}
 
 
-def _listed(villages: Mapping[str, Any], shards: Sequence[tuple[str, str, int]]) -> File:
+def _villages_file(villages: Mapping[str, Any], shards: Sequence[tuple[str, str, int]]) -> File:
     return File(f"{search_url('')}{VILLAGES}", compact({**villages, "shards": shards}))
 
 
-def _weight(titles: TitlesOf, main: TitlesOf | None, villages: Sequence[Summary]) -> int:
-    """Return how many kB the file of the villages' titles weighs on the wire; 0 where it would be empty."""
+def _shard_size(titles: TitlesOf, main: TitlesOf | None, villages: Sequence[Summary]) -> int:
+    """Return the compressed size in kB of the file of the villages' titles; 0 if it would be empty."""
     content = _shard(villages, titles, main)
     return -(-len(gzip.compress(content, 1, mtime=0)) // 1000) if content else 0
 
@@ -126,26 +134,26 @@ def _shard_file(
 
 def _shard(villages: Sequence[Summary], titles: TitlesOf, main: TitlesOf | None) -> bytes:
     """Return the titles of ``villages``, b"" where there are none."""
-    own = (_titles_of(village["slug"], titles, main) for village in villages)
-    found = [told for told in own if told is not None]
-    return compact(found) if found else b""
+    per_village = (_titles_of(village["slug"], titles, main) for village in villages)
+    entries = [entry for entry in per_village if entry is not None]
+    return compact(entries) if entries else b""
 
 
 def _titles_of(slug: str, titles: TitlesOf, main: TitlesOf | None) -> list[Any] | None:
     """Return a village's address, name and titles, each with the ``main`` language's where that is another.
 
-    What the main language's titles do not hold is left out; None where there are none.
+    Pages without a title in the main language are left out; None if the village has no list of titles.
     """
-    told = titles(slug)
-    if told is None:
+    listing = titles(slug)
+    if listing is None:
         return None
-    kept = told if main is None else main(slug) or {"pages": []}
-    others = {page[0]: page[1] for page in kept["pages"]}
-    own = [page[:2] for page in told["pages"] if page[0] in others]
+    main_listing = listing if main is None else main(slug) or {"pages": []}
+    main_titles = {page[0]: page[1] for page in main_listing["pages"]}
+    pages = [page[:2] for page in listing["pages"] if page[0] in main_titles]
     return [
         slug,
-        told["name"],
-        [page if page[1] == others[page[0]] else [*page, others[page[0]]] for page in own],
+        listing["name"],
+        [page if page[1] == main_titles[page[0]] else [*page, main_titles[page[0]]] for page in pages],
     ]
 
 

@@ -1,4 +1,4 @@
-"""Search text: what a published resource says, line by line, with the place of each line on its page."""
+"""Extracts the searchable lines of a published resource, each with its position on the page."""
 
 from __future__ import annotations
 
@@ -23,12 +23,12 @@ PLAIN, ROW, ARTICLE, STEP = "", "r", "a", "s"
 CELL = "\t"  # no blank between cells: two numbers side by side would look like one long one
 Group = tuple[str, int, list[str]]
 
-_SAYING, _SAID = '<p class="say">', "</p>"
+_SENTENCE_START, _SENTENCE_END = '<p class="say">', "</p>"
 _TAG = re.compile(r"<[^>]*>")
 _OFFICIALS = ("candidate", "member")
 _OFFICIAL_HEADING = re.compile("(?:候选|当选|法定代表|负责|联系)人$|书记$|主任$|[组站所]长$")
-_SENTENCE = ("date", "lead", "income", "expense", "amount")
-_UNSAID = ("balance", "receipts")
+_ROLE_ORDER = ("date", "lead", "income", "expense", "amount")
+_UNINDEXED_ROLES = ("balance", "receipts")
 _SHOWN_NAMES = ("", "public")
 _ORDINAL = "[0-9]"
 _COLUMNS: dict[int, tuple[TableSchema, tuple[Field, ...]]] = {}
@@ -49,15 +49,15 @@ def names_officials(field: Field) -> bool:
 
 def sentences_of(page: Page) -> list[str]:
     """Return the sentences in large type of a finished page."""
-    return [one_line(unescape(_TAG.sub("", text))) for text in _sayings(page.content)]
+    return [one_line(unescape(_TAG.sub("", text))) for text in _sentence_html(page.content)]
 
 
-def _sayings(content: str) -> Iterator[str]:
-    # A third of the time that a pattern takes: most of a page is a table.
-    start = content.find(_SAYING)
-    while start >= 0 and (end := content.find(_SAID, start)) >= 0:
-        yield content[start + len(_SAYING) : end]
-        start = content.find(_SAYING, end)
+def _sentence_html(content: str) -> Iterator[str]:
+    # ``find`` takes a third of the time of a regular expression: most of a page is a table.
+    start = content.find(_SENTENCE_START)
+    while start >= 0 and (end := content.find(_SENTENCE_END, start)) >= 0:
+        yield content[start + len(_SENTENCE_START) : end]
+        start = content.find(_SENTENCE_START, end)
 
 
 def document_texts(resource: Resource) -> Iterator[Group]:
@@ -92,7 +92,7 @@ def published_rows(resource: Resource, table: Table) -> Iterator[Group]:
 def searchable_rows(table: Table) -> list[str]:
     """Return each row as one line: when, what and how much, then the other cells.
 
-    Of a table that names persons nothing is said at all.
+    A table that names persons yields no lines.
     """
     fields = [field for field in _columns(table.schema) if field.name in table.texts]
     if not fields:
@@ -111,23 +111,23 @@ def one_line(text: str) -> str:
 
 def _columns(schema: TableSchema) -> tuple[Field, ...]:
     # Keyed by identity, with the schema kept alive beside it: schemas live as long as the process.
-    known = _COLUMNS.get(id(schema))
-    if known is None or known[0] is not schema:
+    cached = _COLUMNS.get(id(schema))
+    if cached is None or cached[0] is not schema:
         fields = () if lists_persons(schema) else schema.fields
-        said = tuple(sorted((field for field in fields if not _is_unsaid(field)), key=_place_of))
-        known = _COLUMNS[id(schema)] = (schema, said)
-    return known[1]
+        indexed = tuple(sorted((field for field in fields if not _is_unindexed(field)), key=_position_of))
+        cached = _COLUMNS[id(schema)] = (schema, indexed)
+    return cached[1]
 
 
-def _place_of(field: Field) -> int:
+def _position_of(field: Field) -> int:
     """Return where a column stands in a line, which begins as a sentence would."""
-    return _SENTENCE.index(field.role) if field.role in _SENTENCE else len(_SENTENCE)
+    return _ROLE_ORDER.index(field.role) if field.role in _ROLE_ORDER else len(_ROLE_ORDER)
 
 
-def _is_unsaid(field: Field) -> bool:
-    """Return whether nobody looks for what a column holds: balances, ordinals; or nobody should."""
+def _is_unindexed(field: Field) -> bool:
+    """Return whether a column is left out of the index: ordinals, balances, receipts, officials' names."""
     is_ordinal = not field.role and str(field.constraints.get("pattern", "")).startswith(_ORDINAL)
-    return is_ordinal or field.role in _UNSAID or names_officials(field)
+    return is_ordinal or field.role in _UNINDEXED_ROLES or names_officials(field)
 
 
 def _cells(field: Field, table: Table) -> Sequence[str]:
@@ -149,8 +149,8 @@ def _is_steps(schema: TableSchema) -> bool:
 def _article_lines(table: Table) -> Iterator[str]:
     number, lead, text = (table.schema.name_of(role) for role in ("number", "lead", "text"))
     for record in table.records():
-        own = record[number or ""]
-        parts = [_("第 {number} 条").format(number=own) if own is not None else ""]
+        article_number = record[number or ""]
+        parts = [_("第 {number} 条").format(number=article_number) if article_number is not None else ""]
         parts += [str(record[lead] or "")] if lead else []
         yield one_line(" ".join((*parts, str(record[text or ""] or ""))))
 
@@ -167,7 +167,7 @@ def _head_lines(table: Table) -> Iterator[str]:
     record = next(table.records())
     for field in table.schema.fields:
         value = record.get(field.name)
-        if value is None or field.role in ("lead", *_UNSAID) or names_officials(field):
+        if value is None or field.role in ("lead", *_UNINDEXED_ROLES) or names_officials(field):
             continue
         if field.role == "text":
             yield from (one_line(line) for line in str(value).splitlines() if line.strip())

@@ -1,4 +1,4 @@
-"""Village names: files by the letter that is typed first, and pages of them from A to Z."""
+"""Splits the names of many villages into search files by letter, and into pages from A to Z."""
 
 from __future__ import annotations
 
@@ -19,13 +19,13 @@ from generator.pages.renderer import Renderer
 from generator.pages.search_index.village_search import compact, search_url
 from generator.system.file_stats import digest
 
-# What is told of a village where nothing but its name is.
-_NAMED = ("slug", "name", "kind", "township", "closed")
+# The keys of a summary that the lists of names depend on.
+_NAME_KEYS = ("slug", "name", "kind", "township", "closed")
 # Lines of one page of names.
 MOST = 200
-# A character in more than so many of the names, one in COMMON of them, tells nobody from another.
+# A character is too common to search by if more than one name in this many contains it.
 _COMMON = 8
-# What is spelled with no letter.
+# The file and folder for names that begin with no letter.
 _OTHER = "other"
 
 
@@ -39,22 +39,22 @@ class NamesPart:
 
 
 def names_fingerprint(summaries: Sequence[Summary]) -> str:
-    """Return what changes with the names of villages and offices, and with where they belong."""
-    return digest([tuple(summary[key] for key in _NAMED) for summary in summaries])
+    """Return a digest of the names, kinds and townships of all villages and offices."""
+    return digest([tuple(summary[key] for key in _NAME_KEYS) for summary in summaries])
 
 
 def names_parts(townships: Sequence[Township], summaries: Sequence[Summary]) -> tuple[NamesPart, ...]:
     """Return all villages and offices in order of their spelling, in parts that a phone can scroll."""
     titles = township_titles(townships)
-    found = sorted(summaries, key=lambda summary: order_of(summary["name"]))
+    by_name = sorted(summaries, key=lambda summary: order_of(summary["name"]))
     parts = []
-    for letter, group in groupby(found, key=lambda summary: letter_of(summary["name"])):
-        cut = list(parts_of(((summary, 1) for summary in group), MOST))
+    for letter, group in groupby(by_name, key=lambda summary: letter_of(summary["name"])):
+        pages = list(parts_of(((summary, 1) for summary in group), MOST))
         base = f"{search_url('')}{_folder(letter)}/"
-        for number, some in enumerate(cut, start=1):
-            title = letter if len(cut) == 1 else f"{letter} {number}"
+        for number, villages in enumerate(pages, start=1):
+            title = letter if len(pages) == 1 else f"{letter} {number}"
             lines = tuple(
-                ListLink(s["name"], titles.get(s["township"], ""), None, f"{s['slug']}/") for s in some
+                ListLink(s["name"], titles.get(s["township"], ""), None, f"{s['slug']}/") for s in villages
             )
             parts.append(NamesPart(title, part_url(base, number), lines))
     return tuple(parts)
@@ -62,31 +62,31 @@ def names_parts(townships: Sequence[Township], summaries: Sequence[Summary]) -> 
 
 def names_pages(parts: Sequence[NamesPart], renderer: Renderer) -> Iterator[Page]:
     """Yield a page for each part, which leads to those before and after it."""
-    for place, part in enumerate(parts):
-        near = [(_("前一页"), parts[place - 1])] if place else []
-        near += [(_("后一页"), parts[place + 1])] if place + 1 < len(parts) else []
-        doors = tuple(ListLink(word, other.title, None, other.url) for word, other in near)
+    for position, part in enumerate(parts):
+        neighbours = [(_("前一页"), parts[position - 1])] if position else []
+        neighbours += [(_("后一页"), parts[position + 1])] if position + 1 < len(parts) else []
+        links = tuple(ListLink(word, other.title, None, other.url) for word, other in neighbours)
         title = _("村和单位：{letter}").format(letter=part.title)
-        content = renderer.content("search_names.html.j2", part.url, title=title, part=part, doors=doors)
+        content = renderer.content("search_names.html.j2", part.url, title=title, part=part, doors=links)
         yield Page(part.url, title, title, content, section=search_url(""))
 
 
 def names_files(townships: Sequence[Township], summaries: Sequence[Summary]) -> tuple[File, ...]:
-    """Return for each letter the names in which a character that tells something is spelled with it.
+    """Return one file per letter, with the names that have a distinctive character under that letter.
 
     A phone loads the one file whose letter begins what was typed, or the spelling of its first character
     that is not ``common``.
     """
-    places = {township.folder: place for place, township in enumerate(townships)}
+    positions = {township.folder: position for position, township in enumerate(townships)}
     common = frozenset(common_marks(summaries))
     entries: dict[str, list[tuple[str, str, int]]] = {}
     for summary in summaries:
-        entry = (summary["slug"], summary["name"], places.get(summary["township"], -1))
+        entry = (summary["slug"], summary["name"], positions.get(summary["township"], -1))
         for letter in _letters(summary["name"], common):
             entries.setdefault(letter, []).append(entry)
     return tuple(
-        File(f"{search_url('')}names-{letter}.json", compact(found))
-        for letter, found in sorted(entries.items())
+        File(f"{search_url('')}names-{letter}.json", compact(names))
+        for letter, names in sorted(entries.items())
     )
 
 
@@ -94,10 +94,12 @@ def names_index(townships: Sequence[Township], summaries: Sequence[Summary]) -> 
     """Return what the script must know beforehand: letters, how characters are spelled, the common ones."""
     titles = township_titles(townships)
     common = frozenset(common_marks(summaries))
-    marks = {mark for summary in summaries for mark in summary["name"] if not mark.isspace()}
+    characters = {
+        character for summary in summaries for character in summary["name"] if not character.isspace()
+    }
     return {
         "letters": sorted({letter for s in summaries for letter in _letters(s["name"], common)}),
-        "readings": {mark: spelling(mark) for mark in sorted(marks)},
+        "readings": {character: spelling(character) for character in sorted(characters)},
         "common": "".join(sorted(common)),
         "townships": [[township.folder, titles[township.folder]] for township in townships],
     }
@@ -105,14 +107,16 @@ def names_index(townships: Sequence[Township], summaries: Sequence[Summary]) -> 
 
 def common_marks(summaries: Sequence[Summary]) -> list[str]:
     """Return the characters that so many names have that a file of them would be nearly all names."""
-    counts = Counter(mark for summary in summaries for mark in set(summary["name"]))
-    return sorted(mark for mark, count in counts.items() if count * _COMMON > len(summaries))
+    counts = Counter(character for summary in summaries for character in set(summary["name"]))
+    return sorted(character for character, count in counts.items() if count * _COMMON > len(summaries))
 
 
 def _letters(name: str, common: frozenset[str]) -> set[str]:
-    """Return under which letters a name is kept: those of each reading of its telling characters."""
-    telling = [mark for mark in name if mark not in common and not mark.isspace()]
-    return {_letter(reading) for mark in telling for reading in spelling(mark).split("/")} or {_OTHER}
+    """Return the letters under which a name is filed: those of all readings of its uncommon characters."""
+    distinctive = [character for character in name if character not in common and not character.isspace()]
+    return {_letter(reading) for character in distinctive for reading in spelling(character).split("/")} or {
+        _OTHER
+    }
 
 
 def _letter(reading: str) -> str:

@@ -1,4 +1,4 @@
-"""Village search: its index in files that a phone can load, and the page with the box."""
+"""A village's search page, and its index in files small enough for a phone."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ from generator.pages.village_data import VillageData
 # Bytes of one file before it is compressed: some 90 kB on the wire at worst.
 LIMIT = 250_000
 TITLES = "titles.json"
-_LEAST = 100  # bytes that a page's entry takes beside its lines
+_ENTRY_OVERHEAD = 100  # bytes that a page's entry takes beside its lines
 _STEP = 400  # lines that are kept together
 _Entry = tuple[str, str, str, list[Group]]
 
@@ -38,7 +38,7 @@ def search_url(home: str) -> str:
 
 
 def search_entry(home: str) -> NavEntry:
-    """Return the menu's door to the search page of the site at ``home``."""
+    """Return the menu entry for the search page of the site at ``home``."""
     return NavEntry(_("搜索"), search_url(home))
 
 
@@ -68,7 +68,7 @@ def _spelt_titles(items: Iterable[DisclosureItem]) -> dict[str, list[str]]:
 
 
 def search_words() -> dict[str, str]:
-    """Return what the script says; it fills in what stands in braces."""
+    """Return the search script's messages; the script fills in the braces."""
     return {
         "count": _("共 {count} 条"),
         "none": _("没有找到「{query}」。可以少打几个字再试。"),
@@ -85,18 +85,18 @@ def search_words() -> dict[str, str]:
 def by_letter(lines: Iterable[ListLink]) -> tuple[tuple[str, tuple[ListLink, ...]], ...]:
     """Return sorted ``lines`` below the letters that their titles begin with."""
     return tuple(
-        (letter, tuple(found)) for letter, found in groupby(lines, key=lambda line: letter_of(line.title))
+        (letter, tuple(group)) for letter, group in groupby(lines, key=lambda line: letter_of(line.title))
     )
 
 
 def searchable(book: VillageData) -> list[Resource]:
-    """Return what may be found, newest first: nothing that lists persons, on display or not."""
-    found = [resource for resource in book.checked_village.package.resources if not resource.item.is_private]
-    return sorted(found, key=lambda resource: resource.period.end, reverse=True)
+    """Return the resources to index, newest first; never a list of persons, even while on display."""
+    public = [resource for resource in book.checked_village.package.resources if not resource.item.is_private]
+    return sorted(public, key=lambda resource: resource.period.end, reverse=True)
 
 
 def index_files(book: VillageData, pages: Sequence[Page]) -> Iterator[File]:
-    """Yield the files of the index: all that is said outside tables first, then rows, the newest first."""
+    """Yield the files of the index: all text outside tables first, then rows, the newest first."""
     folder = search_url(book.url)
     chunks = list(_chunks(_heads(book, pages), _rows(book, pages)))
     for number, entries in enumerate(chunks):
@@ -107,26 +107,31 @@ def index_files(book: VillageData, pages: Sequence[Page]) -> Iterator[File]:
 
 
 def titles_file(book: VillageData, digests: Mapping[str, str]) -> File:
-    """Return what the county's search and feed and a reader's phone want to know of the village.
+    """Return the village's list of titles, read by the county's search and feed and by readers' phones.
 
     Each page stands with its address below the village, its title, the day it was posted or "", and the
     beginning of the SHA-256 of its download or "" (``digests`` by path).
     """
-    return _titles(book, _titled(book, digests))
+    return _titles(book, _title_entries(book, digests))
 
 
 def translated_file(book: VillageData, digests: Mapping[str, str], pages: Sequence[Page]) -> File:
-    """Return the same in the language being spoken, with what a search says below each title.
+    """Return the list of titles in the current language, with the note that search shows below each.
 
-    The index is the main language's alone: what its lines hold are the records, as they were written.
+    The index exists in the main language only, because its lines are the records as written.
     """
     notes = {book.resource_url(resource): _note(book, resource) for resource in searchable(book)}
-    told = {
-        page.url: (page.title, notes.get(page.url, page.description)) for page in _open_pages(book, pages)
+    captions = {
+        page.url: (page.title, notes.get(page.url, page.description))
+        for page in _searchable_pages(book, pages)
     }
-    titled = [[*entry, told.pop(f"{book.url}{entry[0]}", ("", ""))[1]] for entry in _titled(book, digests)]
+    titled = [
+        [*entry, captions.pop(f"{book.url}{entry[0]}", ("", ""))[1]]
+        for entry in _title_entries(book, digests)
+    ]
     return _titles(
-        book, titled + [[_below(book, url), title, "", "", note] for url, (title, note) in told.items()]
+        book,
+        titled + [[_relative_url(book, url), title, "", "", note] for url, (title, note) in captions.items()],
     )
 
 
@@ -134,20 +139,20 @@ def _titles(book: VillageData, pages: list[list[str]]) -> File:
     return File(f"{search_url(book.url)}{TITLES}", compact({"name": book.village.name, "pages": pages}))
 
 
-def _titled(book: VillageData, digests: Mapping[str, str]) -> list[list[str]]:
+def _title_entries(book: VillageData, digests: Mapping[str, str]) -> list[list[str]]:
     pages = [[f"{item.name}/", translate_term(item.title), "", ""] for item in book.shown_items()]
     for resource in searchable(book):
         posted = posted_on(book, resource)
-        url = _below(book, book.resource_url(resource))
+        url = _relative_url(book, book.resource_url(resource))
         pages.append([url, resource_title(resource), posted, digests[resource.path][:8]])
     return pages
 
 
-def _open_pages(book: VillageData, pages: Sequence[Page]) -> list[Page]:
+def _searchable_pages(book: VillageData, pages: Sequence[Page]) -> list[Page]:
     """Return the pages of a village that may be found, in their order."""
     private = {book.resource_url(r) for r in book.checked_village.package.resources if r.item.is_private}
-    nowhere = {*private, search_url(book.url)}
-    return [page for page in pages if not page.is_passing and page.url not in nowhere]
+    excluded = {*private, search_url(book.url)}
+    return [page for page in pages if not page.is_passing and page.url not in excluded]
 
 
 def posted_on(book: VillageData, resource: Resource) -> str:
@@ -165,52 +170,54 @@ def compact(value: Any) -> bytes:
 
 
 def _heads(book: VillageData, pages: Sequence[Page]) -> Iterator[_Entry]:
-    known = {page.url: page for page in _open_pages(book, pages)}
+    page_by_url = {page.url: page for page in _searchable_pages(book, pages)}
     items = {book.item_url(name): name for name in book.items}
     resources = {book.resource_url(resource): resource for resource in searchable(book)}
-    for url, page in known.items():
+    for url, page in page_by_url.items():
         if url not in resources:
-            said = sentences_of(page) if url == book.url else list(_item_lines(book, items.get(url, "")))
-            yield _below(book, url), page.title, page.description, _said(said)
+            lines = sentences_of(page) if url == book.url else list(_item_lines(book, items.get(url, "")))
+            yield _relative_url(book, url), page.title, page.description, _plain_groups(lines)
     for url, resource in resources.items():
-        if url in known:
-            groups = _said(sentences_of(known[url])) if resource.item.layout != "election" else []
+        if url in page_by_url:
+            groups = (
+                _plain_groups(sentences_of(page_by_url[url])) if resource.item.layout != "election" else []
+            )
             if resource.path in book.tables:
                 groups += document_texts(resource)
-            yield _below(book, url), known[url].title, _note(book, resource), groups
+            yield _relative_url(book, url), page_by_url[url].title, _note(book, resource), groups
 
 
 def _item_lines(book: VillageData, name: str) -> Iterator[str]:
-    """Yield what an item's page answers, and what the lists of persons are called that it leads to."""
+    """Yield the question that an item answers, and the titles of its lists of persons."""
     if name:
         yield translate_term(book.latest_item(name).question)
         yield from dict.fromkeys(resource.title for resource in book.items[name] if resource.item.is_private)
 
 
 def _rows(book: VillageData, pages: Sequence[Page]) -> Iterator[tuple[str, Group]]:
-    known = {page.url for page in pages if not page.is_passing}
+    urls = {page.url for page in pages if not page.is_passing}
     for resource in searchable(book):
         url, table = book.resource_url(resource), book.tables.get(resource.path)
-        if table is not None and url in known:
+        if table is not None and url in urls:
             for group in published_rows(resource, table):
-                yield _below(book, url), group
+                yield _relative_url(book, url), group
 
 
 def _chunks(heads: Iterable[_Entry], rows: Iterable[tuple[str, Group]]) -> Iterator[list[_Entry]]:
-    """Yield entries in portions below the limit; what a page says beyond it stands in the next one."""
+    """Yield entries in chunks below the size limit; a long page continues in the next chunk."""
     chunk = list(heads)
-    places = {url: entry for entry in chunk for url in entry[:1]}
-    size = sum(_LEAST + _size(group) for entry in chunk for group in entry[3])
+    entry_by_url = {url: entry for entry in chunk for url in entry[:1]}
+    size = sum(_ENTRY_OVERHEAD + _size(group) for entry in chunk for group in entry[3])
     for url, (kind, first, lines) in rows:
         for start, portion in _portions(lines):
-            more = _LEAST + sum(map(len, portion)) * 3
+            more = _ENTRY_OVERHEAD + sum(map(len, portion)) * 3
             if size + more > LIMIT and size:
                 yield chunk
-                chunk, places, size = [], {}, 0
-            if url not in places:
-                places[url] = (url, "", "", [])
-                chunk.append(places[url])
-            places[url][3].append((kind, first + start, portion))
+                chunk, entry_by_url, size = [], {}, 0
+            if url not in entry_by_url:
+                entry_by_url[url] = (url, "", "", [])
+                chunk.append(entry_by_url[url])
+            entry_by_url[url][3].append((kind, first + start, portion))
             size += more
     yield chunk
 
@@ -225,16 +232,16 @@ def _size(group: Group) -> int:
     return 3 * sum(map(len, group[2]))
 
 
-def _said(sentences: list[str]) -> list[Group]:
+def _plain_groups(sentences: list[str]) -> list[Group]:
     return [(PLAIN, 0, sentences)] if sentences else []
 
 
-def _below(book: VillageData, url: str) -> str:
+def _relative_url(book: VillageData, url: str) -> str:
     return url.removeprefix(book.url)
 
 
 def _note(book: VillageData, resource: Resource) -> str:
-    """Return what tells the page from others beside its title: its period, or the category."""
+    """Return the note below a search result's title: its period, or its category."""
     if resource.is_held_back:
         return _("待更正")
     if resource_title(resource) != resource.title:

@@ -1,40 +1,40 @@
-"""Template cache guard: the folder of compiled ones is used only where this machine filled it itself."""
+"""Discards compiled templates that this machine did not compile itself."""
 
 from __future__ import annotations
 
 import shutil
 from pathlib import Path
 
-_MARK, _NOTE = "made-here", "made-here.txt"
+_MARKER, _NOTE = "made-here", "made-here.txt"
 
 
 def discard_foreign_cache(folder: Path) -> None:
-    """Empty ``folder``, which holds compiled templates, unless it was made by an earlier call of this.
+    """Empty the ``folder`` of compiled templates, unless an earlier call of this function created it.
 
-    What is compiled runs: a file that came with the records, in a commit or an archive, would be a program.
-    The folder's mark tells: its inode and the time of its last change are what the system gave it, and
-    nobody who packs a folder knows what these will be where it is unpacked.
+    Compiled templates are executed, so a file that arrived in a commit or an archive could run any code. A
+    marker proves the origin: the system assigns its inode and change time, and the author of an archive
+    cannot predict either.
     """
-    mark, note = folder / _MARK, folder / _NOTE
-    if not folder.is_symlink() and _told(note) == _origin(mark) != "":
+    marker, note = folder / _MARKER, folder / _NOTE
+    if not folder.is_symlink() and _recorded_origin(note) == _origin(marker) != "":
         return
     if folder.is_symlink() or folder.is_file():
         folder.unlink()
     shutil.rmtree(folder, ignore_errors=True)
     folder.mkdir(parents=True)
-    mark.mkdir()
-    note.write_text(_origin(mark), encoding="utf-8")
+    marker.mkdir()
+    note.write_text(_origin(marker), encoding="utf-8")
 
 
-def _origin(mark: Path) -> str:
+def _origin(marker: Path) -> str:
     try:
-        found = mark.lstat()
+        stat = marker.lstat()
     except OSError:
         return ""
-    return f"{found.st_ino} {found.st_ctime_ns}"
+    return f"{stat.st_ino} {stat.st_ctime_ns}"
 
 
-def _told(note: Path) -> str:
+def _recorded_origin(note: Path) -> str:
     try:
         return note.read_text(encoding="utf-8")
     except (OSError, UnicodeDecodeError):

@@ -1,6 +1,4 @@
-"""Template compiler: templates become code in which the words of the catalogue already stand, and short
-ways.
-"""
+"""Compiles templates with their translations inlined, and caches the compiled code."""
 
 from __future__ import annotations
 
@@ -21,25 +19,24 @@ from generator.messages.translate import spoken_language
 from generator.pages.templating.escaping import escape_html
 from generator.system.cache_file import read_cache, write_cache
 
-# Told apart from what an earlier form of this module compiled.
-_FORM = "4"
+# Increase when the generated code changes, to invalidate cached templates.
+_CODE_VERSION = "4"
 _CALL = re.compile(r"""\b_\(\s*("(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*')""")
 _PART = re.compile(r"%(?:(%)|\(([A-Za-z_]+)\)s)")
-_OURS = str(Path(__file__).parents[1] / "templates")
-# Filled for every village, with views alone: never with mappings, which have no attributes.
-_OF_VIEWS = re.compile(r"layouts/.+|(?:_\w+|calendar|category|corrections|home|item|search)\.html\.j2")
-# Functions that want to know the template's context.
-_IN_CONTEXT = ("_", "gettext", "ngettext", "caller", "super")
-# What this process has compiled or read, by the kind of environment, the template's key and its checksum.
+_PACKAGE_TEMPLATES = str(Path(__file__).parents[1] / "templates")
+# Templates that are rendered for every village and get only views, never mappings: attribute access suffices.
+_VIEW_TEMPLATES = re.compile(r"layouts/.+|(?:_\w+|calendar|category|corrections|home|item|search)\.html\.j2")
+# Functions that need the template's context.
+_CONTEXT_FUNCTIONS = ("_", "gettext", "ngettext", "caller", "super")
+# The code that this process compiled or loaded, by environment class, template key and checksum.
 _compiled: dict[tuple[type[Environment], str, str], CodeType] = {}
 
 
 class TranslatingCodeGenerator(CodeGenerator):
-    """Writes the text of ``{{ _("…") }}`` where the call would stand; a call elsewhere stays one.
+    """Replaces ``{{ _("…") }}`` by its translation; calls inside other expressions stay calls.
 
-    What is printed goes by the short way of ``escape_html``. In the package's templates of villages what a
-    view
-    holds is asked for as Python asks for it: a county's own may look for what is not there, and is told so.
+    Output is escaped by the faster ``escape_html``. The package's village templates use plain Python
+    attribute access and calls. A county's templates keep Jinja's lookup, which reports undefined names.
     """
 
     def visit_Template(self, node: nodes.Template, frame: Frame | None = None) -> None:
@@ -48,15 +45,15 @@ class TranslatingCodeGenerator(CodeGenerator):
         super().visit_Template(node, frame)
 
     def visit_Output(self, node: nodes.Output, frame: Frame) -> None:
-        """Write the code of an output, its words put in."""
+        """Write the code of an output, with its translations inlined."""
         if frame.eval_ctx.autoescape and not frame.eval_ctx.volatile:
-            found = [inner for child in node.nodes for inner in _worded(child)]
-            node = nodes.Output(found, lineno=node.lineno, environment=node.environment)
+            children = [inner for child in node.nodes for inner in _translated_nodes(child)]
+            node = nodes.Output(children, lineno=node.lineno, environment=node.environment)
         super().visit_Output(node, frame)
 
     def visit_Getattr(self, node: nodes.Getattr, frame: Frame) -> None:
-        """Write the code that asks for an attribute."""
-        if not self._is_of_views:
+        """Write the code of an attribute access."""
+        if not self._is_view_template:
             super().visit_Getattr(node, frame)
             return
         self.visit(node.node, frame)
@@ -64,9 +61,9 @@ class TranslatingCodeGenerator(CodeGenerator):
 
     def visit_Call(self, node: nodes.Call, frame: Frame, forward_caller: bool = False) -> None:
         """Write the code of a call."""
-        is_asking = isinstance(node.node, nodes.Name) and node.node.name in _IN_CONTEXT
+        needs_context = isinstance(node.node, nodes.Name) and node.node.name in _CONTEXT_FUNCTIONS
         is_unpacking = node.dyn_args is not None or node.dyn_kwargs is not None
-        if not self._is_of_views or is_asking or is_unpacking or forward_caller:
+        if not self._is_view_template or needs_context or is_unpacking or forward_caller:
             super().visit_Call(node, frame, forward_caller=forward_caller)
             return
         self.visit(node.node, frame)
@@ -77,10 +74,14 @@ class TranslatingCodeGenerator(CodeGenerator):
         self.write(")")
 
     @property
-    def _is_of_views(self) -> bool:
-        is_ours = self.filename is not None and self.filename.startswith(_OURS)
-        # Beside a county's own templates every call and every attribute goes through the fence.
-        return is_ours and not self.environment.sandboxed and _OF_VIEWS.fullmatch(self.name or "") is not None
+    def _is_view_template(self) -> bool:
+        is_ours = self.filename is not None and self.filename.startswith(_PACKAGE_TEMPLATES)
+        # If the county has templates, every call and attribute access must go through the sandbox.
+        return (
+            is_ours
+            and not self.environment.sandboxed
+            and _VIEW_TEMPLATES.fullmatch(self.name or "") is not None
+        )
 
     def _output_child_pre(self, node: nodes.Expr, frame: Frame, finalize: Any) -> None:
         if frame.eval_ctx.autoescape and not frame.eval_ctx.volatile and finalize.src is None:
@@ -90,9 +91,9 @@ class TranslatingCodeGenerator(CodeGenerator):
 
 
 class HashedBytecodeCache(BytecodeCache):
-    """Compiled templates: in this process's memory, and for others in a folder, where there is one.
+    """Caches compiled templates in memory and, for other processes, in an optional folder.
 
-    Each file of the folder has its hash: code that was damaged is not run.
+    Each file carries a checksum, so damaged code is never run.
     """
 
     def __init__(self, folder: Path | None) -> None:
@@ -100,23 +101,23 @@ class HashedBytecodeCache(BytecodeCache):
 
     def get_source_checksum(self, source: str) -> str:
         """Return a hash of a template, and of how templates are compiled."""
-        return hashlib.sha256(f"{_FORM}\0{source}".encode()).hexdigest()
+        return hashlib.sha256(f"{_CODE_VERSION}\0{source}".encode()).hexdigest()
 
     def load_bytecode(self, bucket: Bucket) -> None:
-        """Fill ``bucket`` with what was compiled before, if it was."""
-        path, known = self._path(bucket), _compiled.get(_place(bucket))
-        if known is not None:
-            bucket.code = known
+        """Fill ``bucket`` with the cached code, if there is any."""
+        path, code = self._path(bucket), _compiled.get(_memory_key(bucket))
+        if code is not None:
+            bucket.code = code
             if path is not None and not path.exists():
                 self.dump_bytecode(bucket)
             return
-        kept = read_cache(path) if path is not None else None
-        if kept is not None:
-            bucket.bytecode_from_string(kept)
+        bytecode = read_cache(path) if path is not None else None
+        if bytecode is not None:
+            bucket.bytecode_from_string(bytecode)
             _remember(bucket)
 
     def dump_bytecode(self, bucket: Bucket) -> None:
-        """Keep what was compiled; other processes of this build compile the same."""
+        """Store the compiled code; other processes of this build may write the same file."""
         _remember(bucket)
         path = self._path(bucket)
         if path is not None:
@@ -127,31 +128,31 @@ class HashedBytecodeCache(BytecodeCache):
 
 
 class LocalisedBytecodeCache(HashedBytecodeCache):
-    """A folder of compiled templates, one for each language; other words are other templates."""
+    """Caches compiled templates per language; a changed translation invalidates the template."""
 
     def get_cache_key(self, name: str, filename: str | None = None) -> str:
-        """Return what a template is kept under: its name, and the language being spoken."""
+        """Return the key of a template: its name and the current language."""
         language = spoken_language()
         key = super().get_cache_key(name, filename)
         return key if language is None else f"{key}-{language.code}"
 
     def get_source_checksum(self, source: str) -> str:
-        """Return a hash of a template and of the words of the catalogue that it calls for."""
+        """Return a hash of a template and of the translations that it uses."""
         words = [_(text[1:-1]) for text in _CALL.findall(source)]
-        return hashlib.sha256("\0".join((_FORM, source, *words)).encode("utf-8")).hexdigest()
+        return hashlib.sha256("\0".join((_CODE_VERSION, source, *words)).encode("utf-8")).hexdigest()
 
 
-def _place(bucket: Bucket) -> tuple[type[Environment], str, str]:
+def _memory_key(bucket: Bucket) -> tuple[type[Environment], str, str]:
     return type(bucket.environment), bucket.key, bucket.checksum
 
 
 def _remember(bucket: Bucket) -> None:
     if bucket.code is not None:
-        _compiled[_place(bucket)] = bucket.code
+        _compiled[_memory_key(bucket)] = bucket.code
 
 
-def _worded(child: nodes.Expr) -> Iterator[nodes.Expr]:
-    """Yield what to write for ``child``: the text of a call for words and the values in it, or itself."""
+def _translated_nodes(child: nodes.Expr) -> Iterator[nodes.Expr]:
+    """Yield the translated text and the values of a call of ``_``; any other ``child`` unchanged."""
     message = _message_of(child)
     parts = None if message is None else _parts_of(*message)
     yield from (child,) if parts is None else parts
@@ -169,7 +170,7 @@ def _message_of(child: nodes.Expr) -> tuple[str, dict[str, nodes.Expr]] | None:
 
 
 def _parts_of(text: str, values: dict[str, nodes.Expr]) -> list[nodes.Expr] | None:
-    """Return ``text`` cut at its ``%(name)s``; None where the call at run time must say what is wrong."""
+    """Return ``text`` split at each ``%(name)s``; None if it is malformed, so that the call reports it."""
     parts: list[nodes.Expr] = []
     named: set[str] = set()
     start = 0

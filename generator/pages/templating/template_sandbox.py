@@ -1,4 +1,4 @@
-"""Template sandbox: whose templates may set type with what they are given, and do nothing else."""
+"""Restricts a county's templates to formatting the values that they are given."""
 
 from __future__ import annotations
 
@@ -25,14 +25,14 @@ from markupsafe import Markup
 from generator.messages import N_, _
 from generator.model.finding import SetupError
 
-# What lies in an empty folder, so that git keeps it.
-_NO_LOOK = frozenset({"README.md", ".gitkeep"})
-# Methods of these alone may be called; of anything else a template may only read what it holds.
+# Files that only make git keep an otherwise empty folder.
+_PLACEHOLDER_FILES = frozenset({"README.md", ".gitkeep"})
+# A template may call methods of these types only; of other objects it may only read attributes.
 _VALUES = (str, Markup, int, float, Decimal, datetime.date, datetime.datetime, dict, MappingProxyType)
-_HOLDERS = (list, tuple, frozenset, Cycler, Joiner, Namespace, LoopContext, TemplateModule)
-_ACTING = frozenset((*_VALUES, *_HOLDERS))
-_MAKERS = (dict, Cycler, Joiner, Namespace)
-_TROUBLES: dict[type[Exception], str] = {
+_CONTAINERS = (list, tuple, frozenset, Cycler, Joiner, Namespace, LoopContext, TemplateModule)
+_TYPES_WITH_METHODS = frozenset((*_VALUES, *_CONTAINERS))
+_CALLABLE_CLASSES = (dict, Cycler, Joiner, Namespace)
+_ERROR_MESSAGES: dict[type[Exception], str] = {
     ZeroDivisionError: N_("除以了零，先用 {% if %} 判断"),
     RecursionError: N_("自己引用自己，没有尽头"),
     OverflowError: N_("数或范围太大"),
@@ -40,40 +40,40 @@ _TROUBLES: dict[type[Exception], str] = {
     TimeoutError: N_("算了很久还没有算完，像是没有尽头"),
     TypeError: N_("用在了不合适的值上：可能是空的（none），或数和文字混在一起"),
 }
-# Processor time: a page takes thousandths of a second, on a machine that is busy with others too.
+# The limit per page, in processor time: a page takes milliseconds of it, even on a busy machine.
 SECONDS = 20.0
-# What may stand in one number or in one text that a template makes of nothing.
-_BITS, _MARKS, _PLACES = 100_000, 10_000_000, 100
+# Size limits for the numbers and texts that a template computes.
+_MAX_BITS, _MAX_LENGTH, _MAX_DECIMALS = 100_000, 10_000_000, 100
 _ROUNDS = "_rounds"
-_EVERY = 256
+_CHECK_INTERVAL = 256
 
 
 class TimeLimit:
-    """Says when a page has been drawn for too long: it is asked in every loop and at every call."""
+    """Limits the time for rendering one page; checked in every loop and at every call."""
 
     def __init__(self, seconds: float) -> None:
         self._seconds = seconds
         self._end = math.inf
 
     def begin(self) -> None:
-        """Begin to wait for a page, or for what all pages need."""
+        """Start the clock for a page or a module of macros."""
         self._end = time.thread_time() + self._seconds
 
     def check(self) -> None:
-        """Raise TimeoutError where the page has been drawn for too long."""
+        """Raise TimeoutError if the time is up."""
         if time.thread_time() > self._end:
             raise TimeoutError
 
     def rounds(self, iterable: Iterable[Any]) -> Iterator[Any]:
-        """Yield what a loop goes through; raises TimeoutError."""
+        """Yield the items of a loop; raises TimeoutError."""
         for number, item in enumerate(iterable):
-            if number % _EVERY == 0:
+            if number % _CHECK_INTERVAL == 0:
                 self.check()
             yield item
 
 
 class _TimedTemplate(jinja2.Template):
-    """A template that is given up when it does not come to an end."""
+    """A template that is aborted when it exceeds the time limit."""
 
     def render(self, *args: Any, **kwargs: Any) -> str:
         """Return the page; raises TimeoutError."""
@@ -82,7 +82,7 @@ class _TimedTemplate(jinja2.Template):
 
     @property
     def module(self) -> TemplateModule:
-        """Return what the template gives to others; raises TimeoutError."""
+        """Return the template's exported macros and variables; raises TimeoutError."""
         self._begin()
         return super().module
 
@@ -92,11 +92,11 @@ class _TimedTemplate(jinja2.Template):
 
 
 class SandboxedTemplates(ImmutableSandboxedEnvironment):
-    """Templates that run no Python and open no file, whoever wrote them.
+    """An environment whose templates can neither run Python nor open files.
 
-    Jinja's sandbox alone keeps them from the inside of objects; but a path that is public can be written to,
-    and MkDocs' theme makes templates without a fence. So nothing is called here but functions that were
-    handed over, macros, and methods of plain values. Nor does one that has no end hold up a build.
+    Jinja's sandbox hides only the internals of objects: a public Path could still be written to, and MkDocs'
+    theme could create an environment without a sandbox. So a template may call only the functions given to
+    it, macros, and methods of plain values. A time limit stops endless templates.
     """
 
     template_class = _TimedTemplate
@@ -106,11 +106,11 @@ class SandboxedTemplates(ImmutableSandboxedEnvironment):
         super().__init__(**options)
         self.patience = TimeLimit(SECONDS)
         self.filters.update(limited_filters(self.patience))
-        # Words without sense, as many as are asked for.
+        # lipsum generates text of any length.
         del self.globals["lipsum"]
 
     def call(self, context: jinja2.runtime.Context, obj: Any, *args: Any, **kwargs: Any) -> Any:
-        """Return what ``obj`` returns; a loop that calls itself is a loop."""
+        """Return the result of calling ``obj``; a recursive loop is timed like any other loop."""
         self.patience.check()
         if isinstance(obj, LoopContext) and args:
             args = (self.patience.rounds(args[0]), *args[1:])
@@ -127,121 +127,123 @@ class SandboxedTemplates(ImmutableSandboxedEnvironment):
 
     def is_safe_attribute(self, obj: Any, attr: str, value: Any) -> bool:
         """Return whether a template may have ``obj.attr``."""
-        if callable(value) and type(obj) not in _ACTING:
+        if callable(value) and type(obj) not in _TYPES_WITH_METHODS:
             return False
         return super().is_safe_attribute(obj, attr, value)
 
     def is_safe_callable(self, obj: Any) -> bool:
         """Return whether a template may call ``obj``: no class but those that Jinja itself offers."""
-        return super().is_safe_callable(obj) and (not isinstance(obj, type) or obj in _MAKERS)
+        return super().is_safe_callable(obj) and (not isinstance(obj, type) or obj in _CALLABLE_CLASSES)
 
 
 def has_custom_templates(theme: Path) -> bool:
     """Return whether the county put anything into its folder of templates; raises SetupError.
 
-    What lies there must be files of the county's own: a link would put what it leads to on a page.
+    Symbolic links are refused, because a link would put its target on a page.
     """
     entries = sorted(theme.rglob("*")) if theme.is_dir() else []
     for path in (theme, *entries):
         if path.is_symlink():
             shown = path.relative_to(theme.parent.parent).as_posix()
             raise SetupError(_("外观的文件夹里不能有链接，请放文件本身"), file=shown)
-    return any(path.is_file() and path.name not in _NO_LOOK for path in entries)
+    return any(path.is_file() and path.name not in _PLACEHOLDER_FILES for path in entries)
 
 
 def environment_kind(theme: Path) -> type[jinja2.Environment]:
-    """Return what is to read templates: with a fence where the county has some of its own; raises SetupError.
+    """Return the environment class: the sandbox if the county has templates; raises SetupError.
 
-    The package's own need none, and a fence costs time on every page.
+    The package's templates need no sandbox, which costs time on every page.
     """
     return SandboxedTemplates if has_custom_templates(theme) else jinja2.Environment
 
 
 def sandboxed(environment: jinja2.Environment, theme: Path) -> jinja2.Environment:
-    """Return ``environment``, or one like it with a fence where the county has templates of its own."""
+    """Return ``environment``, or a sandboxed copy of it if the county has templates."""
     if not has_custom_templates(theme):
         return environment
-    own = SandboxedTemplates(
+    sandbox = SandboxedTemplates(
         loader=environment.loader, auto_reload=False, extensions=tuple(environment.extensions)
     )
-    # What the fence has of its own has an end.
-    own.filters.update({name: made for name, made in environment.filters.items() if name not in FILTERS})
-    own.globals.update(
+    # Jinja's defaults are not copied: they would replace the sandbox's limited versions.
+    sandbox.filters.update(
+        {name: function for name, function in environment.filters.items() if name not in FILTERS}
+    )
+    sandbox.globals.update(
         {name: value for name, value in environment.globals.items() if name not in DEFAULT_NAMESPACE}
     )
-    return own
+    return sandbox
 
 
 def cache_for(cache: Path, kind: type[jinja2.Environment]) -> Path:
-    """Return the folder below ``cache`` for what is compiled for ``kind``: each is of use to it alone."""
+    """Return the folder below ``cache`` for ``kind``: sandboxed and plain code must not mix."""
     folder = cache / "fenced" if issubclass(kind, SandboxedTemplates) else cache
     folder.mkdir(parents=True, exist_ok=True)
     return folder
 
 
 def template_error(error: Exception, template: str, theme: Path) -> SetupError | None:
-    """Return what is said of ``template``, which could not be drawn: of a county's own its file and line.
+    """Return the SetupError for a failed ``template``, with file and line if it is the county's.
 
-    None where the county's templates had no part in it: a fault of the program is no set-up to mend.
+    None if the county's templates are not involved: a bug of the program is not a set-up error.
     """
     if isinstance(error, SetupError):
         return None
-    file, line = _own_place(error, template, theme)
+    file, line = _error_location(error, template, theme)
     if isinstance(error, jinja2.TemplateError):
         file = file or getattr(error, "name", None) or template
         problem = error.message or type(error).__name__
     elif file:
-        problem = _what_went_wrong(error)
+        problem = _describe_error(error)
     else:
         return None
     return SetupError(_("模板有误：{problem}").format(problem=problem), file=file, line=line)
 
 
-def _own_place(error: Exception, template: str, theme: Path) -> tuple[str, int | None]:
+def _error_location(error: Exception, template: str, theme: Path) -> tuple[str, int | None]:
     """Return file and line in the county's own template where ``error`` arose, "" where none had a part."""
     places = [(frame.f_code.co_filename, line) for frame, line in walk_tb(error.__traceback__)]
     if isinstance(error, jinja2.TemplateSyntaxError):
         places.append((error.filename or "", error.lineno))
-    above, inside = theme.parent.parent, theme.resolve()
+    root, theme_folder = theme.parent.parent, theme.resolve()
     for name, line in reversed(places):
-        if Path(name).is_absolute() and Path(name).resolve().is_relative_to(inside):
-            return Path(name).resolve().relative_to(above.resolve()).as_posix(), line
-    own = theme / template
-    # One that cannot even be read through has no line yet.
-    return (own.relative_to(above).as_posix(), None) if own.is_file() else ("", None)
+        if Path(name).is_absolute() and Path(name).resolve().is_relative_to(theme_folder):
+            return Path(name).resolve().relative_to(root.resolve()).as_posix(), line
+    custom_template = theme / template
+    # A template that could not even be parsed has no line number.
+    return (custom_template.relative_to(root).as_posix(), None) if custom_template.is_file() else ("", None)
 
 
-def _what_went_wrong(error: Exception) -> str:
-    """Return in words what a template ran into; what Python says would repeat the value it was about."""
-    for kind, told in _TROUBLES.items():
+def _describe_error(error: Exception) -> str:
+    """Return a description of ``error``; Python's own message could reveal the value involved."""
+    for kind, message in _ERROR_MESSAGES.items():
         if isinstance(error, kind):
-            return _(told)
+            return _(message)
     return _("运行出错（{kind}）").format(kind=type(error).__name__)
 
 
 def with_loop_checks(template: nodes.Template) -> nodes.Template:
-    """Return a template whose loops ask the filter of ``limited_filters`` whether they may go on."""
+    """Return ``template`` with a check of the time limit in every loop."""
     for loop in template.find_all(nodes.For):
         loop.iter = nodes.Filter(loop.iter, _ROUNDS, [], [], None, None, lineno=loop.lineno)
     return template
 
 
 def limited_filters(patience: TimeLimit) -> dict[str, Any]:
-    """Return the filters that have no end of their own, with one."""
+    """Return the loop check, and size-limited versions of Jinja's unbounded filters."""
     return {_ROUNDS: patience.rounds, "batch": _batch, "round": _round, "slice": _slice}
 
 
 def result_of(operator: str, left: Any, right: Any) -> Any:
-    """Return ``left ** right`` or ``left * right``; raises OverflowError where that is out of all measure."""
+    """Return ``left ** right`` or ``left * right``; raises OverflowError if the result is too large."""
     if operator == "**":
-        if isinstance(left, int) and isinstance(right, int) and left.bit_length() * abs(right) > _BITS:
+        if isinstance(left, int) and isinstance(right, int) and left.bit_length() * abs(right) > _MAX_BITS:
             raise OverflowError
         return left**right
-    for held, times in ((left, right), (right, left)):
-        if isinstance(held, str | bytes | list | tuple) and isinstance(times, int):
-            _require(len(held) * times, _MARKS)
+    for sequence, times in ((left, right), (right, left)):
+        if isinstance(sequence, str | bytes | list | tuple) and isinstance(times, int):
+            _require(len(sequence) * times, _MAX_LENGTH)
     if isinstance(left, int) and isinstance(right, int):
-        _require(left.bit_length() + right.bit_length(), _BITS)
+        _require(left.bit_length() + right.bit_length(), _MAX_BITS)
     return left * right
 
 
@@ -251,7 +253,7 @@ def _batch(value: Any, linecount: int, fill_with: Any = None) -> Iterator[Any]:
 
 
 def _round(value: Any, precision: int = 0, method: Any = "common") -> Any:
-    _require(abs(precision), _PLACES)
+    _require(abs(precision), _MAX_DECIMALS)
     return filters.do_round(value, precision, method)
 
 
@@ -260,6 +262,6 @@ def _slice(value: Any, slices: int, fill_with: Any = None) -> Iterator[Any]:
     return filters.sync_do_slice(value, slices, fill_with)
 
 
-def _require(size: int, most: int) -> None:
-    if size > most:
+def _require(size: int, limit: int) -> None:
+    if size > limit:
         raise OverflowError

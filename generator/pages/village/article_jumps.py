@@ -1,4 +1,4 @@
-"""Article jumps: from the words that people use to the article of a rule book that is about it."""
+"""Links everyday words to the articles of a rule book that deal with them."""
 
 from __future__ import annotations
 
@@ -11,10 +11,10 @@ from generator.pages.html_tables import paragraphs
 
 # Heading (第 3 条), title and paragraphs.
 Article = tuple[str, str, tuple[str, ...]]
-# A reader finds his way among so few articles by himself.
-_FEW = 8
-# So many everyday words stand beside the title of an article.
-_SAID = 2
+# Up to this many articles need no links.
+_MAX_WITHOUT_JUMPS = 8
+# The number of everyday words beside the title of an article.
+_WORDS_PER_ARTICLE = 2
 
 
 def is_rule_book(table: Table) -> bool:
@@ -37,7 +37,7 @@ def articles_of(table: Table) -> tuple[Article, ...]:
 
 def jumps_to(articles: Sequence[Article], config: CountyConfig) -> tuple[tuple[int, str, str], ...]:
     """Return number and title of each article, and the everyday words for what stands in it."""
-    return tuple(_jumps(articles, config)) if len(articles) > _FEW else ()
+    return tuple(_jumps(articles, config)) if len(articles) > _MAX_WITHOUT_JUMPS else ()
 
 
 def _jumps(articles: Sequence[Article], config: CountyConfig) -> Iterator[tuple[int, str, str]]:
@@ -57,4 +57,4 @@ def _jumps(articles: Sequence[Article], config: CountyConfig) -> Iterator[tuple[
             if term in text:
                 word_by_term.setdefault(term, word)
         words = list(dict.fromkeys(word_by_term.values()))
-        yield number, title or heading, _("、").join(words[:_SAID])
+        yield number, title or heading, _("、").join(words[:_WORDS_PER_ARTICLE])

@@ -1,4 +1,4 @@
-"""Calendar pages: what hangs on the board, what is owed, what comes next; also as a file for phones."""
+"""A village's calendar of what is on display, missing and upcoming, as a page and an iCalendar file."""
 
 from __future__ import annotations
 
@@ -39,16 +39,16 @@ def calendar_url(book: VillageData) -> str:
 def calendar_view(book: VillageData) -> CalendarView:
     """Return the calendar of one village on its day of judgement."""
     obligations = book.checked_village.obligations
-    shown = _shown(book)
+    shown = _shown_item_names(book)
     return CalendarView(
-        # The day until which it hangs says all.
+        # The badge already shows the last day of display.
         on_display=tuple(
             replace(obligation_line(book, obligation), note="")
             for obligation in obligations
             if _is_on_display(obligation)
         ),
         open=tuple(missing_disclosures(book)),
-        coming=tuple(_coming_line(book, coming, shown) for coming in _coming(book)),
+        coming=tuple(_coming_line(book, coming, shown) for coming in _upcoming_periods(book)),
         nil=tuple(
             replace(obligation_line(book, obligation), chip=None)
             for obligation in obligations
@@ -58,15 +58,15 @@ def calendar_view(book: VillageData) -> CalendarView:
     )
 
 
-def _shown(book: VillageData) -> frozenset[str]:
+def _shown_item_names(book: VillageData) -> frozenset[str]:
     return frozenset(item.name for item in book.shown_items())
 
 
-def _coming(book: VillageData) -> tuple[UpcomingPeriod, ...]:
-    """Return what will be due by law, or is of an item that the village does publish."""
-    shown = _shown(book)
-    found = coming_of(book.village, book.config, book.checked_village.as_of)
-    return tuple(coming for coming in found if coming.due.is_binding or coming.item.name in shown)
+def _upcoming_periods(book: VillageData) -> tuple[UpcomingPeriod, ...]:
+    """Return the upcoming periods that are binding, or belong to an item that the village publishes."""
+    shown = _shown_item_names(book)
+    periods = coming_of(book.village, book.config, book.checked_village.as_of)
+    return tuple(coming for coming in periods if coming.due.is_binding or coming.item.name in shown)
 
 
 def _is_on_display(obligation: Obligation) -> bool:
@@ -74,7 +74,7 @@ def _is_on_display(obligation: Obligation) -> bool:
 
 
 def _coming_line(book: VillageData, coming: UpcomingPeriod, shown: Container[str]) -> ListLink:
-    """Return what is to come as a line; an item that the village has no page of is explained instead."""
+    """Return the link for an upcoming period; an item without a page links to the data dictionary."""
     name = coming.item.name
     url = book.item_url(name) if name in shown else f"dictionary/{name}/"
     return ListLink(_title(coming), _note(coming), None, url)
@@ -98,9 +98,9 @@ def calendar_file(book: VillageData) -> File:
         "BEGIN:VCALENDAR",
         "VERSION:2.0",
         "PRODID:-//cunwu//calendar//ZH",
-        f"X-WR-CALNAME:{_text(_name(book))}",
+        f"X-WR-CALNAME:{_escape_ics(_name(book))}",
     ]
-    shown = _shown(book)
+    shown = _shown_item_names(book)
     for obligation in book.checked_village.obligations:
         if obligation.is_open and obligation.due is not None and obligation.item.name in shown:
             title = f"{obligation.period.title} {obligation.item.title}"
@@ -111,7 +111,7 @@ def calendar_file(book: VillageData) -> File:
                 title,
                 obligation.due.day.strftime("%Y%m%d"),
             )
-    for coming in _coming(book):
+    for coming in _upcoming_periods(book):
         start = coming.due.day.strftime("%Y%m%d")
         lines += _event(book, coming.item.name, coming.period.text, _title(coming), start)
     lines.append("END:VCALENDAR")
@@ -124,34 +124,34 @@ def _name(book: VillageData) -> str:
 
 
 def _event(book: VillageData, item: str, period: str, title: str, start: str) -> Iterable[str]:
-    # The stamp is the day itself: the same records must give the same bytes on every day.
+    # DTSTAMP is the event's day: the same records must give the same bytes on every day.
     return (
         "BEGIN:VEVENT",
         f"UID:{book.village.slug}-{item}-{period}@{book.village.code}",
         f"DTSTAMP:{start}T000000Z",
         f"DTSTART;VALUE=DATE:{start}",
-        f"SUMMARY:{_text(_('应公开：{title}').format(title=title))}",
+        f"SUMMARY:{_escape_ics(_('应公开：{title}').format(title=title))}",
         "END:VEVENT",
     )
 
 
-def _text(text: str) -> str:
-    for mark in "\\;,":
-        text = text.replace(mark, "\\" + mark)
+def _escape_ics(text: str) -> str:
+    for character in "\\;,":
+        text = text.replace(character, "\\" + character)
     return text.replace("\n", "\\n")
 
 
 def _folded(line: str) -> Iterator[str]:
-    """Yield a content line in pieces that no reader needs to cut, never inside a character."""
+    """Yield a content line folded to the length that RFC 5545 allows, never inside a character."""
     if len(line.encode("utf-8")) <= _FOLD:
         yield line
         return
     piece, size = "", 0
-    for mark in line:
-        width = len(mark.encode("utf-8"))
+    for character in line:
+        width = len(character.encode("utf-8"))
         if size + width > _FOLD:
             yield piece
             piece, size = " ", 1
-        piece += mark
+        piece += character
         size += width
     yield piece

@@ -1,6 +1,4 @@
-"""Correction pages: what was changed after it was published, on the page of each record and of the
-village.
-"""
+"""Shows corrections on the page of each record and on the village's page of corrections."""
 
 from __future__ import annotations
 
@@ -28,10 +26,10 @@ from generator.pages.village.correction_views import CorrectionsView, Correction
 from generator.pages.village_data import VillageData
 from generator.readers.record_path import parse_record_path
 
-# So many rows of one correction stand on its record's page, and on the village's; the rest is counted.
+# Rows shown per correction on the record's page, and on the village's; the rest is only counted.
 _MOST_ROWS, _FIRST_ROWS = 60, 3
-_Touched = tuple[int, int, RowAt | RowChange, TableChange]
-# So many digits of a hash tell one version from another, and can be found in the publication log.
+_ChangedRow = tuple[int, int, RowAt | RowChange, TableChange]
+# Enough digits of a hash to distinguish versions and to find them in the publication log.
 _DIGITS = 12
 
 
@@ -48,8 +46,8 @@ def corrections_entry(book: VillageData) -> Iterator[NavEntry]:
 
 def period_corrections(book: VillageData, path: str) -> CorrectionsView | None:
     """Return the corrections of the record at ``path``; None where there are none."""
-    found = book.corrections.of(path)
-    if not found:
+    corrections = book.corrections.of(path)
+    if not corrections:
         return None
     obligation = book.obligations.get(path)
     posted = (
@@ -62,11 +60,11 @@ def period_corrections(book: VillageData, path: str) -> CorrectionsView | None:
         first = _("首次公开：{day}（公开日志）").format(day=day(logged))
     else:
         first = _("首次公开：{day}张贴（未经日志证明）").format(day=day(posted)) if posted else ""
-    return CorrectionsView(first, tuple(correction_view(book, c, _MOST_ROWS) for c in found))
+    return CorrectionsView(first, tuple(correction_view(book, c, _MOST_ROWS) for c in corrections))
 
 
 def corrections_page(book: VillageData, renderer: Renderer) -> Iterator[Page]:
-    """Yield the page of all corrections of the village; none where nothing can be said of them."""
+    """Yield the page of all corrections of the village, if its corrections are known."""
     if not book.corrections.is_told:
         return
     url = corrections_url(book)
@@ -86,36 +84,36 @@ def corrections_page(book: VillageData, renderer: Renderer) -> Iterator[Page]:
 def correction_view(book: VillageData, correction: Correction, most: int = 0) -> CorrectionView:
     """Return one correction as its page prints it, with its first ``most`` rows and how many more there are.
 
-    Of a record that is held back, and of a list of persons, no cell is shown; nor is any cell, old or new,
-    in which something personal seems to stand.
+    No cell is shown of a held-back record or of a list of persons. Any cell, old or new, that seems to hold
+    personal data is redacted.
     """
     resource = next((r for r in book.checked_village.package.resources if r.path == correction.path), None)
     is_closed = resource is None or resource.is_held_back
     offices = offices_of(book)
-    touched = [] if is_closed or not most else _touched(correction)
-    rows = [_row(row, order, table, offices) for _line, order, row, table in touched[:most]]
-    if len(touched) > most:
+    changed = [] if is_closed or not most else _changed_rows(correction)
+    rows = [_row(row, order, table, offices) for _line, order, row, table in changed[:most]]
+    if len(changed) > most:
         more = (
             _("还有 {count} 行，在这一份的网页上")
             if most < _MOST_ROWS
             else _("还有 {count} 行，用 cunwu diff 看全")
         )
-        rows.append(more.format(count=len(touched) - most))
-    told = redact_text(correction.reason, "", offices)
+        rows.append(more.format(count=len(changed) - most))
+    reason = redact_text(correction.reason, "", offices)
     return CorrectionView(
         title=_title(book, correction) if resource is None else resource.title,
         url=book.resource_url(resource) if resource is not None else "",
         heading=_heading(correction, offices),
-        reason=told or _("未说明原因"),
-        is_unexplained=not told,
-        sums=(*_former(book, correction), *(() if is_closed else _sums(correction, offices))),
+        reason=reason or _("未说明原因"),
+        is_unexplained=not reason,
+        sums=(*_log_evidence(book, correction), *(() if is_closed else _sums(correction, offices))),
         rows=tuple(rows),
         commit=correction.commit,
     )
 
 
 def _title(book: VillageData, correction: Correction) -> str:
-    """Return what a record is called that is gone, and whose it was where its village is gone as well."""
+    """Return the title of a deleted record, with its village's folder if that was another one."""
     subject = correction.subject
     is_own = subject.village.endswith(book.village.folder) or subject.item is None
     return subject.title if is_own else f"{subject.village} {subject.title}"
@@ -131,21 +129,21 @@ def _heading(correction: Correction, offices: frozenset[str]) -> str:
     return " · ".join(part for part in parts if part)
 
 
-def _former(book: VillageData, correction: Correction) -> Iterator[str]:
+def _log_evidence(book: VillageData, correction: Correction) -> Iterator[str]:
     """Yield what the publication log alone proves: another name, and the hash of a version that is lost."""
     before, lost = correction.before, correction.lost
     if before is not None and correction.kind == MOVED:
         yield _("原来公开在「{title}」").format(title=parse_record_path(before.path, book.config).title)
     if lost is not None:
-        which = (
+        notice = (
             _("原来公开的内容在记录历史里找不到。") if lost is before else _("改成的内容在记录历史里找不到。")
         )
         proof = _("公开日志证明：{day}公开，校验值 {digest}")
-        yield which + proof.format(day=day(lost.day), digest=lost.digest[:_DIGITS])
+        yield notice + proof.format(day=day(lost.day), digest=lost.digest[:_DIGITS])
 
 
 def _sums(correction: Correction, offices: frozenset[str]) -> Iterator[str]:
-    """Yield what a correction came to: rows, money, balances."""
+    """Yield the summary of a correction: rows, money, balances."""
     refusal = correction.changes.refusal
     if refusal is not None and correction.lost is None:
         yield _("这一版和前一版没法逐行比较：{reason}").format(
@@ -154,9 +152,9 @@ def _sums(correction: Correction, offices: frozenset[str]) -> Iterator[str]:
     for table in correction.changes.tables:
         entered = table.entered
         counts = counts_text(len(entered.added), len(entered.removed), len(entered.changed))
-        said = _("；").join(part for part in (counts, moves_text(entered.moves)) if part)
-        if said:
-            yield f"{table.part} {said}".strip()
+        summary = _("；").join(part for part in (counts, moves_text(entered.moves)) if part)
+        if summary:
+            yield f"{table.part} {summary}".strip()
         elif entered.effects:
             yield _("没有直接改动，余额变了")
         for line in column_lines(table.difference.columns):
@@ -165,28 +163,28 @@ def _sums(correction: Correction, offices: frozenset[str]) -> Iterator[str]:
             yield effect_text(effect, correction.followed_by if entered else 0)
 
 
-def _touched(correction: Correction) -> list[_Touched]:
+def _changed_rows(correction: Correction) -> list[_ChangedRow]:
     """Return the rows that were entered, table by table in order of line: gone 0, changed 1, new 2."""
-    touched: list[_Touched] = []
+    changed: list[_ChangedRow] = []
     for table in correction.changes.tables:
         entered = table.entered
-        own: list[_Touched] = [(row.line, 0, row, table) for row in entered.removed]
-        own += [(change.after.line, 1, change, table) for change in entered.changed]
-        own += [(row.line, 2, row, table) for row in entered.added]
-        touched += sorted(own, key=lambda entry: entry[:2])
-    return touched
+        rows: list[_ChangedRow] = [(row.line, 0, row, table) for row in entered.removed]
+        rows += [(change.after.line, 1, change, table) for change in entered.changed]
+        rows += [(row.line, 2, row, table) for row in entered.added]
+        changed += sorted(rows, key=lambda entry: entry[:2])
+    return changed
 
 
 def _row(row: RowAt | RowChange, order: int, table: TableChange, offices: frozenset[str]) -> str:
     if isinstance(row, RowAt):
-        told = _whole(row, table, offices)
-        return _("新增 {row}").format(row=told) if order else _("删去 {row}").format(row=told)
+        row_text = _whole_row(row, table, offices)
+        return _("新增 {row}").format(row=row_text) if order else _("删去 {row}").format(row=row_text)
     label = redact_text(row_label(row.after, table.difference, table.schema), "", offices)
-    cells = _("；").join(cell_text(_quiet_cell(cell, offices)) for cell in row.cells)
+    cells = _("；").join(cell_text(_redacted_cell(cell, offices)) for cell in row.cells)
     return _("{row}：{cells}").format(row=label, cells=cells)
 
 
-def _whole(row: RowAt, table: TableChange, offices: frozenset[str]) -> str:
+def _whole_row(row: RowAt, table: TableChange, offices: frozenset[str]) -> str:
     names = table.difference.columns.names
     place = _("第 {line} 行").format(line=row.line) if row.line else _("一条")
     cells = (
@@ -197,6 +195,6 @@ def _whole(row: RowAt, table: TableChange, offices: frozenset[str]) -> str:
     return _("{row}：{cells}").format(row=place, cells=_("，").join(cells))
 
 
-def _quiet_cell(cell: CellChange, offices: frozenset[str]) -> CellChange:
+def _redacted_cell(cell: CellChange, offices: frozenset[str]) -> CellChange:
     before, after = (redact_text(text, cell.column, offices) for text in (cell.before, cell.after))
     return CellChange(cell.column, before, after)

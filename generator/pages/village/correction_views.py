@@ -1,4 +1,4 @@
-"""Views of corrections: what the pages of a record and of a village print of what was changed."""
+"""The values that templates print about corrections."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from generator.privacy.detect_personal_data import office_lines
 class CorrectionView:
     """One correction: a heading, why it was made, what it came to, and row by row old and new.
 
-    ``title`` and ``url`` lead to the record's page; ``is_unexplained`` tells that no reason was stated.
+    ``title`` and ``url`` lead to the record's page; ``is_unexplained`` means that no reason was stated.
     """
 
     title: str
@@ -30,7 +30,7 @@ class CorrectionView:
 
 @dataclass(frozen=True, slots=True)
 class CorrectionsView:
-    """All corrections of one record, newest first, and since when it is held to have been published."""
+    """All corrections of one record, newest first; ``first`` states its first publication."""
 
     first: str
     entries: tuple[CorrectionView, ...]

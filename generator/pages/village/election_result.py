@@ -1,4 +1,4 @@
-"""Election result: who won with how many votes, how many it took, and what comes next, in plain words."""
+"""Explains an election: who won with how many votes, how many were needed, and what comes next."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ from generator.pages.number_text import day
 
 Row = Mapping[str, Any]
 
-# Who votes, by the word in 选举方式: how the round begins, and what those are called who may vote.
+# By the value of 选举方式: the opening phrase of a round, and the name for its voters.
 _VOTERS = {
     EVERYBODY: (N_("由全体选民投票"), N_("登记选民")),
     HOUSEHOLDS: (N_("由每户派代表投票"), N_("户代表")),
@@ -38,7 +38,7 @@ _VOTERS = {
 
 @dataclass(frozen=True, slots=True)
 class ElectionRound:
-    """One round of an election, or one recall: what is said first, what explains it, and its charts."""
+    """One round of an election, or one recall: its results (``says``), explanations and charts."""
 
     title: str
     says: tuple[str, ...]
@@ -64,11 +64,11 @@ def rounds_of(resource: Resource, law: Statutes) -> tuple[ElectionRound, ...]:
         is_first = count["round"] == keys.get("first")
         notes = (
             *(_by_election(resource) if is_first else ()),
-            *_asked(resource, law, count, is_first=is_first),
+            *_votes_needed(resource, law, count, is_first=is_first),
             _turnout(resource, law, count, is_first=is_first),
-            *_next(races, later),
+            *_next_step(races, later),
         )
-        says = tuple(race.said for race in races)
+        says = tuple(race.result for race in races)
         charts = tuple(race.chart for race in races if race.chart is not None)
         rounds.append(ElectionRound(count["round"], says, notes, charts))
     return (*rounds, *_recalls(resource, law))
@@ -85,7 +85,7 @@ def _by_election(resource: Resource) -> Iterator[str]:
 
 @dataclass(frozen=True, slots=True)
 class _Race:
-    said: str
+    result: str
     chart: BarChart | None
     post: str
     missing: int
@@ -107,15 +107,15 @@ def _races(
         entries = [(f"{row['candidate']}（{row['outcome']}）", Decimal(row["votes"])) for row in rows]
         number = seats.get((count["round"], post))
         title = _("{post}（应选 {seats} 人）").format(post=post, seats=number) if number else post
-        said = _("{title}：没有人当选").format(title=title)
+        result = _("{title}：没有人当选").format(title=title)
         if winners:
-            said = _("{title}当选：{names}").format(title=title, names="、".join(winners))
+            result = _("{title}当选：{names}").format(title=title, names="、".join(winners))
         missing = max(0, (number or 0) - len(winners))
-        races.append(_Race(said, bar_chart(title, entries, places=0), post, missing))
+        races.append(_Race(result, bar_chart(title, entries, places=0), post, missing))
     return tuple(races)
 
 
-def _turnout(resource: Resource, law: Statutes, count: Row, *, is_first: bool) -> str:
+def _turnout(resource: Resource, statutes: Statutes, count: Row, *, is_first: bool) -> str:
     """Return who could vote, how many did, and whether that is enough where the law says how many."""
     word = head_of(resource).get("mode") or EVERYBODY
     how, who = map(_, _VOTERS.get(word, _VOTERS[EVERYBODY]))
@@ -124,8 +124,8 @@ def _turnout(resource: Resource, law: Statutes, count: Row, *, is_first: bool) -
         text += _("，占 {percent}%").format(percent=_percent(count["voted"], count["registered"]))
     mode = mode_of(resource.village.kind, word)
     if is_first and mode is not None:
-        for article in law.in_force(mode.turnout, count["date"]):
-            text += _enough(article, count["voted"], count["registered"])
+        for article in statutes.in_force(mode.turnout, count["date"]):
+            text += _share_verdict(article, count["voted"], count["registered"])
     if count.get("proxies"):
         text += _("。其中委托投票 {proxies} 人").format(proxies=count["proxies"])
     ballots = _("。收回选票 {returned} 张，有效票 {valid} 张，废票 {invalid} 张。")
@@ -138,14 +138,14 @@ def _percent(part: int, whole: int) -> str:
     return f"{hundredths // 100}.{hundredths % 100:02}"
 
 
-def _enough(article: Article, part: int, whole: int) -> str:
+def _share_verdict(article: Article, part: int, whole: int) -> str:
     text = _("；法律要求{share}，已经达到")
     if not reaches(article, part, whole):
         text = _("；法律要求{share}，记录未显示达到")
     return text.format(share=share_words(article))
 
 
-def _asked(resource: Resource, law: Statutes, count: Row, *, is_first: bool) -> Iterator[str]:
+def _votes_needed(resource: Resource, statutes: Statutes, count: Row, *, is_first: bool) -> Iterator[str]:
     """Yield how many votes it took to be elected."""
     mode = mode_of(resource.village.kind, head_of(resource).get("mode"))
     if mode is None:
@@ -154,7 +154,7 @@ def _asked(resource: Resource, law: Statutes, count: Row, *, is_first: bool) -> 
     text = _("当选至少要 {least} 票（参加投票 {whole} 人，要{share}）。")
     if not is_first:
         text = _("当选至少要 {least} 票（收回选票 {whole} 张，要{share}）。")
-    for article in law.in_force(keys, count["date"]):
+    for article in statutes.in_force(keys, count["date"]):
         yield text.format(least=_least(article, whole), whole=whole, share=share_words(article))
 
 
@@ -165,7 +165,7 @@ def _least(article: Article, whole: int) -> int:
     return least if reaches(article, least, whole) else least + 1
 
 
-def _next(races: Sequence[_Race], later: Row | None) -> Iterator[str]:
+def _next_step(races: Sequence[_Race], later: Row | None) -> Iterator[str]:
     missing = [(race.post, race.missing) for race in races if race.missing]
     if not missing:
         yield _("应选的都选出来了。")
@@ -178,7 +178,7 @@ def _next(races: Sequence[_Race], later: Row | None) -> Iterator[str]:
         yield _("还缺{posts}，下一步：另行选举或者补选。").format(posts=posts)
 
 
-def _recalls(resource: Resource, law: Statutes) -> Iterator[ElectionRound]:
+def _recalls(resource: Resource, statutes: Statutes) -> Iterator[ElectionRound]:
     options = resource.item.laws.get("recall")
     if options is None:
         return
@@ -188,18 +188,18 @@ def _recalls(resource: Resource, law: Statutes) -> Iterator[ElectionRound]:
             **{"when": day(row["asked"]), "by": row["by"]},
             **{"signers": row["signers"], "eligible": row["eligible"]},
         )
-        for article in law.in_force(articles["signed"], row["asked"]):
-            petition += _enough(article, row["signers"], row["eligible"])
+        for article in statutes.in_force(articles["signed"], row["asked"]):
+            petition += _share_verdict(article, row["signers"], row["eligible"])
         vote = _("{when}投票：登记选民 {registered} 人，参加投票 {voted} 人").format(
             when=day(row["date"]), registered=row["registered"], voted=row["voted"]
         )
-        for article in law.in_force(articles["turnout"], row["date"]):
-            vote += _enough(article, row["voted"], row["registered"])
+        for article in statutes.in_force(articles["turnout"], row["date"]):
+            vote += _share_verdict(article, row["voted"], row["registered"])
         votes = _("同意罢免 {yes} 票，反对 {no} 票，弃权 {abstained} 票，废票 {invalid} 张").format(**row)
-        for article in law.in_force(articles["passed"], row["date"]):
+        for article in statutes.in_force(articles["passed"], row["date"]):
             votes += _("；通过至少要 {least} 票").format(least=_least(article, row["voted"]))
         has_passed = row["outcome"] == options["passed"]
         after = _("职务终止，空出的位置可以补选") if has_passed else _("本人继续任职")
-        said = _("罢免{post}{candidate}：{outcome}").format(**row)
+        result = _("罢免{post}{candidate}：{outcome}").format(**row)
         notes = tuple(_("{text}。").format(text=text) for text in (petition, vote, votes, after))
-        yield ElectionRound(_("罢免投票"), (said,), notes, ())
+        yield ElectionRound(_("罢免投票"), (result,), notes, ())

@@ -1,4 +1,4 @@
-"""Expired list: what is said of a list of persons while its names may not be shown."""
+"""The sentences that replace a list of persons while its names may not be shown."""
 
 from __future__ import annotations
 
@@ -17,18 +17,20 @@ from generator.pages.village_data import VillageData
 
 
 def closed_sentences(book: VillageData, resource: Resource) -> tuple[str, ...]:
-    """Return what may be said of a list while its names may not be shown; nothing of any other table."""
+    """Return the sentences for a list whose names are hidden; () for any other table."""
     totals = book.closed.get(resource.path)
     if totals is None:
         return ()
     obligation = book.obligations.get(resource.path)
     if obligation is None or obligation.display is None:
-        why = _("这份名单没有在公示，姓名不显示。")
+        reason = _("这份名单没有在公示，姓名不显示。")
     elif book.checked_village.as_of < obligation.display.start:
-        why = _("这份名单从 {start} 起公示，现在还不显示姓名。").format(start=day(obligation.display.start))
+        reason = _("这份名单从 {start} 起公示，现在还不显示姓名。").format(
+            start=day(obligation.display.start)
+        )
     else:
-        why = over_sentence(obligation.display.start, obligation.display.end)
-    return (totals_sentence(resource, totals), own_entry_sentence(), why)
+        reason = over_sentence(obligation.display.start, obligation.display.end)
+    return (totals_sentence(resource, totals), own_entry_sentence(), reason)
 
 
 def own_entry_sentence() -> str:
@@ -37,9 +39,9 @@ def own_entry_sentence() -> str:
 
 
 def until_notice(book: VillageData, resource: Resource) -> Markup:
-    """Return what stands over a list of persons that hangs: its last day, after which scripts take it away.
+    """Return the notice above a list on display: its last day, after which a script hides the list.
 
-    Nothing of any other table, nor of a list that shows the same afterwards.
+    It is empty for other tables, and for a list that looks the same after its display.
     """
     item, obligation = resource.item, book.obligations.get(resource.path)
     is_passing = item.is_private and resource.path in book.tables and item.names_during != item.names_after
@@ -62,14 +64,14 @@ def until_notice(book: VillageData, resource: Resource) -> Markup:
 
 
 def over_sentence(start: date, end: date) -> str:
-    """Return why the names of a list that hung from ``start`` to ``end`` are not shown any more."""
+    """Return why the names of a list displayed from ``start`` to ``end`` are not shown any more."""
     return _("公示期已满（{start} 至 {end}），名单不再显示。").format(start=day(start), end=day(end))
 
 
 def commitment_values(seal: ListCommitment) -> tuple[tuple[str, ...], ...]:
-    """Return for each number of ``seal`` the ways in which the page of its list may say it.
+    """Return for each number of a list commitment all wordings that the list's page may use.
 
-    A seal does not know which of its columns are money.
+    A commitment does not record which of its columns are money.
     """
     rows = ngettext("{title}共 {count} 户（人）", seal.rows).format(title="", count=seal.rows).strip()
     sums = (

@@ -1,4 +1,4 @@
-"""Group filter: the way to the rows one asks for, by the group one lives in or the account they belong to."""
+"""Links that filter a table's rows by villagers' group or by accounting entity."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ class GroupsView:
 def list_groups(table: Table, keys: Sequence[str]) -> GroupsView | None:
     """Return the groups of a list of persons, or the entities of a ledger; None where there is one only.
 
-    Nobody is asked for more than where they live: what tells persons apart is never a key to search by.
+    Readers filter by where they live only: a column that identifies persons is never a search key.
     """
     schema = table.schema
     if schema.name_of("person") is not None:
@@ -40,7 +40,7 @@ def list_groups(table: Table, keys: Sequence[str]) -> GroupsView | None:
     counts = Counter(groups)
     if len(counts) < _SEVERAL:
         return None
-    # The last one put in stays, so that walking upwards finds the first row of each.
+    # A dict keeps the last value of a key, so the reversed order yields each group's first row.
     first = dict(zip(reversed(groups), reversed(keys), strict=True))
     return GroupsView(
         title.format(column=translate_term(column)),

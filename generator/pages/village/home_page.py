@@ -1,4 +1,4 @@
-"""Home pages: a village's money, what is new, what is owed, where to find the rest."""
+"""A village's home page: its money, new and missing disclosures, and links to the rest."""
 
 from __future__ import annotations
 
@@ -20,10 +20,10 @@ from generator.pages.village.summary_sentences import year_sentence
 from generator.pages.village.this_week import week_lines
 from generator.pages.village_data import VillageData
 
-_RECENT = 5
-_NAMED = 3
-# With the one that leads to a telephone they stand in two rows of three.
-_DOORS = 5
+_MAX_RECENT = 5
+_MAX_NAMED_ITEMS = 3
+# Together with the telephone link these fill two rows of three.
+_MAX_FEATURED = 5
 
 
 def home_view(
@@ -36,8 +36,8 @@ def home_view(
 ) -> HomeView:
     """Return the view of a village's home page; ``villages`` are those of a township's office.
 
-    ``digest`` is that of the list of its data, ``size`` (bytes) that of all of it in one ZIP; ``household``
-    says what came to each of its households.
+    ``digest`` is that of datapackage.json, ``size`` that of the ZIP in bytes; ``household`` are the lines
+    with figures per household.
     """
     checked_village, village = book.checked_village, book.village
     summaries, year, held = _year(book)
@@ -67,19 +67,19 @@ def home_view(
         household=household,
         week=week_lines(book),
         largest=_largest(book, summaries[-1]) if summaries else None,
-        doors=tuple(_doors(book)),
+        doors=tuple(_featured_entries(book)),
     )
 
 
-def _doors(book: VillageData) -> Iterator[MenuEntry]:
-    """Yield the categories of what villagers come for, then others; the money above has its own way in."""
+def _featured_entries(book: VillageData) -> Iterator[MenuEntry]:
+    """Yield the featured categories, then others; the ledger's category already has a link above."""
     ledger = main_ledger_item(book)
     money = book.category_url(book.latest_item(ledger).category) if ledger else ""
     shown = {item.name: book.category_url(item.category) for item in book.shown_items()}
     wanted = [shown[name] for name in book.config.settings.doors if name in shown]
     entries = {entry.url: entry for entry in menu_entries(book) if entry.url != money}
-    found = dict.fromkeys(url for url in (*wanted, *entries) if url in entries)
-    yield from (entries[url] for url in list(found)[:_DOORS])
+    urls = dict.fromkeys(url for url in (*wanted, *entries) if url in entries)
+    yield from (entries[url] for url in list(urls)[:_MAX_FEATURED])
 
 
 def _largest(book: VillageData, summary: LedgerSummary) -> ListLink | None:
@@ -111,12 +111,12 @@ def _year(book: VillageData) -> tuple[list[LedgerSummary], int, list[Resource]]:
     """Return the summaries of the newest year with figures, that year, and what is held back in it."""
     name = main_ledger_item(book)
     resources = book.items.get(name, ()) if name else ()
-    known = [r for r in resources if r.path in book.summaries]
+    summarised = [r for r in resources if r.path in book.summaries]
     held = [r for r in resources if r.is_held_back]
-    if not known:
+    if not summarised:
         return [], book.checked_village.as_of.year, held
-    year = known[-1].period.end.year
-    summaries = [book.summaries[r.path] for r in known if r.period.end.year == year]
+    year = summarised[-1].period.end.year
+    summaries = [book.summaries[r.path] for r in summarised if r.period.end.year == year]
     return summaries, year, [r for r in held if r.period.end.year >= year]
 
 
@@ -154,12 +154,12 @@ def _remarks(
 
 
 def _recent(book: VillageData) -> Iterator[ListLink]:
-    """Yield what was put up last; what was never registered comes after what was, by its period."""
+    """Yield the newest postings; an unregistered record is dated by the start of its period."""
     published = [
         obligation for obligation in book.checked_village.obligations if obligation.resource is not None
     ]
     published.sort(key=_shown_on, reverse=True)
-    for obligation in published[:_RECENT]:
+    for obligation in published[:_MAX_RECENT]:
         assert obligation.resource is not None
         yield obligation_line(book, obligation)
 
@@ -174,7 +174,7 @@ def _shown_on(obligation: Obligation) -> str:
 
 
 def obligation_line(book: VillageData, obligation: Obligation) -> ListLink:
-    """Return a duty as a line of a list: its page when there is one, else its item's."""
+    """Return a link to the page of an obligation's record, or to its item if there is no record."""
     if obligation.resource is not None:
         title = resource_title(obligation.resource)
         times = len(book.corrections.of(obligation.resource.path))
@@ -197,37 +197,37 @@ def resource_title(resource: Resource) -> str:
 
 
 def missing_disclosures(book: VillageData) -> Iterator[ListLink]:
-    """Yield what is owed and not yet there of the items that have a page, the longest overdue first."""
+    """Yield the open obligations of the items that have a page, the longest overdue first."""
     shown = {item.name for item in book.shown_items()}
-    duties = book.checked_village.obligations
-    open_duties = [
-        obligation for obligation in duties if obligation.is_open and obligation.item.name in shown
+    obligations = book.checked_village.obligations
+    missing = [
+        obligation for obligation in obligations if obligation.is_open and obligation.item.name in shown
     ]
-    open_duties.sort(
+    missing.sort(
         key=lambda obligation: (
             obligation.due.day.isoformat() if obligation.due else "",
             obligation.item.name,
         )
     )
-    for obligation in open_duties:
+    for obligation in missing:
         yield obligation_line(book, obligation)
 
 
 def menu_entries(book: VillageData) -> Iterator[MenuEntry]:
-    """Yield one door for each category that this village has items in."""
+    """Yield one entry for each category that this village has items in."""
     categories: dict[str, list[DisclosureItem]] = {}
     for item in book.shown_items():
         categories.setdefault(item.category, []).append(item)
     for category, items in categories.items():
         title = translate_term(book.config.settings.categories[category])
-        note = _("、").join(translate_term(item.title) for item in items[:_NAMED])
-        if len(items) > _NAMED:
+        note = _("、").join(translate_term(item.title) for item in items[:_MAX_NAMED_ITEMS])
+        if len(items) > _MAX_NAMED_ITEMS:
             note += ngettext("等 {count} 项", len(items)).format(count=len(items))
         yield MenuEntry(title, note, book.category_url(category))
 
 
 def dissolved_village_notice(book: VillageData) -> str:
-    """Return what is said of a village that was merged, split or moved, "" of one that is not closed yet."""
+    """Return the notice for a village that was merged, split or moved; "" while it still exists."""
     village = book.village
     if village.valid_to is None or village.valid_to >= book.checked_village.as_of:
         return ""

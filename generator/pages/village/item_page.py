@@ -1,4 +1,4 @@
-"""Item pages: all periods of one disclosure item, and how its figures went over time."""
+"""The page of one item: all its periods, and its figures over time."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ from generator.pages.village.thing_links import item_things
 from generator.pages.village_data import VillageData
 
 _CHARTED_PERIODS = 12
-# So many elections, meetings or notices are named on the page of their category.
+# This many elections, meetings or notices are named on the page of their category.
 _EVENTS = 3
 
 
@@ -44,7 +44,7 @@ def item_view(book: VillageData, item: DisclosureItem) -> ItemView:
 
 
 def _remarks(book: VillageData, item: DisclosureItem) -> Iterator[str]:
-    """Yield what the charts leave out, where there are charts to leave it out of."""
+    """Yield a remark for each held-back period that the item's charts leave out."""
     resources = book.items.get(item.name, ())
     if any(resource.path in book.summaries for resource in resources):
         for resource in reversed(resources):
@@ -53,19 +53,19 @@ def _remarks(book: VillageData, item: DisclosureItem) -> Iterator[str]:
 
 
 def _charts(book: VillageData, obligations: list[Obligation]) -> Iterator[ChartGroup]:
-    found = [
-        book.summaries[d.resource.path]
-        for d in obligations
-        if d.resource and d.resource.path in book.summaries
+    newest_first = [
+        book.summaries[obligation.resource.path]
+        for obligation in obligations
+        if obligation.resource and obligation.resource.path in book.summaries
     ]
-    summaries = list(reversed(found[:_CHARTED_PERIODS]))
+    summaries = list(reversed(newest_first[:_CHARTED_PERIODS]))
     if len(summaries) < 2:
         return
     entities = dict.fromkeys(account.entity for summary in summaries for account in summary.accounts)
     newest = summaries[-1]
     for entity in entities:
         charts = tuple(_entity_charts(summaries, entity))
-        table = comparison_table(list(reversed(found)), entity, _CHARTED_PERIODS)
+        table = comparison_table(list(reversed(newest_first)), entity, _CHARTED_PERIODS)
         title = _("{entity}历期{closing}、{income}、{expense}").format(
             entity=translate_term(entity),
             closing=_("结余"),
@@ -113,7 +113,7 @@ def category_lines(
 ) -> Iterator[tuple[DisclosureItem, tuple[ListLink, ...], bool]]:
     """Yield each item of a category with its newest lines, and whether there are more.
 
-    There is one line of each scheme, and a few of what happens now and then.
+    Each scheme gets one line; an item that is disclosed per event gets a few.
     """
     for item in book.shown_items():
         if item.category == category:

@@ -1,4 +1,4 @@
-"""Opening rows: what a ledger of several accounts begins with says whose money it is."""
+"""Adds the account's name to the opening rows of a ledger with several accounts."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from generator.pages.templating.escaping import escape_html
 
 
 def named_openings(table: Table, drawn: Mapping[str, Sequence[str]]) -> Mapping[str, Sequence[str]]:
-    """Return the column that names the rows, saying whose money it is where a name says nothing else.
+    """Return the lead column as HTML, with entity and account added to opening rows that look alike.
 
     A ledger of several accounts begins with 上月结转 for each of them.
     """
@@ -21,11 +21,11 @@ def named_openings(table: Table, drawn: Mapping[str, Sequence[str]]) -> Mapping[
     names, kinds = table.column(lead), table.column(category)
     openings = [row for row, (name, kind) in enumerate(zip(names, kinds, strict=True)) if name == kind]
     accounts = [table.column(name) for role in ("entity", "account") if (name := table.schema.name_of(role))]
-    telling = [column for column in accounts if len({column[row] for row in openings}) > 1]
-    if not telling:
+    differing = [column for column in accounts if len({column[row] for row in openings}) > 1]
+    if not differing:
         return {}
     cells = list(drawn[lead]) if lead in drawn else format_column(table.schema.field_named(lead), names)
     for row in openings:
-        whose = " ".join(escape_html(translate_term(column[row])) for column in telling if column[row])
-        cells[row] = _("{name}（{unit}）").format(name=cells[row], unit=whose) if whose else cells[row]
+        owner = " ".join(escape_html(translate_term(column[row])) for column in differing if column[row])
+        cells[row] = _("{name}（{unit}）").format(name=cells[row], unit=owner) if owner else cells[row]
     return {lead: cells}

@@ -1,4 +1,4 @@
-"""Period charts: what one resource shows as bars."""
+"""The bar charts on the page of one resource."""
 
 from __future__ import annotations
 
@@ -19,9 +19,9 @@ _COMPARED_ROWS = 12
 def period_charts(
     resource: Resource, table: Table | None, summary: LedgerSummary | None, closed: Totals | None
 ) -> Iterator[BarChart]:
-    """Yield the charts of one resource: what was planned beside what came of it, accounts, groups.
+    """Yield the charts of one resource: plan against outcome, accounts, groups.
 
-    Of a list that is ``closed`` there is no table, and the groups alone.
+    A ``closed`` list has no table, and gets only the chart of its groups.
     """
     if table is None:
         yield from _group_charts(closed.groups if closed is not None else {})
@@ -73,7 +73,7 @@ def _account_charts(summary: LedgerSummary, account: EntityTotals) -> Iterator[B
 
 
 def _plan_charts(resource: Resource, table: Table) -> Iterator[BarChart]:
-    """Yield the rows of which the item's ``budget`` law says what they were planned to cost, as one chart."""
+    """Yield one chart of planned and actual amounts, from the columns of the item's ``budget`` check."""
     rules = resource.item.laws.get("budget", {}).get("rules", ())
     named = dict.fromkeys(name for rule in rules for name in (rule["plan"], rule["actual"]))
     in_money = {f.name for f in table.schema.fields if f.unit == "元"}
@@ -83,19 +83,24 @@ def _plan_charts(resource: Resource, table: Table) -> Iterator[BarChart]:
         return
     plan, actual = compared[0], compared[-1]
     entries: list[tuple[str, Decimal]] = []
-    rows = list(zip(_compared(resource, table, lead), table.column(plan), table.column(actual), strict=True))
-    for row, planned, came in rows if sum(row[0] != "" for row in rows) <= _COMPARED_ROWS else ():
+    rows = list(
+        zip(_chart_labels(resource, table, lead), table.column(plan), table.column(actual), strict=True)
+    )
+    for row, planned, outcome in rows if sum(row[0] != "" for row in rows) <= _COMPARED_ROWS else ():
         # One bar compares nothing.
-        if row and planned is not None and came is not None:
-            entries += [(f"{row} {translate_term(plan)}", planned), (f"{row} {translate_term(actual)}", came)]
+        if row and planned is not None and outcome is not None:
+            entries += [
+                (f"{row} {translate_term(plan)}", planned),
+                (f"{row} {translate_term(actual)}", outcome),
+            ]
     title = _("{plan}和{actual}（元）").format(plan=translate_term(plan), actual=translate_term(actual))
     chart = bar_chart(title, entries, tone="pairs")
     if chart is not None:
         yield chart
 
 
-def _compared(resource: Resource, table: Table, lead: str) -> list[str]:
-    """Return what each row is called in a chart: of a long table only the totals, by whose they are."""
+def _chart_labels(resource: Resource, table: Table, lead: str) -> list[str]:
+    """Return each row's label in the chart; of a long table only total rows get one, the others ""."""
     if len(table) <= _COMPARED_ROWS:
         return [str(name or "") for name in table.column(lead)]
     total = resource.item.laws.get("total", {})

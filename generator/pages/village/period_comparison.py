@@ -1,4 +1,4 @@
-"""Period comparison: income beside spending, one line a period, and this year beside the last."""
+"""The table of income and spending per period, and of this year against the last."""
 
 from __future__ import annotations
 
@@ -21,8 +21,8 @@ _Sides = tuple[Decimal, Decimal]
 def comparison_table(summaries: Sequence[LedgerSummary], entity: str, most: int) -> Markup | None:
     """Return the newest ``most`` periods of one entity with their two sides; None where no money moved.
 
-    Each figure has its bar below it, so that paper and a voice tell what the eye sees. ``summaries`` are
-    in order of time; where they hold the same periods of the year before, the sums of both years follow.
+    Each bar has its figure as text, for print and screen readers. ``summaries`` are oldest first; if they
+    include the same periods of the year before, the sums of both years follow.
     """
     sides = {
         summary.resource.period: (account.income, account.expense)
@@ -50,19 +50,19 @@ def comparison_table(summaries: Sequence[LedgerSummary], entity: str, most: int)
 
 
 def _years(sides: dict[Period, _Sides]) -> Iterator[tuple[str, _Sides]]:
-    """Yield the sums of the newest year and of the same periods a year before, where all are told."""
+    """Yield the sums of the newest year and of the same periods a year before, if all are published."""
     year = max(period.end.year for period in sides)
-    own = [period for period in sides if period.end.year == year]
+    this_year = [period for period in sides if period.end.year == year]
     before = {
         (period.start.month, period.end.month): period for period in sides if period.end.year == year - 1
     }
-    same = [before.get((period.start.month, period.end.month)) for period in own]
-    if None in same:
+    last_year = [before.get((period.start.month, period.end.month)) for period in this_year]
+    if None in last_year:
         return
-    last = max(period.end.month for period in own)
-    for told, periods in ((year, own), (year - 1, same)):
+    last = max(period.end.month for period in this_year)
+    for row_year, periods in ((year, this_year), (year - 1, last_year)):
         pairs = [sides[period] for period in periods if period is not None]
-        title = _("{year} 年到 {month} 月").format(year=told, month=last)
+        title = _("{year} 年到 {month} 月").format(year=row_year, month=last)
         yield title, (sum((pair[0] for pair in pairs), ZERO), sum((pair[1] for pair in pairs), ZERO))
 
 

@@ -1,4 +1,4 @@
-"""Period pages: one resource becomes one view."""
+"""Builds the view for the page of one resource."""
 
 from __future__ import annotations
 
@@ -55,9 +55,9 @@ from generator.pages.village.table_warnings import notes_of
 from generator.pages.village.thing_links import linked_cells, things_named
 from generator.pages.village_data import VillageData
 
-# So many rows are looked at without a tap; more where they have receipts, which take a tap of their own.
+# Tables up to this many rows are not folded; more with receipts, which need a tap of their own.
 _FEW, _FEW_WITH_RECEIPTS = 3, 8
-_FORMS: dict[tuple[int, tuple[str, ...], str, bool], tuple[TableSchema, TableLayout]] = {}
+_LAYOUTS: dict[tuple[int, tuple[str, ...], str, bool], tuple[TableSchema, TableLayout]] = {}
 
 
 def period_view(book: VillageData, resource: Resource, published: ResourceFiles) -> PeriodView:
@@ -66,7 +66,7 @@ def period_view(book: VillageData, resource: Resource, published: ResourceFiles)
     table = book.tables.get(resource.path)
     summary = book.summaries.get(resource.path)
     before, after = _neighbours(book, resource)
-    # What is compared is the period before, not what was disclosed before: months may be missing.
+    # Compare only with the directly preceding period: months may be missing.
     is_next = before is not None and before.period.end + timedelta(days=1) == resource.period.start
     earlier = book.summaries.get(before.path) if before is not None and is_next else None
     is_shown = table is not None
@@ -79,7 +79,7 @@ def period_view(book: VillageData, resource: Resource, published: ResourceFiles)
         question=translate_term(resource.item.question),
         chip=chip_of(obligation) if obligation is not None else None,
         remark=_remark(book, resource),
-        held=_held(book, resource) if resource.is_held_back else None,
+        held=_held_back_notice(book, resource) if resource.is_held_back else None,
         equations=tuple(_equations(summary, resource, book.checked_village.as_of)),
         sentences=tuple(_sentences(resource, table, summary, earlier)) or closed_sentences(book, resource),
         corrections=tuple(newest_reason(book, resource.path)),
@@ -93,12 +93,14 @@ def period_view(book: VillageData, resource: Resource, published: ResourceFiles)
         statement=statement_html(resource, table) if table is not None and is_rows else None,
         sign_off=_sign_off(obligation),
         basis=tuple(
-            a.citation
-            for a in legal_basis_of(resource.item, resource.village.kind, book.config, resource.period.end)
+            article.citation
+            for article in legal_basis_of(
+                resource.item, resource.village.kind, book.config, resource.period.end
+            )
         ),
         spreadsheet=published.copy.path if published.copy is not None else "",
         download=_download(book, resource, published, is_rows=is_rows),
-        proof=_proof(book, resource, published.digest),
+        proof=_source_reference(book, resource, published.digest),
         older=_line(book, before),
         newer=_line(book, after),
         item_title=translate_term(resource.item.title),
@@ -116,7 +118,7 @@ def period_view(book: VillageData, resource: Resource, published: ResourceFiles)
 def _download(
     book: VillageData, resource: Resource, published: ResourceFiles, *, is_rows: bool
 ) -> tuple[str, str] | None:
-    """Return what the file is called that the page was made from, and its path."""
+    """Return the link text and the path of the page's source file."""
     if resource.path in book.closed:
         return _("下载名单的承诺（户数、合计和校验值）"), published.download
     if not published.download:
@@ -124,20 +126,20 @@ def _download(
     return _("下载表格（CSV）") if is_rows else _("下载原文件"), published.download
 
 
-def _form(schema: TableSchema, hidden: tuple[str, ...] = (), *, folded: bool = False) -> TableLayout:
+def _layout(schema: TableSchema, hidden: tuple[str, ...] = (), *, folded: bool = False) -> TableLayout:
     # Keyed by identity, with the schema kept alive beside it: schemas live as long as the process.
     language = spoken_language()
     key = (id(schema), hidden, language.code if language is not None else "", folded)
-    known = _FORMS.get(key)
-    if known is None or known[0] is not schema:
-        known = _FORMS[key] = (schema, TableLayout.of(schema, hidden, folded=folded))
-    return known[1]
+    cached = _LAYOUTS.get(key)
+    if cached is None or cached[0] is not schema:
+        cached = _LAYOUTS[key] = (schema, TableLayout.of(schema, hidden, folded=folded))
+    return cached[1]
 
 
 def _neighbours(book: VillageData, resource: Resource) -> tuple[Resource | None, Resource | None]:
     """Return what was disclosed before ``resource`` and after it."""
     siblings = [r for r in book.items[resource.item.name] if r.slug == resource.slug]
-    position = next(place for place, sibling in enumerate(siblings) if sibling is resource)
+    position = next(index for index, sibling in enumerate(siblings) if sibling is resource)
     before = siblings[position - 1] if position else None
     return before, siblings[position + 1] if position + 1 < len(siblings) else None
 
@@ -175,10 +177,10 @@ def _rows(book: VillageData, resource: Resource, table: Table, keys: Sequence[st
     total = (str(options.get("label", "")), str(options.get("total", "")))
     hidden = hidden_columns(table)
     few = _FEW if table.schema.name_of(ROLE) in (None, *hidden) else _FEW_WITH_RECEIPTS
-    form = _form(table.schema, hidden, folded=len(table) > few)
-    linked = linked_cells(book, resource, table, folded=form.is_folded)
+    layout = _layout(table.schema, hidden, folded=len(table) > few)
+    linked = linked_cells(book, resource, table, folded=layout.is_folded)
     drawn = {**linked, **drawn_receipts(book, resource, table)}
-    return rows_html(table, form, total=total, drawn={**drawn, **named_openings(table, drawn)}, keys=keys)
+    return rows_html(table, layout, total=total, drawn={**drawn, **named_openings(table, drawn)}, keys=keys)
 
 
 def _equations(summary: LedgerSummary | None, resource: Resource, as_of: date) -> Iterator[Equation]:
@@ -203,9 +205,9 @@ def _sentences(
     if table is None:
         return
     if summary is not None:
-        known = {account.entity: account for account in earlier.accounts} if earlier is not None else {}
+        previous = {account.entity: account for account in earlier.accounts} if earlier is not None else {}
         for account in summary.accounts:
-            yield ledger_sentence(summary, account, known.get(account.entity))
+            yield ledger_sentence(summary, account, previous.get(account.entity))
     elif (
         not resource.item.is_document and table.schema.name_of("amount") and table.schema.name_of("quantity")
     ):
@@ -246,7 +248,7 @@ def _blocks(book: VillageData, resource: Resource) -> Iterator[DocumentBlock]:
         else:
             hidden = unfilled_columns(table) if "ballots" in resource.item.laws else ()
             yield DocumentBlock(
-                title, rows_html(table, _form(table.schema, hidden, folded=len(table) > _FEW))
+                title, rows_html(table, _layout(table.schema, hidden, folded=len(table) > _FEW))
             )
 
 
@@ -262,7 +264,7 @@ def _stages(table: Table) -> Iterator[tuple[str, str, str]]:
         )
 
 
-def _held(book: VillageData, resource: Resource) -> HeldBackNotice:
+def _held_back_notice(book: VillageData, resource: Resource) -> HeldBackNotice:
     version = book.versions.of(resource.path)
     return HeldBackNotice(
         version=version.commit if version else _("尚未入库的修改"),
@@ -284,13 +286,13 @@ def _sign_off(obligation: Obligation | None) -> tuple[str, ...]:
     if obligation is None or obligation.publication is None:
         return (_("没有登记审核和张贴。"),)
     line = obligation.publication
-    return _signed(
+    return _sign_off_lines(
         line.prepared_by, line.reviewed_by, line.reviewed_on, line.posted_from, line.posted_to, line.location
     )
 
 
 @cached_per_language(4_096)
-def _signed(
+def _sign_off_lines(
     prepared_by: str,
     reviewed_by: str,
     reviewed_on: date | None,
@@ -308,7 +310,7 @@ def _signed(
     return tuple(parts)
 
 
-def _proof(book: VillageData, resource: Resource, digest: str) -> SourceReference:
+def _source_reference(book: VillageData, resource: Resource, digest: str) -> SourceReference:
     version = None if resource.item.is_private else book.versions.of(resource.path)
     return SourceReference(
         path=_("公开部分，原始名单不公开") if resource.item.is_private else resource.path,

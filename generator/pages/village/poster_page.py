@@ -1,4 +1,4 @@
-"""Poster page: one disclosure as a sheet for the notice board, with room for signatures and seals."""
+"""One disclosure as a poster for the notice board, with room for signatures and seals."""
 
 from __future__ import annotations
 
@@ -25,16 +25,16 @@ from generator.pages.village.village_site import site_name
 from generator.pages.village_data import VillageData
 
 PAPERS = ("a4", "a3")
-# What hangs together on a wall and can be read standing: some five A4 pages, printed in under two seconds.
+# About five A4 pages: readable on a wall, and printed in under two seconds.
 MOST_ROWS = 120
 _WIDE = 8
-# More than any two lines of a log will ever share, and still copied by hand.
+# Enough digits to identify a line of the log, and few enough to copy by hand.
 _HEAD_DIGITS = 16
 
 
 @dataclass(frozen=True, slots=True)
 class Signature:
-    """One field of the box that is signed: what, as registered ("" to be filled in by hand), what to put."""
+    """One signature field: its label, the registered value ("" to fill in by hand), and a prompt."""
 
     label: str
     filled: str
@@ -80,12 +80,12 @@ def resources_for(book: VillageData, stem: str, items: Sequence[str] = ()) -> It
 
     A quarter holds its months and days. ``items`` are names or titles; none stands for all.
     """
-    asked = _period_of(stem)
+    period = _period_of(stem)
     for item in book.shown_items():
         if items and not {item.name, item.title} & set(items):
             continue
         for resource in book.items.get(item.name, ()):
-            if resource.stem == stem or (asked is not None and _holds(asked, resource.period)):
+            if resource.stem == stem or (period is not None and _contains(period, resource.period)):
                 yield resource
 
 
@@ -96,7 +96,7 @@ def _period_of(stem: str) -> Period | None:
         return None
 
 
-def _holds(outer: Period, inner: Period) -> bool:
+def _contains(outer: Period, inner: Period) -> bool:
     return outer.start <= inner.start and inner.end <= outer.end
 
 
@@ -113,7 +113,7 @@ def poster_view(
     rows = _rows_of(resource) if table is not None else 0
     fits = rows <= most_rows
     listed = None if resource.item.is_document else table
-    form = TableLayout.of_filled(listed) if listed is not None and fits else None
+    layout = TableLayout.of_filled(listed) if listed is not None and fits else None
     settings = book.config.settings
     site = f"{settings.site_url.rstrip('/')}/" if settings.site_url else ""
     address = f"{site}{book.resource_url(resource)}" if site else ""
@@ -121,17 +121,17 @@ def poster_view(
     return PosterView(
         page=replace(
             page,
-            table=_printed(resource, listed, form) if listed is not None and form is not None else None,
+            table=_printed(resource, listed, layout) if listed is not None and layout is not None else None,
             blocks=page.blocks if fits else (),
         ),
         heading=site_name(book),
         foot=f"{book.village.name} {page.title}",
         is_demo=settings.is_demo,
-        is_wide=form is not None and len(form.fields) > _WIDE,
+        is_wide=layout is not None and len(layout.fields) > _WIDE,
         totals=tuple(_totals(resource, listed)) if listed is not None else (),
         left_out="" if fits else _left_out(rows, address),
         signatures=tuple(_signatures(book.obligations.get(resource.path))),
-        display=_display(book, resource),
+        display=_display_notice(book, resource),
         proof=_proof(published.digest),
         address=address,
         explained=f"{site}about-qr/" if site else "",
@@ -153,9 +153,9 @@ def _rows_of(resource: Resource) -> int:
     return len(resource.table)
 
 
-def _printed(resource: Resource, table: Table, form: TableLayout) -> Markup:
+def _printed(resource: Resource, table: Table, layout: TableLayout) -> Markup:
     options = resource.item.laws.get("total", {})
-    return rows_html(table, form, total=(str(options.get("label", "")), str(options.get("total", ""))))
+    return rows_html(table, layout, total=(str(options.get("label", "")), str(options.get("total", ""))))
 
 
 def _left_out(rows: int, address: str) -> str:
@@ -168,10 +168,10 @@ def _left_out(rows: int, address: str) -> str:
 
 def _totals(resource: Resource, table: Table) -> Iterator[str]:
     """Yield the sums of a list's amounts, where the list has no sums of its own and one payer."""
-    schema, laws = resource.item.schema, resource.item.laws
-    if not len(table) or schema.name_of("entity") or {"total", "of_which"} & set(laws):
+    schema, checks = resource.item.schema, resource.item.laws
+    if not len(table) or schema.name_of("entity") or {"total", "of_which"} & set(checks):
         return
-    if "running_balance" in laws or "period_balance" in laws:
+    if "running_balance" in checks or "period_balance" in checks:
         return
     for field in schema.fields:
         if field.role == "amount" and field.is_numeric:
@@ -183,7 +183,7 @@ def _totals(resource: Resource, table: Table) -> Iterator[str]:
 
 
 def _newest(obligation: Obligation | None) -> Publication | None:
-    """Return the line of the register by which the sheet hangs: the last correction, else the first."""
+    """Return the register line that the poster shows: the last correction, else the first posting."""
     if obligation is None:
         return None
     lines = [line for line in (obligation.publication, *obligation.corrections) if line is not None]
@@ -202,8 +202,8 @@ def _signatures(obligation: Obligation | None) -> Iterator[Signature]:
     yield Signature(_("张贴止"), end, _("揭下人签字"))
 
 
-def _display(book: VillageData, resource: Resource) -> str:
-    """Return what is said of the names on a sheet that may hang for some days only."""
+def _display_notice(book: VillageData, resource: Resource) -> str:
+    """Return the notice on a poster whose names may be displayed for a limited time only."""
     obligation = book.obligations.get(resource.path)
     if not resource.item.is_private or resource.path not in book.tables:
         return ""

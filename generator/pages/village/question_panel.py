@@ -1,4 +1,4 @@
-"""Question panel: the panel by which one asks about a page or a row of it."""
+"""The panel with which a reader asks about a page or one of its rows."""
 
 from __future__ import annotations
 
@@ -19,9 +19,9 @@ from generator.pages.village_data import VillageData
 class AskingView:
     """The panel on which a page can be asked about.
 
-    ``row`` is an example of a row's number and ``column`` where it stands ("": no rows to ask about).
-    ``message`` is to be copied; ``replies`` are (title, note, address). ``said`` is what one says on the
-    telephone, where ``reference`` is what one writes.
+    ``row`` is an example row number and ``column`` its column ("" if the page has no rows). ``message`` is
+    text to copy; ``replies`` are (title, note, address). ``said`` names the page on the telephone,
+    ``reference`` in writing.
     """
 
     reference: str
@@ -55,7 +55,7 @@ def period_asking(book: VillageData, resource: Resource, title: str, keys: Seque
 def row_asking(
     book: VillageData, resource: Resource, title: str, row: str, replies: tuple[tuple[str, str, str], ...]
 ) -> AskingView:
-    """Return the panel of the page about what one ``row`` of a resource is called."""
+    """Return the panel of a thing's page, which refers to one ``row`` of a resource."""
     return _panel(book, f"{reference_of(resource)}-{row}", title, "", (), replies)
 
 

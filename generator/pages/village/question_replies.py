@@ -1,4 +1,4 @@
-"""Question replies: what was answered, and about which page and row."""
+"""Matches published answers to the page and row that each question was about."""
 
 from __future__ import annotations
 
@@ -32,23 +32,23 @@ def replies_in(resources: Iterable[Resource], tables: Mapping[str, Table]) -> di
     """Return the answers in a village's shown ``tables`` by the path of the resource that they are about."""
     resources = list(resources)
     asked = [r for r in resources if r.path in tables and tables[r.path].schema.name_of(ASKED)]
-    found = [pair for r in asked for pair in _replies(r, tables[r.path])]
-    if not found:
+    answers = [pair for r in asked for pair in _replies(r, tables[r.path])]
+    if not answers:
         return {}
     by_reference = {reference_of(r).lower(): r.path for r in resources}
     replies: dict[str, tuple[Reply, ...]] = {}
-    for reference, reply in found:
+    for reference, reply in answers:
         path, row = _asked_about(reference.lower(), by_reference)
         if path is not None:
             replies[path] = (*replies.get(path, ()), replace(reply, row=row))
     return replies
 
 
-def _asked_about(reference: str, known: Mapping[str, str]) -> tuple[str | None, str]:
-    """Return the path that a reference speaks of, and its row: the longest reference that it begins with."""
+def _asked_about(reference: str, path_by_reference: Mapping[str, str]) -> tuple[str | None, str]:
+    """Return the path and row that ``reference`` points to, by its longest known prefix."""
     words = reference.split("-")
     for count in range(len(words), 0, -1):
-        path = known.get("-".join(words[:count]))
+        path = path_by_reference.get("-".join(words[:count]))
         if path is not None:
             return path, "-".join(words[count:])
     return None, ""
@@ -63,8 +63,8 @@ def _replies(resource: Resource, table: Table) -> Iterator[tuple[str, Reply]]:
     keys = row_keys(table, schema)
     for key, record in zip(keys, table.records(), strict=True):
         if record[asked] and record[answered]:
-            told = (str(record[name] or "") if name else "" for name in (answer, stage))
-            words = [next(filter(None, told), ""), day(record[answered])]
+            cells = (str(record[name] or "") if name else "" for name in (answer, stage))
+            words = [next(filter(None, cells), ""), day(record[answered])]
             title = str(record[lead] or "") if lead else ""
             note = _("，").join(filter(None, words))
             yield str(record[asked]), Reply("", title, note, resource, row_anchor(key))

@@ -1,4 +1,4 @@
-"""Receipt list: closed until somebody opens them, so that nobody pays for pictures unasked."""
+"""Lists receipts folded away, so that a phone loads pictures only when the reader opens them."""
 
 from __future__ import annotations
 
@@ -27,27 +27,27 @@ def hidden_columns(table: Table) -> tuple[str, ...]:
 
 def drawn_receipts(book: VillageData, resource: Resource, table: Table) -> Mapping[str, list[str]]:
     """Return the cells of the column of receipts as HTML; nothing for a table without any."""
-    found = receipts_of(table)
+    receipts_by_row = receipts_of(table)
     name = table.schema.name_of(ROLE)
-    if not found or name is None:
+    if not receipts_by_row or name is None:
         return {}
     url = book.resource_url(resource)
     cells = [""] * len(table)
-    for index, receipts in found.items():
+    for index, receipts in receipts_by_row.items():
         cells[index] = str(receipts_html(book, receipts, url))
     return {name: cells}
 
 
 def period_receipts(book: VillageData, resource: Resource) -> Markup | None:
     """Return the receipts of a whole period, or None where the register names none."""
-    receipts = tuple(dict.fromkeys(_of_lines(book, resource)))
+    receipts = tuple(dict.fromkeys(_register_receipts(book, resource)))
     return receipts_html(book, receipts, book.resource_url(resource)) if receipts else None
 
 
 def receipts_html(book: VillageData, receipts: Iterable[Receipt], url: str, counted: str = "") -> Markup:
     """Return receipts for the page at ``url``, one below the other, behind a line that counts them.
 
-    ``counted`` is that line, where they are more than receipts.
+    ``counted`` replaces that line, for lists that also hold photographs.
     """
     shown = list(receipts)
     title = escape(counted or ngettext("票据 {count} 张", len(shown)).format(count=len(shown)))
@@ -57,9 +57,9 @@ def receipts_html(book: VillageData, receipts: Iterable[Receipt], url: str, coun
 
 
 def receipt_paths(book: VillageData) -> dict[str, Stored]:
-    """Return what of the store is published with a village, by its path below the output, in order.
+    """Return the stored receipts to publish with a village, sorted by output path.
 
-    That is what the shown tables of public items name; of a table held back, nothing.
+    These are the receipts named by the shown tables of public items; a held-back table publishes none.
     """
     if not book.receipts:
         return {}
@@ -69,15 +69,15 @@ def receipt_paths(book: VillageData) -> dict[str, Stored]:
         if table is None or resource.item.is_private:
             continue
         named = [receipt for receipts in receipts_of(table).values() for receipt in receipts]
-        for receipt in (*named, *_of_lines(book, resource)):
+        for receipt in (*named, *_register_receipts(book, resource)):
             stored = book.receipts.get(receipt.sha256)
             if stored is not None and stored.is_sound:
                 shown[_path_of(book, stored)] = stored
     return dict(sorted(shown.items()))
 
 
-def _of_lines(book: VillageData, resource: Resource) -> list[Receipt]:
-    """Return the receipts that the register names for a period; none of persons, none of one held back."""
+def _register_receipts(book: VillageData, resource: Resource) -> list[Receipt]:
+    """Return the receipts that the register names for a period; none for private or held-back tables."""
     if resource.item.is_private or resource.path not in book.tables:
         return []
     return [
@@ -89,7 +89,7 @@ def _of_lines(book: VillageData, resource: Resource) -> list[Receipt]:
 
 
 def _path_of(book: VillageData, stored: Stored) -> str:
-    # Below the village, not beside it: what one village no longer names must not be taken from another.
+    # Each village has its own copy, so that removing a receipt from one village cannot affect another.
     return f"{book.url}receipts/{stored.name}"
 
 
@@ -97,8 +97,8 @@ def _entry(book: VillageData, receipt: Receipt, link: Callable[[str], str]) -> s
     stored = book.receipts.get(receipt.sha256, Stored(receipt.sha256))
     caption = escape(receipt.caption)
     if not stored.is_sound:
-        why = _("与登记的指纹不符，未展示") if stored.is_changed else _("票据图像暂缺")
-        return f'<p class="sub">{caption}{escape(_("："))}{escape(why)}</p>'
+        reason = _("与登记的指纹不符，未展示") if stored.is_changed else _("票据图像暂缺")
+        return f'<p class="sub">{caption}{escape(_("："))}{escape(reason)}</p>'
     target = link(_path_of(book, stored))
     if stored.kind == "pdf":
         size = _("PDF，{size} kB").format(size=max(1, round(stored.size / 1000)))

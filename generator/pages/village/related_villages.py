@@ -1,6 +1,4 @@
-"""Related villages: the villages that a home page leads to: those of a township, and those before and
-after.
-"""
+"""Finds the villages that a home page links to: a township's villages, predecessors and successors."""
 
 from __future__ import annotations
 
@@ -15,8 +13,8 @@ if TYPE_CHECKING:
     from generator.pages.page_views import ListLink
 
 _KINDS = ("village", "community")
-# Said by the page, in its own language.
-_GOES_ON, _WENT_BEFORE = N_("接续本村，以后的公开在这里"), N_("以前的公开在这里")
+# Translated later, when the page is rendered.
+_SUCCESSOR, _PREDECESSOR = N_("接续本村，以后的公开在这里"), N_("以前的公开在这里")
 _CLOSED = N_("已撤销")
 
 
@@ -28,44 +26,45 @@ class VillageLink(NamedTuple):
     url: str
 
     def line(self) -> ListLink:
-        """Return it as a line of a list."""
+        """Return this link as a line of a list."""
         from generator.pages.page_views import ListLink
 
         return ListLink(self.title, self.note, None, self.url)
 
 
 class VillageRelations:
-    """Who is related to whom in a county; made once, however many villages it has."""
+    """An index of the relations between a county's villages; built once for all of them."""
 
     def __init__(self, county: County) -> None:
-        self._own: dict[str, list[VillageLink]] = {}
+        self._by_township: dict[str, list[VillageLink]] = {}
         self._by_slug: dict[str, Village] = {}
-        self._places: dict[str, int] = {}
-        self._before: dict[str, list[Village]] = {}
-        for place, village in enumerate(county.villages):
-            self._by_slug[village.slug], self._places[village.slug] = village, place
+        self._positions: dict[str, int] = {}
+        self._predecessors: dict[str, list[Village]] = {}
+        for position, village in enumerate(county.villages):
+            self._by_slug[village.slug], self._positions[village.slug] = village, position
             if village.kind in _KINDS:
-                own = VillageLink(village.name, _CLOSED if village.valid_to else "", f"{village.slug}/")
-                self._own.setdefault(village.township, []).append(own)
+                link = VillageLink(village.name, _CLOSED if village.valid_to else "", f"{village.slug}/")
+                self._by_township.setdefault(village.township, []).append(link)
             for slug in dict.fromkeys(village.successors):
-                self._before.setdefault(slug, []).append(village)
+                self._predecessors.setdefault(slug, []).append(village)
 
     def of(self, office: Village) -> tuple[VillageLink, ...]:
-        """Return what the home page of ``office`` lists: a township's villages; of a village that was
-        merged, split or moved, those that go on, and those that it goes on from.
+        """Return the links on the home page of ``office``.
+
+        A township lists its villages; a merged, split or moved village its successors and predecessors.
         """
         if office.kind == "township":
-            return tuple(self._own.get(office.township, ()))
-        return tuple(self._kin(office)) if office.kind in _KINDS else ()
+            return tuple(self._by_township.get(office.township, ()))
+        return tuple(self._related(office)) if office.kind in _KINDS else ()
 
-    def _kin(self, village: Village) -> Iterator[VillageLink]:
-        after = {slug for slug in village.successors if slug in self._by_slug}
-        kin = {*after, *(other.slug for other in self._before.get(village.slug, ()))}
-        for slug in sorted(kin, key=self._places.__getitem__):
-            note = _GOES_ON if slug in after else _WENT_BEFORE
+    def _related(self, village: Village) -> Iterator[VillageLink]:
+        successors = {slug for slug in village.successors if slug in self._by_slug}
+        related = {*successors, *(other.slug for other in self._predecessors.get(village.slug, ()))}
+        for slug in sorted(related, key=self._positions.__getitem__):
+            note = _SUCCESSOR if slug in successors else _PREDECESSOR
             yield VillageLink(self._by_slug[slug].name, note, f"{slug}/")
 
 
 def relatives_of(county: County, office: Village) -> tuple[ListLink, ...]:
     """Return what the home page of one ``office`` lists."""
-    return tuple(kin.line() for kin in VillageRelations(county).of(office))
+    return tuple(link.line() for link in VillageRelations(county).of(office))

@@ -1,6 +1,6 @@
-"""Replaced versions list: a file beside the page of corrections names every version that is public no more.
+"""The file beside the page of corrections that lists every version which is no longer public.
 
-``cunwu verify`` holds it against the publication log: a site that leaves one out denies a correction.
+``cunwu verify`` compares it with the publication log: a site that omits a version hides a correction.
 """
 
 from __future__ import annotations
@@ -15,11 +15,11 @@ NAME = "corrections/replaced.json"
 
 
 def replaced_file(book: VillageData) -> Iterator[File]:
-    """Yield the village's list; none where nothing can be said of corrections."""
+    """Yield the village's list, if its corrections are known."""
     if book.corrections.is_told or book.corrections.replaced:
-        told = [
+        versions = [
             {"record": version.path, "sha256": version.digest, "line": version.line}
             for version in book.corrections.replaced
         ]
-        content = json.dumps({"replaced": told}, ensure_ascii=False, indent=1)
+        content = json.dumps({"replaced": versions}, ensure_ascii=False, indent=1)
         yield File(f"{book.url}{NAME}", f"{content}\n".encode())

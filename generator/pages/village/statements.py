@@ -1,4 +1,4 @@
-"""Statements: the rows of several accounting entities side by side, one line for each kind of money."""
+"""Renders a financial statement with one column per accounting entity."""
 
 from __future__ import annotations
 
@@ -50,8 +50,10 @@ def _lines(sums: dict[tuple[str, str], dict[str, Decimal]], entities: list[str],
                 len(entities) + 1, title
             )
         )
-        # What the entities have in common comes first, their sum last.
-        labels = sorted((label for one, label in sums if one == kind), key=lambda label: label == total)
+        # The total row comes last.
+        labels = sorted(
+            (label for row_kind, label in sums if row_kind == kind), key=lambda label: label == total
+        )
         for label in labels:
             cells = Markup("").join(_cell(entity, sums[kind, label].get(entity)) for entity in entities)
             opening = Markup('<tr class="sum">') if label == total else Markup("<tr>")

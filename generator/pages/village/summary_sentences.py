@@ -1,4 +1,4 @@
-"""Summary sentences: what the figures say, in plain Chinese and never more than they say."""
+"""Summarises figures in plain sentences that claim no more than the figures show."""
 
 from __future__ import annotations
 
@@ -30,16 +30,16 @@ def ledger_sentence(summary: LedgerSummary, account: EntityTotals, before: Entit
     facts = {"expense": translate_term(summary.expense), "label": translate_term(largest.label)}
     figure = in_unit(amount(largest.amount), unit)
     if largest.day:
-        told = _("最大一笔{expense}是 {day}「{label}」{amount}。").format(
+        largest_sentence = _("最大一笔{expense}是 {day}「{label}」{amount}。").format(
             day=month_day(largest.day), amount=figure, **facts
         )
     else:
-        told = _("最大一笔{expense}是「{label}」{amount}。").format(amount=figure, **facts)
-    return join_sentences(sentence, told)
+        largest_sentence = _("最大一笔{expense}是「{label}」{amount}。").format(amount=figure, **facts)
+    return join_sentences(sentence, largest_sentence)
 
 
 def _side(name: str, now: Decimal, before: Decimal | None, unit: str) -> str:
-    """Return what came in, or what went out, beside what did in the period before."""
+    """Return the phrase for income or expense, compared with the period before."""
     facts = {"side": translate_term(name), "amount": rounded_amount(now, unit)}
     if before is None:
         return _("{side} {amount}").format(**facts)
@@ -59,14 +59,14 @@ def year_sentence(year: int, account: EntityTotals, summaries: list[LedgerSummar
         _("{year} 年{entity}收入 {income}；花了 {expense}。").format(
             year=year,
             entity=translate_term(account.entity),
-            income=_mostly(rounded_amount(account.income), earned),
-            expense=_mostly(rounded_amount(account.expense), paid),
+            income=_with_largest_category(rounded_amount(account.income), earned),
+            expense=_with_largest_category(rounded_amount(account.expense), paid),
         ),
         _("每一笔都能查到。"),
     )
 
 
-def _mostly(total: str, parts: list[tuple[str, Decimal]]) -> str:
+def _with_largest_category(total: str, parts: list[tuple[str, Decimal]]) -> str:
     if not parts or not parts[0][1]:
         return total
     return _("{total}，最多的是{category}（{amount}）").format(
@@ -101,7 +101,7 @@ def list_sentence(resource: Resource, table: Table) -> str:
 
 
 def standard_words(standard: Mapping[str, Decimal]) -> list[str]:
-    """Return what is said of the one standard that all of a list were paid by, where there is one."""
+    """Return the phrase for the rate at which a whole list was paid, if there is a single rate."""
     return [
         _("标准是每{measure} {standard}").format(
             measure=translate_term(measure), standard=in_unit(amount(paid), "元")

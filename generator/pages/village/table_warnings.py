@@ -1,4 +1,4 @@
-"""Table warnings: what a reader is told of a table that is published and yet asks for an explanation."""
+"""The warnings that readers see above a published table."""
 
 from __future__ import annotations
 
@@ -10,17 +10,18 @@ from generator.model.resource import Resource
 
 
 def notes_of(resource: Resource) -> tuple[str, ...]:
-    """Return what the laws remark on ``resource``, each with the row it is about: no blame, no hints.
+    """Return the arithmetic and legal warnings of ``resource``, each with its row, without blame or hints.
 
-    What only its clerk can act on (a missing seal, a form) is not told.
+    Warnings that concern only the clerk (a missing list commitment, a format) are left out.
     """
-    found = [
-        f
-        for f in resource.findings
-        if not f.is_error and (f.code in ARITHMETIC_WORDING or f.code in STATUTES)
+    warnings = [
+        finding
+        for finding in resource.findings
+        if not finding.is_error and (finding.code in ARITHMETIC_WORDING or finding.code in STATUTES)
     ]
     return tuple(
-        _("{where}{message}。").format(where=_where(resource, f), message=f.told()[0]) for f in found
+        _("{where}{message}。").format(where=_where(resource, finding), message=finding.told()[0])
+        for finding in warnings
     )
 
 

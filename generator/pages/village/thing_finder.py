@@ -1,4 +1,4 @@
-"""Thing finder: which records of a village tell of the same road, contract or fund."""
+"""Finds the records of a village that concern the same thing: a road, a contract or a fund."""
 
 from __future__ import annotations
 
@@ -13,13 +13,13 @@ from generator.model.resource import Resource
 from generator.model.spoken_references import is_sayable, row_keys
 from generator.model.table import Table
 
-# A thing is known for good by its item and its key in there.
+# The permanent identity of a thing: its item, and its key within that item.
 ThingId: TypeAlias = tuple[str, str]
 
 
 @dataclass(frozen=True, slots=True)
 class Entry:
-    """A row that tells of a thing, or the head of a document: cell by cell, and what it is called there."""
+    """A row, or the head of a document, that concerns a thing; ``row`` is its key on the page."""
 
     resource: Resource
     table: Table
@@ -45,19 +45,19 @@ class Thing:
 
     @property
     def newest(self) -> Entry:
-        """Return the row that says how it stands now."""
+        """Return the row with the thing's current status."""
         return self.own[-1]
 
     @property
     def rule(self) -> ThingRule:
-        """Return what its item says of things."""
+        """Return the ``things`` rule of the thing's item."""
         rule = self.newest.resource.item.things
         assert rule is not None  # only rows of such items are ``own``
         return rule
 
     @property
     def title(self) -> str:
-        """Return what people call it."""
+        """Return the thing's name, or its key if it has no name."""
         return self.newest.text("lead") or self.id[1]
 
 
@@ -67,35 +67,35 @@ class Things:
     def __init__(self, resources: Iterable[Resource], tables: Mapping[str, Table]) -> None:
         public = [resource for resource in resources if not resource.item.is_private]
         self._shown = [(r, tables[r.path]) for r in public if r.path in tables]
-        self._held = [r for r in public if r.is_held_back and r.item.things is not None]
+        self._held_back = [r for r in public if r.is_held_back and r.item.things is not None]
 
     @cached_property
     def by_id(self) -> Mapping[ThingId, Thing]:
-        """Return each thing by its item and key, in order of the first row that tells of it."""
-        own: dict[ThingId, list[Entry]] = {}
-        others: dict[ThingId, list[Entry]] = {}
+        """Return each thing by its item and key, in order of the first row that lists it."""
+        defining_rows: dict[ThingId, list[Entry]] = {}
+        citing_rows: dict[ThingId, list[Entry]] = {}
         for resource, table in self._shown:
             rule = resource.item.things
             if rule is not None:
                 for entry, key in zip(_entries(resource, table), table.texts.get(rule.key, ()), strict=False):
                     if is_sayable(key):
-                        own.setdefault((resource.item.name, key), []).append(entry)
-        for resource, table in self._shown if own else ():
+                        defining_rows.setdefault((resource.item.name, key), []).append(entry)
+        for resource, table in self._shown if defining_rows else ():
             entries: Sequence[Entry] = ()
-            told = {(thing, index) for _column, index, thing in self._named(resource.item, table)}
-            for thing, index in sorted(told):
-                if thing in own:
+            citations = {(thing, index) for _column, index, thing in self._citations(resource.item, table)}
+            for thing, index in sorted(citations):
+                if thing in defining_rows:
                     entries = entries or list(_entries(resource, table))
-                    others.setdefault(thing, []).append(entries[index])
+                    citing_rows.setdefault(thing, []).append(entries[index])
         return {
-            thing: Thing(thing, tuple(entries), tuple(others.get(thing, ())))
-            for thing, entries in own.items()
+            thing: Thing(thing, tuple(entries), tuple(citing_rows.get(thing, ())))
+            for thing, entries in defining_rows.items()
         }
 
     @property
     def held(self) -> Iterator[tuple[ThingId, Resource]]:
-        """Yield the things that only a table tells of which is held back, so that their addresses stay."""
-        for resource in self._held:
+        """Yield the things that only held-back tables list, so that their addresses keep working."""
+        for resource in self._held_back:
             column = resource.item.things.key if resource.item.things is not None else ""
             for key in dict.fromkeys(resource.table.texts.get(column, ())):
                 if is_sayable(key) and (resource.item.name, key) not in self.by_id:
@@ -103,41 +103,41 @@ class Things:
 
     def named_in(self, resource: Resource, table: Table) -> Iterator[tuple[str, int, Thing]]:
         """Yield column, row and thing where a cell of ``table`` names one by its key."""
-        for column, index, thing in self._named(resource.item, table) if self.by_id else ():
+        for column, index, thing in self._citations(resource.item, table) if self.by_id else ():
             if thing in self.by_id:
                 yield column, index, self.by_id[thing]
 
     def said_of(self, text: str) -> tuple[str, Thing | None]:
-        """Return what a text says less the numbers of things in brackets, and the first one named."""
-        pattern = citation_pattern(tuple(self._cited)) if self._cited else None
-        found = pattern.search(text) if pattern else None
-        if pattern is None or found is None:
+        """Return ``text`` without its bracketed citations of things, and the first thing cited."""
+        pattern = citation_pattern(tuple(self._item_by_word)) if self._item_by_word else None
+        match = pattern.search(text) if pattern else None
+        if pattern is None or match is None:
             return text, None
-        return pattern.sub("", text).strip(), self.by_id.get((self._cited[found[1]], found[2]))
+        return pattern.sub("", text).strip(), self.by_id.get((self._item_by_word[match[1]], match[2]))
 
     @cached_property
-    def _cited(self) -> Mapping[str, str]:
-        """Return the item of things by the word with which texts speak of them."""
+    def _item_by_word(self) -> Mapping[str, str]:
+        """Return the name of each item with things, by the word with which texts cite them."""
         items = {resource.item.name: resource.item for resource, _table in self._shown}
         return {item.things.cited: name for name, item in items.items() if item.things and item.things.cited}
 
-    def _named(self, item: DisclosureItem, table: Table) -> Iterator[tuple[str, int, ThingId]]:
+    def _citations(self, item: DisclosureItem, table: Table) -> Iterator[tuple[str, int, ThingId]]:
         for rule in item.laws.get("reference", {}).get("rules", ()):
             if "part" in rule or "other_part" in rule or not self._is_key(rule["item"], rule["to"]):
                 continue
             for index, text in enumerate(table.texts.get(rule["column"], ())):
                 yield rule["column"], index, (rule["item"], text)
-        # A summary speaks of a thing only to explain a sum of many.
-        if not self._cited or "cross_total" in item.laws:
+        # A summary table cites a thing only to explain a total of many things.
+        if not self._item_by_word or "cross_total" in item.laws:
             return
-        pattern = citation_pattern(tuple(self._cited))
+        pattern = citation_pattern(tuple(self._item_by_word))
         for field in table.schema.fields:
             texts = table.texts.get(field.name, ())
             if field.type != "string" or "enum" in field.constraints or not pattern.search("\n".join(texts)):
                 continue
             for index, text in enumerate(texts):
-                for found in pattern.finditer(text):
-                    yield field.name, index, (self._cited[found[1]], found[2])
+                for match in pattern.finditer(text):
+                    yield field.name, index, (self._item_by_word[match[1]], match[2])
 
     def _is_key(self, item: str, column: str) -> bool:
         rules = (r.item.things for r, _table in self._shown if r.item.name == item)
@@ -146,7 +146,7 @@ class Things:
 
 @lru_cache(maxsize=64)
 def citation_pattern(words: tuple[str, ...]) -> re.Pattern[str]:
-    """Return the form in which a text speaks of a thing: 「（项目 2026-02）」, with the word and the key."""
+    """Return the pattern of a citation such as 「（项目 2026-02）」; its groups are the word and the key."""
     return re.compile(rf"[（(]({'|'.join(map(re.escape, words))}) ?([A-Za-z0-9-]+)[）)]")
 
 

@@ -1,4 +1,4 @@
-"""Thing links: cells that name a road or a contract lead to its page."""
+"""Links the cells that name a road or a contract to the page of that thing."""
 
 from __future__ import annotations
 
@@ -22,32 +22,32 @@ def linked_cells(
 ) -> Mapping[str, list[str]]:
     """Return the columns in which things are named as HTML, each name a link to the thing's page.
 
-    What opens a ``folded`` row can hold no link: there it stands beside the key, or the category.
+    The cell that opens a ``folded`` row cannot hold a link, so the key or category cell gets it.
     """
     if not book.things.by_id or resource.item.is_private:
         return {}
     link = relative_link_function(book.resource_url(resource), book.prefix)
-    found: dict[str, dict[int, dict[ThingId, Thing]]] = {}
+    things_by_column: dict[str, dict[int, dict[ThingId, Thing]]] = {}
     rule, lead = resource.item.things, table.schema.name_of("lead")
     if rule is not None and lead is not None:
         for index, key in enumerate(table.texts.get(rule.key, ())):
             if thing := book.things.by_id.get((resource.item.name, key)):
-                found.setdefault(lead, {})[index] = {thing.id: thing}
+                things_by_column.setdefault(lead, {})[index] = {thing.id: thing}
     for column, index, thing in book.things.named_in(resource, table):
-        found.setdefault(column, {}).setdefault(index, {})[thing.id] = thing
-    if folded and lead is not None and lead in found:
-        rows = found.pop(lead)
+        things_by_column.setdefault(column, {}).setdefault(index, {})[thing.id] = thing
+    if folded and lead is not None and lead in things_by_column:
+        rows = things_by_column.pop(lead)
         beside = rule.key if rule is not None else table.schema.name_of("category")
         if beside is not None:
-            found[beside] = {**rows, **found.get(beside, {})}
+            things_by_column[beside] = {**rows, **things_by_column.get(beside, {})}
     cells = {}
-    for column, rows in found.items():
+    for column, rows in things_by_column.items():
         field = table.schema.field_named(column)
-        drawn = [str(escape(format_cell(field, value))) for value in table.column(column)]
+        html = [str(escape(format_cell(field, value))) for value in table.column(column)]
         for index, things in rows.items():
             for thing in things.values():
-                drawn[index] = _linked(drawn[index], thing, link(book.thing_url(thing.id)))
-        cells[column] = drawn
+                html[index] = _linked(html[index], thing, link(book.thing_url(thing.id)))
+        cells[column] = html
     return cells
 
 
@@ -65,7 +65,7 @@ def _linked(text: str, thing: Thing, target: str) -> str:
 
 
 def things_named(book: VillageData, resource: Resource) -> tuple[ListLink, ...]:
-    """Return the things of which a document tells."""
+    """Return links to the things that a document names."""
     table = book.tables.get(resource.path)
     if table is None or not resource.item.is_document:
         return ()
@@ -74,26 +74,26 @@ def things_named(book: VillageData, resource: Resource) -> tuple[ListLink, ...]:
 
 
 def item_things(book: VillageData, item: str) -> tuple[ListLink, ...]:
-    """Return the things of an item that its newest record lists, with how they stand; what goes on leads."""
+    """Return the things in an item's newest record with their status, unfinished ones first."""
     things = [thing for thing in book.things.by_id.values() if thing.id[0] == item]
     newest = max((thing.newest.resource.period for thing in things), default=None)
     shown = [thing for thing in things if thing.newest.resource.period == newest]
-    return tuple(thing_line(book, thing) for thing in sorted(shown, key=_is_over))
+    return tuple(thing_line(book, thing) for thing in sorted(shown, key=_is_finished))
 
 
-def _is_over(thing: Thing) -> bool:
+def _is_finished(thing: Thing) -> bool:
     """Return whether the last step was taken."""
     return bool(thing.rule.steps) and thing.newest.cell(list(thing.rule.steps)[-1]) is not None
 
 
 def thing_line(book: VillageData, thing: Thing) -> ListLink:
-    """Return a thing as a line of a list: what it is called, how it stands, what was paid of how much."""
+    """Return a link to a thing, with its name, its status, and the amounts paid and agreed."""
     note = _("，").join((*states_of(thing)[:1], *_sums(thing)))
     return ListLink(thing.title, note, None, book.thing_url(thing.id))
 
 
 def states_of(thing: Thing) -> tuple[str, ...]:
-    """Return the words that say how a thing stands."""
+    """Return the cells that give a thing's current status."""
     entry, schema = thing.newest, thing.newest.table.schema
     cells = (format_cell(schema.field_named(name), entry.cell(name)) for name in thing.rule.now)
     return tuple(cell for cell in cells if cell)

@@ -1,4 +1,4 @@
-"""Thing pages: a road from the vote to the last payment, gathered from all records that name it."""
+"""The page of one thing, such as a road from vote to last payment, from all records that name it."""
 
 from __future__ import annotations
 
@@ -26,15 +26,15 @@ from generator.pages.village.thing_finder import Entry, Thing, ThingId, citation
 from generator.pages.village.thing_links import states_of
 from generator.pages.village_data import VillageData
 
-# So many events are looked at without a tap.
-_MOST = 20
-# What a row came to, where it has no sides of income and expense.
+# Events beyond this number are folded away.
+_MAX_UNFOLDED = 20
+# The roles of the columns that hold a row's amounts.
 _SUMS = ("income", "expense", "amount", "closing")
 
 
 @dataclass(frozen=True, slots=True)
 class ThingEvent:
-    """What happened to a thing on one day, or will; ``url`` leads to the record that tells of it, if any."""
+    """A past or planned event of a thing; ``url`` links to its record, if there is one."""
 
     when: str
     title: str
@@ -45,7 +45,7 @@ class ThingEvent:
 
 @dataclass(frozen=True, slots=True)
 class ThingView:
-    """One thing: how it stands, what was paid of what was agreed, what happened, what else tells of it.
+    """One thing: its status, the amounts paid and agreed, its events, and other records that name it.
 
     ``latest`` is what happened last; ``ahead`` are the steps that are still to come; ``earlier`` events are
     folded away.
@@ -79,18 +79,18 @@ def thing_pages(book: VillageData, renderer: Renderer) -> Iterator[Page]:
 
 
 def _held_page(book: VillageData, thing: ThingId, resource: Resource) -> Page:
-    """Return what stands at the address of a thing while the table that tells of it is held back."""
+    """Return the placeholder page of a thing whose table is held back."""
     url, (item, key) = book.thing_url(thing), thing
     title = f"{translate_term(resource.item.title)} {key}"
-    said = _("{title}待更正，更正前不公布数字").format(title=resource.title)
+    notice = _("{title}待更正，更正前不公布数字").format(title=resource.title)
     target = relative_link_function(url, book.prefix)(book.resource_url(resource))
-    content = Markup('<h1>{}</h1>\n<p class="held"><a href="{}">{}</a></p>\n').format(title, target, said)
-    return Page(url, title, said, content, section=book.item_url(item))
+    content = Markup('<h1>{}</h1>\n<p class="held"><a href="{}">{}</a></p>\n').format(title, target, notice)
+    return Page(url, title, notice, content, section=book.item_url(item))
 
 
 def thing_view(book: VillageData, thing: Thing) -> ThingView:
     """Return the view of one thing."""
-    says, chart = _progress(thing)
+    sentence, chart = _progress(thing)
     happened = _events(book, thing)
     newest = thing.newest
     url = book.thing_url(thing.id)
@@ -102,18 +102,18 @@ def thing_view(book: VillageData, thing: Thing) -> ThingView:
     return ThingView(
         title=thing.title,
         state=_("，").join(states_of(thing)),
-        says=says,
+        says=sentence,
         chart=chart,
         latest=next((event for event in reversed(happened) if not event.is_ahead), None),
-        events=happened[-_MOST:],
-        earlier=happened[:-_MOST],
+        events=happened[-_MAX_UNFOLDED:],
+        earlier=happened[:-_MAX_UNFOLDED],
         ahead=tuple(_ahead(thing)),
         records=tuple(_records(book, thing)),
         receipts=_pictures(book, tuple(dict.fromkeys(receipts)), url) if receipts else None,
         corrections=tuple(_corrections(book, thing)),
         facts=tuple(_facts(newest)),
         listed=tuple(
-            ListLink(resource_title(entry.resource), _sum(entry), None, _url(book, entry))
+            ListLink(resource_title(entry.resource), _amounts_text(entry), None, _url(book, entry))
             for entry in reversed(thing.own)
         ),
         asking=row_asking(book, newest.resource, thing.title, newest.row, tuple(_replies(book, thing))),
@@ -135,54 +135,54 @@ def _progress(thing: Thing) -> tuple[str, BarChart | None]:
     names = [translate_term(name) for name in (rule.done, rule.of)]
     unit = entry.table.schema.field_named(rule.done).unit
     percent = int(done * 100 / whole)
-    says = _("{done} {sum}，是{whole}的 {percent}%").format(
+    sentence = _("{done} {sum}，是{whole}的 {percent}%").format(
         done=names[0], sum=in_unit(plain_amount(done), unit), whole=names[1], percent=percent
     )
     # Two bars of one length show nothing.
-    return says, None if done == whole else bar_chart("", [(names[1], whole), (names[0], done)])
+    return sentence, None if done == whole else bar_chart("", [(names[1], whole), (names[0], done)])
 
 
 def _events(book: VillageData, thing: Thing) -> tuple[ThingEvent, ...]:
     """Return what happened in order of days: steps of its own row, and rows and documents that name it."""
-    found: list[tuple[date, int, str, str, str]] = []
+    dated: list[tuple[date, int, str, str, str]] = []
     documents = [entry for entry in thing.others if _is_document(entry)]
     for order, (when, word, note) in enumerate(_steps(thing)):
         if when is None:
             continue
-        # The tender of that day is what the step is about.
+        # A document of the same day, such as the tender, belongs to this step.
         document = next((entry for entry in documents if _day_of(entry) == when), None)
         if document is None:
-            found.append((when, order, word, note, ""))
+            dated.append((when, order, word, note, ""))
         else:
             documents.remove(document)
-            found.append((when, order, word, note or _parts_of(document), _url(book, document)))
+            dated.append((when, order, word, note or _part_counts(document), _url(book, document)))
     for entry in (*documents, *(entry for entry in thing.others if not _is_document(entry))):
         if (when := _day_of(entry)) is not None:
-            note = _parts_of(entry) if _is_document(entry) else _sum(entry)
-            found.append((when, len(found), _title(thing, entry), note, _url(book, entry)))
-    found.sort(key=lambda event: event[:2])
+            note = _part_counts(entry) if _is_document(entry) else _amounts_text(entry)
+            dated.append((when, len(dated), _title(thing, entry), note, _url(book, entry)))
+    dated.sort(key=lambda event: event[:2])
     events = []
     year = 0
-    for when, _order, title, note, url in found:
-        said = month_day(when) if when.year == year else day(when)
-        events.append(ThingEvent(said, title, note, url, when > book.checked_village.as_of))
+    for when, _order, title, note, url in dated:
+        day_text = month_day(when) if when.year == year else day(when)
+        events.append(ThingEvent(day_text, title, note, url, when > book.checked_village.as_of))
         year = when.year
     return tuple(events)
 
 
-def _parts_of(entry: Entry) -> str:
-    """Return how many entries those lists of a document have whose number it states itself: 各家报价 4 家."""
-    told = []
+def _part_counts(entry: Entry) -> str:
+    """Return the length of each list for which the document states a count: 各家报价 4 家."""
+    counts = []
     for rule in entry.resource.item.laws.get("counts", {}).get("rules", ()):
         part = entry.resource.parts.get(rule.get("part", ""))
         if part is not None and rule["stated"] in entry.table.values:
             unit = entry.table.schema.field_named(rule["stated"]).unit
-            told.append(f"{translate_term(part.schema.title)} {in_unit(str(len(part)), unit)}".strip())
-    return _("，").join(told)
+            counts.append(f"{translate_term(part.schema.title)} {in_unit(str(len(part)), unit)}".strip())
+    return _("，").join(counts)
 
 
 def _steps(thing: Thing) -> Iterator[tuple[date | None, str, str]]:
-    """Yield day, word and remark of each step; a text that begins with a day tells the rest as a remark."""
+    """Yield day, title and remark of each step; in a text cell, the remark follows the day."""
     for column, word in thing.rule.steps.items():
         cell = thing.newest.cell(column)
         if isinstance(cell, str):
@@ -210,7 +210,7 @@ def _records(book: VillageData, thing: Thing) -> Iterator[ListLink]:
             title = _("{record}：{title}").format(
                 record=resource_title(entry.resource), title=_title(thing, entry)
             )
-            yield ListLink(title, _sum(entry), None, _url(book, entry))
+            yield ListLink(title, _amounts_text(entry), None, _url(book, entry))
 
 
 def _title(thing: Thing, entry: Entry) -> str:
@@ -223,18 +223,20 @@ def _title(thing: Thing, entry: Entry) -> str:
     return text.removeprefix(thing.title).strip() or text
 
 
-def _sum(entry: Entry) -> str:
-    """Return what a row came to, each of its sums that is not nothing; of a row that has a side, that one."""
+def _amounts_text(entry: Entry) -> str:
+    """Return a row's non-zero amounts with their column names; a dated row's only amount without name."""
     schema = entry.table.schema
-    told = []
+    amounts = []
     for role in _SUMS:
         name = schema.name_of(role)
         value = entry.cell(name)
         if name is not None and value:
-            told.append((translate_term(name), in_unit(plain_amount(value), schema.field_named(name).unit)))
-    if len(told) == 1 and schema.name_of("date"):
-        return told[0][1]
-    return _("，").join(f"{name} {figure}" for name, figure in told)
+            amounts.append(
+                (translate_term(name), in_unit(plain_amount(value), schema.field_named(name).unit))
+            )
+    if len(amounts) == 1 and schema.name_of("date"):
+        return amounts[0][1]
+    return _("，").join(f"{name} {figure}" for name, figure in amounts)
 
 
 def _corrections(book: VillageData, thing: Thing) -> Iterator[ListLink]:
@@ -253,13 +255,13 @@ def _corrections(book: VillageData, thing: Thing) -> Iterator[ListLink]:
                 *(change.after for change in table.entered.changed),
             )
         ]
-        if any(_names(thing, cell) for row in rows for cell in row.cells):
+        if any(_is_named_in(thing, cell) for row in rows for cell in row.cells):
             title = _("更正了{title}").format(title=resource_title(entry.resource))
             url = f"{book.resource_url(entry.resource)}#corrections"
             yield ListLink(title, day(correction.day), None, url)
 
 
-def _names(thing: Thing, cell: str) -> bool:
+def _is_named_in(thing: Thing, cell: str) -> bool:
     if cell == thing.id[1]:
         return True
     cited = citation_pattern((thing.rule.cited,)).findall(cell) if thing.rule.cited else ()

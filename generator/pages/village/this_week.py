@@ -1,4 +1,4 @@
-"""This week: the days that a village's first page tells before anything else."""
+"""The current dates, overdue records and corrections at the top of a village's home page."""
 
 from __future__ import annotations
 
@@ -18,24 +18,26 @@ from generator.pages.page_views import ListLink
 from generator.pages.status_badges import chip_of
 from generator.pages.village_data import VillageData
 
-# A day is told two weeks beforehand; what began is told for one more week.
+# A date is announced two weeks ahead; a start date stays for one week after.
 _AHEAD, _AFTER = timedelta(days=14), timedelta(days=7)
-# So many corrections and overdue periods are named; the last line counts the others.
-_MOST = 3
+# This many corrections and overdue periods are named; a last line counts the others.
+_MAX_NAMED = 3
 
 
 def week_lines(book: VillageData) -> tuple[ListLink, ...]:
     """Return what matters now: days to come in their order, then what is overdue, then corrections."""
-    found = sorted(_days(book), key=lambda entry: (entry[0], entry[1].title))
-    days = dict.fromkeys(line for _day, line in found)
+    dated = sorted(_days(book), key=lambda entry: (entry[0], entry[1].title))
+    days = dict.fromkeys(line for _day, line in dated)
     return (*days, *_overdue(book), *_corrections(book))
 
 
 def _days(book: VillageData) -> Iterator[tuple[date, ListLink]]:
     for resource in book.checked_village.package.resources:
-        # How long a list hangs is public; what its rows say is not, where the list is not at hand.
+        # The display period of a hidden list is public, but the dates in its rows are not.
         is_shown = resource.path in book.tables
-        for reminder in (one for one in resource.item.reminders if is_shown or not one.column):
+        for reminder in (
+            candidate for candidate in resource.item.reminders if is_shown or not candidate.column
+        ):
             for day, table, record in _reminder_days(book, resource, reminder):
                 if _is_now(reminder.kind, day, book.checked_village.as_of):
                     text = _text(resource, reminder, table, record)
@@ -77,13 +79,13 @@ def _when(kind: str, day: date) -> str:
 
 def _corrections(book: VillageData) -> Iterator[ListLink]:
     since = book.checked_village.as_of - _AHEAD
-    found = [one for one in book.corrections.entries if one.since >= since]
+    recent = [entry for entry in book.corrections.entries if entry.since >= since]
     url = f"{book.url}corrections/"
-    for correction in found[:_MOST]:
+    for correction in recent[:_MAX_NAMED]:
         title = _("更正了{title}").format(title=correction.subject.title)
         yield ListLink(title, month_day(correction.since), None, url)
-    if len(found) > _MOST:
-        more = len(found) - _MOST
+    if len(recent) > _MAX_NAMED:
+        more = len(recent) - _MAX_NAMED
         yield ListLink(ngettext("还有 {count} 次更正", more).format(count=more), "", None, url)
 
 
@@ -96,13 +98,13 @@ def _overdue(book: VillageData) -> Iterator[ListLink]:
     obligations.sort(
         key=lambda obligation: (obligation.due.day if obligation.due else date.max, obligation.item.name)
     )
-    for obligation in obligations[:_MOST]:
+    for obligation in obligations[:_MAX_NAMED]:
         title = _("{period} {what}").format(
             period=obligation.period.title, what=translate_term(obligation.item.title)
         )
         yield ListLink(title, "", chip_of(obligation), book.item_url(obligation.item.name))
-    if len(obligations) > _MOST:
-        more = len(obligations) - _MOST
+    if len(obligations) > _MAX_NAMED:
+        more = len(obligations) - _MAX_NAMED
         yield ListLink(
             ngettext("还有 {count} 项逾期", more).format(count=more), "", None, f"{book.url}calendar/"
         )

@@ -1,4 +1,4 @@
-"""Village sites: a judged village becomes pages, files and a menu."""
+"""Turns a checked village into pages, files and a menu."""
 
 from __future__ import annotations
 
@@ -42,9 +42,9 @@ def village_site(book: VillageData, renderer: Renderer, villages: tuple[ListLink
     package = package_file(book, published)
     zipped = zipped_package(book, published)
     pages = _pages(book, renderer, villages, published, package, len(zipped.content))
-    digests = {path: found.digest for path, found in published.items()}
-    files = [file for found in published.values() for file in found.files]
-    files += [found.copy for found in published.values() if found.copy is not None]
+    digests = {path: downloads.digest for path, downloads in published.items()}
+    files = [file for downloads in published.values() for file in downloads.files]
+    files += [downloads.copy for downloads in published.values() if downloads.copy is not None]
     return Site(
         site_name(book),
         book.url,
@@ -74,14 +74,20 @@ def village_sites(
     published = published_of(book)
     package = package_file(book, published)
     size = len(zipped_package(book, published).content)
-    digests = {path: found.digest for path, found in published.items()}
+    digests = {path: downloads.digest for path, downloads in published.items()}
 
     def make(prefix: str) -> Site:
         if not prefix:
             return village_site(book, renderer, villages)
-        own, below = replace(book, prefix=prefix), renderer.below(prefix)
-        pages = _pages(own, below, villages, published, package, size)
-        return Site(site_name(own), own.url, _nav(own), pages, (translated_file(own, digests, pages),))
+        localised, localised_renderer = replace(book, prefix=prefix), renderer.below(prefix)
+        pages = _pages(localised, localised_renderer, villages, published, package, size)
+        return Site(
+            site_name(localised),
+            localised.url,
+            _nav(localised),
+            pages,
+            (translated_file(localised, digests, pages),),
+        )
 
     return build_per_language(languages, make)
 
