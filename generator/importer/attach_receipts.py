@@ -98,16 +98,18 @@ class _Cell:
         return receipts_in(self.rows.cell(self.index, self.rows.column))
 
 
-def table_path(spot: ReceiptTarget, config: CountyConfig) -> Path:
-    """Return the file that names the receipts of ``spot``."""
-    folder = config.settings.content / spot.village.folder
-    return folder / spot.item.name / f"{spot.stem}.csv" if spot.key else folder / "publications.csv"
+def table_path(location: ReceiptTarget, config: CountyConfig) -> Path:
+    """Return the file that names the receipts of ``location``."""
+    folder = config.settings.content / location.village.folder
+    return (
+        folder / location.item.name / f"{location.stem}.csv" if location.key else folder / "publications.csv"
+    )
 
 
 def attach_files(
     config: CountyConfig,
-    spot: ReceiptTarget,
-    offers: Sequence[UploadedFile],
+    location: ReceiptTarget,
+    files: Sequence[UploadedFile],
     *,
     has_looked: bool,
     as_of: date,
@@ -115,7 +117,7 @@ def attach_files(
     county: County | None = None,
     before: bytes | None = None,
 ) -> AttachResult:
-    """Store ``offers`` unless there is an error, and return the changed table without writing it.
+    """Store ``files`` unless there is an error, and return the changed table without writing it.
 
     ``has_looked`` confirms that a person has looked at every picture; ``covers`` blacks out the
     personal numbers found in pictures. ``before`` replaces the table on disk. Raises SetupError
@@ -125,19 +127,19 @@ def attach_files(
     if store is None:
         problem = _("没有写票据图像放在哪里，请写一个仓库外面的文件夹，例如 receipts: ../receipts")
         raise SetupError(problem, file="site_config/county.yaml", key="receipts")
-    outcome, cell = _find_cell(config, spot, before)
+    outcome, cell = _find_cell(config, location, before)
     if cell is None:
         return outcome
     place = Place(outcome.shown, cell.index + 2, cell.rows.column)
     findings: list[Finding] = [] if has_looked else [Finding.of("attach-unlooked", place)]
     county = walk_county(config) if county is None else county
-    offices = public_phone_numbers(spot.village, county.townships, config)
+    offices = public_phone_numbers(location.village, county.townships, config)
     scanner = LeakScanner(offices)
     use_models(config.settings.ocr_models)
     covered = 0
     allowances = load_allowances(config.root)
     cleaned_files: dict[Receipt, tuple[str, bytes]] = {}
-    for upload in offers:
+    for upload in files:
         name = mask_digits(printable(upload.name.replace("\\", "/").rpartition("/")[2]))
         findings += _caption_findings(upload.caption, place)
         caption = [Piece(upload.caption, place.line, place.column)]
@@ -170,13 +172,13 @@ def attach_files(
 
 
 def detach_receipt(
-    config: CountyConfig, spot: ReceiptTarget, digest: str, before: bytes | None = None
+    config: CountyConfig, location: ReceiptTarget, digest: str, before: bytes | None = None
 ) -> AttachResult:
-    """Return the table of ``spot`` without the receipt whose SHA-256 starts with ``digest``.
+    """Return the table of ``location`` without the receipt whose SHA-256 starts with ``digest``.
 
     The picture stays in the store: other rows and published versions may name it.
     """
-    outcome, cell = _find_cell(config, spot, before)
+    outcome, cell = _find_cell(config, location, before)
     if cell is None:
         return outcome
     removed = [receipt for receipt in cell.receipts if receipt.sha256.startswith(digest)]
@@ -189,24 +191,24 @@ def detach_receipt(
 
 
 def _find_cell(
-    config: CountyConfig, spot: ReceiptTarget, before: bytes | None
+    config: CountyConfig, location: ReceiptTarget, before: bytes | None
 ) -> tuple[AttachResult, _Cell | None]:
     """Return the unchanged result and the receipts cell; without a cell the result has a finding."""
-    path = table_path(spot, config)
+    path = table_path(location, config)
     shown = config.shown(path)
     outcome = AttachResult(path, shown, before or b"", before or b"")
 
     def refused(code: str, **facts: object) -> tuple[AttachResult, None]:
         return replace(outcome, findings=(Finding.of(code, Place(shown), **facts),)), None
 
-    schema = spot.item.schema if spot.key else config.catalogue.register.schema
-    if spot.item.is_private:
+    schema = location.item.schema if location.key else config.catalogue.register.schema
+    if location.item.is_private:
         return refused("attach-refused", why=_("这一项列着个人的姓名，图上的遮不住"))
-    if schema.name_of(ROLE) is None or (spot.key and spot.item.is_document):
-        return refused("attach-no-column", item=spot.item.title)
+    if schema.name_of(ROLE) is None or (location.key and location.item.is_document):
+        return refused("attach-no-column", item=location.item.title)
     if before is None:
         if not path.is_file() or path.is_symlink():
-            return refused("attach-no-table" if spot.key else "attach-unregistered")
+            return refused("attach-no-table" if location.key else "attach-unregistered")
         read = read_bytes(str(path), shown)
         if isinstance(read, Finding):
             return replace(outcome, findings=(read,)), None
@@ -214,29 +216,29 @@ def _find_cell(
     rows = read_rows(outcome.before, schema)
     if rows is None:
         return refused("attach-broken-table")
-    if not spot.key:
-        index = _register_row(rows, spot, config)
+    if not location.key:
+        index = _register_row(rows, location, config)
         if index is None:
             return refused("attach-unregistered")
         if rows.cell(index, "类型") == NIL:
             return refused("attach-refused", why=_("这一期登记为「本期无」"))
         return outcome, _Cell(rows, index)
-    index = rows.index_of(dict(zip(schema.primary_key, spot.key, strict=False)))
-    if index is None or len(spot.key) != len(schema.primary_key):
+    index = rows.index_of(dict(zip(schema.primary_key, location.key, strict=False)))
+    if index is None or len(location.key) != len(schema.primary_key):
         column = "、".join(schema.primary_key)
         example = rows.cell(0, schema.primary_key[0]) if rows.rows and schema.primary_key else ""
-        key = "、".join(map(mask_digits, spot.key))
+        key = "、".join(map(mask_digits, location.key))
         return refused("attach-row", column=column, key=key, example=example)
     return outcome, _Cell(rows, index)
 
 
-def _register_row(rows: EditableCsv, spot: ReceiptTarget, config: CountyConfig) -> int | None:
+def _register_row(rows: EditableCsv, location: ReceiptTarget, config: CountyConfig) -> int | None:
     """Return the newest line of the register about a period, or None."""
-    names = {spot.item.name, *(v.title for v in config.catalogue.versions[spot.item.name])}
+    names = {location.item.name, *(v.title for v in config.catalogue.versions[location.item.name])}
     matching = [
         index
         for index in range(len(rows.rows))
-        if rows.cell(index, "项目") in names and rows.cell(index, "期间") == spot.stem
+        if rows.cell(index, "项目") in names and rows.cell(index, "期间") == location.stem
     ]
     return matching[-1] if matching else None
 

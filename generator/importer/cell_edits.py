@@ -8,14 +8,14 @@ from dataclasses import replace
 from generator.readers.grid import Grid, Workbook, parse_cell_name, text_cell
 
 
-def with_edits(book: Workbook, mends: Mapping[tuple[str, str], str]) -> Workbook:
-    """Return ``book`` with the texts in ``mends``, by sheet and cell.
+def with_edits(book: Workbook, edits: Mapping[tuple[str, str], str]) -> Workbook:
+    """Return ``book`` with the texts in ``edits``, by sheet and cell.
 
     Edits right of a sheet are kept for the columns added there; edits below a sheet are ignored.
     """
     grids = []
     for grid in book.grids:
-        sheet_edits = {cell: text for (sheet, cell), text in mends.items() if sheet == grid.name}
+        sheet_edits = {cell: text for (sheet, cell), text in edits.items() if sheet == grid.name}
         grids.append(_edit_grid(grid, sheet_edits) if sheet_edits else grid)
     return replace(book, grids=tuple(grids))
 

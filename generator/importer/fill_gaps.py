@@ -53,7 +53,7 @@ def fill_gaps(
     around: Surroundings,
     spellings: Spellings,
     heading: int,
-    speaker: FindingFactory,
+    reporter: FindingFactory,
 ) -> None:
     """Fill the empty cells that can be inferred; report each column that stays empty once."""
     if not reading.records:
@@ -62,15 +62,15 @@ def fill_gaps(
     places = {column.name: place for place, column in reversed(plan.added.items())}
     records = reading.records
     if "running_balance" in item.laws:
-        put_in_order(reading, plan, item, speaker)
-    _fill_series(records, lacking, item, around, spellings, speaker, reading)
+        put_in_order(reading, plan, item, reporter)
+    _fill_series(records, lacking, item, around, spellings, reporter, reading)
     for column in lacking.values():
         if column.role in ("entity", "category") and "running_balance" not in item.laws:
-            _fill_constant(records, column, around, spellings, speaker, reading)
-    _fill_categories(records, item, speaker, reading, lacking)
+            _fill_constant(records, column, around, spellings, reporter, reading)
+    _fill_categories(records, item, reporter, reading, lacking)
     on_sheet = {column.field.name for block in plan.blocks for column in block.columns} - set(lacking)
     reading.remarks += [
-        speaker.remark("sheet-amount-reckoned", None, places.get(name), under=name, column=name)
+        reporter.remark("sheet-amount-reckoned", None, places.get(name), under=name, column=name)
         for name in reckon_amounts(records, item, on_sheet)
     ]
     computed = item.schema.name_of("balance") if "running_balance" in item.laws else None
@@ -78,7 +78,7 @@ def fill_gaps(
         if name != computed and not any(record.cells[name] for record in records):
             facts = {"column": name}
             reading.remarks.append(
-                speaker.remark("sheet-column-missing", heading, places[name], under=name, **facts)
+                reporter.remark("sheet-column-missing", heading, places[name], under=name, **facts)
             )
 
 
@@ -88,7 +88,7 @@ def _fill_series(
     item: DisclosureItem,
     around: Surroundings,
     spellings: Spellings,
-    speaker: FindingFactory,
+    reporter: FindingFactory,
     reading: TableRows,
 ) -> None:
     """Fill in the entity and the account, from the balance brought forward or from the titles."""
@@ -110,12 +110,12 @@ def _fill_series(
     if len(exact) == 1 or (len(fitting) == 1 and opening is None):
         found = dict(zip(names, (exact or fitting)[0], strict=True))
         for name in empty:
-            _fill(records, name, found[name], _("上期的余额"), speaker, reading)
+            _fill(records, name, found[name], _("上期的余额"), reporter, reading)
         return
     for name in empty:
         word = told_by_titles(lacking[name], around.texts, spellings)
         if word:
-            _fill(records, name, word, _("标题"), speaker, reading)
+            _fill(records, name, word, _("标题"), reporter, reading)
 
 
 def _fill_constant(
@@ -123,7 +123,7 @@ def _fill_constant(
     column: Field,
     around: Surroundings,
     spellings: Spellings,
-    speaker: FindingFactory,
+    reporter: FindingFactory,
     reading: TableRows,
 ) -> None:
     """Fill a missing column with one value, taken from the titles or from the earlier tables."""
@@ -132,9 +132,9 @@ def _fill_constant(
         return
     before = {row.get(name, "") for row in around.earlier}
     if word := told_by_titles(column, around.texts, spellings):
-        _fill(records, name, word, _("标题"), speaker, reading)
+        _fill(records, name, word, _("标题"), reporter, reading)
     elif len(before) == 1 and (word := before.pop()):
-        _fill(records, name, word, _("上期的表"), speaker, reading)
+        _fill(records, name, word, _("上期的表"), reporter, reading)
 
 
 def _fill(
@@ -142,14 +142,14 @@ def _fill(
     name: str,
     word: str,
     source: str,
-    speaker: FindingFactory,
+    reporter: FindingFactory,
     reading: TableRows,
 ) -> None:
     for record in records:
         record.cells[name] = word
     facts = {"column": name, "source": source, "value": word}
     reading.remarks.append(
-        speaker.remark("sheet-column-filled", None, _added_place(records[0], name), under=name, **facts)
+        reporter.remark("sheet-column-filled", None, _added_place(records[0], name), under=name, **facts)
     )
 
 
@@ -186,7 +186,7 @@ def _amount(record: Record, name: str) -> Decimal:
 def _fill_categories(
     records: Sequence[Record],
     item: DisclosureItem,
-    speaker: FindingFactory,
+    reporter: FindingFactory,
     reading: TableRows,
     lacking: Mapping[str, Field],
 ) -> None:
@@ -210,12 +210,12 @@ def _fill_categories(
             place = _added_place(record, kind)
             facts = {"column": kind, "value": word}
             reading.remarks.append(
-                speaker.remark("sheet-category-unsure", record.row, place, under=kind, **facts)
+                reporter.remark("sheet-category-unsure", record.row, place, under=kind, **facts)
             )
     if filled:
         code = "sheet-categories" if kind in lacking else "sheet-categories-blank"
         place = _added_place(records[0], kind)
-        reading.remarks.append(speaker.remark(code, None, place, under=kind, column=kind, count=filled))
+        reading.remarks.append(reporter.remark(code, None, place, under=kind, column=kind, count=filled))
 
 
 def _side(record: Record, item: DisclosureItem) -> str:

@@ -18,10 +18,10 @@ _NAME = re.compile(
 class GroupNames:
     """Fills in the group of rows that do not repeat it; made anew for each table."""
 
-    def __init__(self, schema: TableSchema, speaker: FindingFactory) -> None:
+    def __init__(self, schema: TableSchema, reporter: FindingFactory) -> None:
         # Only in lists of persons: in other tables the group is the subject of a row and never repeats.
         self._column = schema.name_of("group") if schema.name_of("person") else None
-        self._speaker = speaker
+        self._speaker = reporter
         self._name, self._is_caption, self._filled = "", False, 0
 
     @property

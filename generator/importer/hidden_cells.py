@@ -12,35 +12,37 @@ from generator.readers.grid import Grid, cell_name, column_name
 _NUMBERS_SHOWN = 6
 
 
-def hidden_parts(grid: Grid, speaker: FindingFactory) -> Iterator[CellFinding]:
+def hidden_parts(grid: Grid, reporter: FindingFactory) -> Iterator[CellFinding]:
     """Yield findings for hidden rows and columns, and for cells that are struck out or invisible."""
     rows = [row for row in sorted(grid.hidden_rows) if row < len(grid.rows)]
     rows = [row for row in rows if row_texts(grid, row)]
     if rows:
         shown = _listed([str(row + 1) for row in rows])
-        yield speaker.remark("sheet-filtered" if grid.is_filtered else "sheet-hidden-rows", rows=shown)
+        yield reporter.remark("sheet-filtered" if grid.is_filtered else "sheet-hidden-rows", rows=shown)
     columns = [column for column in sorted(grid.hidden_columns) if column < grid.width]
     columns = [column for column in columns if any(not row[column].is_blank for row in grid.rows)]
     if columns:
-        yield speaker.remark("sheet-hidden-columns", columns=_listed(list(map(column_name, columns))))
-    yield from _struck_parts(grid, speaker)
+        yield reporter.remark("sheet-hidden-columns", columns=_listed(list(map(column_name, columns))))
+    yield from _struck_parts(grid, reporter)
 
 
-def _struck_parts(grid: Grid, speaker: FindingFactory) -> Iterator[CellFinding]:
+def _struck_parts(grid: Grid, reporter: FindingFactory) -> Iterator[CellFinding]:
     """Yield findings for struck-out rows, struck-out single cells and invisible cells."""
     struck = _filled_cells(grid, grid.struck)
     rows = {row for row, _column in struck}
     struck_rows = {row for row in rows if _is_struck(grid, row)}
     if struck_rows:
-        yield speaker.remark("sheet-struck-rows", rows=_listed([str(row + 1) for row in sorted(struck_rows)]))
+        yield reporter.remark(
+            "sheet-struck-rows", rows=_listed([str(row + 1) for row in sorted(struck_rows)])
+        )
     cells = [cell_name(*place) for place in struck if place[0] not in struck_rows]
     if cells:
-        yield speaker.remark("sheet-struck-cells", cells=_listed(cells))
+        yield reporter.remark("sheet-struck-cells", cells=_listed(cells))
     if grid.struck_by_rule:
-        yield speaker.remark("sheet-struck-by-rule", cells=_listed(grid.struck_by_rule))
+        yield reporter.remark("sheet-struck-by-rule", cells=_listed(grid.struck_by_rule))
     unseen = [cell_name(*place) for place in _filled_cells(grid, grid.unseen)]
     if unseen:
-        yield speaker.remark("sheet-unseen-cells", cells=_listed(unseen))
+        yield reporter.remark("sheet-unseen-cells", cells=_listed(unseen))
 
 
 def _filled_cells(grid: Grid, places: Collection[tuple[int, int]]) -> list[tuple[int, int]]:

@@ -20,24 +20,26 @@ _FIRST_LINES = 6
 
 
 def identify_document(
-    name: str, blocks: Sequence[Block], directory: CountyIndex
+    name: str, blocks: Sequence[Block], county_index: CountyIndex
 ) -> tuple[str, Village | None]:
     """Return the name of a text's item ("" if unknown) and its village, or None."""
     lines = [block.text for block in blocks if isinstance(block, Paragraph)]
     texts = [*lines[:_FIRST_LINES], PurePath(name).stem]
-    villages = {named.slug: named for text in [*texts, *lines[-3:]] for named in villages_in(directory, text)}
+    villages = {
+        named.slug: named for text in [*texts, *lines[-3:]] for named in villages_in(county_index, text)
+    }
     village = next(iter(villages.values())) if len(villages) == 1 else None
-    return _item(texts, directory), village
+    return _item(texts, county_index), village
 
 
-def _item(texts: Sequence[str], directory: CountyIndex) -> str:
-    documents = {name: versions for name, versions in directory.items.items() if versions[-1].is_document}
+def _item(texts: Sequence[str], county_index: CountyIndex) -> str:
+    documents = {name: versions for name, versions in county_index.items.items() if versions[-1].is_document}
     for text in texts:
         for item, words in _TITLE_WORDS.items():
             if item in documents and any(word in text for word in words):
                 return item
         try:
-            return item_of(CountyIndex(documents, directory.villages), [text])[0]
+            return item_of(CountyIndex(documents, county_index.villages), [text])[0]
         except UnidentifiedTableError:
             continue
     return ""

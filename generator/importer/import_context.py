@@ -41,8 +41,8 @@ class SheetContext:
 
     file: str
     asked: GivenIdentity
-    knowledge: ImportContext
-    speaker: FindingFactory
+    context: ImportContext
+    reporter: FindingFactory
 
     @property
     def stem(self) -> str:
@@ -52,4 +52,4 @@ class SheetContext:
     @property
     def name(self) -> TableFileName:
         """Return the item, period and slug in the file's name, if cunwu named the file."""
-        return read_file_name(self.stem, self.knowledge.directory)
+        return read_file_name(self.stem, self.context.directory)

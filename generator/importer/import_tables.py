@@ -73,7 +73,7 @@ class ImportOptions:
 def import_tables(
     sources: Iterable[tuple[str, bytes | Finding]],
     config: CountyConfig,
-    wishes: ImportOptions,
+    options: ImportOptions,
     as_of: date,
     county: County | None = None,
 ) -> ImportReport:
@@ -84,7 +84,7 @@ def import_tables(
     """
     use_models(config.settings.ocr_models)
     county = walk_county(config) if county is None else county
-    mappings = SavedMappings(config, wishes.confirmed)
+    mappings = SavedMappings(config, options.confirmed)
     offices = public_phone_numbers(None, county.townships, config)
 
     def hides(text: str) -> bool:
@@ -114,13 +114,13 @@ def import_tables(
             report.forms[file] = book.form
         report.books[file] = book
         report.remarks += [(file, remark) for remark in file_findings]
-        for part, asked in _edited_books(book, wishes):
-            if not wishes.has_compared:
+        for part, given in _edited_books(book, options):
+            if not options.has_compared:
                 pictures |= {(file, grid.name): grid for grid in part.grids if grid.seen}
             # The next page of a print-out begins where the one before it ended.
             is_picture = any(grid.seen for grid in part.grids)
             balances = closings_after(parsed, context.closings) if is_picture else context.closings
-            recognised = recognise_tables(part, asked, replace(context, closings=balances))
+            recognised = recognise_tables(part, given, replace(context, closings=balances))
             report.remarks += [(file, remark) for remark in recognised.remarks]
             report.skipped += [(file, skipped) for skipped in recognised.skipped]
             for draft in recognised.drafts:
@@ -130,27 +130,27 @@ def import_tables(
         if draft.says_nothing:
             _add_empty_period(file, draft, config, report, hides)
             continue
-        _add_table(file, with_doubts(draft, pictures, report.skipped), config, wishes, report)
+        _add_table(file, with_doubts(draft, pictures, report.skipped), config, options, report)
     drafts = [placed.draft for placed in report.placed]
     added = [columns for draft in drafts for columns in draft.added]
     records = [record for draft in drafts for record in draft.records]
     report.books = {file: completed(book, added, records) for file, book in report.books.items()}
     _check(report, county, config, as_of, hides, read_package)
     report.confirmed = _confirmed_files(report, config, mappings)
-    if wishes.writes:
+    if options.writes:
         _write(report, config)
     return report
 
 
-def _edited_books(book: Workbook, wishes: ImportOptions) -> Iterator[tuple[Workbook, GivenIdentity]]:
+def _edited_books(book: Workbook, options: ImportOptions) -> Iterator[tuple[Workbook, GivenIdentity]]:
     """Yield the edited workbook, or each sheet separately when single sheets have a given identity."""
-    mends = {(sheet, cell): text for (file, sheet, cell), text in wishes.mends.items() if file == book.file}
-    book = with_edits(book, mends) if mends else book
-    if not any(file == book.file for file, _sheet in wishes.sheets):
-        yield book, wishes.asked
+    edits = {(sheet, cell): text for (file, sheet, cell), text in options.mends.items() if file == book.file}
+    book = with_edits(book, edits) if edits else book
+    if not any(file == book.file for file, _sheet in options.sheets):
+        yield book, options.asked
         return
     for grid in book.grids:
-        yield replace(book, grids=(grid,)), wishes.sheets.get((book.file, grid.name), wishes.asked)
+        yield replace(book, grids=(grid,)), options.sheets.get((book.file, grid.name), options.asked)
 
 
 def _renamed_accounts(config: CountyConfig) -> dict[str, str]:
@@ -159,10 +159,10 @@ def _renamed_accounts(config: CountyConfig) -> dict[str, str]:
 
 
 def _add_table(
-    file: str, draft: ParsedTable, config: CountyConfig, wishes: ImportOptions, report: ImportReport
+    file: str, draft: ParsedTable, config: CountyConfig, options: ImportOptions, report: ImportReport
 ) -> None:
     draft, kept_findings = with_kept_receipts(draft, config)
-    draft, new_findings = with_new_receipts(draft, wishes.receipts, config)
+    draft, new_findings = with_new_receipts(draft, options.receipts, config)
     target = target_of(draft, config)
     if target is None:
         finding = Finding.of("sheet-no-private-root", Place(file), item=draft.item.title)
@@ -179,7 +179,7 @@ def _add_table(
         _hold(table, Finding.of("file-link", Place(target.shown)))
     elif not draft.is_sound or any(remark.finding.is_error for remark in kept_findings):
         table.state = HELD
-    elif target.state == DIFFERENT and wishes.replaces:
+    elif target.state == DIFFERENT and options.replaces:
         table.state = REPLACED
     elif target.state == DIFFERENT:
         changes = target.difference

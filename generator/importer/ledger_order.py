@@ -15,7 +15,9 @@ from generator.model.item import DisclosureItem
 _DEBIT = re.compile("借方?|贷方?")
 
 
-def put_in_order(reading: TableRows, plan: ColumnPlan, item: DisclosureItem, speaker: FindingFactory) -> None:
+def put_in_order(
+    reading: TableRows, plan: ColumnPlan, item: DisclosureItem, reporter: FindingFactory
+) -> None:
     """Reverse a ledger's records, or swap income and expense, where its balances prove that necessary."""
     schema = item.schema
     names = [schema.name_of(role) for role in ("date", "income", "expense", "balance")]
@@ -30,8 +32,8 @@ def put_in_order(reading: TableRows, plan: ColumnPlan, item: DisclosureItem, spe
             and records[0].cells[day] >= records[-1].cells[day]
         ):
             records[:] = backwards
-            reading.remarks.append(speaker.remark("sheet-newest-first"))
-    _fill_days(reading, day, item, speaker)
+            reading.remarks.append(reporter.remark("sheet-newest-first"))
+    _fill_days(reading, day, item, reporter)
     headings = [column.heading for column in plan.blocks[0].columns if column.field.name in (income, expense)]
     is_of_bank = len(headings) == 2 and all(map(_DEBIT.match, headings))
     if (
@@ -41,7 +43,7 @@ def put_in_order(reading: TableRows, plan: ColumnPlan, item: DisclosureItem, spe
     ):
         for record in records:
             record.cells[income], record.cells[expense] = record.cells[expense], record.cells[income]
-        reading.remarks.append(speaker.remark("sheet-bank-sides"))
+        reading.remarks.append(reporter.remark("sheet-bank-sides"))
 
 
 def _breaks_balance(records: Sequence[Record], income: str, expense: str, balance: str) -> bool:
@@ -52,7 +54,7 @@ def _breaks_balance(records: Sequence[Record], income: str, expense: str, balanc
     return any(before[2] + now[0] - now[1] != now[2] for before, now in pairwise(amounts))
 
 
-def _fill_days(reading: TableRows, day: str, item: DisclosureItem, speaker: FindingFactory) -> None:
+def _fill_days(reading: TableRows, day: str, item: DisclosureItem, reporter: FindingFactory) -> None:
     """Copy each date down to the following rows that have none."""
     kind, openings = item.schema.name_of("category") or "", opening_words(item)
     unread = {r.finding.place.line for r in reading.remarks if r.finding.place.column == day}
@@ -66,4 +68,4 @@ def _fill_days(reading: TableRows, day: str, item: DisclosureItem, speaker: Find
             filled += 1
     if filled:
         facts = {"column": day, "count": filled}
-        reading.remarks.append(speaker.remark("sheet-group-continued", None, under=day, **facts))
+        reading.remarks.append(reporter.remark("sheet-group-continued", None, under=day, **facts))

@@ -65,13 +65,13 @@ def plan_table(
     table: SheetTable,
     vocabulary: Vocabulary,
     confirmed: ColumnMapping,
-    speaker: FindingFactory,
+    reporter: FindingFactory,
     around: Sequence[str] = (),
 ) -> ColumnPlan:
     """Return how to read ``table`` into the schema of ``vocabulary``; ``around`` names sheet and file."""
     plan = ColumnPlan(serial=vocabulary.serial_field, around=tuple(around))
     for first, last, labels in split_blocks(table.heading, vocabulary, grid.width):
-        plan.blocks.append(_plan_block(grid, table, vocabulary, speaker, plan, (first, last, labels)))
+        plan.blocks.append(_plan_block(grid, table, vocabulary, reporter, plan, (first, last, labels)))
     _add_columns(grid, vocabulary, confirmed, plan)
     return plan
 
@@ -80,7 +80,7 @@ def _plan_block(
     grid: Grid,
     table: SheetTable,
     vocabulary: Vocabulary,
-    speaker: FindingFactory,
+    reporter: FindingFactory,
     plan: ColumnPlan,
     bounds: tuple[int, int, list[HeadingLabel]],
 ) -> TableBlock:
@@ -117,18 +117,18 @@ def _plan_block(
         field_ = vocabulary.field_of(label.upper, label.lower)
         letters = column_name(label.column)
         if vocabulary.is_left_out(label.upper, label.lower):
-            plan.skipped.append(SkippedCells(speaker.sheet, None, letters, _("记住的对应：这一列不收")))
+            plan.skipped.append(SkippedCells(reporter.sheet, None, letters, _("记住的对应：这一列不收")))
         elif kind := vocabulary.personal_kind(label.upper, label.lower):
-            plan.skipped.append(SkippedCells(speaker.sheet, None, letters, _("个人信息，没有读入")))
+            plan.skipped.append(SkippedCells(reporter.sheet, None, letters, _("个人信息，没有读入")))
             facts = {"kind": _(_PERSONAL[kind])}
-            plan.remarks.append(speaker.remark("sheet-personal-column", None, label.column, **facts))
+            plan.remarks.append(reporter.remark("sheet-personal-column", None, label.column, **facts))
         elif field_ is not None and (days := vocabulary.days_of(label.text)):
             parts = [(days[0], FIRST), (days[1], LAST), *([] if field_ in days else [(field_, WORDS)])]
             columns += [
                 MappedColumn(label.column, label.text, candidate, None, part) for candidate, part in parts
             ]
         elif field_ is not None:
-            columns.append(_column(label, field_, table, speaker, plan))
+            columns.append(_column(label, field_, table, reporter, plan))
             if field_.role == "quantity":
                 plan.stated |= _measure(label, vocabulary)
         elif side_of_amount.get(label.column):
@@ -137,28 +137,28 @@ def _plan_block(
                     label,
                     vocabulary.sides[side_of_amount[label.column].replace("both", "income")],
                     table,
-                    speaker,
+                    reporter,
                     plan,
                 )
             )
         elif is_village(label):
             village_column = label.column
         elif is_serial_heading(label) and holds_figures_alone(grid, table.rows, label.column):
-            plan.skipped.append(SkippedCells(speaker.sheet, None, letters, _("只是行次，本项没有这一列")))
+            plan.skipped.append(SkippedCells(reporter.sheet, None, letters, _("只是行次，本项没有这一列")))
         elif not has_content(grid, table.rows, label.column):
-            plan.skipped.append(SkippedCells(speaker.sheet, None, letters, _("有表头，没有内容")))
+            plan.skipped.append(SkippedCells(reporter.sheet, None, letters, _("有表头，没有内容")))
         elif vocabulary.is_unshown(label.upper, label.lower):
             plan.skipped.append(
-                SkippedCells(speaker.sheet, None, letters, _("经手、审批、票据等，网页上没有这一列"))
+                SkippedCells(reporter.sheet, None, letters, _("经手、审批、票据等，网页上没有这一列"))
             )
         else:
             unknown.append(label)
     unshared = {column.field.name for column in columns if not column.shared}
     columns = [column for column in columns if not column.shared or column.field.name not in unshared]
-    unknown = _take_likely(unknown, columns, table, vocabulary, speaker, plan)
+    unknown = _take_likely(unknown, columns, table, vocabulary, reporter, plan)
     for label in unknown:
         mapped = {column.field.name for column in columns}
-        plan.remarks.append(unplaced_heading(grid, label, table, vocabulary, speaker, mapped))
+        plan.remarks.append(unplaced_heading(grid, label, table, vocabulary, reporter, mapped))
     for name, duplicates in same_field_twice(columns).items():
         if duplicates[0].field.role == "lead" and take_turns(grid, table.rows, duplicates):
             continue
@@ -169,19 +169,21 @@ def _plan_block(
                 if other is taken:
                     continue
                 columns.remove(other)
-                heading = speaker.heading(other.heading, vocabulary.schema)
-                remark = speaker.remark("sheet-heading-left", table.heading.row, other.index, heading=heading)
+                heading = reporter.heading(other.heading, vocabulary.schema)
+                remark = reporter.remark(
+                    "sheet-heading-left", table.heading.row, other.index, heading=heading
+                )
                 plan.remarks.append(remark)
             continue
         headings = "、".join(
-            f"{column_name(column.index)} {speaker.heading(column.heading, vocabulary.schema)}"
+            f"{column_name(column.index)} {reporter.heading(column.heading, vocabulary.schema)}"
             for column in duplicates
         )
         facts = {"column": name, "headings": headings}
         plan.remarks.append(
-            speaker.remark("sheet-heading-twice", table.heading.row, duplicates[1].index, **facts)
+            reporter.remark("sheet-heading-twice", table.heading.row, duplicates[1].index, **facts)
         )
-    _report_unheaded(grid, table, (first, last), {label.column for label in labels}, speaker, plan)
+    _report_unheaded(grid, table, (first, last), {label.column for label in labels}, reporter, plan)
     serials = tuple(label.column for label in labels if is_serial_heading(label))
     sides = None if mixed is None else BY_SIGN if side_column is None else side_column
     return TableBlock(first, last, tuple(columns), village_column, split_date, serials, sides)
@@ -192,7 +194,7 @@ def _take_likely(
     columns: list[MappedColumn],
     table: SheetTable,
     vocabulary: Vocabulary,
-    speaker: FindingFactory,
+    reporter: FindingFactory,
     plan: ColumnPlan,
 ) -> list[HeadingLabel]:
     """Map and report each heading that contains the name of one unmapped field; return the others."""
@@ -204,11 +206,11 @@ def _take_likely(
         if column is None or sum(other is column for other in likely.values()) > 1:
             unmatched.append(label)
             continue
-        columns.append(_column(label, column, table, speaker, plan))
-        heading = speaker.heading(label.text, vocabulary.schema)
+        columns.append(_column(label, column, table, reporter, plan))
+        heading = reporter.heading(label.text, vocabulary.schema)
         row = table.heading.row + table.heading.depth - 1
         facts = {"heading": heading, "column": column.name}
-        remark = speaker.remark("sheet-heading-likely", row, label.column, under=column.name, **facts)
+        remark = reporter.remark("sheet-heading-likely", row, label.column, under=column.name, **facts)
         plan.remarks.append(remark)
     return unmatched
 
@@ -218,7 +220,7 @@ def _texts(grid: Grid, row: int, first: int, last: int) -> list[str]:
 
 
 def _column(
-    label: HeadingLabel, field_: Field, table: SheetTable, speaker: FindingFactory, plan: ColumnPlan
+    label: HeadingLabel, field_: Field, table: SheetTable, reporter: FindingFactory, plan: ColumnPlan
 ) -> MappedColumn:
     unit = unit_of_heading(label.lower) or unit_of_heading(label.upper)
     factor = money_factor(unit) if unit else None
@@ -229,7 +231,7 @@ def _column(
     if (factor is not None and not is_money and field_.unit) or is_other:
         facts = {"heading": label.text, "unit": unit, "column": field_.name, "expected": field_.unit}
         row = table.heading.row + table.heading.depth - 1
-        plan.remarks.append(speaker.remark("sheet-unit", row, label.column, under=field_.name, **facts))
+        plan.remarks.append(reporter.remark("sheet-unit", row, label.column, under=field_.name, **facts))
     return MappedColumn(label.column, label.text, field_, factor if is_money else None)
 
 
@@ -258,7 +260,7 @@ def _report_unheaded(
     table: SheetTable,
     bounds: tuple[int, int],
     headed: set[int],
-    speaker: FindingFactory,
+    reporter: FindingFactory,
     plan: ColumnPlan,
 ) -> None:
     """Report columns that have cells but no heading."""
@@ -270,7 +272,7 @@ def _report_unheaded(
         rows = [row for row in rows if sum(not cell.is_blank for cell in grid.rows[row]) > 1]
         rows = [row for row in rows if not is_foot_row(grid, row)]
         if rows:
-            plan.remarks.append(speaker.remark("sheet-cell-outside", rows[0], column, count=len(rows)))
+            plan.remarks.append(reporter.remark("sheet-cell-outside", rows[0], column, count=len(rows)))
 
 
 def _add_columns(grid: Grid, vocabulary: Vocabulary, confirmed: ColumnMapping, plan: ColumnPlan) -> None:

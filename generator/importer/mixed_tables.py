@@ -18,19 +18,21 @@ _MONEY = ("income", "expense", "balance")
 
 
 def mixed_columns(
-    grid: Grid, headings: Sequence[Heading], vocabulary: Vocabulary, speaker: FindingFactory
+    grid: Grid, headings: Sequence[Heading], vocabulary: Vocabulary, reporter: FindingFactory
 ) -> list[CellFinding]:
     """Return a finding at each heading of an account or a subsidy that shares its table with another."""
     remarks = []
     for heading in headings:
         for account, label in _accounts(grid, heading, vocabulary).items():
-            remarks.append(speaker.remark("sheet-accounts-mixed", heading.row, label.column, account=account))
+            remarks.append(
+                reporter.remark("sheet-accounts-mixed", heading.row, label.column, account=account)
+            )
     for row in range(min(len(grid.rows), TITLE_ROWS)) if not remarks else ():
         for depth in (1, 2):
             found = _subsidies(grid, heading_at(grid, row, depth), vocabulary)
             if found:
                 last = row + depth - 1
-                return [speaker.remark("sheet-subsidies-mixed", last, label.column) for label in found]
+                return [reporter.remark("sheet-subsidies-mixed", last, label.column) for label in found]
     return remarks
 
 

@@ -82,9 +82,9 @@ def drafts_of(
     reading: TableRows,
     plan: ColumnPlan,
     origin: TableContext,
-    directory: CountyIndex,
-    asked: GivenIdentity,
-    speaker: FindingFactory,
+    county_index: CountyIndex,
+    given: GivenIdentity,
+    reporter: FindingFactory,
     earlier: EarlierRows,
 ) -> Iterator[ParsedTable]:
     """Yield a draft for each village and period among the records of one table."""
@@ -97,18 +97,18 @@ def drafts_of(
     villages: dict[str, Village] = {}
     periods: dict[str, Period] = {}
     for record in reading.records:
-        village = _village(record, plan, origin, directory, asked, speaker, remarks)
-        period = origin.time.period or _period(record, plan, origin, speaker, remarks)
+        village = _village(record, plan, origin, county_index, given, reporter, remarks)
+        period = origin.time.period or _period(record, plan, origin, reporter, remarks)
         if village is not None and period is not None:
             villages[village.slug], periods[period.text] = village, period
             groups.setdefault((village.slug, period.text), []).append(record)
     if len(periods) > 1 or (origin.time.period is None and periods):
         titles = "、".join(periods[text].title for text in sorted(periods))
-        remarks.append(speaker.remark("sheet-by-dates", periods=titles))
+        remarks.append(reporter.remark("sheet-by-dates", periods=titles))
     says_nothing = reading.says_nothing and not reading.records
     if not groups:
         if not says_nothing and not any(remark.finding.is_error for remark in remarks):
-            remarks.append(speaker.remark("rows-missing"))
+            remarks.append(reporter.remark("rows-missing"))
         if origin.village is not None and origin.time.period is not None:
             groups[origin.village.slug, origin.time.period.text] = []
             villages[origin.village.slug] = origin.village
@@ -117,7 +117,7 @@ def drafts_of(
     if numbered is not None:
         code = "sheet-renumbered" if digits_asked(numbered) else "sheet-numbers-open"
         code = "sheet-numbered" if plan.numbered is not None else code
-        remarks.append(speaker.remark(code, column=numbered.name))
+        remarks.append(reporter.remark(code, column=numbered.name))
     shared = tuple(remarks)
     for number, ((slug, text), records) in enumerate(groups.items()):
         group = records
@@ -125,7 +125,7 @@ def drafts_of(
             rows = earlier(villages[slug], origin.item, periods[text])
             group = list(numbered_records(group, numbered, origin.item.schema, periods[text], rows))
         yield ParsedTable(
-            sheet=speaker.sheet,
+            sheet=reporter.sheet,
             item=origin.item,
             village=villages[slug],
             period=periods[text],
@@ -135,7 +135,7 @@ def drafts_of(
             footer=reading.footer,
             remarks=shared,
             skipped=tuple(reading.skipped) if number == 0 else (),
-            added=_added(plan, origin, speaker),
+            added=_added(plan, origin, reporter),
             opening=origin.opening if number == 0 else None,
             says_nothing=says_nothing,
         )
@@ -143,10 +143,10 @@ def drafts_of(
         raise NoDraftError(shared, tuple(reading.skipped))
 
 
-def _added(plan: ColumnPlan, origin: TableContext, speaker: FindingFactory) -> tuple[AddedColumns, ...]:
+def _added(plan: ColumnPlan, origin: TableContext, reporter: FindingFactory) -> tuple[AddedColumns, ...]:
     if not plan.added:
         return ()
-    return (AddedColumns(speaker.file, speaker.sheet, origin.heading, plan.added),)
+    return (AddedColumns(reporter.file, reporter.sheet, origin.heading, plan.added),)
 
 
 class NoDraftError(Exception):
@@ -161,27 +161,27 @@ def _village(
     record: Record,
     plan: ColumnPlan,
     origin: TableContext,
-    directory: CountyIndex,
-    asked: GivenIdentity,
-    speaker: FindingFactory,
+    county_index: CountyIndex,
+    given: GivenIdentity,
+    reporter: FindingFactory,
     remarks: list[CellFinding],
 ) -> Village | None:
     column = plan.blocks[record.block].village_column
     if column is None:
         return origin.village
     name = normalise_label(record.village).removesuffix("民委员会").removesuffix("委会")
-    found: list[Village] = [*directory.called.get(name, ()), *directory.called.get(f"{name}村", ())]
+    found: list[Village] = [*county_index.called.get(name, ()), *county_index.called.get(f"{name}村", ())]
     if len(found) != 1:
         code = "sheet-village-unknown" if name else "sheet-village-absent"
-        remarks.append(speaker.remark(code, record.row, column, name=speaker.shown(record.village)))
+        remarks.append(reporter.remark(code, record.row, column, name=reporter.shown(record.village)))
         return None
     if found[0].kind not in origin.item.applies_to:
         facts = {"village": found[0].name, "item": origin.item.title}
-        remarks.append(speaker.remark("item-not-applicable", record.row, column, **facts))
+        remarks.append(reporter.remark("item-not-applicable", record.row, column, **facts))
         return None
-    if asked.village is not None and found[0] != asked.village:
-        facts = {"one": asked.village.name, "other": found[0].name}
-        remarks.append(speaker.remark("sheet-village-conflict", record.row, column, **facts))
+    if given.village is not None and found[0] != given.village:
+        facts = {"one": given.village.name, "other": found[0].name}
+        remarks.append(reporter.remark("sheet-village-conflict", record.row, column, **facts))
         return None
     return found[0]
 
@@ -197,7 +197,7 @@ def _period(
     record: Record,
     plan: ColumnPlan,
     origin: TableContext,
-    speaker: FindingFactory,
+    reporter: FindingFactory,
     remarks: list[CellFinding],
 ) -> Period | None:
     column, kind = date_field(origin.item), origin.item.period_kind
@@ -207,13 +207,13 @@ def _period(
     place = next((c.index for c in plan.blocks[record.block].columns if c.field is column), None)
     if not text:
         if not any(remark.finding.place.line == record.row + 1 for remark in remarks):
-            remarks.append(speaker.remark("sheet-period-row", record.row, place, under=column.name))
+            remarks.append(reporter.remark("sheet-period-row", record.row, place, under=column.name))
         return None
     day = date.fromisoformat(text)
     span = origin.time.span
     if span is not None and not span[0] <= day <= span[1]:
         facts = {"first": span[0].isoformat(), "last": span[1].isoformat()}
-        remarks.append(speaker.remark("sheet-date-outside", record.row, place, under=column.name, **facts))
+        remarks.append(reporter.remark("sheet-date-outside", record.row, place, under=column.name, **facts))
         return None
     return Period.holding(day, kind)
 

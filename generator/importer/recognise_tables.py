@@ -58,46 +58,46 @@ class RecognisedWorkbook:
     skipped: list[SkippedCells] = field(default_factory=list)
 
 
-def recognise_tables(book: Workbook, asked: GivenIdentity, knowledge: ImportContext) -> RecognisedWorkbook:
+def recognise_tables(book: Workbook, given: GivenIdentity, context: ImportContext) -> RecognisedWorkbook:
     """Return the drafts in ``book``."""
     result = RecognisedWorkbook()
     names = [grid.name for grid in book.grids]
-    if asked.sheet and asked.sheet not in names:
-        speaker = FindingFactory(book.file, asked.sheet, knowledge.hides)
-        result.remarks.append(speaker.remark("sheet-absent", names="、".join(names)))
+    if given.sheet and given.sheet not in names:
+        reporter = FindingFactory(book.file, given.sheet, context.hides)
+        result.remarks.append(reporter.remark("sheet-absent", names="、".join(names)))
         return result
     for grid in book.grids:
-        speaker = FindingFactory(book.file, grid.name, knowledge.hides)
-        why = reason_to_pass(book, grid, asked)
+        reporter = FindingFactory(book.file, grid.name, context.hides)
+        why = reason_to_pass(book, grid, given)
         if why:
             result.skipped.append(SkippedCells(grid.name, None, None, why))
-            if grid.is_hidden and not asked.sheet and holds_anything(grid):
-                result.remarks.append(speaker.remark("sheet-hidden"))
+            if grid.is_hidden and not given.sheet and holds_anything(grid):
+                result.remarks.append(reporter.remark("sheet-hidden"))
             continue
-        result.remarks.extend(hidden_parts(grid, speaker))
-        _recognise_sheet(grid, SheetContext(book.file, asked, knowledge, speaker), result)
+        result.remarks.extend(hidden_parts(grid, reporter))
+        _recognise_sheet(grid, SheetContext(book.file, given, context, reporter), result)
     return result
 
 
 def _recognise_sheet(grid: Grid, sheet: SheetContext, result: RecognisedWorkbook) -> None:
-    directory = sheet.knowledge.directory
+    county_index = sheet.context.directory
     opening = _opening_texts(grid)
     village = _village_so_far(sheet, opening, grid)
     try:
         name, slug = _item(sheet, opening, grid, village)
     except UnidentifiedTableError as error:
-        likely = "、".join(likely_items(directory, grid, village)) or _("看不出来")
+        likely = "、".join(likely_items(county_index, grid, village)) or _("看不出来")
         facts: dict[str, Any] = {"items": likely, **error.facts}
-        result.remarks.append(sheet.speaker.remark(error.code, **facts))
+        result.remarks.append(sheet.reporter.remark(error.code, **facts))
         return
-    latest = directory.items[name][-1]
+    latest = county_index.items[name][-1]
     if latest.is_document:
-        result.remarks.append(sheet.speaker.remark("sheet-item-document", item=latest.title))
+        result.remarks.append(sheet.reporter.remark("sheet-item-document", item=latest.title))
         return
-    confirmed = sheet.knowledge.confirmed(village, name)
+    confirmed = sheet.context.confirmed(village, name)
     vocabulary = Vocabulary(latest.schema, confirmed.columns, of_persons=latest.is_private)
     headings = find_headings(grid, vocabulary)
-    if mixed := mixed_columns(grid, headings, vocabulary, sheet.speaker):
+    if mixed := mixed_columns(grid, headings, vocabulary, sheet.reporter):
         result.remarks.extend(mixed)
         return
     if not headings and (row := row_of_nothing(grid)) is not None:
@@ -105,37 +105,35 @@ def _recognise_sheet(grid: Grid, sheet: SheetContext, result: RecognisedWorkbook
             result.drafts.append(_empty_period(grid, row, (name, slug), village, sheet))
         except UnidentifiedTableError as error:
             missing: dict[str, Any] = error.facts
-            result.remarks.append(sheet.speaker.remark(error.code, row, **missing))
+            result.remarks.append(sheet.reporter.remark(error.code, row, **missing))
         return
     if not headings:
         names = "、".join(column.name for column in latest.schema.filled_in)
-        result.remarks.append(sheet.speaker.remark("sheet-header-absent", item=latest.title, columns=names))
+        result.remarks.append(sheet.reporter.remark("sheet-header-absent", item=latest.title, columns=names))
         return
-    tables = cut_tables(grid, headings, lambda before, now: _starts_table(directory, before, now))
+    tables = cut_tables(grid, headings, lambda before, now: _starts_table(county_index, before, now))
     if any(row in grid.noted_rows for table in tables for row in table.rows):
-        result.remarks.append(sheet.speaker.remark("sheet-notes"))
+        result.remarks.append(sheet.reporter.remark("sheet-notes"))
     for table in tables:
         try:
             _recognise_table(grid, table, tables[0], (name, slug), sheet, result)
         except UnidentifiedTableError as error:
             row = table.heading.row if len(tables) > 1 else None
             unplaced: dict[str, Any] = error.facts
-            result.remarks.append(sheet.speaker.remark(error.code, row, **unplaced))
+            result.remarks.append(sheet.reporter.remark(error.code, row, **unplaced))
 
 
 def _empty_period(
     grid: Grid, row: int, place: tuple[str, str], village: Village | None, sheet: SheetContext
 ) -> ParsedTable:
     """Return the empty draft of a sheet that has no table and declares 本期无."""
-    item = sheet.knowledge.directory.items[place[0]][-1]
+    item = sheet.context.directory.items[place[0]][-1]
     titles = [text for above in range(row) for text in row_texts(grid, above)]
     name_dates = [said_of(grid.name), said_of(sheet.stem, sheet.name)]
     time = time_of(item, sheet.asked, [said_of(text) for text in titles], name_dates)
     require_kind(item, time)
     if village is None:
-        village = village_of(
-            sheet.knowledge.directory, sheet.asked, [" ".join(titles), grid.name, sheet.stem]
-        )
+        village = village_of(sheet.context.directory, sheet.asked, [" ".join(titles), grid.name, sheet.stem])
     if time.period is None:
         raise UnidentifiedTableError("sheet-header-absent", item=item.title, columns="")
     skipped = [
@@ -151,18 +149,18 @@ def _empty_period(
 def _item(
     sheet: SheetContext, opening: Sequence[str], grid: Grid, village: Village | None
 ) -> tuple[str, str]:
-    directory, asked = sheet.knowledge.directory, sheet.asked
-    if asked.item:
+    county_index, given = sheet.context.directory, sheet.asked
+    if given.item:
         try:
-            name, slug = item_of(directory, [*opening, grid.name, sheet.stem])
+            name, slug = item_of(county_index, [*opening, grid.name, sheet.stem])
         except UnidentifiedTableError:
-            name, slug = asked.item, ""
-        title_slug = slug if name == asked.item else ""
-        return asked.item, asked.slug or title_slug or sheet.name.slug
+            name, slug = given.item, ""
+        title_slug = slug if name == given.item else ""
+        return given.item, given.slug or title_slug or sheet.name.slug
     if sheet.name.item:
-        return sheet.name.item, asked.slug or sheet.name.slug
-    name, slug = recognise_item(directory, [*opening, grid.name, sheet.stem], grid, village)
-    return name, asked.slug or slug
+        return sheet.name.item, given.slug or sheet.name.slug
+    name, slug = recognise_item(county_index, [*opening, grid.name, sheet.stem], grid, village)
+    return name, given.slug or slug
 
 
 def _opening_texts(grid: Grid) -> list[str]:
@@ -178,12 +176,12 @@ def _opening_texts(grid: Grid) -> list[str]:
 
 def _village_so_far(sheet: SheetContext, opening: Sequence[str], grid: Grid) -> Village | None:
     try:
-        return village_of(sheet.knowledge.directory, sheet.asked, [" ".join(opening), grid.name, sheet.stem])
+        return village_of(sheet.context.directory, sheet.asked, [" ".join(opening), grid.name, sheet.stem])
     except UnidentifiedTableError:
         return sheet.asked.village
 
 
-def _starts_table(directory: CountyIndex, before: Sequence[str], now: Sequence[str]) -> bool:
+def _starts_table(county_index: CountyIndex, before: Sequence[str], now: Sequence[str]) -> bool:
     """Return whether titles that come later state another time, village or side than those before."""
     if not now or list(now) == list(before):
         return False
@@ -193,8 +191,8 @@ def _starts_table(directory: CountyIndex, before: Sequence[str], now: Sequence[s
     earlier, later = ([said_of(text) for text in texts] for texts in (before, now))
     stated = {(mention.spans, mention.parts) for mention in later if mention.spans or mention.parts}
     stated_before = {(mention.spans, mention.parts) for mention in earlier if mention.spans or mention.parts}
-    villages = {village.slug for village in villages_in(directory, " ".join(now))}
-    villages_before = {village.slug for village in villages_in(directory, " ".join(before))}
+    villages = {village.slug for village in villages_in(county_index, " ".join(now))}
+    villages_before = {village.slug for village in villages_in(county_index, " ".join(before))}
     return bool(stated - stated_before) or bool(villages - villages_before)
 
 
@@ -206,9 +204,9 @@ def _recognise_table(
     sheet: SheetContext,
     result: RecognisedWorkbook,
 ) -> None:
-    directory, asked = sheet.knowledge.directory, sheet.asked
+    county_index, given = sheet.context.directory, sheet.asked
     name, slug = place
-    latest = directory.items[name][-1]
+    latest = county_index.items[name][-1]
     titles = table.titles or first.titles
     if table is not first and not any(
         mention.spans or mention.parts or mention.years for mention in map(said_of, titles)
@@ -219,36 +217,36 @@ def _recognise_table(
     if years:
         # Later tables take only the year from the first table's titles.
         name_dates = [DateMentions(years=tuple(years))]
-    time = time_of(latest, asked, [said_of(text) for text in titles], name_dates)
-    item = latest if time.period is None else directory.governing(name, time.period)
+    time = time_of(latest, given, [said_of(text) for text in titles], name_dates)
+    item = latest if time.period is None else county_index.governing(name, time.period)
     if item is None:
         assert time.period is not None
         raise UnidentifiedTableError("schema-not-valid", item=latest.title, period=time.period.title)
     require_kind(item, time)
     village, village_error = _village_of_table(sheet, table, first, grid)
-    confirmed = sheet.knowledge.confirmed(village, name)
+    confirmed = sheet.context.confirmed(village, name)
     vocabulary = Vocabulary(item.schema, confirmed.columns, of_persons=item.is_private)
-    speaker = FindingFactory(sheet.file, grid.name, sheet.knowledge.hides, hides_all=item.is_private)
+    reporter = FindingFactory(sheet.file, grid.name, sheet.context.hides, hides_all=item.is_private)
     nearby_texts = (*titles, grid.name, sheet.stem)
-    plan = plan_table(grid, table, vocabulary, confirmed, speaker, (grid.name, sheet.stem))
+    plan = plan_table(grid, table, vocabulary, confirmed, reporter, (grid.name, sheet.stem))
     if village is None and not all(block.village_column is not None for block in plan.blocks):
         assert village_error is not None
         raise village_error
     if village is not None and village.kind not in item.applies_to and plan.blocks[0].village_column is None:
         raise UnidentifiedTableError("item-not-applicable", village=village.name, item=item.title)
     factors = [found for text in [*table.titles, *first.titles] if (found := stated_factor(text)) is not None]
-    manner = ParseOptions(
+    options = ParseOptions(
         factor=factors[0] if factors else Decimal(1),
         year=time.year,
         first_day=time.period.start if time.period else None,
         counts_from_1904=grid.counts_from_1904,
         keeps_plain=is_export(grid, table, item.schema),
-        spellings=spellings_for(item.schema, confirmed, sheet.knowledge.renamed),
+        spellings=spellings_for(item.schema, confirmed, sheet.context.renamed),
         suggested=suggested_words(item),
     )
-    account = _account_in_titles(plan, item, nearby_texts, manner.spellings)
+    account = _account_in_titles(plan, item, nearby_texts, options.spellings)
     plan.remarks += [
-        speaker.remark(
+        reporter.remark(
             "sheet-column-filled", None, place, under=name, column=name, source=_("标题"), value=word
         )
         for name, word in account.items()
@@ -260,20 +258,20 @@ def _recognise_table(
     filled = without_ditto_marks(filled, table.rows, plan.blocks)
     if span is not None:
         filled = with_whole_days(filled, table.rows, plan.blocks, span)
-    reading = read_sheet_table(filled, table, plan, item, manner, constants, speaker)
+    reading = read_sheet_table(filled, table, plan, item, options, constants, reporter)
     closings: Mapping[tuple[str, ...], Decimal] = {}
     earlier: Sequence[Mapping[str, str]] = ()
     if village is not None and (period := time.period or first_period(reading.records, item)):
-        closings = sheet.knowledge.closings(village, item, period)
-        earlier = sheet.knowledge.earlier(village, item, period)
+        closings = sheet.context.closings(village, item, period)
+        earlier = sheet.context.earlier(village, item, period)
     heading = table.heading.row + table.heading.depth - 1
     opening = opening_in(titles)
     surroundings = Surroundings(nearby_texts, closings, opening, earlier)
-    fill_gaps(reading, plan, item, surroundings, manner.spellings, heading, speaker)
+    fill_gaps(reading, plan, item, surroundings, options.spellings, heading, reporter)
     origin = TableContext(item, village, time, slug, heading, opening)
     try:
         result.drafts.extend(
-            drafts_of(reading, plan, origin, directory, asked, speaker, sheet.knowledge.earlier)
+            drafts_of(reading, plan, origin, county_index, given, reporter, sheet.context.earlier)
         )
     except NoDraftError as nothing:
         result.remarks.extend(nothing.remarks)
@@ -296,13 +294,13 @@ def _village_of_table(
     sheet: SheetContext, table: SheetTable, first: SheetTable, grid: Grid
 ) -> tuple[Village | None, UnidentifiedTableError | None]:
     """Return a table's village, or the error to raise unless the table has a column of villages."""
-    directory = sheet.knowledge.directory
+    county_index = sheet.context.directory
     titles = " ".join(table.titles)
-    texts = [titles] if villages_in(directory, titles) and table is not first else []
+    texts = [titles] if villages_in(county_index, titles) and table is not first else []
     if not texts:
         texts = [titles, " ".join(first.titles), grid.name, sheet.stem]
     try:
-        return village_of(directory, sheet.asked, texts), None
+        return village_of(county_index, sheet.asked, texts), None
     except UnidentifiedTableError as error:
         if error.code == "sheet-village-conflict":
             raise

@@ -47,24 +47,24 @@ def read_sheet_table(
     table: SheetTable,
     plan: ColumnPlan,
     item: DisclosureItem,
-    manner: ParseOptions,
+    options: ParseOptions,
     constants: Mapping[str, str],
-    speaker: FindingFactory,
+    reporter: FindingFactory,
 ) -> TableRows:
     """Return the records of ``table`` under the columns of ``item``."""
     reading = TableRows(remarks=list(plan.remarks), skipped=list(plan.skipped))
-    fixed = _constants(item, manner, {**plan.stated, **constants}, speaker, reading)
-    desk = ReadContext(grid, item, manner, fixed, plan.added, speaker, _filled_down(grid), reading)
-    _report_tables_above(desk, table.title_rows)
+    fixed = _constants(item, options, {**plan.stated, **constants}, reporter, reading)
+    context = ReadContext(grid, item, options, fixed, plan.added, reporter, _filled_down(grid), reading)
+    _report_tables_above(context, table.title_rows)
     for row in table.title_rows:
-        _skip(desk, row, _("标题"))
-        reading.footer = reading.footer.over(read_footer(row_texts(grid, row), manner.year))
+        _skip(context, row, _("标题"))
+        reading.footer = reading.footer.over(read_footer(row_texts(grid, row), options.year))
     for row in range(table.heading.row, table.heading.row + table.heading.depth):
-        _skip(desk, row, _("表头"))
+        _skip(context, row, _("表头"))
     for row in table.repeated:
-        _skip(desk, row, _("重复的标题或表头"))
+        _skip(context, row, _("重复的标题或表头"))
     for number, block in enumerate(plan.blocks):
-        _read_block(desk, table, block, number)
+        _read_block(context, table, block, number)
     if len(plan.blocks) > 1:
         _allow_totals_of_all(reading)
     return reading
@@ -86,41 +86,41 @@ def _allow_totals_of_all(reading: TableRows) -> None:
 
 def _constants(
     item: DisclosureItem,
-    manner: ParseOptions,
+    options: ParseOptions,
     constants: Mapping[str, str],
-    speaker: FindingFactory,
+    reporter: FindingFactory,
     reading: TableRows,
 ) -> dict[str, str]:
     """Return the constants for the columns that the sheet lacks, each parsed for its column."""
     fixed = {}
     for column in item.schema.fields:
         if column.name in constants:
-            parsed = read_cell(text_cell(constants[column.name]), column, manner)
+            parsed = read_cell(text_cell(constants[column.name]), column, options)
             if isinstance(parsed, str):
                 fixed[column.name] = parsed
             else:
-                reading.remarks.append(problem_remark(speaker, parsed, column))
+                reading.remarks.append(problem_remark(reporter, parsed, column))
     return fixed
 
 
-def _skip(desk: ReadContext, row: int, why: str, amounts: Mapping[str, str] | None = None) -> None:
-    desk.reading.skipped.append(SkippedCells(desk.speaker.sheet, row + 1, None, why, amounts or {}))
+def _skip(context: ReadContext, row: int, why: str, amounts: Mapping[str, str] | None = None) -> None:
+    context.reading.skipped.append(SkippedCells(context.reporter.sheet, row + 1, None, why, amounts or {}))
 
 
-def _report_tables_above(desk: ReadContext, rows: Sequence[int]) -> None:
+def _report_tables_above(context: ReadContext, rows: Sequence[int]) -> None:
     """Report data rows above the heading: a few are a summary, many are a table of their own."""
-    counted = [row for row in rows if any(map(_is_number, desk.grid.rows[row]))]
-    wide = [row for row in rows if len(set(row_texts(desk.grid, row))) > _SUMMARY_ROWS]
+    counted = [row for row in rows if any(map(_is_number, context.grid.rows[row]))]
+    wide = [row for row in rows if len(set(row_texts(context.grid, row))) > _SUMMARY_ROWS]
     if len(wide) > _SUMMARY_ROWS:
         counted = sorted({*counted, *wide})
-    is_table = len(counted) > _SUMMARY_ROWS or any(_begins_with_day(desk, row) for row in counted)
+    is_table = len(counted) > _SUMMARY_ROWS or any(_begins_with_day(context, row) for row in counted)
     code = "sheet-table-above" if is_table else "sheet-above-heading"
-    desk.reading.remarks.extend(desk.speaker.remark(code, row) for row in counted)
+    context.reading.remarks.extend(context.reporter.remark(code, row) for row in counted)
 
 
-def _begins_with_day(desk: ReadContext, row: int) -> bool:
+def _begins_with_day(context: ReadContext, row: int) -> bool:
     """Return whether a row looks like a ledger entry: a date, followed by further cells."""
-    filled = [cell for cell in desk.grid.rows[row] if not cell.is_blank]
+    filled = [cell for cell in context.grid.rows[row] if not cell.is_blank]
     if len(filled) <= 2:
         return False
     try:
@@ -142,138 +142,141 @@ def _filled_down(grid: Grid) -> dict[tuple[int, int], tuple[int, int]]:
     }
 
 
-def _read_block(desk: ReadContext, table: SheetTable, block: TableBlock, number: int) -> None:
+def _read_block(context: ReadContext, table: SheetTable, block: TableBlock, number: int) -> None:
     fields = {column.field.name: column.field for column in block.columns if column.field.is_numeric}
     fields = {name: column for name, column in fields.items() if digits_asked(column) == 0}
     sums = RunningTotals(fields)
-    series_names = series_columns(desk.item)
-    kinds = _row_kinds(desk, table, block)
+    series_names = series_columns(context.item)
+    kinds = _row_kinds(context, table, block)
     last = max((row for row, kind in kinds.items() if kind is RowKind.RECORD), default=-1)
     month = ""
-    groups = GroupNames(desk.item.schema, desk.speaker)
+    groups = GroupNames(context.item.schema, context.reporter)
     for row, kind in kinds.items():
-        if kind is RowKind.RECORD and _is_cut_short(desk, block, row):
-            facts: dict[str, Any] = {"cells": desk.grid.widths[row], "columns": _original_width(desk)}
-            desk.reading.remarks.append(desk.speaker.remark("row-cells", row, **facts))
+        if kind is RowKind.RECORD and _is_cut_short(context, block, row):
+            facts: dict[str, Any] = {"cells": context.grid.widths[row], "columns": _original_width(context)}
+            context.reading.remarks.append(context.reporter.remark("row-cells", row, **facts))
         elif kind is RowKind.RECORD:
-            record, month = parse_record(desk, block, number, row, month)
+            record, month = parse_record(context, block, number, row, month)
             groups.fill(record.cells)
-            sums.carried |= desk.carried
+            sums.carried |= context.carried
             account = tuple(record.cells.get(name, "") for name in series_names)
             sums.add(amounts_of(record.cells, fields), account, groups.current)
-            desk.reading.records.append(record)
-        elif kind is RowKind.CAPTION and (side := caption_side(desk.grid.rows[row])):
-            desk.captions.append(side)
-            _leave_out(desk, row, kind, is_below=row > last)
+            context.reading.records.append(record)
+        elif kind is RowKind.CAPTION and (side := caption_side(context.grid.rows[row])):
+            context.captions.append(side)
+            _leave_out(context, row, kind, is_below=row > last)
         elif kind is RowKind.TOTAL:
-            _compare_total(desk, block, row, sums)
-        elif kind is RowKind.LONE and groups.opens(desk.grid.rows[row]):
-            _skip(desk, row, _("小组的标题，下面各行是这个组的"))
+            _compare_total(context, block, row, sums)
+        elif kind is RowKind.LONE and groups.opens(context.grid.rows[row]):
+            _skip(context, row, _("小组的标题，下面各行是这个组的"))
         elif number == 0 or kind is not RowKind.BLANK:
-            _leave_out(desk, row, kind, is_below=row > last)
-    desk.reading.remarks.extend(groups.remarks())
-    _report_rounded(desk, block, [row for row, kind in kinds.items() if kind is RowKind.RECORD])
+            _leave_out(context, row, kind, is_below=row > last)
+    context.reading.remarks.extend(groups.remarks())
+    _report_rounded(context, block, [row for row, kind in kinds.items() if kind is RowKind.RECORD])
 
 
-def _report_rounded(desk: ReadContext, block: TableBlock, rows: Sequence[int]) -> None:
+def _report_rounded(context: ReadContext, block: TableBlock, rows: Sequence[int]) -> None:
     """Report columns whose cells are displayed rounded: the imported value is not the one the clerk saw."""
     for column in block.columns:
-        rounded = [row for row in rows if desk.grid.rows[row][column.index].is_rounded]
+        rounded = [row for row in rows if context.grid.rows[row][column.index].is_rounded]
         if rounded and column.field.is_numeric:
             name = column.field.name
             facts: dict[str, Any] = {"column": name, "count": len(rounded)}
-            remark = desk.speaker.remark("sheet-rounded", rounded[0], column.index, under=name, **facts)
-            desk.reading.remarks.append(remark)
+            remark = context.reporter.remark("sheet-rounded", rounded[0], column.index, under=name, **facts)
+            context.reading.remarks.append(remark)
 
 
-def _row_kinds(desk: ReadContext, table: SheetTable, block: TableBlock) -> dict[int, RowKind]:
+def _row_kinds(context: ReadContext, table: SheetTable, block: TableBlock) -> dict[int, RowKind]:
     """Return the kind of each row of a table, top to bottom."""
-    kept_totals = {str(desk.item.laws["total"].get("total", ""))} if "total" in desk.item.laws else set()
+    kept_totals = (
+        {str(context.item.laws["total"].get("total", ""))} if "total" in context.item.laws else set()
+    )
     kinds = {}
     for row in table.rows:
-        cells = desk.grid.rows[row][block.first : block.last + 1]
+        cells = context.grid.rows[row][block.first : block.last + 1]
         filled = {block.first + index for index, cell in enumerate(cells) if not cell.is_blank}
         # Blank forms are numbered in advance, down to their last row.
         is_figure = all(normalise_label(cell.text).isdigit() for cell in cells if not cell.is_blank)
         if filled and is_figure and filled <= set(block.serials):
             kinds[row] = RowKind.NUMBERED
-        elif "running_balance" in desk.item.laws and closing_word(cells):
+        elif "running_balance" in context.item.laws and closing_word(cells):
             kinds[row] = RowKind.TOTAL
         else:
             kinds[row] = role_of(cells, len(block.columns), kept_totals)
     counted = (RowKind.RECORD, RowKind.LONE, RowKind.NOTE)
     if all(
-        kind not in counted or says_nothing(_besides_serials(desk, block, row)) for row, kind in kinds.items()
+        kind not in counted or says_nothing(_besides_serials(context, block, row))
+        for row, kind in kinds.items()
     ):
         kinds = {row: RowKind.NOTHING if kind in counted else kind for row, kind in kinds.items()}
     return kinds
 
 
-def _besides_serials(desk: ReadContext, block: TableBlock, row: int) -> list[Cell]:
-    cells = desk.grid.rows[row]
+def _besides_serials(context: ReadContext, block: TableBlock, row: int) -> list[Cell]:
+    cells = context.grid.rows[row]
     return [cells[place] for place in range(block.first, block.last + 1) if place not in block.serials]
 
 
-def _leave_out(desk: ReadContext, row: int, kind: RowKind, *, is_below: bool) -> None:
+def _leave_out(context: ReadContext, row: int, kind: RowKind, *, is_below: bool) -> None:
     """Skip or report a row that is no record; ``is_below`` means that no record follows."""
-    grid, reading = desk.grid, desk.reading
+    grid, reading = context.grid, context.reading
     if kind is RowKind.BLANK:
         # With two tables side by side, the other one may go on.
         if is_empty(grid.rows[row]):
-            _skip(desk, row, _("空行"))
+            _skip(context, row, _("空行"))
     elif kind is RowKind.NOTHING:
         reading.says_nothing = True
-        _skip(desk, row, _("写明本期无"))
+        _skip(context, row, _("写明本期无"))
     elif kind is RowKind.NUMBERED:
-        _skip(desk, row, _("只有序号的空行"))
+        _skip(context, row, _("只有序号的空行"))
     elif kind is RowKind.CAPTION:
-        _skip(desk, row, _("分段的小标题"))
+        _skip(context, row, _("分段的小标题"))
     elif kind is RowKind.EXAMPLE:
-        _skip(desk, row, _("示例行"))
+        _skip(context, row, _("示例行"))
     elif kind is RowKind.FOOTER:
-        reading.footer = reading.footer.over(read_footer(row_texts(grid, row), desk.manner.year))
-        _skip(desk, row, _("表尾：制表、审核、公示期等，供公开登记簿用"))
+        reading.footer = reading.footer.over(read_footer(row_texts(grid, row), context.options.year))
+        _skip(context, row, _("表尾：制表、审核、公示期等，供公开登记簿用"))
     elif kind is RowKind.LONE and is_below and is_signature(grid.rows[row]):
-        _skip(desk, row, _("落款"))
+        _skip(context, row, _("落款"))
     elif kind is RowKind.NOTE or (kind is RowKind.LONE and is_below and is_sentence(grid.rows[row])):
-        reading.remarks.append(desk.speaker.remark("sheet-note", row))
-        _skip(desk, row, _("说明文字"))
+        reading.remarks.append(context.reporter.remark("sheet-note", row))
+        _skip(context, row, _("说明文字"))
     elif kind is RowKind.PAGE:
-        _skip(desk, row, _("页码"))
+        _skip(context, row, _("页码"))
     else:
-        reading.remarks.append(desk.speaker.remark("sheet-row-unplaced", row))
+        reading.remarks.append(context.reporter.remark("sheet-row-unplaced", row))
 
 
-def _original_width(desk: ReadContext) -> int:
+def _original_width(context: ReadContext) -> int:
     """Return how many columns the sheet has without those that were added."""
-    return min(desk.added, default=desk.grid.width)
+    return min(context.added, default=context.grid.width)
 
 
-def _is_cut_short(desk: ReadContext, block: TableBlock, row: int) -> bool:
+def _is_cut_short(context: ReadContext, block: TableBlock, row: int) -> bool:
     """Return whether a CSV row has too few cells: a missing cell shifts all later ones."""
-    widths = desk.grid.widths
-    width = _original_width(desk)
+    widths = context.grid.widths
+    width = _original_width(context)
     last = max((column.index for column in block.columns if column.index < width), default=0)
     return bool(widths) and widths[row] != width and widths[row] <= last
 
 
-def _compare_total(desk: ReadContext, block: TableBlock, row: int, sums: RunningTotals) -> None:
-    cells = desk.grid.rows[row][block.first : block.last + 1]
+def _compare_total(context: ReadContext, block: TableBlock, row: int, sums: RunningTotals) -> None:
+    cells = context.grid.rows[row][block.first : block.last + 1]
     word = total_word(cells) or closing_word(cells)
     stated: dict[str, str] = {}
     for column in block.columns:
-        cell = desk.grid.rows[row][column.index]
+        cell = context.grid.rows[row][column.index]
         if column.field.name not in sums.fields or cell.is_blank:
             continue
         if closing_word(cells) and column.field.role != "balance":
             continue  # 本月结余 below 金额 is not the sum of the rows above
-        parsed = read_cell(cell, column.field, desk.manner, column.factor)
+        parsed = read_cell(cell, column.field, context.options, column.factor)
         if isinstance(parsed, CellProblem) and cell.kind is not Kind.TEXT:
-            odd_cell(desk, parsed, row, column)
+            odd_cell(context, parsed, row, column)
         elif isinstance(parsed, CellProblem) and normalise_label(cell.text) != word:
             name = column.field.name
-            remark = desk.speaker.remark("sheet-total-unread", row, column.index, under=name, column=name)
-            desk.reading.remarks.append(remark)
+            remark = context.reporter.remark("sheet-total-unread", row, column.index, under=name, column=name)
+            context.reading.remarks.append(remark)
         elif isinstance(parsed, str) and parsed:
             stated[column.field.name] = parsed
     mismatches, is_checked = sums.compare(word, amounts_of(stated, stated))
@@ -287,12 +290,12 @@ def _compare_total(desk: ReadContext, block: TableBlock, row: int, sums: Running
             "counted": mismatch.counted,
             "column": mismatch.column,
         }
-        remark = desk.speaker.remark(code, row, places[mismatch.column], under=mismatch.column, **facts)
-        desk.reading.remarks.append(remark)
+        remark = context.reporter.remark(code, row, places[mismatch.column], under=mismatch.column, **facts)
+        context.reading.remarks.append(remark)
     if mismatches:
         why = _("{word}：与上面各行不符")
     elif is_checked:
         why = _("{word}：与上面各行核对相符") if stated else _("{word}：没有数字")
     else:
         why = _("{word}：含表外各期，没有核对")
-    _skip(desk, row, why.format(word=word), stated)
+    _skip(context, row, why.format(word=word), stated)

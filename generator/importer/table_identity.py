@@ -71,7 +71,7 @@ class TableFileName:
     slug: str = ""
 
 
-def read_file_name(stem: str, directory: CountyIndex) -> TableFileName:
+def read_file_name(stem: str, county_index: CountyIndex) -> TableFileName:
     """Return the parts of ``stem``, all empty for a name that a clerk made up."""
     match = _EXPORTED.fullmatch(stem)
     if match is None:
@@ -81,16 +81,18 @@ def read_file_name(stem: str, directory: CountyIndex) -> TableFileName:
     except ValueError:
         return TableFileName()
     wanted = (match["item"] or "").lower()
-    item = next((name for name in directory.items if name.replace("_", "-") == wanted.replace("_", "-")), "")
+    item = next(
+        (name for name in county_index.items if name.replace("_", "-") == wanted.replace("_", "-")), ""
+    )
     if wanted and not item:
         return TableFileName()
     return TableFileName(item, period, match["slug"] or "")
 
 
-def item_of(directory: CountyIndex, texts: Iterable[str]) -> tuple[str, str]:
+def item_of(county_index: CountyIndex, texts: Iterable[str]) -> tuple[str, str]:
     """Return the item and slug that titles name; raises UnidentifiedTableError."""
     named: dict[str, set[tuple[str, str]]] = {}
-    for name, versions in directory.items.items():
+    for name, versions in county_index.items.items():
         for version in versions:
             named.setdefault(version.title, set()).add((name, ""))
             for slug, scheme in version.schemes.items():
@@ -103,16 +105,16 @@ def item_of(directory: CountyIndex, texts: Iterable[str]) -> tuple[str, str]:
         if len(found) == 1:
             return next(iter(found))
         if found:
-            titles = "、".join(directory.items[name][-1].title for name, _slug in sorted(found))
+            titles = "、".join(county_index.items[name][-1].title for name, _slug in sorted(found))
             raise UnidentifiedTableError("sheet-item-several", titles=titles)
     raise UnidentifiedTableError("sheet-item-unknown")
 
 
-def village_of(directory: CountyIndex, asked: GivenIdentity, texts: Sequence[str]) -> Village:
+def village_of(county_index: CountyIndex, given: GivenIdentity, texts: Sequence[str]) -> Village:
     """Return the given or named village; raises UnidentifiedTableError for none or a contradiction."""
-    chosen = asked.village
+    chosen = given.village
     for text in texts:
-        found = villages_in(directory, text)
+        found = villages_in(county_index, text)
         if chosen is None and len(found) > 1:
             raise UnidentifiedTableError(
                 "sheet-village-several", names="、".join(village.name for village in found)
@@ -137,10 +139,10 @@ def _contradicts(found: Sequence[Village], chosen: Village) -> bool:
     return is_of_villages and bool(others) and chosen not in found
 
 
-def villages_in(directory: CountyIndex, text: str) -> list[Village]:
+def villages_in(county_index: CountyIndex, text: str) -> list[Village]:
     """Return the villages that a text names, else the office; a named township decides among namesakes."""
-    names = longest_names(text, (village.name for village in directory.villages))
-    named = [village for village in directory.villages if village.name in names]
+    names = longest_names(text, (village.name for village in county_index.villages))
+    named = [village for village in county_index.villages if village.name in names]
     villages = [village for village in named if village.kind in ("village", "community")]
     if not villages:
         return named if len(named) <= 1 else [min(named, key=lambda office: office.kind == "county")]
@@ -163,7 +165,7 @@ class TableTime:
 
 
 def time_of(
-    item: DisclosureItem, asked: GivenIdentity, titles: Sequence[DateMentions], around: Sequence[DateMentions]
+    item: DisclosureItem, given: GivenIdentity, titles: Sequence[DateMentions], around: Sequence[DateMentions]
 ) -> TableTime:
     """Return the given or stated time of a table; raises UnidentifiedTableError for a contradiction.
 
@@ -176,13 +178,13 @@ def time_of(
     if kind is not None and not fitting and item.layout in _POINT_IN_TIME_LAYOUTS:
         days = [span[1] for mention in titles for span in mention.spans]
         fitting = tuple(dict.fromkeys(Period.holding(day, kind) for day in days))
-    if asked.period is not None:
-        others = [period for period in fitting if kind is not None and period != asked.period]
+    if given.period is not None:
+        others = [period for period in fitting if kind is not None and period != given.period]
         if others:
             raise UnidentifiedTableError(
-                "sheet-period-conflict", one=asked.period.title, other=others[0].title
+                "sheet-period-conflict", one=given.period.title, other=others[0].title
             )
-        return TableTime(asked.period, None, asked.period.start.year)
+        return TableTime(given.period, None, given.period.start.year)
     # A month or quarter without a year (4月) takes the year that the other texts name.
     named = times_of(around, kind, year=in_all.year).fitting
     stated = [*in_titles.fitting, *(period for period in named if kind is not None)]

@@ -24,11 +24,11 @@ def unplaced_heading(
     label: HeadingLabel,
     table: SheetTable,
     vocabulary: Vocabulary,
-    speaker: FindingFactory,
+    reporter: FindingFactory,
     taken: Collection[str],
 ) -> CellFinding:
     """Return a question if the heading may be that of a missing column, else a note that it is left out."""
-    heading = speaker.heading(label.text, vocabulary.schema)
+    heading = reporter.heading(label.text, vocabulary.schema)
     row = table.heading.row + table.heading.depth - 1
     free = [c for c in vocabulary.schema.fields if c.name not in taken and not is_serial(c)]
     cells = [grid.rows[place][label.column] for place in table.rows]
@@ -41,8 +41,8 @@ def unplaced_heading(
     ):
         names = "、".join(column.name for column in vocabulary.schema.fields)
         facts = {"heading": heading, "typed": typed(heading), "columns": names}
-        return speaker.remark("sheet-heading-unknown", row, label.column, **facts)
-    return speaker.remark("sheet-heading-left", row, label.column, heading=heading)
+        return reporter.remark("sheet-heading-unknown", row, label.column, **facts)
+    return reporter.remark("sheet-heading-left", row, label.column, heading=heading)
 
 
 def _may_be(column: Field, *, is_number: bool, is_ledger: bool) -> bool:

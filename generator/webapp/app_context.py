@@ -58,7 +58,7 @@ class AppContext:
     clock: Callable[[], datetime]
     gate: AccessControl
     counties: CountyCache
-    works: UploadStore
+    uploads: UploadStore
     reader: ImportCache
     office: SubmissionService
     previewer: Previewer = field(default_factory=Previewer)
@@ -67,34 +67,34 @@ class AppContext:
     @classmethod
     def open(cls, root: Path, home: Path, clock: Callable[[], datetime], gate: AccessControl) -> AppContext:
         """Return the desk of the county at ``root``; raises SetupError for a county that cannot be read."""
-        works = UploadStore(home / "works")
+        uploads = UploadStore(home / "works")
         desk = cls(
             root,
             home,
             clock,
             gate,
             CountyCache(root),
-            works,
-            ImportCache(works),
+            uploads,
+            ImportCache(uploads),
             SubmissionService(root, home),
         )
-        snapshot = desk.known()
+        snapshot = desk.snapshot()
         require_valid_checks(snapshot.config.catalogue)
         require_private_root(snapshot.config)
         return desk
 
-    def known(self) -> CountySnapshot:
+    def snapshot(self) -> CountySnapshot:
         """Return the county's current configuration and villages; raises SetupError."""
         return self.counties.now()
 
-    def day(self, known: CountySnapshot) -> date:
+    def day(self, snapshot: CountySnapshot) -> date:
         """Return the day of judgement: the county's pinned day, else today."""
-        return known.config.settings.as_of or self.clock().date()
+        return snapshot.config.settings.as_of or self.clock().date()
 
-    def read(self, work: Upload) -> ImportedUpload:
+    def read(self, upload: Upload) -> ImportedUpload:
         """Return the import result of an upload; raises SetupError and UploadNotFoundError."""
-        snapshot = self.known()
-        return self.reader.read(work, snapshot, self.day(snapshot))
+        snapshot = self.snapshot()
+        return self.reader.read(upload, snapshot, self.day(snapshot))
 
     def handed_in(self) -> tuple[list[Submission], str]:
         """Return the submissions, and git's error or "": sheets can be checked without git."""
@@ -103,9 +103,9 @@ class AppContext:
         except GitRefusedError as refused:
             return [], str(refused)
 
-    def hides(self, known: CountySnapshot) -> Callable[[str], bool]:
+    def hides(self, snapshot: CountySnapshot) -> Callable[[str], bool]:
         """Return the function that says whether a text is personal."""
-        return personal_text_filter(public_phone_numbers(None, known.county.townships, known.config))
+        return personal_text_filter(public_phone_numbers(None, snapshot.county.townships, snapshot.config))
 
 
 def current_context() -> AppContext:

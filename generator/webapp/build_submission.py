@@ -47,9 +47,9 @@ def register_of(placed: ImportedTable, form: Mapping[str, str]) -> dict[str, str
     return {column: cell for column, cell in cells.items() if cell and column not in _REVIEWER}
 
 
-def build_submissions(read: ImportedUpload, form: Mapping[str, str]) -> list[NewSubmission]:
+def build_submissions(imported: ImportedUpload, form: Mapping[str, str]) -> list[NewSubmission]:
     """Return one submission for each village of an upload: each village's committee signs its own."""
-    combined = build_submission(read, form)
+    combined = build_submission(imported, form)
     grouped: dict[str, list[SubmittedTable]] = {}
     for table in combined.tables:
         grouped.setdefault(table.village.folder, []).append(table)
@@ -58,7 +58,9 @@ def build_submissions(read: ImportedUpload, form: Mapping[str, str]) -> list[New
             combined,
             tables=tuple(tables),
             beside={
-                path: text for path, text in combined.beside.items() if _is_mapping_file(path, folder, read)
+                path: text
+                for path, text in combined.beside.items()
+                if _is_mapping_file(path, folder, imported)
             },
         )
         for folder, tables in grouped.items()
@@ -66,10 +68,10 @@ def build_submissions(read: ImportedUpload, form: Mapping[str, str]) -> list[New
 
 
 def _is_mapping_file(path: Path, folder: str, imported: ImportedUpload) -> bool:
-    return path == confirmed_path(imported.known.config.root, folder)
+    return path == confirmed_path(imported.snapshot.config.root, folder)
 
 
-def build_submission(read: ImportedUpload, form: Mapping[str, str]) -> NewSubmission:
+def build_submission(imported: ImportedUpload, form: Mapping[str, str]) -> NewSubmission:
     """Return one submission of all tables of an upload."""
     tables = tuple(
         SubmittedTable(
@@ -78,20 +80,20 @@ def build_submission(read: ImportedUpload, form: Mapping[str, str]) -> NewSubmis
             stem=imported_table.draft.stem,
             path=imported_table.target.path,
             content=imported_table.target.content,
-            seen=read.work.seen.get(imported_table.target.shown, ""),
+            seen=imported.upload.seen.get(imported_table.target.shown, ""),
             register=register_of(imported_table, form),
         )
-        for imported_table in read.tables
+        for imported_table in imported.tables
     )
     return NewSubmission(
-        tables, form.get("role", ""), form.get("reason", ""), beside=dict(read.report.confirmed)
+        tables, form.get("role", ""), form.get("reason", ""), beside=dict(imported.report.confirmed)
     )
 
 
-def changes_of(read: ImportedUpload, form: Mapping[str, str]) -> tuple[DraftChange, ...]:
+def changes_of(imported: ImportedUpload, form: Mapping[str, str]) -> tuple[DraftChange, ...]:
     """Return, for each village of an upload, the tables and register lines to preview."""
     grouped: dict[str, tuple[Village, list[StagedTable], list[Publication]]] = {}
-    for imported_table in read.tables:
+    for imported_table in imported.tables:
         draft, target = imported_table.draft, imported_table.target
         _village, tables, lines = grouped.setdefault(draft.village.slug, (draft.village, [], []))
         tables.append(StagedTable(draft.item, draft.period, draft.slug, target.shown, target.content))

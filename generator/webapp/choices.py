@@ -26,24 +26,24 @@ class ChoiceGroup:
     choices: tuple[Choice, ...]
 
 
-def village_choices(known: CountySnapshot) -> list[ChoiceGroup]:
+def village_choices(snapshot: CountySnapshot) -> list[ChoiceGroup]:
     """Return the villages and offices to choose from, by township."""
-    names = {township.folder: township.name for township in known.county.townships}
+    names = {township.folder: township.name for township in snapshot.county.townships}
     groups: dict[str, list[Choice]] = {}
-    for village in known.county.villages:
-        title = names.get(village.township, known.config.settings.county_name)
+    for village in snapshot.county.villages:
+        title = names.get(village.township, snapshot.config.settings.county_name)
         groups.setdefault(title, []).append(Choice(village.slug, village.name))
     return [ChoiceGroup(title, tuple(choices)) for title, choices in groups.items()]
 
 
-def item_choices(known: CountySnapshot) -> list[ChoiceGroup]:
+def item_choices(snapshot: CountySnapshot) -> list[ChoiceGroup]:
     """Return the items that are tables, by category."""
-    return _by_category(known, table_items(known))
+    return _by_category(snapshot, table_items(snapshot))
 
 
-def document_choices(known: CountySnapshot) -> list[ChoiceGroup]:
+def document_choices(snapshot: CountySnapshot) -> list[ChoiceGroup]:
     """Return the items that are documents, by category."""
-    return _by_category(known, document_items(known))
+    return _by_category(snapshot, document_items(snapshot))
 
 
 def _by_category(snapshot: CountySnapshot, items: Iterable[DisclosureItem]) -> list[ChoiceGroup]:
@@ -54,10 +54,10 @@ def _by_category(snapshot: CountySnapshot, items: Iterable[DisclosureItem]) -> l
     return [ChoiceGroup(categories[name], tuple(choices)) for name, choices in groups.items() if choices]
 
 
-def table_items(known: CountySnapshot) -> Iterator[DisclosureItem]:
+def table_items(snapshot: CountySnapshot) -> Iterator[DisclosureItem]:
     """Yield the items that are tables, each in its latest version."""
-    versions = known.config.catalogue.versions
-    register = known.config.catalogue.register.name
+    versions = snapshot.config.catalogue.versions
+    register = snapshot.config.catalogue.register.name
     yield from (
         found[-1] for name, found in versions.items() if not found[-1].is_document and name != register
     )

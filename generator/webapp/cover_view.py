@@ -49,7 +49,7 @@ class PictureToCover:
 
 
 def pictures_to_cover(
-    store: UploadStore, key: str, offers: Sequence[UploadedFile], offices: frozenset[str]
+    store: UploadStore, key: str, files: Sequence[UploadedFile], offices: frozenset[str]
 ) -> list[PictureToCover]:
     """Store the uploaded pictures temporarily and return them with proposed bars.
 
@@ -57,7 +57,7 @@ def pictures_to_cover(
     """
     pictures = []
     try:
-        for offer in offers:
+        for offer in files:
             if form_of(offer.content) == "PDF":
                 return []
             content = clean_image(offer.content)
@@ -131,17 +131,17 @@ def _bar(view: BarView) -> Bar:
 
 
 def cover_page(
-    read: ImportedUpload,
+    imported: ImportedUpload,
     placed: ImportedTable,
     row: ReceiptRow,
     pictures: Sequence[PictureToCover],
     outcome: AttachResult | None = None,
 ) -> str:
     """Return the page that shows pictures with their bars, and the findings of ``outcome``."""
-    key, shown = read.work.key, placed.target.shown
+    key, shown = imported.upload.key, placed.target.shown
     return render_template(
         "cover.html.j2",
-        work=read.work,
+        work=imported.upload,
         shown=shown,
         row=row,
         pictures=pictures,

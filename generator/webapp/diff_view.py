@@ -52,33 +52,35 @@ class TableChanges:
     table: tuple[Row, ...] = ()
 
 
-def table_changes(spot: TablePath, before: bytes | None, after: bytes) -> TableChanges:
+def table_changes(location: TablePath, before: bytes | None, after: bytes) -> TableChanges:
     """Return the changes to a table or document; a new one without bytes is a nil return."""
     if before is None and not after:
-        return TableChanges(spot.title, "", _("本期无：没有要公开的内容"), (), 0, spot.item.is_private)
-    if spot.item.is_document:
-        return _document_changes(spot, before, after)
-    schema = spot.item.schema
+        return TableChanges(
+            location.title, "", _("本期无：没有要公开的内容"), (), 0, location.item.is_private
+        )
+    if location.item.is_document:
+        return _document_changes(location, before, after)
+    schema = location.item.schema
     new = parse_table_rows(after, schema) or []
     old = parse_table_rows(before, schema) if before is not None else []
-    totals = tuple(table_totals(spot.item, new))
+    totals = tuple(table_totals(location.item, new))
     if before is None or old is None:
         summary = (
             _("新的一期，共 {count} 行") if before is None else _("原来的文件读不懂，整份换成这 {count} 行")
         )
-        columns, listed = _filled(spot.item, new)
+        columns, listed = _filled(location.item, new)
         return TableChanges(
-            spot.title,
-            spot.shown,
+            location.title,
+            location.shown,
             summary.format(count=len(new)),
             (),
-            0 if spot.item.is_private else max(0, len(new) - SHOWN),
-            spot.item.is_private,
+            0 if location.item.is_private else max(0, len(new) - SHOWN),
+            location.item.is_private,
             totals,
             columns,
             listed,
         )
-    found = describe_diff(spot.title, spot.shown, spot.item, difference(schema, old, new))
+    found = describe_diff(location.title, location.shown, location.item, difference(schema, old, new))
     return replace(found, totals=totals)
 
 

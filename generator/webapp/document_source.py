@@ -33,9 +33,9 @@ class SourceView:
     remarks: tuple[str, ...]
 
 
-def blocks_of(desk: AppContext, work: Upload) -> tuple[str, tuple[Block, ...]]:
+def blocks_of(desk: AppContext, upload: Upload) -> tuple[str, tuple[Block, ...]]:
     """Return name and blocks of a document's source; ("", ()) where nothing can be read."""
-    for name, content in desk.works.contents(work):
+    for name, content in desk.uploads.contents(upload):
         try:
             return name, read_source(name, content)
         except SourceError:
@@ -43,9 +43,9 @@ def blocks_of(desk: AppContext, work: Upload) -> tuple[str, tuple[Block, ...]]:
     return "", ()
 
 
-def source_view(desk: AppContext, work: Upload, item: DisclosureItem) -> SourceView | None:
+def source_view(desk: AppContext, upload: Upload, item: DisclosureItem) -> SourceView | None:
     """Return the text beside the form of ``item``; None without one."""
-    name, blocks = blocks_of(desk, work)
+    name, blocks = blocks_of(desk, upload)
     if not blocks:
         return None
     titles = {part: translate_term(schema.title or part) for part, schema in item.parts.items()}
@@ -71,9 +71,9 @@ def is_text(name: str, content: bytes) -> bool:
     return all(isinstance(block, Paragraph) and "," not in block.text for block in blocks)
 
 
-def identified(name: str, content: bytes, says: TableHints, known: CountySnapshot) -> TableHints:
+def identified(name: str, content: bytes, hints: TableHints, snapshot: CountySnapshot) -> TableHints:
     """Return a text's item and village, as given by the clerk or the text; raises SourceError."""
-    directory = CountyIndex(known.config.catalogue.versions, known.county.villages)
+    directory = CountyIndex(snapshot.config.catalogue.versions, snapshot.county.villages)
     item, village = identify_document(name, read_source(name, content), directory)
-    given_item = says.item if says.item in {document.name for document in document_items(known)} else ""
-    return TableHints(says.village or (village.slug if village else ""), given_item or item)
+    given_item = hints.item if hints.item in {document.name for document in document_items(snapshot)} else ""
+    return TableHints(hints.village or (village.slug if village else ""), given_item or item)

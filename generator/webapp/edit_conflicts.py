@@ -39,7 +39,7 @@ def apply_edit(desk: AppContext, key: str, edit: Edit, onward: str) -> Response:
 
     Raises UploadNotFoundError and BadFormError.
     """
-    upload, form = desk.works.load(key), _form_of(desk)
+    upload, form = desk.uploads.load(key), _form_of(desk)
     while True:
         changed = edit(upload, form)
         if _same(changed, upload):
@@ -47,7 +47,7 @@ def apply_edit(desk: AppContext, key: str, edit: Edit, onward: str) -> Response:
         if form.get("version", "") != str(upload.version):
             return _conflict_page(desk, upload, changed, form)
         try:
-            desk.works.save(changed)
+            desk.uploads.save(changed)
         except EditConflictError as stale:
             upload = stale.current
             continue
@@ -69,7 +69,7 @@ def _same(first: Upload, second: Upload) -> bool:
 
 
 def _conflict_page(desk: AppContext, upload: Upload, changed: Upload, form: MultiDict[str, str]) -> Response:
-    hides = desk.hides(desk.known())
+    hides = desk.hides(desk.snapshot())
     conflicts = [
         replace(
             conflict,

@@ -62,12 +62,12 @@ def uploads_of(files: Iterable[FileStorage]) -> list[tuple[str, bytes]]:
     return contents
 
 
-def parse_table_hints(form: Mapping[str, str], known: CountySnapshot) -> TableHints:
+def parse_table_hints(form: Mapping[str, str], snapshot: CountySnapshot) -> TableHints:
     """Return the identity that a form gives a sheet; raises BadFormError for an invalid value."""
     hints = TableHints(*(text_field(form, name, 60) for name in ("village", "item", "period", "slug")))
-    if hints.village and known.county.village_named(hints.village) is None:
+    if hints.village and snapshot.county.village_named(hints.village) is None:
         raise BadFormError(_("没有这个村，请在单子里选。"))
-    if hints.item and hints.item not in known.config.catalogue.versions:
+    if hints.item and hints.item not in snapshot.config.catalogue.versions:
         raise BadFormError(_("没有这个公开项目，请在单子里选。"))
     try:
         if hints.period:

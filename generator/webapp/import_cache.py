@@ -33,9 +33,9 @@ IGNORED_CODES = frozenset({"sheet-register-open", "seal-missing", "seal-stale", 
 class ImportedUpload:
     """An upload with its import report."""
 
-    work: Upload
+    upload: Upload
     report: ImportReport
-    known: CountySnapshot
+    snapshot: CountySnapshot
 
     @property
     def remarks(self) -> list[tuple[str, CellFinding]]:
@@ -49,7 +49,7 @@ class ImportedUpload:
     @property
     def tables(self) -> list[ImportedTable]:
         """Return the tables that can be submitted: sound, changed, and not given up."""
-        given_up = self.work.given_up
+        given_up = self.upload.given_up
         return [
             table
             for table in self.report.placed
@@ -87,25 +87,25 @@ def is_question(remark: CellFinding) -> bool:
 class ImportCache:
     """Imports uploads and caches the last few reports."""
 
-    def __init__(self, works: UploadStore) -> None:
-        self._uploads = works
+    def __init__(self, uploads: UploadStore) -> None:
+        self._uploads = uploads
         self._lock = threading.Lock()
         self._cache: OrderedDict[_CacheKey, tuple[ImportedUpload, dict[Village, FileStats]]] = OrderedDict()
 
-    def read(self, work: Upload, known: CountySnapshot, day: date) -> ImportedUpload:
+    def read(self, upload: Upload, snapshot: CountySnapshot, day: date) -> ImportedUpload:
         """Return the import result of an upload, and record the digests of its new target files."""
-        key = (work.key, work.version, work.receipts, known.stamp, day)
+        key = (upload.key, upload.version, upload.receipts, snapshot.stamp, day)
         with self._lock:
             cached = self._cache.get(key)
             if cached is not None and all(
-                village_stats(village, known.config) == stats for village, stats in cached[1].items()
+                village_stats(village, snapshot.config) == stats for village, stats in cached[1].items()
             ):
                 return cached[0]
-            report = self._report(work, known, day)
+            report = self._report(upload, snapshot, day)
             villages = {table.draft.village.slug: table.draft.village for table in report.placed}
-            stats = {affected: village_stats(affected, known.config) for affected in villages.values()}
-            work = self._with_seen(work, report)
-            imported = ImportedUpload(work, report, known)
+            stats = {affected: village_stats(affected, snapshot.config) for affected in villages.values()}
+            upload = self._with_seen(upload, report)
+            imported = ImportedUpload(upload, report, snapshot)
             self._cache[key] = (imported, stats)
             while len(self._cache) > _CACHE_SIZE:
                 self._cache.popitem(last=False)
@@ -129,15 +129,17 @@ class ImportCache:
         return self._uploads.note_seen(upload, new)
 
 
-def document_draft(work: Upload, known: CountySnapshot) -> DocumentDraft | None:
+def document_draft(upload: Upload, snapshot: CountySnapshot) -> DocumentDraft | None:
     """Return an upload's document draft; None while its item, village or period is unknown."""
-    village = known.county.village_named(work.says.village)
-    if work.document is None or village is None or not work.says.period:
+    village = snapshot.county.village_named(upload.says.village)
+    if upload.document is None or village is None or not upload.says.period:
         return None
-    period, slug = read_stem(work.says.period)
-    item = known.config.catalogue.governing(work.says.item, period)
+    period, slug = read_stem(upload.says.period)
+    item = snapshot.config.catalogue.governing(upload.says.item, period)
     return (
-        None if item is None else DocumentDraft(village, item, period, slug or work.says.slug, work.document)
+        None
+        if item is None
+        else DocumentDraft(village, item, period, slug or upload.says.slug, upload.document)
     )
 
 
@@ -160,15 +162,15 @@ def _import_options(upload: Upload, snapshot: CountySnapshot) -> ImportOptions:
     )
 
 
-def given_identity(says: TableHints, known: CountySnapshot) -> GivenIdentity:
+def given_identity(hints: TableHints, snapshot: CountySnapshot) -> GivenIdentity:
     """Return the identity in a sheet's hints, ignoring an unknown village, item or period."""
-    item = says.item if says.item in known.config.catalogue.versions else ""
-    village = known.county.village_named(says.village) if says.village else None
-    identity = GivenIdentity(item, village, None, says.slug)
-    if not says.period:
+    item = hints.item if hints.item in snapshot.config.catalogue.versions else ""
+    village = snapshot.county.village_named(hints.village) if hints.village else None
+    identity = GivenIdentity(item, village, None, hints.slug)
+    if not hints.period:
         return identity
     try:
-        period, slug = read_stem(says.period)
+        period, slug = read_stem(hints.period)
     except ValueError:
         return identity
-    return replace(identity, period=period, slug=says.slug or slug)
+    return replace(identity, period=period, slug=hints.slug or slug)

@@ -44,7 +44,7 @@ class DraftChange:
 class _SiteRenderers:
     """The renderers, theme assets and portal guides of one county snapshot."""
 
-    known: CountySnapshot
+    snapshot: CountySnapshot
     renderer: Renderer
     shell: PageRenderer
     assets: dict[str, bytes]
@@ -60,15 +60,15 @@ class Previewer:
         self._cache: OrderedDict[object, dict[str, bytes]] = OrderedDict()
 
     def files(
-        self, changes: Sequence[DraftChange], known: CountySnapshot, day: date, kept_as: object
+        self, changes: Sequence[DraftChange], snapshot: CountySnapshot, day: date, kept_as: object
     ) -> dict[str, bytes]:
         """Return every file of the villages' sites by its path; ``kept_as`` is the cache key."""
-        key = (kept_as, known.stamp, day)
+        key = (kept_as, snapshot.stamp, day)
         with self._lock:
             if key in self._cache:
                 self._cache.move_to_end(key)
                 return self._cache[key]
-            renderers = self._renderers_for(known)
+            renderers = self._renderers_for(snapshot)
             files = dict(renderers.assets)
             for change in changes:
                 files |= _render_village(renderers, change, day)
@@ -77,15 +77,15 @@ class Previewer:
                 self._cache.popitem(last=False)
             return files
 
-    def guide(self, path: str, known: CountySnapshot) -> bytes | None:
+    def guide(self, path: str, snapshot: CountySnapshot) -> bytes | None:
         """Return a page or asset of the guides to filling in; None for any other path."""
         with self._lock:
-            renderers = self._renderers_for(known)
+            renderers = self._renderers_for(snapshot)
             if path in renderers.assets:
                 return renderers.assets[path]
             if renderers.guides is None:
-                county = known.county
-                renderers.guides = portal_site(known.config, county.townships, (), renderers.renderer)
+                county = snapshot.county
+                renderers.guides = portal_site(snapshot.config, county.townships, (), renderers.renderer)
             site = renderers.guides
             if not path.startswith(DICTIONARY):
                 return None
@@ -95,7 +95,7 @@ class Previewer:
             return renderers.shell.print(site, page)
 
     def _renderers_for(self, snapshot: CountySnapshot) -> _SiteRenderers:
-        if self._renderers is None or self._renderers.known is not snapshot:
+        if self._renderers is None or self._renderers.snapshot is not snapshot:
             root, settings = snapshot.config.root, snapshot.config.settings
             assets = {file.path: file.content for file in theme_files(root, settings)}
             self._renderers = _SiteRenderers(
@@ -105,11 +105,11 @@ class Previewer:
 
 
 def _render_village(renderers: _SiteRenderers, change: DraftChange, day: date) -> dict[str, bytes]:
-    config, village = renderers.known.config, change.village
+    config, village = renderers.snapshot.config, change.village
     store = store_of(config.settings)
     staged = package_with(village, change.tables, change.lines, config)
     records = check_receipts(staged, config, partial(look_up, store))
     book = load_village(records, config, day, read_history(village, config))
-    site = village_site(book, renderers.renderer, relatives_of(renderers.known.county, village))
+    site = village_site(book, renderers.renderer, relatives_of(renderers.snapshot.county, village))
     receipts = (receipt_file(config, path, receipt) for path, receipt in receipt_paths(book).items())
     return {file.path: file.content for file in (*print_site(renderers.shell, site), *site.files, *receipts)}

@@ -91,12 +91,12 @@ def may_have_receipts(placed: ImportedTable) -> bool:
     return not item.is_private and item.schema.name_of(ROLE) is not None
 
 
-def tables_with(read: ImportedUpload) -> list[ImportedTable]:
+def tables_with(imported: ImportedUpload) -> list[ImportedTable]:
     """Return the tables of an upload whose rows may have receipts."""
-    given_up = read.work.given_up
+    given_up = imported.upload.given_up
     return [
         table
-        for table in read.report.placed
+        for table in imported.report.placed
         if may_have_receipts(table) and table.target.shown not in given_up
     ]
 
@@ -149,11 +149,11 @@ class PublishedTable:
 
 def published_tables(desk: AppContext, folder: str) -> list[PublishedTable]:
     """Return the public tables of a village that may have receipts, the newest first."""
-    config = desk.known().config
+    config = desk.snapshot().config
     content = config.settings.content
     found = []
     for path in sorted((content / folder).glob("*/*.csv")):
-        location = parse_table_path(config.shown(path), desk.known())
+        location = parse_table_path(config.shown(path), desk.snapshot())
         if location is None or location.item.is_private or location.item.schema.name_of(ROLE) is None:
             continue
         found.append(PublishedTable(location, path.read_bytes().count(b" sha256:")))
@@ -161,11 +161,11 @@ def published_tables(desk: AppContext, folder: str) -> list[PublishedTable]:
 
 
 def new_receipts(
-    config: CountyConfig, spot: TablePath, before: bytes | None, after: bytes
+    config: CountyConfig, location: TablePath, before: bytes | None, after: bytes
 ) -> list[ReceiptRow]:
     """Return the receipts that are in ``after`` and not in ``before``, row by row."""
-    schema, store = spot.item.schema, store_of(config.settings)
-    if spot.item.is_private or schema.name_of(ROLE) is None:
+    schema, store = location.item.schema, store_of(config.settings)
+    if location.item.is_private or schema.name_of(ROLE) is None:
         return []
     existing = {
         (key, receipt.sha256)

@@ -92,7 +92,7 @@ class Viewport:
 
 def view_sheet(
     grid: Grid,
-    mends: Mapping[str, str],
+    edits: Mapping[str, str],
     remarks: Sequence[CellFinding],
     placed: Sequence[ImportedTable],
     left_out: Mapping[int, str],
@@ -120,10 +120,10 @@ def view_sheet(
         before = HIDDEN if is_hidden else raw
         text, typed = before, "" if is_hidden else _typed(cell)
         was = None
-        if name in mends:
-            is_hidden = is_personal or hides(mends[name])
-            text = HIDDEN if is_hidden and mends[name] else mends[name]
-            typed, was = "" if is_hidden else mends[name], before
+        if name in edits:
+            is_hidden = is_personal or hides(edits[name])
+            text = HIDDEN if is_hidden and edits[name] else edits[name]
+            typed, was = "" if is_hidden else edits[name], before
         state = _worst(cell_findings)
         return CellView(
             name=name,

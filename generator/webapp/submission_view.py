@@ -45,13 +45,13 @@ def reviewers_for(desk: AppContext, submission: Submission) -> list[Reviewer]:
 
 def folders_of(desk: AppContext, submission: Submission) -> set[str]:
     """Return the folders of the villages that a submission changes."""
-    locations = [parse_table_path(path, desk.known()) for path in submission.paths]
+    locations = [parse_table_path(path, desk.snapshot()) for path in submission.paths]
     return {location.village.folder for location in locations if location is not None}
 
 
 def changes_in(desk: AppContext, submission: Submission) -> list[TableChanges]:
     """Return what a submission changes, table by table."""
-    snapshot = desk.known()
+    snapshot = desk.snapshot()
     found = []
     for shown, before, after in desk.office.tables_of(submission.name):
         location = parse_table_path(shown, snapshot)
@@ -64,7 +64,7 @@ def changes_in(desk: AppContext, submission: Submission) -> list[TableChanges]:
 
 def new_receipts_of(desk: AppContext, submission: Submission) -> list[ReceiptRow]:
     """Return the new receipts of a submission, row by row: the reviewer looks at each."""
-    snapshot = desk.known()
+    snapshot = desk.snapshot()
     found: list[ReceiptRow] = []
     for shown, before, after in desk.office.tables_of(submission.name):
         location = parse_table_path(shown, snapshot)
@@ -75,7 +75,7 @@ def new_receipts_of(desk: AppContext, submission: Submission) -> list[ReceiptRow
 
 def changes_of_submission(desk: AppContext, submission: Submission) -> tuple[DraftChange, ...]:
     """Return the tables and register lines to preview for a submission."""
-    snapshot = desk.known()
+    snapshot = desk.snapshot()
     registers = desk.office.registers_of(submission.name)
     schema = snapshot.config.catalogue.register.schema
     columns = [column.name for column in schema.columns_of(())]
@@ -97,7 +97,7 @@ def changes_of_submission(desk: AppContext, submission: Submission) -> tuple[Dra
 
 def clash_view(desk: AppContext, clash: Conflict) -> tuple[Conflict, TableChanges]:
     """Return a conflict with its changes described, from theirs to ours."""
-    location = parse_table_path(clash.path, desk.known())
+    location = parse_table_path(clash.path, desk.snapshot())
     if location is None:
         return clash, TableChanges(clash.title, clash.path, _("内容不同"), (), 0, False)
     if location.item.is_document:

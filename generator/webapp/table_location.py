@@ -57,11 +57,13 @@ class TablePath:
         return f"{self.period.text}--{self.slug}" if self.slug else self.period.text
 
 
-def parse_table_path(shown: str, known: CountySnapshot) -> TablePath | None:
+def parse_table_path(shown: str, snapshot: CountySnapshot) -> TablePath | None:
     """Return where a table or document belongs; None for the register, or a village that is gone."""
-    config = known.config
+    config = snapshot.config
     record = parse_record_path(shown, config)
-    village = next((village for village in known.county.villages if village.folder == record.village), None)
+    village = next(
+        (village for village in snapshot.county.villages if village.folder == record.village), None
+    )
     if village is None or record.item is None or not shown.endswith(f".{suffix_of(record.item)}"):
         return None
     bases = (config.settings.content, config.settings.private_content or config.settings.content)
@@ -70,9 +72,9 @@ def parse_table_path(shown: str, known: CountySnapshot) -> TablePath | None:
     return TablePath(shown, village, record.item, record.period, record.slug)
 
 
-def document_items(known: CountySnapshot) -> Iterator[DisclosureItem]:
+def document_items(snapshot: CountySnapshot) -> Iterator[DisclosureItem]:
     """Yield the items that are documents, each in its latest version."""
-    yield from (found[-1] for found in known.config.catalogue.versions.values() if found[-1].is_document)
+    yield from (found[-1] for found in snapshot.config.catalogue.versions.values() if found[-1].is_document)
 
 
 def first_place(item: DisclosureItem, village: str, day: date) -> TableHints:
@@ -81,44 +83,46 @@ def first_place(item: DisclosureItem, village: str, day: date) -> TableHints:
 
 
 def place_for(
-    work: Upload, item: DisclosureItem, known: CountySnapshot, is_taken: Callable[[Path], bool]
+    upload: Upload, item: DisclosureItem, snapshot: CountySnapshot, is_taken: Callable[[Path], bool]
 ) -> TableHints:
     """Return where a changed document is filed; a published one keeps its file, whatever its date.
 
     ``is_taken`` returns whether another document, published or submitted, uses a file.
     """
-    day, hints = day_of(item, work.document or {}), work.says
+    day, hints = day_of(item, upload.document or {}), upload.says
     if item.period_kind is not None or day is None:
         return hints
     if item.cadence == "standing":
         return replace(hints, period=str(day.year))
-    if work.seen.get(known.config.shown(file_of(hints, known))) or hints.period == day.isoformat():
+    if upload.seen.get(snapshot.config.shown(file_of(hints, snapshot))) or hints.period == day.isoformat():
         return hints
     for number in range(1, _MAX_PER_DAY):
         found = replace(hints, period=day.isoformat(), slug=str(number) if number > 1 else "")
-        if not is_taken(file_of(found, known)):
+        if not is_taken(file_of(found, snapshot)):
             return found
     return hints
 
 
-def file_of(says: TableHints, known: CountySnapshot) -> Path:
+def file_of(hints: TableHints, snapshot: CountySnapshot) -> Path:
     """Return the file of a document."""
-    village = known.county.village_named(says.village)
-    folder = village.folder if village is not None else says.village
-    stem = f"{says.period}--{says.slug}" if says.slug else says.period
-    return known.config.settings.content / folder / says.item / f"{stem}.yaml"
+    village = snapshot.county.village_named(hints.village)
+    folder = village.folder if village is not None else hints.village
+    stem = f"{hints.period}--{hints.slug}" if hints.slug else hints.period
+    return snapshot.config.settings.content / folder / hints.item / f"{stem}.yaml"
 
 
 def _is_by_year(item: DisclosureItem) -> bool:
     return item.period_kind is not None or item.cadence == "standing"
 
 
-def published_documents(item: DisclosureItem, village: str, known: CountySnapshot) -> list[PublishedDocument]:
+def published_documents(
+    item: DisclosureItem, village: str, snapshot: CountySnapshot
+) -> list[PublishedDocument]:
     """Return the documents of an item that a village has made public, the newest first."""
-    place = known.county.village_named(village)
+    place = snapshot.county.village_named(village)
     if place is None:
         return []
-    folder = known.config.settings.content / place.folder / item.name
+    folder = snapshot.config.settings.content / place.folder / item.name
     found = []
     for path in sorted(folder.glob("*.yaml"), reverse=True):
         try:

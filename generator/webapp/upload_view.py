@@ -51,13 +51,13 @@ class Tab:
         return len(self.remarks) - self.errors
 
 
-def tabs_of(read: ImportedUpload) -> list[Tab]:
+def tabs_of(imported: ImportedUpload) -> list[Tab]:
     """Return the sheets of all files, in their order."""
     tabs = []
-    several = len(read.work.files) > 1
-    for number, file in enumerate(read.work.files):
-        remarks = [remark for name, remark in read.remarks if name == file]
-        book = read.report.books.get(file)
+    several = len(imported.upload.files) > 1
+    for number, file in enumerate(imported.upload.files):
+        remarks = [remark for name, remark in imported.remarks if name == file]
+        book = imported.report.books.get(file)
         grids = [grid for grid in book.grids if grid.name != TO_CORRECT] if book else []
         of_file = tuple(remark for remark in remarks if not remark.sheet)
         if not grids:
@@ -85,9 +85,9 @@ class TableView:
     is_private: bool
 
 
-def recognised_tables(read: ImportedUpload) -> list[TableView]:
+def recognised_tables(imported: ImportedUpload) -> list[TableView]:
     """Return a view of each recognised table."""
-    return [_table(table, read.work.given_up) for table in read.report.placed]
+    return [_table(table, imported.upload.given_up) for table in imported.report.placed]
 
 
 def _table(table: ImportedTable, given_up: Container[str]) -> TableView:
@@ -131,7 +131,7 @@ class FindingsView:
     after: int | None
 
 
-def findings_of(read: ImportedUpload, tab: Tab | None, first: int) -> FindingsView:
+def findings_of(imported: ImportedUpload, tab: Tab | None, first: int) -> FindingsView:
     """Return the findings of a sheet from the ``first`` on."""
     remarks = sorted(tab.remarks, key=_order) if tab else []
     first = first if first < len(remarks) else 0
@@ -170,11 +170,11 @@ class PlaceView:
     is_asked: bool
 
 
-def place_view(read: ImportedUpload, tab: Tab) -> PlaceView:
+def place_view(imported: ImportedUpload, tab: Tab) -> PlaceView:
     """Return the form for a sheet's village, item and period."""
     codes = {remark.finding.code for remark in tab.remarks}
     asked = any(code.startswith(("sheet-item-", "sheet-village-", "sheet-period-")) for code in codes)
-    return PlaceView(read.work.said_of(tab.file, tab.sheet), asked or bool(codes & _PLACING))
+    return PlaceView(imported.upload.said_of(tab.file, tab.sheet), asked or bool(codes & _PLACING))
 
 
 @dataclass(frozen=True, slots=True)
@@ -193,29 +193,29 @@ class MappingView:
 
 
 def mapping_view(
-    read: ImportedUpload, tab: Tab, placed: Sequence[ImportedTable], hides: Callable[[str], bool]
+    imported: ImportedUpload, tab: Tab, placed: Sequence[ImportedTable], hides: Callable[[str], bool]
 ) -> MappingView | None:
     """Return the form that maps a sheet's headings and words; None where there is nothing to map."""
     if tab.grid is None:
         return None
-    upload = read.work
+    upload = imported.upload
     unknown = ("sheet-heading-unknown", "sheet-heading-twice")
     cells = [remark.cell for remark in tab.remarks if remark.finding.code in unknown]
-    headings = {text: upload.columns.get(text) for cell in cells if (text := _text_at(read, tab, cell))}
+    headings = {text: upload.columns.get(text) for cell in cells if (text := _text_at(imported, tab, cell))}
     headings |= {text: name for text, name in upload.columns.items() if _has_heading(tab.grid, text)}
     missing = [r.finding.place.column or "" for r in tab.remarks if r.finding.code == "sheet-column-missing"]
     names = [*missing, *(name for name in upload.constants if name not in missing)]
     fields = {column.name: column for table in placed for column in table.draft.item.schema.fields}
     spellings: dict[tuple[str, str], str] = {}
     for remark in tab.remarks:
-        if remark.finding.code == "cell-enum" and (text := _text_at(read, tab, remark.cell)):
+        if remark.finding.code == "cell-enum" and (text := _text_at(imported, tab, remark.cell)):
             spellings.setdefault((remark.finding.place.column or "", text), "")
     spellings |= upload.values
     if not (headings or names or spellings):
         return None
     return MappingView(
         headings=tuple((text, name) for text, name in headings.items() if not hides(text)),
-        columns=tuple(fields) or _all_columns(read, tab),
+        columns=tuple(fields) or _all_columns(imported, tab),
         missing=tuple(
             (
                 name,
@@ -235,8 +235,8 @@ def mapping_view(
 
 
 def _all_columns(imported: ImportedUpload, tab: Tab) -> tuple[str, ...]:
-    item = imported.work.said_of(tab.file, tab.sheet).item
-    versions = imported.known.config.catalogue.versions.get(item, ())
+    item = imported.upload.said_of(tab.file, tab.sheet).item
+    versions = imported.snapshot.config.catalogue.versions.get(item, ())
     return tuple(column.name for column in versions[-1].schema.fields) if versions else ()
 
 
@@ -244,7 +244,7 @@ def _text_at(imported: ImportedUpload, tab: Tab, cell: str) -> str:
     place = parse_cell_name(cell)
     if place is None or tab.grid is None or place[0] >= len(tab.grid.rows) or place[1] >= tab.grid.width:
         return ""
-    return imported.work.mends.get(
+    return imported.upload.mends.get(
         (tab.file, tab.sheet, cell), tab.grid.rows[place[0]][place[1]].text
     ).strip()
 

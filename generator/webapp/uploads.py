@@ -91,7 +91,7 @@ class UploadStore:
     def begin(
         self,
         files: Sequence[tuple[str, bytes]],
-        says: TableHints,
+        hints: TableHints,
         moment: datetime,
         document: Mapping[str, str] | None = None,
     ) -> Upload:
@@ -104,7 +104,7 @@ class UploadStore:
             stored = f"{number}.bin"
             (folder / stored).write_bytes(content)
             names[_unused_name(name, names)] = stored
-        upload = Upload(key, moment, names, says=says, document=document)
+        upload = Upload(key, moment, names, says=hints, document=document)
         self._write(upload)
         return upload
 
@@ -117,34 +117,34 @@ class UploadStore:
         except (OSError, ValueError, KeyError, TypeError):
             raise UploadNotFoundError(key) from None
 
-    def contents(self, work: Upload) -> list[tuple[str, bytes]]:
+    def contents(self, upload: Upload) -> list[tuple[str, bytes]]:
         """Return the original files of an upload; raises UploadNotFoundError."""
-        folder = self._folder / work.key
+        folder = self._folder / upload.key
         try:
-            return [(name, (folder / stored).read_bytes()) for name, stored in work.files.items()]
+            return [(name, (folder / stored).read_bytes()) for name, stored in upload.files.items()]
         except OSError:
-            raise UploadNotFoundError(work.key) from None
+            raise UploadNotFoundError(upload.key) from None
 
-    def save(self, work: Upload) -> Upload:
+    def save(self, upload: Upload) -> Upload:
         """Store an upload as its next version; raises EditConflictError if it changed meanwhile."""
         with self._lock:
-            current = self.load(work.key)
-            if current.version != work.version:
+            current = self.load(upload.key)
+            if current.version != upload.version:
                 raise EditConflictError(current)
             # Only put_receipts changes receipts, and only put_text a document's source, so a concurrent edit
             # of the sheet cannot undo either.
-            files = work.files if work.document is None else current.files
-            changed = replace(work, version=work.version + 1, receipts=current.receipts, files=files)
+            files = upload.files if upload.document is None else current.files
+            changed = replace(upload, version=upload.version + 1, receipts=current.receipts, files=files)
             self._write(changed)
             return changed
 
-    def note_seen(self, work: Upload, seen: Mapping[str, str]) -> Upload:
+    def note_seen(self, upload: Upload, seen: Mapping[str, str]) -> Upload:
         """Record the digests of newly seen targets; this is no edit, so the version stays."""
         with self._lock:
-            current = self.load(work.key)
+            current = self.load(upload.key)
             noted = replace(current, seen={**seen, **current.seen})
             self._write(noted)
-        return replace(work, seen=noted.seen)
+        return replace(upload, seen=noted.seen)
 
     def put_receipts(self, key: str, changes: Sequence[ReceiptChange]) -> Upload:
         """Store receipt changes, the latest for each receipt and row; raises UploadNotFoundError.

@@ -234,7 +234,7 @@ def test_a_page_that_was_open_before_a_receipt_came_can_still_be_saved(clerk: Cl
 def test_receipts_of_a_whole_period_stay_in_the_register_when_the_desk_adds_a_line(
     clerk: Clerk, county: Path
 ):
-    known = clerk.desk.known()
+    known = clerk.desk.snapshot()
     village = known.county.village_named("qingshi")
     assert village is not None
     spot = ReceiptTarget(village, known.config.catalogue.versions["finance"][-1], "2026-09")

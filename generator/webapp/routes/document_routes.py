@@ -41,15 +41,15 @@ _TEXT_LIMIT = 20_000
 _YEARS = 4
 
 
-def document_page(desk: AppContext, read: ImportedUpload) -> str:
+def document_page(desk: AppContext, imported: ImportedUpload) -> str:
     """Return the form of a document; once it is saved, its findings show beside the fields."""
-    upload, snapshot = read.work, read.known
+    upload, snapshot = imported.upload, imported.snapshot
     hints, fields = upload.says, upload.document or {}
     if not hints.period:
         return _identity_page(desk, upload)
     item = _item(desk, hints)
     village = snapshot.county.village_named(hints.village)
-    remarks = [remark for _file, remark in read.remarks] if fields else []
+    remarks = [remark for _file, remark in imported.remarks] if fields else []
     return render_template(
         "document.html.j2",
         work=upload,
@@ -57,7 +57,7 @@ def document_page(desk: AppContext, read: ImportedUpload) -> str:
         village=village,
         view=document_view(item, fields, remarks, request.args.get("more", "")),
         is_begun=bool(fields),
-        placed=read.report.placed[0] if read.report.placed else None,
+        placed=imported.report.placed[0] if imported.report.placed else None,
         published=[] if fields else published_documents(item, hints.village, snapshot),
         periods=_periods(desk, item, hints),
         source=source_view(desk, upload, item),
@@ -66,7 +66,7 @@ def document_page(desk: AppContext, read: ImportedUpload) -> str:
 
 def _identity_page(desk: AppContext, upload: Upload) -> str:
     """Return the page that asks for a text's item and village."""
-    snapshot = desk.known()
+    snapshot = desk.snapshot()
     return render_template(
         "document_what.html.j2",
         work=upload,
@@ -77,7 +77,7 @@ def _identity_page(desk: AppContext, upload: Upload) -> str:
 
 
 def _item(desk: AppContext, hints: TableHints) -> DisclosureItem:
-    found = desk.known().config.catalogue.governing(hints.item, read_stem(hints.period)[0])
+    found = desk.snapshot().config.catalogue.governing(hints.item, read_stem(hints.period)[0])
     if found is None:
         raise BadFormError(_("没有这个公开项目，请在单子里选。"))
     return found
@@ -87,7 +87,7 @@ def _periods(desk: AppContext, item: DisclosureItem, hints: TableHints) -> list[
     """Return the periods to choose from; none for documents that are filed by their own date."""
     if item.period_kind is None:
         return []
-    year = desk.day(desk.known()).year
+    year = desk.day(desk.snapshot()).year
     years = {*(str(year + 1 - back) for back in range(_YEARS)), hints.period}
     return [read_stem(text)[0] for text in sorted(years, reverse=True)]
 
@@ -104,28 +104,28 @@ def begin() -> AnyResponse:
     stem = text_field(request.form, "stem", 60)
     if stem:
         hints, fields = _published(desk, item, village.slug, stem)
-        upload = desk.works.begin((), hints, desk.clock(), fields)
+        upload = desk.uploads.begin((), hints, desk.clock(), fields)
     else:
         upload = begin_document(desk, (), TableHints(village.slug, item.name))
     return redirect(url_for("sheet.show", key=upload.key))
 
 
-def begin_document(desk: AppContext, files: Sequence[tuple[str, bytes]], says: TableHints) -> Upload:
+def begin_document(desk: AppContext, files: Sequence[tuple[str, bytes]], hints: TableHints) -> Upload:
     """Begin a document, filled from the text in ``files`` if its item and village are known."""
-    upload = desk.works.begin(files, says, desk.clock(), {})
-    return desk.works.save(_filled_from_source(desk, upload)) if says.village and says.item else upload
+    upload = desk.uploads.begin(files, hints, desk.clock(), {})
+    return desk.uploads.save(_filled_from_source(desk, upload)) if hints.village and hints.item else upload
 
 
-def begin_from_text(desk: AppContext, name: str, content: bytes, says: TableHints) -> Upload:
+def begin_from_text(desk: AppContext, name: str, content: bytes, hints: TableHints) -> Upload:
     """Begin a document from a text; its page asks for an item or village that the text does not name."""
     try:
-        return begin_document(desk, [(name, content)], identified(name, content, says, desk.known()))
+        return begin_document(desk, [(name, content)], identified(name, content, hints, desk.snapshot()))
     except SourceError as problem:
         raise BadFormError(str(problem)) from None
 
 
 def _filled_from_source(desk: AppContext, upload: Upload) -> Upload:
-    snapshot = desk.known()
+    snapshot = desk.snapshot()
     item = next(candidate for candidate in document_items(snapshot) if candidate.name == upload.says.item)
     text = blocks_of(desk, upload)[1]
     fields = recognise_document(item, text).fields if text else {}
@@ -146,7 +146,7 @@ def what(key: str) -> AnyResponse:
 
 
 def _chosen(desk: AppContext) -> tuple[Village, DisclosureItem]:
-    snapshot = desk.known()
+    snapshot = desk.snapshot()
     village = snapshot.county.village_named(text_field(request.form, "village", 60))
     name = text_field(request.form, "item", 60)
     item = next((candidate for candidate in document_items(snapshot) if candidate.name == name), None)
@@ -160,7 +160,7 @@ def _chosen(desk: AppContext) -> tuple[Village, DisclosureItem]:
 def _published(
     desk: AppContext, item: DisclosureItem, village: str, stem: str
 ) -> tuple[TableHints, Mapping[str, str]]:
-    snapshot = desk.known()
+    snapshot = desk.snapshot()
     if all(candidate.stem != stem for candidate in published_documents(item, village, snapshot)):
         raise BadFormError(_("没有这一份，请在单子里选。"))
     period, _dash, slug = stem.partition("--")
@@ -174,7 +174,7 @@ def _is_taken_test(desk: AppContext) -> Callable[[Path], bool]:
     waiting = {
         path for submission in desk.handed_in()[0] if submission.state in states for path in submission.paths
     }
-    shown = desk.known().config.shown
+    shown = desk.snapshot().config.shown
     return lambda file: file.exists() or shown(file) in waiting
 
 
@@ -189,7 +189,7 @@ def _store_source(desk: AppContext, key: str) -> bool:
     except SourceError as problem:
         flash(str(problem))
         return False
-    desk.works.put_text(key, name, content)
+    desk.uploads.put_text(key, name, content)
     return True
 
 
@@ -197,7 +197,7 @@ def _store_source(desk: AppContext, key: str) -> bool:
 def save(key: str) -> AnyResponse:
     """Store the document's fields, and redirect according to the pressed button."""
     desk = current_context()
-    snapshot = desk.known()
+    snapshot = desk.snapshot()
     has_text = _store_source(desk, key)
 
     def edit(upload: Upload, form: Form) -> Upload:
@@ -213,7 +213,7 @@ def save(key: str) -> AnyResponse:
             hints = replace(hints, period=period)
         fields = tidy_fields(item, typed)
         if has_text:
-            found = recognise_document(item, blocks_of(desk, desk.works.load(key))[1]).fields
+            found = recognise_document(item, blocks_of(desk, desk.uploads.load(key))[1]).fields
             fields = tidy_fields(item, with_fields(item, fields, found))
         changed = replace(upload, says=hints, document=fields)
         return replace(changed, says=place_for(changed, item, snapshot, _is_taken_test(desk)))
@@ -222,7 +222,7 @@ def save(key: str) -> AnyResponse:
         # Autosave while the clerk types; the page continues with the version in the response.
         response = apply_edit(desk, key, edit, "")
         is_saved = response.status_code == HTTPStatus.FOUND
-        return Response(str(desk.works.load(key).version), 200 if is_saved else 409, mimetype="text/plain")
+        return Response(str(desk.uploads.load(key).version), 200 if is_saved else 409, mimetype="text/plain")
     more = text_field(request.form, "more", 40)
     if more:
         return apply_edit(desk, key, edit, url_for("sheet.show", key=key, more=more, _anchor=more))
@@ -235,5 +235,5 @@ def save(key: str) -> AnyResponse:
 def onward(key: str) -> AnyResponse:
     """Redirect to the preview of a document, or back to its form if it has errors."""
     desk = current_context()
-    is_ready = bool(desk.read(desk.works.load(key)).tables)
+    is_ready = bool(desk.read(desk.uploads.load(key)).tables)
     return redirect(url_for("submit.show" if is_ready else "sheet.show", key=key))

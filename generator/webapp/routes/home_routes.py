@@ -36,7 +36,7 @@ _LATEST = 8
 def show() -> str:
     """Return the first page."""
     desk = current_context()
-    snapshot = desk.known()
+    snapshot = desk.snapshot()
     submissions, trouble = desk.handed_in()
     unsent = desk.office.unsent() if submissions else None
     invitation = desk.gate.invitation if desk.gate.is_own(request.remote_addr) else ""
@@ -49,7 +49,7 @@ def show() -> str:
         villages=village_choices(snapshot),
         items=item_choices(snapshot),
         documents=document_choices(snapshot),
-        works=[_upload_summary(upload, snapshot) for upload in desk.works.listed(desk.clock())],
+        works=[_upload_summary(upload, snapshot) for upload in desk.uploads.listed(desk.clock())],
         waiting=_with_slugs(submissions, SubmissionStatus.WAITING, SubmissionStatus.STALE),
         returned=_with_slugs(submissions, SubmissionStatus.RETURNED)[:_LATEST],
         landed=[
@@ -94,18 +94,18 @@ def _document_title(upload: Upload, snapshot: CountySnapshot) -> str:
 def begin() -> AnyResponse:
     """Store the uploaded files and redirect to their sheets, or to the form that a text fills."""
     desk = current_context()
-    hints = parse_table_hints(request.form, desk.known())
+    hints = parse_table_hints(request.form, desk.snapshot())
     files = uploads_of(request.files.getlist("files"))
     texts = [file for file in files if is_text(*file)]
     sheets = [file for file in files if file not in texts]
     uploads = [begin_from_text(desk, *text, hints) for text in texts]
     if sheets:
-        upload = desk.works.begin(sheets, hints, desk.clock())
+        upload = desk.uploads.begin(sheets, hints, desk.clock())
         uploads.insert(0, upload)
         if len(sheets) == 1 and _is_of_document(desk.read(upload)):
             # An election's result is a sheet, and fills a form all the same.
             uploads[0] = begin_from_text(desk, *sheets[0], hints)
-            desk.works.drop(upload.key)
+            desk.uploads.drop(upload.key)
     if len(uploads) > 1:
         flash(_("放进来的分成了 {count} 份，另外的在首页「没交完的」里。").format(count=len(uploads)))
     return redirect(url_for("sheet.show", key=uploads[0].key))
@@ -119,7 +119,7 @@ def _is_of_document(imported: ImportedUpload) -> bool:
 @home.get("/forms")
 def forms() -> str:
     """Return the list of blank forms."""
-    snapshot = current_context().known()
+    snapshot = current_context().snapshot()
     chosen = text_field(request.args, "village", 60)
     village = snapshot.county.village_named(chosen) if chosen else None
     period = text_field(request.args, "period", 40)
@@ -141,7 +141,7 @@ def forms() -> str:
 @home.get("/forms/<item>.xlsx")
 def form(item: str) -> Response:
     """Return the blank form of an item, its village and period filled in where they are given."""
-    snapshot = current_context().known()
+    snapshot = current_context().snapshot()
     items = (*table_items(snapshot), *document_items(snapshot))
     chosen = next((candidate for candidate in items if candidate.name == item), None)
     if chosen is None:

@@ -46,7 +46,7 @@ def show() -> str:
 
 def _page(form: Mapping[str, str], problem: str = "") -> str:
     desk = current_context()
-    snapshot = desk.known()
+    snapshot = desk.snapshot()
     name = text_field(form, "village", 60)
     village = snapshot.county.village_named(name) if name else None
     owed = [] if village is None else _open_periods(desk, village)
@@ -67,7 +67,7 @@ def _page(form: Mapping[str, str], problem: str = "") -> str:
 
 def _open_periods(desk: AppContext, village: Village) -> list[Obligation]:
     """Return a village's open obligations that are not submitted; else those that open after this month."""
-    snapshot = desk.known()
+    snapshot = desk.snapshot()
     package = PackageReader(snapshot.config).read_package(village)
     waiting = {path for entry in desk.handed_in()[0] if not entry.commit for path in entry.paths}
     shown = snapshot.config.shown
@@ -89,7 +89,7 @@ def _value(obligation: Obligation) -> str:
 
 
 def _table(village: Village, obligation: Obligation, desk: AppContext) -> SubmittedTable:
-    settings = desk.known().config.settings
+    settings = desk.snapshot().config.settings
     base = (settings.private_content or settings.content) if obligation.item.is_private else settings.content
     path = (
         base
@@ -104,7 +104,7 @@ def _table(village: Village, obligation: Obligation, desk: AppContext) -> Submit
 def hand_in() -> AnyResponse:
     """Submit nil returns for the ticked periods; they need approval like any submission."""
     desk = current_context()
-    village = desk.known().county.village_named(text_field(request.form, "village", 60))
+    village = desk.snapshot().county.village_named(text_field(request.form, "village", 60))
     try:
         if village is None:
             raise BadFormError(_("没有这个村，请在单子里选。"))

@@ -30,30 +30,30 @@ def cover(key: str) -> AnyResponse:
         raise BadFormError(_("还没有选照片或 PDF。请返回，拍照或选文件。"))
     if request.form.get("act") == "add":
         return Response(cover_page(imported, table, row, pictures), mimetype="text/html")
-    offers = offers_of(desk.works, key, pictures)
-    outcome = attach_offers(desk, imported, table, row, offers)
+    files = offers_of(desk.uploads, key, pictures)
+    outcome = attach_offers(desk, imported, table, row, files)
     if outcome.has_errors:
         return Response(cover_page(imported, table, row, pictures, outcome), 422, mimetype="text/html")
-    return show_attached(desk, imported, table, row, offers, outcome)
+    return show_attached(desk, imported, table, row, files, outcome)
 
 
 @covers.get("/works/<key>/pictures/<name>")
 def picture(key: str, name: str) -> Response:
     """Return a picture that awaits redaction."""
-    return Response(current_context().works.held_picture(key, name), mimetype="image/jpeg")
+    return Response(current_context().uploads.held_picture(key, name), mimetype="image/jpeg")
 
 
 @pictures.get("/works/<key>/piece")
 def piece(key: str) -> Response:
     """Return the piece of a photograph in which a cell was read."""
     desk = current_context()
-    upload = desk.works.load(key)
+    upload = desk.uploads.load(key)
     file, sheet = request.args.get("file", ""), request.args.get("sheet", "")
     book = desk.read(upload).report.books.get(file)
     for number, grid in enumerate(book.grids if book else ()):
         cell = grid.seen.get(parse_cell_name(request.args.get("cell", "")) or (-1, -1))
         if grid.name == sheet and cell is not None:
-            content = dict(desk.works.contents(upload))[file]
+            content = dict(desk.uploads.contents(upload))[file]
             return Response(piece_of(content, number, cell), mimetype="image/png")
     raise UploadNotFoundError(key)
 

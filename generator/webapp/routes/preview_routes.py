@@ -35,7 +35,7 @@ def work_base(key: str) -> str:
 
 def previewed_pages(desk: AppContext, paths: Sequence[str]) -> list[tuple[str, str]]:
     """Return title and address of the pages that change: of each table, then the home of its village."""
-    snapshot = desk.known()
+    snapshot = desk.snapshot()
     locations = [location for path in paths if (location := parse_table_path(path, snapshot)) is not None]
     homes = {location.village.slug: location.village for location in locations}
     pages = [(location.title, location.address) for location in locations]
@@ -66,7 +66,7 @@ def start(kind: str, key: str) -> AnyResponse:
 def file(kind: str, key: str, path: str) -> Response:
     """Return one file of a previewed site."""
     desk = current_context()
-    snapshot = desk.known()
+    snapshot = desk.snapshot()
     name = f"{path}index.html" if path.endswith("/") else path
     if (kind, key) == GUIDE:
         content = desk.previewer.guide(name, snapshot)
@@ -88,10 +88,10 @@ def file(kind: str, key: str, path: str) -> Response:
 
 def _changes(desk: AppContext, kind: str, key: str) -> tuple[Sequence[DraftChange], object]:
     if kind == _WORK:
-        imported = desk.read(desk.works.load(key))
-        return changes_of(imported, imported.work.form), (
+        imported = desk.read(desk.uploads.load(key))
+        return changes_of(imported, imported.upload.form), (
             key,
             id(imported.report),
-            tuple(sorted(imported.work.form.items())),
+            tuple(sorted(imported.upload.form.items())),
         )
     return changes_of_submission(desk, submission_named(desk, key)), key

@@ -64,7 +64,7 @@ def _address(key: str, placed: ImportedTable, row: Sequence[str] = (), anchor: s
 def show(key: str) -> str:
     """Return the rows of a table with their receipts; of a chosen row the form that takes more."""
     desk = current_context()
-    imported = desk.read(desk.works.load(key))
+    imported = desk.read(desk.uploads.load(key))
     return _page(
         desk,
         imported,
@@ -81,7 +81,7 @@ def _page(
     outcome: AttachResult | None = None,
     captions: Sequence[str] = (),
 ) -> str:
-    config = imported.known.config
+    config = imported.snapshot.config
     store = store_of(config.settings)
     titles = {
         entry.target.shown: view.title
@@ -92,18 +92,18 @@ def _page(
     shown = table.target.shown
     return render_template(
         "receipts.html.j2",
-        work=imported.work,
+        work=imported.upload,
         shown=shown,
         title=titles[shown],
         tables=[
-            (titles[entry.target.shown], _address(imported.work.key, entry), entry is table)
+            (titles[entry.target.shown], _address(imported.upload.key, entry), entry is table)
             for entry in tables_with(imported)
         ],
         row=row_of(table, store, row) if row else None,
         page=rows_page(table, words, int(first) if first.isdecimal() and len(first) < 8 else 0),
         words=words,
-        address=lambda entry: _address(imported.work.key, table, entry.key, "row"),
-        whole=_address(imported.work.key, table),
+        address=lambda entry: _address(imported.upload.key, table, entry.key, "row"),
+        whole=_address(imported.upload.key, table),
         findings=findings,
         captions=[*captions, *[""] * AT_ONCE][:AT_ONCE],
         trouble=unavailable_reason(config),
@@ -118,9 +118,9 @@ def _page(
 def asked_row(key: str) -> tuple[AppContext, ImportedUpload, ImportedTable, ReceiptRow]:
     """Return the table and row that the posted form names; raises BadFormError for a missing row."""
     desk = current_context()
-    imported = desk.read(desk.works.load(key))
+    imported = desk.read(desk.uploads.load(key))
     table = _requested_table(imported, request.form.get("table", ""))
-    row = row_of(table, store_of(imported.known.config.settings), request.form.getlist("key_"))
+    row = row_of(table, store_of(imported.snapshot.config.settings), request.form.getlist("key_"))
     if row is None:
         raise BadFormError(
             _("这一行现在没有了，或者同一个编号有两行。请先在「整理」里改好，再从列出的行里选。")
@@ -132,7 +132,7 @@ def asked_row(key: str) -> tuple[AppContext, ImportedUpload, ImportedTable, Rece
 def attach(key: str) -> AnyResponse:
     """Clean, scan and store the chosen files and attach them to the row, or show the findings."""
     desk, imported, table, row = asked_row(key)
-    config = imported.known.config
+    config = imported.snapshot.config
     trouble = unavailable_reason(config)
     if trouble:
         raise BadFormError(f"{trouble}。")
@@ -159,17 +159,17 @@ def attach(key: str) -> AnyResponse:
 
 def show_attached(
     desk: AppContext,
-    read: ImportedUpload,
+    imported: ImportedUpload,
     placed: ImportedTable,
     row: ReceiptRow,
-    offers: Sequence[UploadedFile],
+    files: Sequence[UploadedFile],
     outcome: AttachResult,
 ) -> AnyResponse:
     """Attach the stored receipts to the row, and redirect to the page that shows them."""
-    key = read.work.key
-    desk.works.let_go_of_pictures(key)
-    desk.works.put_receipts(key, [_change(placed, row, receipt, False) for receipt in outcome.added])
-    duplicates = len(offers) - len(outcome.added)
+    key = imported.upload.key
+    desk.uploads.let_go_of_pictures(key)
+    desk.uploads.put_receipts(key, [_change(placed, row, receipt, False) for receipt in outcome.added])
+    duplicates = len(files) - len(outcome.added)
     if outcome.added:
         flash(_("附好 {count} 张，下面是留下的样子。请再看一眼。").format(count=len(outcome.added)))
     if duplicates:
@@ -187,28 +187,28 @@ def _cover_page(
     files: Sequence[UploadedFile],
 ) -> str:
     """Return the redaction page; "" when a file is no picture."""
-    snapshot = imported.known
+    snapshot = imported.snapshot
     offices = public_phone_numbers(table.draft.village, snapshot.county.townships, snapshot.config)
     use_models(snapshot.config.settings.ocr_models)
-    pictures = pictures_to_cover(desk.works, imported.work.key, files, offices)
+    pictures = pictures_to_cover(desk.uploads, imported.upload.key, files, offices)
     return cover_page(imported, table, row, pictures) if pictures else ""
 
 
 def attach_offers(
     desk: AppContext,
-    read: ImportedUpload,
+    imported: ImportedUpload,
     placed: ImportedTable,
     row: ReceiptRow,
-    offers: Sequence[UploadedFile],
+    files: Sequence[UploadedFile],
 ) -> AttachResult:
     """Clean and scan the files, and store them unless there is an error."""
     return attach_files(
-        read.known.config,
+        imported.snapshot.config,
         _receipt_target(placed, row),
-        offers,
+        files,
         has_looked=bool(request.form.get("looked")),
-        as_of=desk.day(read.known),
-        county=read.known.county,
+        as_of=desk.day(imported.snapshot),
+        county=imported.snapshot.county,
         before=placed.target.content,
     )
 
@@ -238,10 +238,12 @@ def remove(key: str) -> AnyResponse:
     """Take one receipt from its row; the picture stays in the store, as other rows may name it."""
     desk, imported, table, row = asked_row(key)
     digest = text_field(request.form, "digest", 64)
-    outcome = detach_receipt(imported.known.config, _receipt_target(table, row), digest, table.target.content)
+    outcome = detach_receipt(
+        imported.snapshot.config, _receipt_target(table, row), digest, table.target.content
+    )
     if outcome.has_errors:
         raise BadFormError(" ".join(f"{entry.message}。{hint_of(entry)}。" for entry in outcome.findings))
-    desk.works.put_receipts(key, [_change(table, row, entry, True) for entry in outcome.added])
+    desk.uploads.put_receipts(key, [_change(table, row, entry, True) for entry in outcome.added])
     flash(_("拿掉了「{caption}」。").format(caption="、".join(entry.caption for entry in outcome.added)))
     return redirect(_address(key, table, row.key, "row"))
 
@@ -250,7 +252,7 @@ def remove(key: str) -> AnyResponse:
 def choose() -> str:
     """Return the public tables whose rows may have receipts, village by village."""
     desk = current_context()
-    snapshot = desk.known()
+    snapshot = desk.snapshot()
     chosen = text_field(request.args, "village", 60)
     village = snapshot.county.village_named(chosen) if chosen else None
     return render_template(
@@ -266,25 +268,25 @@ def choose() -> str:
 def begin() -> AnyResponse:
     """Begin an upload from a published table, to attach receipts and submit it again."""
     desk = current_context()
-    chosen = desk.known().county.village_named(text_field(request.form, "village", 60))
+    chosen = desk.snapshot().county.village_named(text_field(request.form, "village", 60))
     wanted = request.form.get("table", "")
     tables = published_tables(desk, chosen.folder) if chosen is not None else []
     location = next((entry.spot for entry in tables if entry.spot.shown == wanted), None)
     if location is None:
         raise BadFormError(_("没有这张表。请回到上一页，从单子里选。"))
-    settings = desk.known().config.settings
+    settings = desk.snapshot().config.settings
     content = (
         settings.content / location.village.folder / location.item.name / f"{location.stem}.csv"
     ).read_bytes()
     hints = TableHints(location.village.slug, location.item.name, location.period.text, location.slug)
-    upload = desk.works.begin([(f"{location.title}.csv", content)], hints, desk.clock())
+    upload = desk.uploads.begin([(f"{location.title}.csv", content)], hints, desk.clock())
     return redirect(url_for("receipts.show", key=upload.key))
 
 
 @receipts.get("/receipts/<sha256>")
 def file(sha256: str) -> Response:
     """Return the stored file of a receipt, as it will be published."""
-    store = store_of(current_context().known().config.settings)
+    store = store_of(current_context().snapshot().config.settings)
     stored = look_up(store, sha256) if SHA256.fullmatch(sha256) else None
     content = store.get(stored.name) if store is not None and stored is not None and stored.is_sound else None
     if stored is None or content is None:

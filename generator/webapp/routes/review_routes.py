@@ -40,7 +40,7 @@ def show() -> str:
     return render_template(
         "review.html.j2",
         waiting=[(submission_slug(entry.name), entry) for entry in waiting],
-        reviewers=[(entry, _place_titles(entry.places, desk.known())) for entry in office.reviewers()],
+        reviewers=[(entry, _place_titles(entry.places, desk.snapshot())) for entry in office.reviewers()],
     )
 
 
@@ -69,7 +69,7 @@ def _page(name: str, problem: str = "") -> str:
         changes_found=changes_in(desk, submission),
         pictures=new_receipts_of(desk, submission),
         reviewers=reviewers_for(desk, submission),
-        places=_places(desk.known()),
+        places=_places(desk.snapshot()),
         folder=next(iter(folders), "") if len(folders) == 1 else "",
         least=_LEAST_PASSPHRASE,
         problem=problem,
@@ -134,7 +134,7 @@ def enrolment() -> str:
 def _enrolment(problem: str = "") -> str:
     return render_template(
         "enrol.html.j2",
-        places=_places(current_context().known()),
+        places=_places(current_context().snapshot()),
         least=_LEAST_PASSPHRASE,
         problem=problem,
         said=request.form,

@@ -41,8 +41,8 @@ def _number(name: str, limit: int = 2_000_000) -> int:
 def show(key: str) -> str:
     """Return the page of an upload at one of its sheets."""
     desk = current_context()
-    imported = desk.read(desk.works.load(key))
-    snapshot, upload = imported.known, imported.work
+    imported = desk.read(desk.uploads.load(key))
+    snapshot, upload = imported.snapshot, imported.upload
     if upload.document is not None:
         return document_page(desk, imported)
     tabs = tabs_of(imported)
@@ -89,7 +89,7 @@ def mend(key: str) -> AnyResponse:
     """Store cell edits, or revert one."""
     desk = current_context()
     file, name = request.form.get("file", ""), request.form.get("sheet", "")
-    grid = _grid(desk.works.load(key), file, name)
+    grid = _grid(desk.uploads.load(key), file, name)
     onward = sheet_url(key, file, name, request.form.get("stay") or None)
     return apply_edit(
         desk, key, lambda upload, form: _with_cell_edits(upload, form, grid, file, name), onward
@@ -134,7 +134,7 @@ def _with_cell_edits(upload: Upload, form: Form, grid: Grid, file: str, name: st
 def place(key: str) -> AnyResponse:
     """Store the village, item and period of a sheet."""
     desk = current_context()
-    snapshot = desk.known()
+    snapshot = desk.snapshot()
     file, name = request.form.get("file", ""), request.form.get("sheet", "")
 
     def edit(upload: Upload, form: Form) -> Upload:
@@ -184,8 +184,8 @@ def words(key: str) -> AnyResponse:
 def marked(key: str, number: int) -> Response:
     """Return a copy of a file with every cell to correct coloured and explained."""
     desk = current_context()
-    upload = desk.works.load(key)
-    contents = desk.works.contents(upload)
+    upload = desk.uploads.load(key)
+    contents = desk.uploads.contents(upload)
     if number >= len(contents):
         raise BadFormError(_("没有这个文件。"))
     name, content = contents[number]
@@ -201,5 +201,5 @@ def marked(key: str, number: int) -> Response:
 @sheet.post("/works/<key>/drop")
 def drop(key: str) -> AnyResponse:
     """Discard an upload."""
-    current_context().works.drop(key)
+    current_context().uploads.drop(key)
     return redirect(url_for("home.show"))

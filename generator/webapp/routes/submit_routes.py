@@ -31,19 +31,19 @@ submit = Blueprint("submit", __name__)
 def show(key: str) -> str:
     """Return the form that submits an upload."""
     desk = current_context()
-    return _form(desk, desk.read(desk.works.load(key)), "")
+    return _form(desk, desk.read(desk.uploads.load(key)), "")
 
 
 def _form(
     desk: AppContext, imported: ImportedUpload, problem: str, posted: Mapping[str, str] | None = None
 ) -> str:
-    form = dict(imported.work.form) if posted is None else dict(posted)
+    form = dict(imported.upload.form) if posted is None else dict(posted)
     if not form.get("role"):
         form["role"] = next((entry.role for entry in desk.handed_in()[0]), "")
     paths = {table.target.shown: None for table in imported.tables}
     return render_template(
         "submit.html.j2",
-        work=imported.work,
+        work=imported.upload,
         form=form,
         tables=[
             view
@@ -51,7 +51,7 @@ def _form(
             if table.target.shown in paths
         ],
         pages=previewed_pages(desk, list(paths)),
-        base=work_base(imported.work.key),
+        base=work_base(imported.upload.key),
         has_receipts=bool(tables_with(imported)),
         others=len(imported.report.placed) - len(imported.tables),
         has_errors=any(remark.finding.is_error for table in imported.tables for remark in table.remarks),
@@ -68,19 +68,19 @@ def hand_in(key: str) -> AnyResponse:
     """Submit an upload; conflicts are shown row by row, and nothing is lost."""
     desk = current_context()
     try:
-        imported = desk.read(desk.works.load(key))
+        imported = desk.read(desk.uploads.load(key))
     except UploadNotFoundError:
         # The second request of a double click: the first has submitted the upload.
         flash(_("这一份已经交了，或者丢弃了。"))
         return redirect(url_for("home.show"))
     form = parse_submission_form(request.form)
-    if request.form.get("version", "") != str(imported.work.version) or request.form.get("act") == "look":
+    if request.form.get("version", "") != str(imported.upload.version) or request.form.get("act") == "look":
         return apply_edit(desk, key, _with_form, url_for("submit.show", key=key))
     problem = _form_problem(imported, form)
     if problem:
         return Response(_form(desk, imported, problem, form), 422, mimetype="text/html")
     try:
-        upload = desk.works.save(replace(imported.work, form=form))
+        upload = desk.uploads.save(replace(imported.upload, form=form))
     except EditConflictError:
         return redirect(url_for("submit.show", key=key))
     imported = desk.read(upload)
@@ -93,7 +93,7 @@ def hand_in(key: str) -> AnyResponse:
     if submitted.clashes or submitted.problem:
         if submitted.done:
             flash(message)
-        upload = desk.works.load(key)
+        upload = desk.uploads.load(key)
         if submitted.problem:
             return Response(
                 _form(desk, desk.read(upload), submitted.problem, form), 409, mimetype="text/html"
@@ -105,10 +105,10 @@ def hand_in(key: str) -> AnyResponse:
         page = render_template("clash.html.j2", work=upload, clashes=conflicts, over=over, form=form)
         return Response(page, 409, mimetype="text/html")
     if upload.document is not None:
-        desk.works.drop(key)
+        desk.uploads.drop(key)
         flash(message)
     elif is_all:
-        desk.works.drop(key)
+        desk.uploads.drop(key)
         flash(message + _("放进来的原表已从本程序删去。"))
     else:
         flash(message + _("其余的还在这里。"))
@@ -163,23 +163,23 @@ def _form_problem(imported: ImportedUpload, form: Mapping[str, str]) -> str:
 def _mark_submitted(desk: AppContext, key: str, done: Sequence[Submission]) -> None:
     """Mark the submitted tables as done, so that the upload keeps only the rest."""
     submitted = tuple(path for submission in done for path in submission.paths)
-    upload = desk.works.load(key)
-    desk.works.save(replace(upload, given_up=(*upload.given_up, *submitted)))
+    upload = desk.uploads.load(key)
+    desk.uploads.save(replace(upload, given_up=(*upload.given_up, *submitted)))
 
 
 @submit.post("/submissions/<name>/take-up")
 def take_up(name: str) -> AnyResponse:
     """Begin a new upload with the tables of a rejected submission."""
     desk = current_context()
-    snapshot = desk.known()
+    snapshot = desk.snapshot()
     submission = submission_named(desk, name)
     files, sheets = [], {}
     for shown, _before, content in desk.office.tables_of(submission.name):
         location = parse_table_path(shown, snapshot)
         if location is not None and location.item.is_document:
             hints = TableHints(location.village.slug, location.item.name, location.period.text, location.slug)
-            upload = desk.works.begin((), hints, desk.clock(), fields_of(location.item, content))
-            desk.works.save(replace(upload, form={"role": submission.role}))
+            upload = desk.uploads.begin((), hints, desk.clock(), fields_of(location.item, content))
+            desk.uploads.save(replace(upload, form={"role": submission.role}))
             return redirect(url_for("sheet.show", key=upload.key))
         if location is not None:
             files.append((f"{location.title}.csv", content))
@@ -187,8 +187,8 @@ def take_up(name: str) -> AnyResponse:
             sheets[f"{location.title}.csv", location.title] = hints
     if not files:
         raise BadFormError(_("这一份里没有表，不能在这里接着改。"))
-    upload = desk.works.begin(files, TableHints(), desk.clock())
-    desk.works.save(replace(upload, sheets=sheets, form={"role": submission.role}))
+    upload = desk.uploads.begin(files, TableHints(), desk.clock())
+    desk.uploads.save(replace(upload, sheets=sheets, form={"role": submission.role}))
     return redirect(url_for("sheet.show", key=upload.key))
 
 
@@ -202,7 +202,7 @@ def give_up(key: str) -> AnyResponse:
         return replace(upload, given_up=tuple(dict.fromkeys((*upload.given_up, *paths))))
 
     answer = apply_edit(desk, key, edit, url_for("submit.show", key=key))
-    if not desk.read(desk.works.load(key)).tables:
+    if not desk.read(desk.uploads.load(key)).tables:
         flash(_("没有别的要交了。您的表还在首页「没交完的」里，不要了再丢弃。"))
         return redirect(url_for("home.show"))
     return answer
