@@ -36,7 +36,7 @@ table { border-collapse: collapse; width: 100%; margin: .6rem 0; }
 th, td { border: 1px solid #999; padding: .3rem .5rem; text-align: left; vertical-align: top; }
 th { background: #f2f2f2; white-space: nowrap; }
 td.money { text-align: right; white-space: nowrap; }
-td.new_record { min-width: 16rem; }
+td.told { min-width: 16rem; }
 .signed { display: flex; flex-wrap: wrap; gap: 1rem 3rem; margin-top: 2.5rem; }
 .signed span { min-width: 12rem; border-bottom: 1px solid #1c1c1c; padding-bottom: .2rem; }
 @media print {
@@ -154,7 +154,7 @@ def corrections_html(found: CountyCorrections) -> str:
             say(row, str(number), "td")
             SubElement(row, "td", {"class": "money"}).text = _amount(entry)
             _cell(row, (f"{entry.village} {entry.title}", entry.kind, *_new(entry)))
-            _cell(row, entry.rows, "new_record")
+            _cell(row, entry.rows, "told")
             _cell(row, (_made(entry),))
             _cell(row, (entry.reason or _("未说明原因"),))
     if found.new:
