@@ -103,7 +103,11 @@ def write_portal(
     from generator.builder.portal_renderer import PortalRenderer
 
     reader = SummaryCache()
-    unpacked = [VillageSummary(village.summary, reader, village.doubt) for village in villages]
+    by_slug = {village.slug: village for village in county.villages}
+    unpacked = [
+        VillageSummary(one.summary, reader, one.doubt, None if one.doubt else by_slug[one.slug])
+        for one in villages
+    ]
     aggregates = AggregateCache(cache, partial(digest_of_villages, context.setup))
     renderer = PortalRenderer(config, county.townships, unpacked, context, aggregates.remember)
     results = []

@@ -103,7 +103,9 @@ def find_changed_villages(
         files = [root.digest(folder) for root in roots]
         uncommitted = public.uncommitted.get(folder, [])
         past = (bool(head), is_shallow, history.digests.get(folder), log.digest(folder), uncommitted)
-        inputs = digest((context.setup, village, links, files, past)) if all(files) else ""
+        # A village's own facts are among its files; an office's come from township.yaml.
+        identity = village if village.kind == "township" else folder
+        inputs = digest((context.setup, identity, links, files, past)) if all(files) else ""
         if is_whole or not inputs or inputs != site.inputs or not _is_current(site, context):
             changed = frozenset(f"{shown}/{path}" for path in uncommitted)
             packed = PackedHistory(head, history.packed(folder), changed, log.packed(folder), is_shallow)

@@ -55,7 +55,7 @@ from generator.readers.find_files import list_files
 from generator.readers.package_reader import PackageReader
 from generator.readers.receipt_store import store_of
 from generator.reports.finding_json import finding_as_dict
-from generator.reports.village_summaries import pack_text
+from generator.reports.village_summaries import pack_text, village_facts
 from generator.system.gc_pause import gc_paused
 
 
@@ -219,12 +219,7 @@ def summary_of(book: VillageData) -> dict[str, Any]:
     for obligation in checked_village.obligations:
         counts[obligation.state.value] += 1
     return {
-        "slug": village.slug,
-        "name": village.name,
-        "kind": village.kind,
-        "township": village.township,
-        "closed": village.valid_to is not None,
-        "households": village.households,
+        **village_facts(village),
         "counts": counts,
         "held": sum(1 for resource in checked_village.package.resources if resource.is_held_back),
         "short": sum(

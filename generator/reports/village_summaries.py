@@ -7,11 +7,22 @@ import json
 import sys
 import zlib
 from collections.abc import Iterable, Iterator, Mapping
+from functools import lru_cache
 from typing import Any
+
+from generator.model.village import Village
 
 # These small values are needed often and stay in memory; the others are unpacked on each use.
 _RESIDENT = {"slug": 0, "name": 1, "kind": 2, "township": 3, "closed": 4, "households": 5}
 _SHARED = ("kind", "township")
+_LARGE_TOWNSHIP = 64
+
+
+def village_facts(village: Village) -> dict[str, Any]:
+    """Return the part of a summary that comes from village.yaml."""
+    is_closed = village.valid_to is not None
+    values = (village.slug, village.name, village.kind, village.township, is_closed, village.households)
+    return dict(zip(_RESIDENT, values, strict=True))
 
 
 def pack_text(text: str) -> bytes:
@@ -25,35 +36,33 @@ def unpack_text(content: bytes) -> str:
 
 
 class SummaryCache:
-    """Unpacks summaries and keeps the last one, since callers ask several things of a village in a row."""
+    """Unpacks summaries and keeps the latest, since the portal goes through a township several times."""
 
     def __init__(self) -> None:
-        self._open = b""
-        self._summary: dict[str, Any] = {}
+        self._unpack = lru_cache(_LARGE_TOWNSHIP)(lambda content: json.loads(unpack_text(content)))
 
     def read(self, content: bytes) -> dict[str, Any]:
         """Return the summary that was packed as JSON into ``content``; it must not be changed."""
-        if self._open is not content:
-            self._summary = json.loads(unpack_text(content))
-            self._open = content
-        return self._summary
+        summary: dict[str, Any] = self._unpack(content)
+        return summary
 
 
 class VillageSummary(Mapping[str, Any]):
     """One village's summary: a JSON object, most of it compressed.
 
-    ``mark`` is a digest of the summary and of ``doubt`` (see PortalVillage).
+    ``mark`` is a digest of the summary and of ``doubt`` (see PortalVillage). Passing the ``village`` that
+    the summary was made from spares unpacking it.
     """
 
     __slots__ = ("_content", "_reader", "_resident", "mark")
 
-    def __init__(self, content: bytes, reader: SummaryCache, doubt: str = "") -> None:
+    def __init__(
+        self, content: bytes, reader: SummaryCache, doubt: str = "", village: Village | None = None
+    ) -> None:
         self._content, self._reader = content, reader
         self.mark = hashlib.blake2b(content, digest_size=16).digest() + doubt.encode()
-        summary = reader.read(content)
-        self._resident = tuple(
-            sys.intern(summary[key]) if key in _SHARED else summary[key] for key in _RESIDENT
-        )
+        facts = reader.read(content) if village is None else village_facts(village)
+        self._resident = tuple(sys.intern(facts[key]) if key in _SHARED else facts[key] for key in _RESIDENT)
 
     def __getitem__(self, key: str) -> Any:
         place = _RESIDENT.get(key)

@@ -102,14 +102,19 @@ def test_a_summary_stays_packed_while_the_portal_asks_one_village_after_the_othe
     contents = [pack_text(text) for text in told]
     tracemalloc.start()
     reader = SummaryCache()
+    # The summaries that stay unpacked are as many in a county as in a province.
+    for content in contents:
+        reader.read(content)
+    constant = tracemalloc.get_traced_memory()[0]
     summaries = [VillageSummary(content, reader) for content in contents]
     asked = {tuple(summary["newest"]["item7"]) for summary in summaries for _again in range(2)}
-    kept = tracemalloc.get_traced_memory()[0]
+    kept = tracemalloc.get_traced_memory()[0] - constant
     tracemalloc.stop()
 
     assert asked == {("2026年9月", "on-time")}
     assert [dict(summary) for summary in summaries] == [json.loads(text) for text in told]
     assert kept / len(told) < MOST_SUMMED
+    assert reader._unpack.cache_info().currsize < len(told) / 4
 
 
 class Counted(Executor):
