@@ -18,9 +18,10 @@ from tests.bench.measure import Run, RunFailed, size_mb
 from tests.bench.mkdocs_peer import mkdocs_village_s
 from tests.bench.names import ROOT
 from tests.bench.publishing import publish_figures
+from tests.bench.starting import start_figures
 from tests.bench.validating import validating_figures
 
-SIDES = ("ours", "hugo", "mkdocs", "diff", "history", "validate", "publish")
+SIDES = ("ours", "hugo", "mkdocs", "diff", "history", "validate", "publish", "start")
 RUNS = 2
 FAST_VILLAGES, FAST_MKDOCS_VILLAGES, MKDOCS_VILLAGES = 20, 3, 10
 
@@ -84,6 +85,8 @@ def _measured(county: Path, output: Path, only: Sequence[str], *, fast: bool) ->
         figures |= history_figures(output / "history")
     if "publish" in only:
         figures |= publish_figures(county, output / "publish")
+    if "start" in only:
+        figures |= start_figures(output / "start")
     if "ours" in only and "row_s" not in figures:
         raise RunFailed("generator/ was edited in every turn: run the benchmark again")
     return figures

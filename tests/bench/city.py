@@ -12,10 +12,11 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from pathlib import Path
 
-from tests.bench import ours
+from tests.bench import ours, report
 from tests.bench.county import PAGES_PER_VILLAGE, write_county
 from tests.bench.measure import Run, RunFailed
 from tests.bench.names import ROOT
+from tests.bench.publishing import publish_figures
 from tests.bench.report import Target, Topic
 
 VILLAGES, COMPARED, FEW = 4338, 296, 30
@@ -25,10 +26,11 @@ VILLAGE_BYTES, VILLAGE_FILES = 3_000_000, 320
 BASE_BYTES, BASE_FILES = 50_000_000, 3_000
 MARK = ".cunwu-bench-city"
 TARGETS = (
-    Target("growth", 1.15),
+    Target("growth", 1.1),
     Target("rss_mb", 100),
     Target("rss_growth", 1.1),
     Target("row_s", 1.0),
+    Target("push_to_page_s", 4),
     Target("page_kb", 200),
     Target("page_packed_kb", 40),
 )
@@ -54,7 +56,7 @@ NOTES = {
     "page_kb": "largest page of the portal and the boards",
     "page_packed_kb": "the same, packed",
 }
-TOPIC = Topic(NOTES, TARGETS)
+TOPIC = Topic(report.NOTES | NOTES, TARGETS)
 
 
 @dataclass(frozen=True, slots=True)
@@ -86,7 +88,8 @@ def main() -> int:
     """Return 1 when a run failed, 2 when the disk is too small; a target that is missed is no failure."""
     arguments = _arguments()
     place: Path = arguments.folder
-    budget = Budget.of(arguments.villages)
+    # A server holds the county once more, and a release of it with packed copies.
+    budget = Budget.of(arguments.villages * (4 if arguments.push else 1))
     print(
         f"{arguments.villages:,} villages × {PAGES_PER_VILLAGE} pages need about {budget.bytes / 1e9:.1f} GB"
         f" and {budget.inodes:,} inodes below {place}"
@@ -102,6 +105,8 @@ def main() -> int:
             print(f"{place}: {shortage}. Nothing was begun; see --folder and --villages.", file=sys.stderr)
             return 2
         figures = city_figures(place, arguments.villages, arguments.compared, arguments.few)
+        if arguments.push:
+            figures |= publish_figures(place / "city" / "county", place / "publish")
         _publish(figures, arguments)
     except RunFailed as failure:
         print(failure, file=sys.stderr)
@@ -225,6 +230,7 @@ def _arguments() -> argparse.Namespace:
     parser.add_argument("--villages", type=int, default=VILLAGES, help="how many (default %(default)s)")
     parser.add_argument("--compared", type=int, default=COMPARED, help="against (default %(default)s)")
     parser.add_argument("--few", type=int, default=FEW, help="memory against (default %(default)s)")
+    parser.add_argument("--push", action="store_true", help="publish the city too, and measure a push")
     place = ROOT / "build" / "bench-city"
     parser.add_argument(
         "--folder", type=Path, default=place, help="where, and emptied afterwards (default build)"

@@ -10,15 +10,18 @@ import shutil
 import subprocess
 from collections.abc import Mapping
 from datetime import date, timedelta
+from functools import partial
 from itertools import count as numbered
 from pathlib import Path
 from random import Random
 
 import yaml
 
-from generator.config.county_config import load_config
+from generator.config.county_config import CountyConfig, load_config
+from generator.model.village import Village
 from generator.privacy.expire_lists import commit_to_lists
-from generator.readers.find_files import walk_county
+from generator.readers.find_files import County, walk_county
+from generator.system.parallel_map import parallel_map
 from tests.bench import documents, ledgers, lists
 from tests.bench.documents import quoted
 from tests.bench.names import ROOT, BenchVillage, names_file, plan_villages
@@ -47,7 +50,9 @@ def write_county(folder: Path, villages: int = VILLAGES) -> Path:
         _write_content(folder, villages)
         _write_promises(folder)
         _seal(folder)
+        # `cunwu init` makes a repository of the private root too.
         _commit(folder / "content")
+        _commit(folder / "content_private")
         marker.write_text(stamp, encoding="utf-8")
     _write_promises(folder)
     return folder
@@ -89,13 +94,18 @@ def _write_promises(folder: Path) -> None:
 
 
 def _write_content(folder: Path, count: int) -> None:
-    for village in plan_villages(count, names_file()):
+    villages = plan_villages(count, names_file())
+    for village in villages:
         township = folder / "content" / village.township / "township.yaml"
         if not township.exists():
             _write(township, _scalars({"name": village.township_name, "code": village.township_code}) + "\n")
-        chance = Random(f"{SEED}-{village.slug}")
-        _write_public(folder / "content" / village.folder, village, chance)
-        _write_private(folder / "content_private" / village.folder, chance)
+    list(parallel_map(partial(_write_village, folder), villages))
+
+
+def _write_village(folder: Path, village: BenchVillage) -> None:
+    chance = Random(f"{SEED}-{village.slug}")
+    _write_public(folder / "content" / village.folder, village, chance)
+    _write_private(folder / "content_private" / village.folder, chance)
 
 
 def _write_public(folder: Path, village: BenchVillage, chance: Random) -> None:
@@ -163,9 +173,17 @@ def _write(path: Path, text: str) -> None:
 
 def _seal(folder: Path) -> None:
     config = load_config(folder)
-    salts = (hashlib.sha256(f"{SEED}-{number}".encode()).hexdigest() for number in numbered())
-    for _sealed in commit_to_lists(config, walk_county(config), lambda: next(salts)):
-        pass
+    list(parallel_map(_seal_village, walk_county(config).villages, make_tool=partial(load_config, folder)))
+
+
+def _seal_village(config: CountyConfig, village: Village) -> None:
+    salts = (hashlib.sha256(f"{SEED}-{village.slug}-{number}".encode()).hexdigest() for number in numbered())
+    list(commit_to_lists(config, County((), (village,), ()), lambda: next(salts)))
+
+
+def refresh_index(folder: Path) -> None:
+    """Let git note the stats of a repository that was copied, as the next `git status` there would."""
+    _git(folder, "update-index", "-q", "--refresh")
 
 
 def _commit(folder: Path) -> None:

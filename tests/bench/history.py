@@ -9,7 +9,7 @@ from collections.abc import Iterator
 from pathlib import Path
 
 from tests.bench import ours
-from tests.bench.county import write_county
+from tests.bench.county import refresh_index, write_county
 from tests.bench.measure import Run, RunFailed
 from tests.bench.tables import village_files
 
@@ -29,6 +29,7 @@ def history_figures(folder: Path) -> dict[str, float]:
     shutil.rmtree(folder / "past", ignore_errors=True)
     past = folder / "past"
     shutil.copytree(plain, past)
+    refresh_index(past / "content_private")
     give_history(past)
     best: dict[str, float] = {}
     code = ours.code_state()

@@ -13,6 +13,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
 
+from tests.bench.county import refresh_index
 from tests.bench.measure import RunFailed, run_measured
 from tests.bench.ours import CHANGED, PROGRAM, SUMMARY
 from tests.bench.tables import village_files
@@ -63,6 +64,7 @@ def _server(county: Path, folder: Path, clone: Path, target: Path) -> Path:
     shutil.copytree(county, clone, ignore=left)
     private = folder / "county-work" / "private" / "content_private"
     shutil.copytree(county / "content_private", private)
+    refresh_index(private)
     settings = clone / "site_config" / "county.yaml"
     text = settings.read_text(encoding="utf-8")
     named = re.sub(r'(?m)^"?private_content"?: .*$', f'private_content: "{_LISTS}"', text)

@@ -72,6 +72,10 @@ TARGETS = (
     Target("validate_vs_frictionless", 15, is_least=True),
     Target("push_to_page_s", 2),
     Target("rollback_s", 0.5),
+    Target("help_s", 0.1),
+    Target("check_file_s", 0.3),
+    Target("import_file_s", 0.3),
+    Target("build_village_s", 0.3),
 )
 NOTES = {
     "villages": "villages in the bench county",
@@ -106,6 +110,10 @@ NOTES = {
     "publish_changed_objects": "files that this push changed where they are served",
     "rollback_s": "cunwu rollback, start-up included; best of two",
     "rollback_cpu_s": "processor time of it",
+    "help_s": "cunwu --help; best of three",
+    "check_file_s": "cunwu check of one ledger; best of three",
+    "import_file_s": "cunwu import of one ledger; best of three",
+    "build_village_s": "cunwu build after one changed row, in a county of one village; best of two",
 }
 TOPIC = Topic(NOTES, TARGETS)
 
