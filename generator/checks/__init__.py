@@ -1,1 +1,1 @@
-"""Judges records: arithmetic, statutes, elections, and what is due when."""
+"""Checks records: arithmetic, statutes, elections, and what is due when."""

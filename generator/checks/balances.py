@@ -1,4 +1,4 @@
-"""Balances: what each series of a money table opened with, received, spent and closed with."""
+"""Computes opening, income, expense and closing for each series (account) of a money table."""
 
 from __future__ import annotations
 
@@ -36,26 +36,26 @@ class PeriodBalance:
     moved: Decimal = ZERO
 
 
-_FLOWS_KEPT = 256  # tables of one village that have balances, and then some
+_CACHE_SIZE = 256  # tables of one village that have balances, and then some
 _FLOWS: dict[int, tuple[Table, Mapping[str, Mapping[str, Any]], Sequence[PeriodBalance]]] = {}
 
 
 def flows_of(resource: Resource) -> Sequence[PeriodBalance]:
-    """Return the flows of a resource whose item states a balance law, in order of first appearance."""
-    # Three laws and the pages ask for them. Keyed by identity, with the table kept alive beside it.
-    table, laws = resource.table, resource.item.laws
-    known = _FLOWS.get(id(table))
-    if known is None or known[0] is not table or known[1] is not laws:
-        if len(_FLOWS) >= _FLOWS_KEPT:
+    """Return the balances of a resource whose item has a balance check, in order of first appearance."""
+    # Cached for three checks and the pages. The key is the table's id, so the entry keeps the table alive.
+    table, checks = resource.table, resource.item.laws
+    cached = _FLOWS.get(id(table))
+    if cached is None or cached[0] is not table or cached[1] is not checks:
+        if len(_FLOWS) >= _CACHE_SIZE:
             _FLOWS.clear()
-        known = _FLOWS[id(table)] = (table, laws, _flows_by(table, laws))
-    return known[2]
+        cached = _FLOWS[id(table)] = (table, checks, _flows_by(table, checks))
+    return cached[2]
 
 
 def carried_flows(resource: Resource) -> Sequence[PeriodBalance]:
-    """Return what each series of a resource opened and closed with, as its law of continuity tells.
+    """Return the opening and closing of each series, for the continuity check.
 
-    Where that names columns, each row is a series of its own; else the balance law beside it tells.
+    If that check names columns, each row is a series; otherwise the item's balance check defines the series.
     """
     table, options = resource.table, resource.item.laws["continuity"]
     if "opening" not in options:
@@ -69,16 +69,16 @@ def carried_flows(resource: Resource) -> Sequence[PeriodBalance]:
 
 
 def clear_balance_cache() -> None:
-    """Let go of what was kept of a village that nobody will ask about again: its tables with it."""
+    """Drop the cached balances of a finished village, and with them its tables."""
     _FLOWS.clear()
     _BOOKS.clear()
 
 
-def _flows_by(table: Table, laws: Mapping[str, Mapping[str, Any]]) -> Sequence[PeriodBalance]:
-    if "running_balance" in laws:
-        return ledger_flows(table, laws["running_balance"])
-    if "period_balance" in laws:
-        return statement_flows(table, laws["period_balance"])
+def _flows_by(table: Table, checks: Mapping[str, Mapping[str, Any]]) -> Sequence[PeriodBalance]:
+    if "running_balance" in checks:
+        return ledger_flows(table, checks["running_balance"])
+    if "period_balance" in checks:
+        return statement_flows(table, checks["period_balance"])
     return ()
 
 
@@ -114,14 +114,14 @@ _BOOKS: dict[int, tuple[Table, Mapping[str, Any], LedgerSeries]] = {}
 
 
 def books_of(table: Table, options: Mapping[str, Any]) -> LedgerSeries:
-    """Return the ledger that ``table`` is, whose series ``options`` tell."""
-    # Kept as the flows are, for the law of each row and those of the whole.
-    known = _BOOKS.get(id(table))
-    if known is None or known[0] is not table or known[1] is not options:
-        if len(_BOOKS) >= _FLOWS_KEPT:
+    """Return ``table`` as a ledger, grouped into series by ``options["by"]``."""
+    # Cached like the period balances: the row check and the table checks both need it.
+    cached = _BOOKS.get(id(table))
+    if cached is None or cached[0] is not table or cached[1] is not options:
+        if len(_BOOKS) >= _CACHE_SIZE:
             _BOOKS.clear()
-        known = _BOOKS[id(table)] = (table, options, _books(table, options))
-    return known[2]
+        cached = _BOOKS[id(table)] = (table, options, _books(table, options))
+    return cached[2]
 
 
 def _books(table: Table, options: Mapping[str, Any]) -> LedgerSeries:
@@ -141,14 +141,14 @@ def ledger_flows(table: Table, options: Mapping[str, Any]) -> list[PeriodBalance
     flows = []
     for series, rows in books.rows.items():
         first, last = rows[0], rows[-1]
-        own = [row for row in rows if not is_transfer[row]]
+        external_rows = [row for row in rows if not is_transfer[row]]
         moves = (income[row] - expense[row] for row in rows if is_transfer[row])
         flows.append(
             PeriodBalance(
                 series=series,
                 opening=balance[first] - income[first] + expense[first],
-                income=sum([income[row] for row in own], ZERO),
-                expense=sum([expense[row] for row in own], ZERO),
+                income=sum([income[row] for row in external_rows], ZERO),
+                expense=sum([expense[row] for row in external_rows], ZERO),
                 closing=balance[last],
                 line=table.lines[last],
                 opening_line=table.lines[first],
@@ -181,12 +181,12 @@ def _carried(
 
 
 def transfer_rows(table: Table, options: Mapping[str, Any]) -> list[bool]:
-    """Return for each row whether it only moves money between accounts (``transfers`` of the law)."""
+    """Return for each row whether it only moves money between accounts (the option ``transfers``)."""
     transfers = options.get("transfers", {})
     is_transfer = [False] * len(table)
     for name, words in transfers.items():
         is_transfer = [
-            known or cell in words for known, cell in zip(is_transfer, table.column(name), strict=True)
+            matched or cell in words for matched, cell in zip(is_transfer, table.column(name), strict=True)
         ]
     return is_transfer
 
@@ -243,9 +243,9 @@ def series_title(series: Series) -> str:
 
 
 def series_prefix(series: Series, schema: TableSchema, options: Mapping[str, Any]) -> str:
-    """Return how a finding begins that is about ``series``: "村集体 银行：", or "" where there is one only.
+    """Return the prefix of a finding about ``series``: "村集体 银行：", or "" for a table of one series.
 
-    A finding repeats no personal value: a series of persons is told by its line alone.
+    Personal columns are left out, so a person's series is identified only by the finding's line.
     """
     names = tuple(options.get("by", ()))
     shown = [cell for name, cell in zip(names, series, strict=False) if not schema.field_named(name).privacy]

@@ -1,4 +1,4 @@
-"""Ballots: counts of voters, ballots and votes that must be able to be true together."""
+"""Checks that the counts of voters, ballots and votes are consistent."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ Options = Mapping[str, Any]
 Row = dict[str, Any]
 Race = tuple[str, str]
 
-# Ways to vote that are told apart in a round; each group makes up all who voted.
+# Ways to vote in a round; each group must add up to the number who voted.
 _CHANNELS = (("self", "proxies"), ("centre", "station", "box"))
 
 
@@ -95,14 +95,18 @@ def _channels(resource: Resource, rounds: Table, row: Row, line: int) -> Iterato
     """Check each way to vote; a sum that lacks a part can still be too large."""
     names = role_names(rounds)
     for roles in _CHANNELS:
-        told = [role for role in roles if row.get(role) is not None]
-        if told == ["proxies"]:
+        stated_roles = [role for role in roles if row.get(role) is not None]
+        if stated_roles == ["proxies"]:
             continue  # ballots-exceed has said it
-        total = sum(row[role] for role in told)
-        is_whole = len(told) == len(roles)
+        total = sum(row[role] for role in stated_roles)
+        is_whole = len(stated_roles) == len(roles)
         if total > row["voted"] or (is_whole and total != row["voted"]):
-            place = Place(resource.path, line, names[told[0]])
-            facts = {"names": "、".join(names[role] for role in told), "sum": total, "voted": row["voted"]}
+            place = Place(resource.path, line, names[stated_roles[0]])
+            facts = {
+                "names": "、".join(names[role] for role in stated_roles),
+                "sum": total,
+                "voted": row["voted"],
+            }
             yield Finding.of("ballots-channels", place, round=row["round"], **facts)
     proxies, holders, most = (row.get(role) for role in ("proxies", "holders", "most_held"))
     if proxies is not None and holders is not None and most is not None and proxies > holders * most:

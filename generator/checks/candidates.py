@@ -1,4 +1,4 @@
-"""Candidates: who may stand, who is elected, and whether committees were chosen and told in time."""
+"""Checks an election's candidates and winners, its committees, and the dates of its announcements."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ from generator.model.resource import Resource
 
 
 def contest(resource: Resource, options: Options, context: CheckContext) -> Iterator[Finding]:
-    """Yield warnings where the record does not show that candidates and winners are those of the law."""
+    """Yield warnings where the record does not show that candidates and winners meet the statutes."""
     rounds = by_role(resource.parts[options["rounds"]])
     if not rounds:
         return
@@ -38,7 +38,7 @@ def contest(resource: Resource, options: Options, context: CheckContext) -> Iter
         later = names[names.index(race[0]) + 1 :] if race[0] in names else []
         again = {row["candidate"] for name in later for row, _line in races.get((name, race[1]), ())}
         yield from _order(resource, options, context, (race, entries, day, again))
-    yield from _again(resource, options, context, (races, rounds))
+    yield from _runoff(resource, options, context, (races, rounds))
     yield from committees(resource, options, context, (rows, day))
     yield from ways(resource, options, context, rounds)
 
@@ -74,7 +74,7 @@ CONTEST_CHECK = CheckDefinition(
 def _candidates(
     resource: Resource, options: Options, context: CheckContext, found: tuple[Rows, date]
 ) -> Iterator[Finding]:
-    """差额: more candidates than seats, taken over all posts; not where nobody is nominated beforehand."""
+    """Check 差额: more candidates than seats over all posts, unless the election has no nominations."""
     rows, day = found
     head = head_of(resource)
     if head.get("nomination") in options.get("without", ()):
@@ -100,7 +100,7 @@ def _order(
     context: CheckContext,
     found: tuple[Race, Rows, date, set[str]],
 ) -> Iterator[Finding]:
-    """Winners are those with most votes; who ties with the last of them stands again."""
+    """Check that winners have the most votes, and that a candidate tied with the last winner runs again."""
     race, entries, day, again = found
     won = [row["votes"] for row, _line in entries if row["outcome"] == options["elected"]]
     if not won:
@@ -117,10 +117,10 @@ def _order(
             yield Finding.of("elected-tie", place, basis=basis, **facts)
 
 
-def _again(
+def _runoff(
     resource: Resource, options: Options, context: CheckContext, found: tuple[Mapping[Race, Rows], Rows]
 ) -> Iterator[Finding]:
-    """另行选举: those stand who were not elected and had most votes; a province sets how soon."""
+    """Check 另行选举: the unelected candidates with the most votes run, within the province's time limit."""
     races, rounds = found
     first, days = options["first"], {row["round"]: row["date"] for row, _line in rounds}
     won = {
@@ -133,15 +133,15 @@ def _again(
         before = races.get((first, post))
         if name == first or before is None or name not in days:
             continue
-        standing = {row["candidate"] for row, _line in entries}
+        running = {row["candidate"] for row, _line in entries}
         lost = {row["candidate"]: row["votes"] for row, _l in before if row["outcome"] != options["elected"]}
-        least = min((lost[candidate] for candidate in standing if candidate in lost), default=None)
+        least = min((lost[candidate] for candidate in running if candidate in lost), default=None)
         passed_over = [
             candidate
             for candidate, votes in lost.items()
             if least is not None
             and votes > least
-            and candidate not in standing
+            and candidate not in running
             and (post, candidate) not in won
         ]
         strangers = [line for row, line in entries if row["candidate"] not in lost]
@@ -150,10 +150,10 @@ def _again(
             place = result_place(resource, options, line, "candidate")
             basis = basis_of(context, "again", resource, days[name])
             yield Finding.of("runoff-candidates", place, post=post, basis=basis)
-    yield from _again_in_time(resource, options, context, rounds)
+    yield from _runoff_in_time(resource, options, context, rounds)
 
 
-def _again_in_time(
+def _runoff_in_time(
     resource: Resource, options: Options, context: CheckContext, rounds: Rows
 ) -> Iterator[Finding]:
     start = next((row["date"] for row, _line in rounds if row["round"] == options["first"]), None)
@@ -179,7 +179,7 @@ def committees(
 def _body(
     resource: Resource, options: Options, context: CheckContext, found: tuple[Rows, date]
 ) -> Iterator[Finding]:
-    """A whole committee has a woman, and is not smaller than the law's smallest."""
+    """Check that a fully elected committee includes a woman and has the statutory minimum size."""
     rows, day = found
     head = head_of(resource)
     won = [(row, line) for row, line in rows if row["outcome"] == options["elected"]]
@@ -201,7 +201,7 @@ def _body(
 
 
 def ways(resource: Resource, options: Options, context: CheckContext, rounds: Rows) -> Iterator[Finding]:
-    """No proxies where representatives elect; the result is told on the spot; late elections are excused."""
+    """Yield warnings for proxies of representatives, late results, and unexplained late elections."""
     head, names = head_of(resource), role_names(resource.table)
     part_names = role_names(resource.parts[options["rounds"]])
     if head.get("mode") == RESIDENTS_REPRESENTATIVES:
@@ -211,12 +211,12 @@ def ways(resource: Resource, options: Options, context: CheckContext, rounds: Ro
                     value = f"{part_names['proxies']} {row['proxies']}"
                     place = Place(resource.path, line, part_names["proxies"])
                     yield Finding.of("forbidden", place, value=value, basis=cited(article.citation))
-    told = head.get("told")
-    voted = [row["date"] for row, _line in rounds if told is not None and row["date"] <= told]
-    if voted and max(voted) < told:
+    announced = head.get("told")
+    voted = [row["date"] for row, _line in rounds if announced is not None and row["date"] <= announced]
+    if voted and max(voted) < announced:
         for article in in_force(context, "result", resource, max(voted)):
             place = Place(resource.path, resource.table.line_of(0, names["told"]), names["told"])
-            facts = {"voted": max(voted), "told": told, "basis": cited(article.citation)}
+            facts = {"voted": max(voted), "told": announced, "basis": cited(article.citation)}
             yield Finding.of("result-late", place, **facts)
     end, day = head.get("term_before"), rounds[0][0]["date"]
     if end is not None and day > end and head.get("extended") is None:
@@ -230,16 +230,16 @@ def ways(resource: Resource, options: Options, context: CheckContext, rounds: Ro
 def _exits(
     resource: Resource, options: Options, context: CheckContext, found: tuple[Rows, date]
 ) -> Iterator[Finding]:
-    """Who stands has left the election committee by the day the candidates were told."""
+    """Check that candidates left the election committee by the day on which the list was announced."""
     rows, day = found
     if "committee" not in options:
         return
     part = resource.parts[options["committee"]]
     names = role_names(part)
-    standing = {row["candidate"] for row, _line in rows if row.get("nominated") != ADDED_BY_VOTERS}
+    running = {row["candidate"] for row, _line in rows if row.get("nominated") != ADDED_BY_VOTERS}
     listed = head_of(resource).get("listed")
     for row, line in by_role(part):
-        concerned = row["member"] in standing or row.get("relative") == options.get("relative", "")
+        concerned = row["member"] in running or row.get("relative") == options.get("relative", "")
         if not concerned or (row.get("left") is not None and (listed is None or row["left"] <= listed)):
             continue
         for article in in_force(context, "exit", resource, day):

@@ -1,4 +1,4 @@
-"""Check context: what a law may look at besides the table that it judges."""
+"""What a check may consult besides its own table, and the rows that a rule selects."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from generator.model.table import Table
 
 @dataclass(frozen=True, slots=True)
 class CheckContext:
-    """The law book, the day of judgement, the county's thresholds in 元, and the village's other tables.
+    """The statutes, the day of the check, the county's thresholds in 元, and the village's other tables.
 
     ``others`` maps an item to its resources that are not held back, oldest first.
     """
@@ -31,7 +31,7 @@ class CheckContext:
 
     @classmethod
     def of(cls, config: CountyConfig, as_of: date) -> CheckContext:
-        """Return the context in which ``config`` are kept on ``as_of``; no other tables yet."""
+        """Return the context for ``config`` on ``as_of``, still without other tables."""
         return cls(config.law, as_of, config.settings.thresholds, config.workdays)
 
     def articles(self, rule: Mapping[str, Any], resource: Resource, day: date) -> Iterator[Article]:
@@ -40,9 +40,9 @@ class CheckContext:
 
 
 def rule_rows(resource: Resource, rule: Mapping[str, Any]) -> tuple[Table, Sequence[int]]:
-    """Return the table of which ``rule`` speaks (its ``part``, or the table itself) and its rows.
+    """Return the table that ``rule`` applies to (its ``part``, or the main table) and the selected rows.
 
-    Of a rule with ``where: {column: [words]}`` only the rows that hold one of the words in each column.
+    ``where: {column: [words]}`` selects the rows that hold one of the words in each column.
     """
     table = resource.parts[rule["part"]] if "part" in rule else resource.table
     return table, rows_where(table, rule.get("where", {}))

@@ -1,4 +1,4 @@
-"""Check options: what a schema must write, and which columns it must have, to be held to a law."""
+"""The definition of a check, and the validation of the options that a schema gives it."""
 
 from __future__ import annotations
 
@@ -15,11 +15,11 @@ from generator.model.resource import Resource
 
 ResourceCheck = Callable[[Resource, Mapping[str, Any], CheckContext], Iterator[Finding]]
 
-# What an option of a law may hold.
+# The kinds of value that an option may hold.
 TEXT, TEXTS, COLUMN, COLUMNS, NUMBER, NUMBERS, PART, PART_COLUMN, WORDS = range(9)
-# What a rule of a law with ``rules`` may hold besides; DATES and COLUMN are of its part, if it names one.
+# Further kinds for ``rules``; DATES and COLUMN refer to the rule's part, if it names one.
 HEAD_NUMBER, PART_NUMBER, DATES, SHARE, DATE, ARTICLES = range(9, 15)
-# What a rule may hold about another item: its name, one of its parts, and columns of that.
+# Kinds that refer to another item: its name, one of its parts, and their columns.
 ITEM, OTHER_PART, OTHER_COLUMN, OTHER_COLUMNS, OTHER_NUMBER, OTHER_DATE, OTHER_WORDS = range(15, 22)
 OTHER_ITEM = {"item": ITEM, "other_part": OTHER_PART, "other_where": OTHER_WORDS}
 LISTS = (TEXTS, COLUMNS, NUMBERS)
@@ -58,7 +58,7 @@ class CheckDefinition:
 
 
 def require_statement(item: DisclosureItem, law: CheckDefinition, options: Mapping[str, Any]) -> None:
-    """Raise SetupError when ``item`` states ``law`` in a way that cannot be checked."""
+    """Raise SetupError when ``item`` gives the check ``law`` invalid options or lacks its columns."""
     require_known(item, law, options, law.options)
     needed = [*law.needs, *(key for option in options for key in law.needs_with.get(option, ()))]
     for option in needed:
@@ -86,31 +86,31 @@ def require_known(
 
 
 def refuse(item: DisclosureItem, law: str, problem: str) -> NoReturn:
-    """Raise the SetupError that ``item`` states ``law`` wrongly."""
+    """Raise a SetupError that points at the check ``law`` in the item's schema."""
     raise SetupError(problem, file=item.source, key=f"disclosure.laws.{law}")
 
 
 def _require_value(
-    item: DisclosureItem, law: CheckDefinition, option: str, value: Any, options: Mapping[str, Any]
+    item: DisclosureItem, check: CheckDefinition, option: str, value: Any, options: Mapping[str, Any]
 ) -> None:
-    kind = law.options[option]
+    kind = check.options[option]
     if kind == WORDS:
-        _require_words(item, law, option, value)
+        _require_words(item, check, option, value)
         return
     if kind in LISTS and not is_list(value):
-        refuse(item, law.name, _("「{key}」应当是一组值，写成 [甲, 乙]").format(key=option))
+        refuse(item, check.name, _("「{key}」应当是一组值，写成 [甲, 乙]").format(key=option))
     if kind not in LISTS and not isinstance(value, str):
-        refuse(item, law.name, _("「{key}」应当是一个值").format(key=option))
+        refuse(item, check.name, _("「{key}」应当是一个值").format(key=option))
     names = value if kind in LISTS else [value]
     if kind == PART and value not in item.parts:
-        refuse(item, law.name, _("没有「{key}」这一部分").format(key=value))
+        refuse(item, check.name, _("没有「{key}」这一部分").format(key=value))
     if kind == PART_COLUMN:
         part = item.parts.get(options.get("part", ""))
         if part is not None:
-            require_column(item, law, part, value, is_number=False)
+            require_column(item, check, part, value, is_number=False)
     if kind in (COLUMN, COLUMNS, NUMBER, NUMBERS):
         for name in names:
-            require_column(item, law, item.schema, name, is_number=kind in (NUMBER, NUMBERS))
+            require_column(item, check, item.schema, name, is_number=kind in (NUMBER, NUMBERS))
 
 
 def is_list(value: Any) -> bool:
@@ -118,11 +118,11 @@ def is_list(value: Any) -> bool:
     return isinstance(value, list) and all(isinstance(entry, str) for entry in value)
 
 
-def _require_words(item: DisclosureItem, law: CheckDefinition, option: str, value: Any) -> None:
+def _require_words(item: DisclosureItem, check: CheckDefinition, option: str, value: Any) -> None:
     if not isinstance(value, dict) or not all(is_list(words) for words in value.values()):
-        refuse(item, law.name, _("「{key}」应写成 {{列名: [甲, 乙]}}").format(key=option))
+        refuse(item, check.name, _("「{key}」应写成 {{列名: [甲, 乙]}}").format(key=option))
     for name in value:
-        require_column(item, law, item.schema, name, is_number=False)
+        require_column(item, check, item.schema, name, is_number=False)
 
 
 def require_column(
@@ -137,27 +137,27 @@ def require_column(
 
 
 def _require_roles(
-    item: DisclosureItem, law: CheckDefinition, schema: TableSchema, roles: Sequence[str]
+    item: DisclosureItem, check: CheckDefinition, schema: TableSchema, roles: Sequence[str]
 ) -> None:
     for role in roles:
         name = schema.name_of(role)
         if name is None:
-            refuse(item, law.name, _("没有 role 为「{role}」的列").format(role=role))
-        require_column(item, law, schema, name, is_number=True)
+            refuse(item, check.name, _("没有 role 为「{role}」的列").format(role=role))
+        require_column(item, check, schema, name, is_number=True)
 
 
 def _require_filled(
-    item: DisclosureItem, law: CheckDefinition, part: TableSchema, roles: Sequence[str]
+    item: DisclosureItem, check: CheckDefinition, part: TableSchema, roles: Sequence[str]
 ) -> None:
     for role in roles:
         name = part.name_of(role)
         if name is None:
-            refuse(item, law.name, _("没有 role 为「{role}」的列").format(role=role))
+            refuse(item, check.name, _("没有 role 为「{role}」的列").format(role=role))
         column = part.field_named(name)
         if not column.is_required:
-            refuse(item, law.name, _("「{key}」这一列要写明 required: true").format(key=name))
+            refuse(item, check.name, _("「{key}」这一列要写明 required: true").format(key=name))
         if not _fits(column):
-            refuse(item, law.name, _("「{key}」这一列的 type 或 enum 不合这条规则").format(key=name))
+            refuse(item, check.name, _("「{key}」这一列的 type 或 enum 不合这条规则").format(key=name))
 
 
 def _fits(column: Field) -> bool:

@@ -1,4 +1,4 @@
-"""Check village: a village's package, put to every law and to the calendar."""
+"""Runs all checks on a village's package and works out its obligations."""
 
 from __future__ import annotations
 
@@ -29,9 +29,9 @@ _ONE_DAY = timedelta(days=1)
 
 @dataclass(frozen=True, slots=True)
 class CheckedVillage:
-    """A package whose resources carry all their findings, and the village's duties on one day.
+    """A package whose resources carry all their findings, and the village's obligations on one day.
 
-    ``next_change`` is the first later day on which the same records would be judged differently.
+    ``next_change`` is the first later day on which the same records would give a different result.
     """
 
     package: Package
@@ -42,21 +42,25 @@ class CheckedVillage:
     @property
     def findings(self) -> tuple[Finding, ...]:
         """Return every finding about the village, in order of place."""
-        own = [finding for resource in self.package.resources for finding in resource.findings]
-        return tuple(sorted((*self.package.findings, *own), key=lambda finding: finding.place.sort_key))
+        of_resources = [finding for resource in self.package.resources for finding in resource.findings]
+        return tuple(
+            sorted((*self.package.findings, *of_resources), key=lambda finding: finding.place.sort_key)
+        )
 
 
 def check_village(package: Package, config: CountyConfig, as_of: date) -> CheckedVillage:
-    """Return ``package``, its derived cells filled in, judged as on ``as_of``."""
+    """Fill in the derived cells of ``package`` and check it as of ``as_of``."""
     package = complete_package(package)
     context = CheckContext.of(config, as_of)
-    resources = [_judged(r, _of_one(r, context)) for r in package.resources]
-    judged: list[Resource] = []
+    resources = [_with_findings(r, _single_table_findings(r, context)) for r in package.resources]
+    checked: list[Resource] = []
     for name, group in groupby(resources, key=lambda resource: resource.item.name):
-        judged.extend(_judged_in_sequence(list(group), nil_lines(package, name)))
-    context = replace(context, others=_readable(judged))
-    judged = [r if r.is_forgotten else _judged(r, check_resource(r, context, across=True)) for r in judged]
-    package = replace(package, resources=tuple(judged))
+        checked.extend(_with_sequence_findings(list(group), nil_lines(package, name)))
+    context = replace(context, others=_readable(checked))
+    checked = [
+        r if r.is_forgotten else _with_findings(r, check_resource(r, context, across=True)) for r in checked
+    ]
+    package = replace(package, resources=tuple(checked))
     obligations = obligations_of(package, config, as_of)
     findings = (
         *package.findings,
@@ -68,14 +72,14 @@ def check_village(package: Package, config: CountyConfig, as_of: date) -> Checke
     return CheckedVillage(replace(package, findings=findings), obligations, as_of, next_change)
 
 
-def _of_one(resource: Resource, context: CheckContext) -> Iterator[Finding]:
+def _single_table_findings(resource: Resource, context: CheckContext) -> Iterator[Finding]:
     if resource.is_forgotten:
         return
     is_wrong = resource.is_held_back
     for finding in (*form_findings(resource), *check_resource(resource, context, across=False)):
         is_wrong |= finding.is_error
         yield finding
-    # Of a list that is held back anyway, the seal would only say the same again.
+    # For a list that is already held back, a stale commitment would only repeat the error.
     if not is_wrong:
         yield from commitment_findings(resource)
 
@@ -89,16 +93,16 @@ def _readable(resources: Iterable[Resource]) -> dict[str, list[Resource]]:
     return by_item
 
 
-def _judged(resource: Resource, findings: Iterable[Finding]) -> Resource:
+def _with_findings(resource: Resource, findings: Iterable[Finding]) -> Resource:
     found = tuple(findings)
     return replace(resource, findings=resource.findings + found) if found else resource
 
 
-def _judged_in_sequence(resources: list[Resource], nil: Sequence[Publication]) -> list[Resource]:
+def _with_sequence_findings(resources: list[Resource], nil: Sequence[Publication]) -> list[Resource]:
     by_path: dict[str, list[Finding]] = {}
     for finding in check_sequence(resources, frozenset(read_stem(line.stem) for line in nil)):
         by_path.setdefault(finding.place.file, []).append(finding)
-    return [_judged(resource, by_path.get(resource.path, ())) for resource in resources]
+    return [_with_findings(resource, by_path.get(resource.path, ())) for resource in resources]
 
 
 def _day_after(day: date | None) -> date | None:
@@ -108,7 +112,7 @@ def _day_after(day: date | None) -> date | None:
 def _next_change(
     package: Package, obligations: Iterable[Obligation], config: CountyConfig, as_of: date
 ) -> date | None:
-    """Return the first day after ``as_of`` on which a judgement of the same records says something else."""
+    """Return the first day after ``as_of`` on which the same records give a different result."""
     days: set[date] = set()
     for obligation in obligations:
         if obligation.due is not None and obligation.resource is None:
@@ -126,7 +130,7 @@ def _next_change(
 
 
 def commitment_findings(resource: Resource) -> Iterator[Finding]:
-    """Yield findings where a private list is not sealed, or no longer what was sealed."""
+    """Yield a finding when a private list has no commitment, or no longer matches its commitment."""
     if not resource.item.is_private:
         return
     if resource.seal is None or not resource.salt:

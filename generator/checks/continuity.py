@@ -1,4 +1,4 @@
-"""Continuity: what an account closed with is what it opens with in the next period, and none gets lost."""
+"""Checks that each account opens with its last closing balance, and that no account disappears."""
 
 from __future__ import annotations
 
@@ -18,15 +18,15 @@ from generator.model.resource import Resource
 CONTINUITY = "continuity"
 # A book and one of its accounts: two books of one month may each have an account of the same name.
 Account = tuple[str, Series]
-# The periods that are declared 本期无, each with the book of which that is said, "" for all of them.
+# The periods declared 本期无, each with the book that it applies to; "" means all books.
 Nil = Container[tuple[Period, str]]
 
 
 @dataclass(frozen=True, slots=True)
 class _Closing:
-    """What an account last closed with in ``table``; it is known to be so ``until`` a period, included.
+    """An account's last closing balance, from ``table``; valid up to and including the period ``until``.
 
-    An account that ``is_missed`` has been asked for: it is not asked for again with every later table.
+    ``is_missed`` marks an account already reported as missing, so that later tables do not report it again.
     """
 
     table: Resource
@@ -39,12 +39,11 @@ _Closings = dict[Account, _Closing]
 
 
 def continuity(resources: Sequence[Resource], nil: Nil) -> Iterator[Finding]:
-    """Yield a finding where an account opens with another balance than it last closed with, or is left out.
+    """Yield a finding where an account's opening differs from its last closing, or an account is missing.
 
-    ``resources`` are one item's, oldest first; the files of one period are read as one. A period in ``nil``
-    carries the balance; where a period is missing or held back no openings are compared, since nobody knows
-    what happened in it. A table that does not follow from the one before it is held back itself, so that its
-    error is told once.
+    ``resources`` are one item's, oldest first; the files of one period count as one. A period in ``nil``
+    carries the balance. After a missing or held-back period the balances are unknown and are not compared. A
+    table with a wrong opening is held back itself, so that its error is reported once.
     """
     closings: _Closings = {}
     before: Period | None = None
@@ -53,22 +52,22 @@ def continuity(resources: Sequence[Resource], nil: Nil) -> Iterator[Finding]:
         tables = list(group)
         knows_all = is_whole and (before is None or reaches(before, period, nil))
         if not knows_all and "opening" in tables[0].item.laws[CONTINUITY]:
-            # What is listed thing by thing may have been used up in a period that cannot be read.
+            # An entry of an itemised table may have been used up in the unreadable period.
             closings.clear()
-        sound = []
+        valid_tables = []
         for table in tables:
-            # Of a list that was forgotten nothing is left to be compared.
+            # An expired list has no rows left to compare.
             if table.is_held_back or table.is_forgotten:
                 continue
-            changed = list(_changed(table, closings, nil))
+            changed = list(_wrong_openings(table, closings, nil))
             yield from changed
             if not changed:
-                sound.append(table)
-        is_whole = len(sound) == len(tables)
-        yield from _new(sound, closings, knows_all=knows_all, before=before)
-        _close(sound, closings)
+                valid_tables.append(table)
+        is_whole = len(valid_tables) == len(tables)
+        yield from _new_accounts(valid_tables, closings, knows_all=knows_all, before=before)
+        _close(valid_tables, closings)
         if is_whole:
-            yield from _missed(tables, closings, nil)
+            yield from _missing_accounts(tables, closings, nil)
         before = period
 
 
@@ -83,26 +82,26 @@ CONTINUITY_CHECK = CheckDefinition(
 )
 
 
-def _changed(table: Resource, closings: _Closings, nil: Nil) -> Iterator[Finding]:
+def _wrong_openings(table: Resource, closings: _Closings, nil: Nil) -> Iterator[Finding]:
     """Yield an error for each account of ``table`` that opens with another balance than it closed with."""
     for flow in carried_flows(table):
-        known = closings.get((table.slug, flow.series))
-        if known is None or known.flow.closing == flow.opening:
+        last_closing = closings.get((table.slug, flow.series))
+        if last_closing is None or last_closing.flow.closing == flow.opening:
             continue
-        if reaches(known.until, table.period, nil, table.slug):
-            yield _at_opening("continuity", table, flow, known)
+        if reaches(last_closing.until, table.period, nil, table.slug):
+            yield _at_opening("continuity", table, flow, last_closing)
 
 
-def _new(
-    sound: Sequence[Resource], closings: _Closings, *, knows_all: bool, before: Period | None
+def _new_accounts(
+    valid_tables: Sequence[Resource], closings: _Closings, *, knows_all: bool, before: Period | None
 ) -> Iterator[Finding]:
-    """Yield a warning for each account that brings money along and was not there ``before``.
+    """Yield a warning for each new account that opens with money.
 
-    One that goes on under another name, or in another file, takes the place of the old one in ``closings``.
+    An account that was renamed or moved to another file replaces its old entry in ``closings``.
     """
-    present = {(table.slug, flow.series) for table in sound for flow in carried_flows(table)}
+    present = {(table.slug, flow.series) for table in valid_tables for flow in carried_flows(table)}
     left = {account: closing for account, closing in closings.items() if account not in present}
-    for table in sound:
+    for table in valid_tables:
         new = [
             flow
             for flow in carried_flows(table)
@@ -112,10 +111,10 @@ def _new(
         for flow in new:
             old = _same_money(flow, left)
             if old is not None:
-                known = closings.pop(old)
+                last_closing = closings.pop(old)
                 del left[old]
                 if old[1] != flow.series:
-                    yield _at_opening("balance-renamed", table, flow, known)
+                    yield _at_opening("balance-renamed", table, flow, last_closing)
             elif knows_all and not flow.is_declared:
                 yield _at_opening("opening-undeclared", table, flow)
             elif knows_all and before is not None and flow.opening_line in carried:
@@ -123,14 +122,14 @@ def _new(
 
 
 def _same_money(flow: PeriodBalance, left: Mapping[Account, _Closing]) -> Account | None:
-    """Return the account of ``left`` that closed with what ``flow`` opens with, first of all its namesake."""
+    """Return the account in ``left`` that closed with the opening of ``flow``, preferring the same name."""
     found = [account for account, closing in left.items() if closing.flow.closing == flow.opening]
     return min(found, key=lambda account: account[1] != flow.series, default=None)
 
 
-def _close(sound: Sequence[Resource], closings: _Closings) -> None:
-    """Note what each account closed with; one that a sound table does not name has rested."""
-    for table in sound:
+def _close(valid_tables: Sequence[Resource], closings: _Closings) -> None:
+    """Record each account's closing; an account that a valid table omits keeps its balance."""
+    for table in valid_tables:
         for account, closing in closings.items():
             if account[0] == table.slug:
                 closings[account] = replace(closing, until=table.period)
@@ -139,7 +138,7 @@ def _close(sound: Sequence[Resource], closings: _Closings) -> None:
         }
 
 
-def _missed(tables: Sequence[Resource], closings: _Closings, nil: Nil) -> Iterator[Finding]:
+def _missing_accounts(tables: Sequence[Resource], closings: _Closings, nil: Nil) -> Iterator[Finding]:
     """Yield a warning for each account that had money and is in none of the ``tables`` of a period."""
     period = tables[0].period
     for (slug, series), closing in closings.items():
@@ -162,16 +161,16 @@ def _missed(tables: Sequence[Resource], closings: _Closings, nil: Nil) -> Iterat
 
 
 def _at_opening(
-    code: str, table: Resource, flow: PeriodBalance, known: _Closing | None = None, **facts: object
+    code: str, table: Resource, flow: PeriodBalance, last_closing: _Closing | None = None, **facts: object
 ) -> Finding:
-    """Return a finding about what an account opens with, and what is ``known`` of how it closed."""
+    """Return a finding at an account's opening, with its last closing if there is one."""
     schema = table.table.schema
     amount = table.item.laws.get("period_balance", {}).get("amount")
     column = table.item.laws[CONTINUITY].get("opening")
     column = column or schema.name_of("balance") or schema.name_of("opening") or amount
-    if known is not None:
-        facts |= {"period": known.table.period.title, "line": known.flow.line}
-        facts |= {"closing": money(known.flow.closing)}
+    if last_closing is not None:
+        facts |= {"period": last_closing.table.period.title, "line": last_closing.flow.line}
+        facts |= {"closing": money(last_closing.flow.closing)}
     place = Place(table.path, flow.opening_line, column)
     return Finding.of(code, place, series=_prefix(table, flow), opening=money(flow.opening), **facts)
 
@@ -181,7 +180,7 @@ def _prefix(table: Resource, flow: PeriodBalance) -> str:
 
 
 def reaches(earlier: Period, later: Period, nil: Nil, slug: str = "") -> bool:
-    """Return whether only periods without anything lie between the two."""
+    """Return whether all periods between the two are declared 本期无."""
     period = earlier.following
     while period < later and _is_nil(period, nil, slug):
         period = period.following

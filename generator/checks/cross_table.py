@@ -1,4 +1,4 @@
-"""Cross table: what one table says of another table of the same village."""
+"""Checks a table against other tables of the same village."""
 
 from __future__ import annotations
 
@@ -45,13 +45,13 @@ def reference(resource: Resource, options: Options, context: CheckContext) -> It
     """
     for rule in options["rules"]:
         others = context.others.get(rule["item"], ())
-        known = {cell for other in others for cell in _other_cells(other, rule, rule["to"])}
+        targets = {cell for other in others for cell in _other_cells(other, rule, rule["to"])}
         if not others:
             continue
         table, rows = rule_rows(resource, rule)
         for index in rows:
             cell = table.column(rule["column"])[index]
-            if cell is not None and cell not in known:
+            if cell is not None and cell not in targets:
                 place = Place(resource.path, table.line_of(index, rule["column"]), rule["column"])
                 is_hidden = bool(table.schema.field_named(rule["column"]).privacy) or resource.item.is_private
                 value = _("这一格") if is_hidden else _("「{value}」").format(value=cell)
@@ -71,21 +71,21 @@ REFERENCE_CHECK = CheckDefinition(
 
 
 def cross_total(resource: Resource, options: Options, context: CheckContext) -> Iterator[Finding]:
-    """Yield a finding where a sum here is not that of the other item's tables for the same period.
+    """Yield a finding where a sum differs from that of the other item's tables for the same period.
 
-    Sums are taken by the columns ``by`` here and ``other_by`` there, of which ``label`` rows 合计 and 其中
-    are left out; with ``other_series`` the last row of each series is taken instead of all, as of balances,
-    and one that rested keeps its balance from the table before. Nothing is said unless the other tables
-    cover the whole period (balances: reach its end), and of a sum that is left empty here.
+    Sums are grouped by ``by`` here and ``other_by`` there, without rows whose ``label`` is 合计 or 其中. With
+    ``other_series`` the values are balances: the last row of each series counts, and a dormant series keeps
+    its earlier balance. An empty sum is skipped, and so is the whole rule unless the other tables cover the
+    period (for balances: reach its end).
     """
     for rule in options["rules"]:
         others: Sequence[Resource] = context.others.get(rule["item"], ())
-        theirs = sums_elsewhere(others, resource.period, rule)
-        if theirs is None:
+        other_sums = sums_elsewhere(others, resource.period, rule)
+        if other_sums is None:
             continue
         for key, (stated, table, index) in _sums_here(resource, rule).items():
-            # A balance that no table tells may be of an account that has rested for long.
-            computed = theirs.get(key, stated if "other_series" in rule else ZERO)
+            # A balance that no table states may belong to a long-dormant account.
+            computed = other_sums.get(key, stated if "other_series" in rule else ZERO)
             if stated != computed:
                 place = Place(resource.path, table.line_of(index, rule["of"]), rule["of"])
                 what = series_prefix(key, table.schema, rule)
@@ -166,7 +166,7 @@ def _balances_there(others: Sequence[Resource], rule: Mapping[str, Any]) -> dict
 
 
 def _details(other: Resource, rule: Mapping[str, Any]) -> tuple[Table, Sequence[int]]:
-    """Return the rows of which the rule speaks; sums and parts of other rows only where it asks for them."""
+    """Return the rows that the rule selects, without 合计 and 其中 rows unless it names them."""
     where, total = rule.get("other_where", {}), other.item.laws.get("total")
     if "other_part" in rule:
         table = other.parts[rule["other_part"]]
@@ -207,7 +207,7 @@ def _covers(others: Sequence[Resource], period: Period) -> bool:
 
 
 def exclusive(resource: Resource, options: Options, context: CheckContext) -> Iterator[Finding]:
-    """Yield a warning where somebody is on two lists of one month that exclude each other, unnamed."""
+    """Yield a warning, without the name, where a person is on two mutually exclusive lists of a month."""
     for rule in options["rules"]:
         if resource.slug not in rule["schemes"]:
             continue
@@ -234,7 +234,7 @@ EXCLUSIVE_CHECK = CheckDefinition(
 
 
 def _people(resource: Resource, rule: Mapping[str, Any]) -> Iterator[tuple[Key, int, Place]]:
-    """Yield who stands on a list, on which line, and the cell that says so."""
+    """Yield the key, the line and the cell of each person on a list."""
     table, rows = rule_rows(resource, rule)
     keys, name = table.keys(tuple(rule["columns"])), rule["columns"][-1]
     for index in rows:
@@ -247,19 +247,24 @@ def _same_month(first: Resource, second: Resource) -> bool:
 
 
 def precedes(resource: Resource, options: Options, context: CheckContext) -> Iterator[Finding]:
-    """Yield a warning where a step is not dated before the nearest one of another item, as the law asks."""
+    """Yield a warning where a step is not dated before the nearest step of another item."""
     for rule in options["rules"]:
         table, rows = rule_rows(resource, rule)
         others = context.others.get(rule["item"], ())
         days = sorted({day for other in others for day in _other_cells(other, rule, rule["other"])})
         for index in rows:
-            own = table.column(rule["column"])[index]
-            day = None if own is None else nearest(days, own)
-            if day is None or own < day or (own - day).days > _YEAR:
+            step_day = table.column(rule["column"])[index]
+            day = None if step_day is None else nearest(days, step_day)
+            if day is None or step_day < day or (step_day - day).days > _YEAR:
                 continue
-            for article in context.articles(rule, resource, own):
+            for article in context.articles(rule, resource, step_day):
                 place = Place(resource.path, table.line_of(index, rule["column"]), rule["column"])
-                facts = {"column": rule["column"], "date": own, "other": rule["other"], "other_date": day}
+                facts = {
+                    "column": rule["column"],
+                    "date": step_day,
+                    "other": rule["other"],
+                    "other_date": day,
+                }
                 facts |= {"item": others[0].item.title, "basis": cited(article.citation)}
                 yield Finding.of("too-late", place, **facts)
 

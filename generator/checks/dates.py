@@ -1,4 +1,4 @@
-"""Dates: what comes first, how far apart, how long, and what should have been done by now."""
+"""Checks the order of dates, the gaps between them, the length of terms, and overdue rows."""
 
 from __future__ import annotations
 
@@ -76,9 +76,9 @@ GAPS_CHECK = CheckDefinition(
 
 
 def within(resource: Resource, options: Options, context: CheckContext) -> Iterator[Finding]:
-    """Yield a warning where a step came later after another than the article in force on that day allows.
+    """Yield a warning where the second step came later than the article in force at the first allows.
 
-    Working days count from the day after the first step; a year without a table of holidays is silent.
+    Working days count from the day after the first step; a year without a holiday table is not checked.
     """
     for rule in options["rules"]:
         for table, index, start, end in _steps(resource, rule):
@@ -154,10 +154,10 @@ IN_PERIOD_CHECK = CheckDefinition(
 
 
 def ageing(resource: Resource, options: Options, context: CheckContext) -> Iterator[Finding]:
-    """Yield a warning where what was due is still open, in the newest table of its series.
+    """Yield a warning for each overdue open row in the newest table of its series.
 
-    What is open has no date in ``done``, or an amount other than 0 in ``open``. A table tells the state at
-    the end of its period, or today while that is still to come.
+    A row is open when it has no date in ``done``, or a non-zero amount in ``open``. A table shows the state
+    at the end of its period, or today if the period has not ended.
     """
     series = [r for r in context.others.get(resource.item.name, ()) if r.slug == resource.slug]
     if series and series[-1].period != resource.period:
@@ -216,7 +216,7 @@ def _steps(resource: Resource, rule: Mapping[str, Any]) -> Iterator[tuple[Table,
 
 
 def _years_after(day: date, years: int) -> date | None:
-    """Return the same day ``years`` later, 1 March for a 29 February; None where no calendar goes on."""
+    """Return the same day ``years`` later, 1 March for a 29 February; None beyond the year 9999."""
     if day.year + years > date.max.year:
         return None
     try:

@@ -1,4 +1,4 @@
-"""Derived amounts: what follows for the cells of a table from others, there and in other tables."""
+"""Computes the amounts that follow from other cells of the same table or of other tables."""
 
 from __future__ import annotations
 
@@ -14,25 +14,25 @@ from generator.model.resource import Resource
 from generator.model.table import OF_WHICH, ZERO, Table
 
 Key = tuple[Any, ...]
-# By column and row what follows, None where it cannot be known.
+# The derived amount by column and row; None when it cannot be computed.
 Amounts = dict[tuple[str, int], Decimal | None]
 Others = Mapping[str, Sequence[Resource]]
 
 
 def derivable_columns(item: DisclosureItem) -> frozenset[str]:
-    """Return the columns whose cells follow from others, by the laws that ``item`` states."""
+    """Return the columns that the item's checks can compute from other cells."""
     return frozenset(name for name in (*_opening_and_closing(item), _amount_of(item)) if name)
 
 
 def derive_amounts(resource: Resource, opened: Mapping[Key, Decimal], others: Others) -> Amounts:
-    """Return what follows for each cell of the derivable columns; a stated cell counts as it is stated.
+    """Return the derived amount of each cell of the derivable columns, building on stated cells.
 
-    ``opened`` is what ``closing_amounts`` said of the table before, ``others`` are the village's tables.
+    ``opened`` holds the ``closing_amounts`` of the previous table; ``others`` are the village's tables.
     """
-    laws, table = resource.item.laws, resource.table
-    if "running_balance" in laws:
+    checks, table = resource.item.laws, resource.table
+    if "running_balance" in checks:
         return _ledger(resource.item, table, opened)
-    if "kind" in laws.get("period_balance", {}):
+    if "kind" in checks.get("period_balance", {}):
         return _statement(resource, opened, others)
     return _rows(resource.item, table, opened)
 
@@ -53,13 +53,13 @@ def closing_amounts(resource: Resource) -> dict[Key, Decimal]:
 
 
 def _opening_and_closing(item: DisclosureItem) -> tuple[str, str]:
-    """Return the columns of the opening and the closing balance; a ledger has one of its own for both."""
-    name_of, laws = item.schema.name_of, item.laws
-    if "running_balance" in laws:
+    """Return the columns of the opening and the closing balance; a ledger has only the second."""
+    name_of, checks = item.schema.name_of, item.laws
+    if "running_balance" in checks:
         return "", name_of("balance") or ""
-    if "opening" in laws.get("continuity", {}):
-        return laws["continuity"]["opening"], laws["continuity"]["closing"]
-    if "period_balance" in laws and "kind" not in laws["period_balance"]:
+    if "opening" in checks.get("continuity", {}):
+        return checks["continuity"]["opening"], checks["continuity"]["closing"]
+    if "period_balance" in checks and "kind" not in checks["period_balance"]:
         return name_of("opening") or "", name_of("closing") or ""
     return "", ""
 
@@ -71,8 +71,8 @@ def _amount_of(item: DisclosureItem) -> str:
 
 def series_columns(item: DisclosureItem) -> tuple[str, ...]:
     """Return the columns by which the balances of ``item`` are kept apart."""
-    laws = item.laws
-    options = laws.get("running_balance") or laws.get("continuity") or laws.get("period_balance") or {}
+    checks = item.laws
+    options = checks.get("running_balance") or checks.get("continuity") or checks.get("period_balance") or {}
     return tuple(options.get("by", ()))
 
 
@@ -92,7 +92,7 @@ def _ledger(item: DisclosureItem, table: Table, opened: Mapping[Key, Decimal]) -
 
 
 def _rows(item: DisclosureItem, table: Table, opened: Mapping[Key, Decimal]) -> Amounts:
-    """Each row opens with what its account closed with, and closes with what came and went."""
+    """Each row opens with its account's last closing, and closes after its additions and deductions."""
     opening, closing = _opening_and_closing(item)
     more, less = _flows(item, opening, closing)
     moved = [ZERO] * len(table)
@@ -117,7 +117,7 @@ def _flows(item: DisclosureItem, opening: str, closing: str) -> tuple[Sequence[s
 
 
 def _statement(resource: Resource, opened: Mapping[Key, Decimal], others: Others) -> Amounts:
-    """Rows open with what they closed with, sums are those of other tables, and totals come last."""
+    """Derive openings from the last closings, then sums from other tables, then the totals."""
     table, options = resource.table, resource.item.laws["period_balance"]
     amount, label, by = options["amount"], options["label"], tuple(options.get("by", ()))
     labels, stated = table.column(label), table.column(amount)
@@ -141,18 +141,18 @@ def _statement(resource: Resource, opened: Mapping[Key, Decimal], others: Others
 
 
 def _sums_of_others(resource: Resource, amount: str, others: Others) -> Iterator[tuple[int, Decimal]]:
-    """Yield the rows of which a law says that they are the sum of another item's, with that sum."""
+    """Yield each row that a cross_total rule equates with a sum of another item, and that sum."""
     table = resource.table
     for rule in resource.item.laws.get("cross_total", {}).get("rules", ()):
         if rule["of"] != amount or "part" in rule:
             continue
-        theirs = sums_elsewhere(others.get(rule["item"], ()), resource.period, rule)
-        if theirs is None:
+        other_sums = sums_elsewhere(others.get(rule["item"], ()), resource.period, rule)
+        if other_sums is None:
             continue
         keys = table.keys(tuple(rule.get("by", ())))
         rows = rows_where(table, rule.get("where", {}))
-        often = Counter(keys[row] for row in rows)
+        key_counts = Counter(keys[row] for row in rows)
         for row in rows:
-            # The sum of several rows tells none of them.
-            if often[keys[row]] == 1 and (keys[row] in theirs or "other_series" not in rule):
-                yield row, theirs.get(keys[row], ZERO)
+            # A sum over several rows does not determine any one of them.
+            if key_counts[keys[row]] == 1 and (keys[row] in other_sums or "other_series" not in rule):
+                yield row, other_sums.get(keys[row], ZERO)

@@ -1,4 +1,4 @@
-"""Derived cells: what files may leave empty, since it follows from other cells, is filled in here."""
+"""Fills in the cells that a file may leave empty because they follow from other cells."""
 
 from __future__ import annotations
 
@@ -26,25 +26,25 @@ from generator.model.resource import Package, Resource
 
 
 def complete_package(package: Package) -> Package:
-    """Return ``package`` with every derived cell that its files leave empty filled in.
+    """Return ``package`` with its empty derived cells filled in.
 
-    One that does not follow from anything known is an error of its table.
+    A cell that cannot be computed is an error of its table.
     """
     if not any(map(_has_open_cells, package.resources)):
         return package
-    completed = {resource.path: resource for resource, _amounts in _in_turn(package)}
+    completed = {resource.path: resource for resource, _amounts in _complete_in_order(package)}
     return replace(package, resources=tuple(completed[resource.path] for resource in package.resources))
 
 
 def shortened_items(package: Package) -> frozenset[str]:
     """Return the items of which some table leaves derived cells empty."""
-    return frozenset(one.item.name for one in package.resources if _has_open_cells(one))
+    return frozenset(entry.item.name for entry in package.resources if _has_open_cells(entry))
 
 
 def redundant_cells(package: Package) -> dict[str, frozenset[tuple[str, int]]]:
-    """Return by path the cells (column, row) that say what follows anyway: left empty they read the same."""
+    """Return by path the cells (column, row) that equal their derived value and could be left empty."""
     found = {}
-    for resource, amounts in _in_turn(package):
+    for resource, amounts in _complete_in_order(package):
         fields = {field.name: field for field in _derived(resource.item)}
         found[resource.path] = frozenset(
             (name, row)
@@ -55,11 +55,11 @@ def redundant_cells(package: Package) -> dict[str, frozenset[tuple[str, int]]]:
 
 
 def require_derivable(item: DisclosureItem) -> None:
-    """Raise SetupError where ``item`` calls a column derived of which no law tells what follows."""
+    """Raise SetupError where ``item`` marks a column as derived that no check can compute."""
     fields = item.all_fields
-    known = frozenset[str]() if item.is_document or item.is_private else derivable_columns(item)
+    derivable = frozenset[str]() if item.is_document or item.is_private else derivable_columns(item)
     for field in fields:
-        if field.is_derived and field.name not in known:
+        if field.is_derived and field.name not in derivable:
             problem = _("没有哪条规则算得出「{key}」这一列，不能写 derived")
             raise SetupError(problem.format(key=field.name), file=item.source, key=f"fields.{field.name}")
 
@@ -72,20 +72,20 @@ def _has_open_cells(resource: Resource) -> bool:
     return any("" in resource.table.texts.get(field.name, ()) for field in _derived(resource.item))
 
 
-def _in_turn(package: Package) -> Iterator[tuple[Resource, Amounts]]:
-    """Yield each resource, completed, and what follows for its derived cells, those it rests on first."""
-    groups = [list(group) for _name, group in groupby(package.resources, key=lambda one: one.item.name)]
+def _complete_in_order(package: Package) -> Iterator[tuple[Resource, Amounts]]:
+    """Yield each completed resource with its derived amounts, in order of dependency."""
+    groups = [list(group) for _name, group in groupby(package.resources, key=lambda entry: entry.item.name)]
     others: dict[str, Sequence[Resource]] = {}
-    # A statement sums up ledgers, which rest on nothing but themselves.
+    # Ledgers come first: a statement sums them up, and they depend on no other item.
     for group in sorted(groups, key=lambda group: "cross_total" in group[0].item.laws):
         name = group[0].item.name
         nil = frozenset(read_stem(line.stem) for line in nil_lines(package, name))
-        done = list(_one_item(group, nil, others))
+        done = list(_complete_item(group, nil, others))
         yield from done
         others[name] = [resource for resource, _amounts in done if _is_countable(resource)]
 
 
-def _one_item(
+def _complete_item(
     resources: Sequence[Resource], nil: Nil, others: Mapping[str, Sequence[Resource]]
 ) -> Iterator[tuple[Resource, Amounts]]:
     closed: dict[str, tuple[Period, dict[Key, Decimal]]] = {}
@@ -100,9 +100,12 @@ def _one_item(
         derived = {field.name for field in _derived(resource.item)}
         amounts = {place: amount for place, amount in amounts.items() if place[0] in derived}
         completed = _completed(resource, amounts)
-        # Nobody knows what an account closed with in a table whose amounts cannot be read.
-        sound = _is_countable(resource)
-        closed[resource.slug] = resource.period, {**opened, **closing_amounts(completed)} if sound else {}
+        # A table with unreadable amounts has unknown closing balances.
+        is_readable = _is_countable(resource)
+        closed[resource.slug] = (
+            resource.period,
+            {**opened, **closing_amounts(completed)} if is_readable else {},
+        )
         yield completed, amounts
 
 
@@ -116,7 +119,7 @@ def _is_countable(resource: Resource) -> bool:
 
 
 def _completed(resource: Resource, amounts: Amounts) -> Resource:
-    """Return a resource with ``amounts`` in its empty cells, and an error where nobody knows one."""
+    """Return a resource with ``amounts`` in its empty cells, and an error for each unknown amount."""
     if not _has_open_cells(resource):
         return resource
     table = resource.table
@@ -144,7 +147,7 @@ def _typed(amount: Decimal, field: Field) -> Decimal | int:
 
 
 def _unknown(resource: Resource, field: Field, rows: Sequence[int]) -> Iterator[Finding]:
-    """Yield an error for the first cell of each series that does not follow: the next ones rest on it."""
+    """Yield an error for the first underivable cell of each series; the later cells depend on it."""
     keys = resource.table.keys(series_columns(resource.item))
     example = _("，例如 {example}").format(example=field.example) if field.example else ""
     for row in sorted({keys[row]: row for row in reversed(rows)}.values()):
@@ -153,7 +156,7 @@ def _unknown(resource: Resource, field: Field, rows: Sequence[int]) -> Iterator[
 
 
 def _too_small(resource: Resource, field: Field, cells: Mapping[int, Decimal | int]) -> Iterator[Finding]:
-    """Yield an error for each amount that its column would not take if somebody wrote it."""
+    """Yield an error for each derived amount below its column's minimum."""
     least = field.constraints.get("minimum")
     for row, amount in cells.items():
         if least is not None and amount < least:

@@ -1,4 +1,4 @@
-"""Election articles: which article answers which question about an election, by kind of village."""
+"""The articles that govern each aspect of an election, by kind of village."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ Options = Mapping[str, Any]
 Rows = Sequence[tuple[Row, int]]
 ByKind = Mapping[str, tuple[str, ...]]
 
-# The articles of each question, by kind of village; provincial ones speak only in their province.
+# A provincial article applies only in its province.
 ARTICLES: Mapping[str, ByKind] = {
     "candidates": {
         "village": ("VC18-15-candidates", "VC25-18-candidates"),
@@ -40,7 +40,7 @@ def in_force(context: CheckContext, question: str, resource: Resource, day: date
 
 
 def basis_of(context: CheckContext, question: str, resource: Resource, day: date) -> str:
-    """Return the article in brackets, or "" where only good sense asks."""
+    """Return the citation in brackets, or "" when no article applies."""
     return next((cited(a.citation) for a in in_force(context, question, resource, day)), "")
 
 

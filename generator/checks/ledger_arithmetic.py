@@ -1,4 +1,4 @@
-"""Ledger arithmetic: sums and balances that must be true of any table."""
+"""Checks running balances, period balances, products and total rows."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from generator.model.resource import Resource
 from generator.model.table import OF_WHICH, ZERO
 
 Options = Mapping[str, Any]
-# Wide enough for the product of any cells that the recognisers let pass.
+# Precise enough for the product of any cells that the column parsers accept.
 _EXACT = Precision(prec=100)
 ONE = Decimal(1)
 
@@ -192,5 +192,5 @@ TOTAL_CHECK = CheckDefinition(
 
 def _role(schema: TableSchema, role: str) -> str:
     name = schema.name_of(role)
-    assert name is not None, role  # promised by checks.laws.require_laws
+    assert name is not None, role  # guaranteed by require_valid_checks
     return name

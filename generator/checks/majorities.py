@@ -1,4 +1,4 @@
-"""Majorities: whether enough came and enough agreed, as the law of the day of the vote asks."""
+"""Checks attendance and majorities against the statutes in force on the day of the vote."""
 
 from __future__ import annotations
 
@@ -57,7 +57,7 @@ MAJORITY_CHECK = CheckDefinition(
 
 
 def _turnout(resource: Resource, options: Options, context: CheckContext) -> Iterator[Finding]:
-    """Check the first of 两个过半: enough of those who may vote did."""
+    """Check the first of 两个过半: enough registered voters voted."""
     mode = mode_of(resource.village.kind, head_of(resource).get("mode"))
     rounds = resource.parts[options["rounds"]]
     for row, line in by_role(rounds):
@@ -72,7 +72,7 @@ def _turnout(resource: Resource, options: Options, context: CheckContext) -> Ite
 
 
 def _winners(resource: Resource, options: Options, context: CheckContext) -> Iterator[Finding]:
-    """Check the second: a winner has enough votes of those who voted; again, of the ballots cast."""
+    """Check the second of 两个过半: a winner's share of the voters, or in a runoff of the ballots cast."""
     mode = mode_of(resource.village.kind, head_of(resource).get("mode"))
     counts = {row["round"]: row for row, _line in by_role(resource.parts[options["rounds"]])}
     results = resource.parts[options["results"]]
@@ -160,12 +160,12 @@ def _notice(
     body, row = meeting
     if "notice" not in options or not len(resource.table):
         return
-    told = resource.table.column(options["notice"])[0]
+    notice_day = resource.table.column(options["notice"])[0]
     urgent = resource.table.column(options["urgent"])[0] if "urgent" in options else None
-    if told is None or urgent == options.get("is_urgent", ""):
+    if notice_day is None or urgent == options.get("is_urgent", ""):
         return
     for article in context.book.in_force(body.notice, row["date"]):
-        least, days = article.number("days"), (row["date"] - told).days
+        least, days = article.number("days"), (row["date"] - notice_day).days
         if days < least:
             place = Place(resource.path, resource.table.line_of(0, options["notice"]), options["notice"])
             facts = {"first": options["notice"], "second": row["body"], "days": days, "least": least}

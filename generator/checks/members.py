@@ -1,4 +1,4 @@
-"""Members: how many, who must be among them, and what share of them must agree."""
+"""Checks the size and composition of a body, and the share of its members that agreed."""
 
 from __future__ import annotations
 
@@ -65,10 +65,10 @@ SHARES_CHECK = CheckDefinition(
 
 
 def sizes(resource: Resource, options: Options, context: CheckContext) -> Iterator[Finding]:
-    """Yield a warning where a body has fewer or more members than the article in force asks.
+    """Yield a warning where a body has fewer or more members than the article in force requires.
 
-    The members are the rows of the rule, or the number in its column ``number``; ``unit`` is what they are
-    counted by, where they are not people. A list without any such row says nothing of the body.
+    The size is the number of selected rows, or the value in the column ``number``; ``unit`` replaces 人 in
+    the finding. A rule that selects no row is skipped.
     """
     for rule in options["rules"]:
         table, rows = rule_rows(resource, rule)
@@ -87,7 +87,7 @@ def sizes(resource: Resource, options: Options, context: CheckContext) -> Iterat
                 name = column or _name_of(resource, rule)
                 facts = {"part": name, "size": size, "basis": cited(article.citation), "unit": unit}
                 if size < least or (most and size > most):
-                    # Of a list that is too long, the first row that should not be there.
+                    # In a list that is too long, point at the first surplus row.
                     at = place if column or size < least else Place(resource.path, table.lines[rows[most]])
                     yield Finding.of("members-number", at, asked=asked_number(least, most, unit), **facts)
                 if article.number("odd") and size % 2 == 0:
@@ -105,7 +105,7 @@ SIZES_CHECK = CheckDefinition(
 
 
 def asked_number(least: int, most: int, unit: str) -> str:
-    """Return how a finding says from how many to how many are asked: 3 至 5 人."""
+    """Return a required range in words: 3 至 5 人."""
     if not most:
         return _("{least} {unit}以上").format(least=least, unit=unit)
     if not least:
@@ -121,10 +121,9 @@ def _name_of(resource: Resource, rule: Mapping[str, Any]) -> str:
 
 
 def includes(resource: Resource, options: Options, context: CheckContext) -> Iterator[Finding]:
-    """Yield a warning where nobody, or too small a share, among the rows holds a word such as 女.
+    """Yield a warning where too few rows hold a word such as 女.
 
-    The share stands in the article; an article without one asks for at least one. An empty cell is an
-    input that is absent: where any is empty the rule is silent.
+    The article sets the share, by default at least one row. The rule is skipped when any cell is empty.
     """
     for rule in options["rules"]:
         table, rows = rule_rows(resource, rule)

@@ -1,4 +1,4 @@
-"""Number rules: percentages, parts of a whole, sums in words, plans and ceilings."""
+"""Checks percentages, parts of a whole, sums in words, budgets and ceilings."""
 
 from __future__ import annotations
 
@@ -176,7 +176,7 @@ BUDGET_CHECK = CheckDefinition(
 
 
 def not_negative(resource: Resource, options: Options, context: CheckContext) -> Iterator[Finding]:
-    """Yield a finding where there is less than nothing of what can be held in a hand, such as cash."""
+    """Yield a finding where a physical quantity, such as cash, is negative."""
     for rule in options["rules"]:
         table, rows = rule_rows(resource, rule)
         for index in rows:

@@ -1,4 +1,4 @@
-"""Obligations: which periods a village owes, and how each stands on a given day."""
+"""Works out which periods a village must disclose, and the status of each on a given day."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ PUBLISHED, CORRECTED, NOTHING_TO_REPORT = "公开", "更正", "本期无"
 
 
 class ObligationStatus(StrEnum):
-    """How a duty stands. Only a binding due date can make it LATE or OVERDUE."""
+    """The status of an obligation. Only a binding due date can make it LATE or OVERDUE."""
 
     ON_TIME = "on-time"
     LATE = "late"
@@ -34,9 +34,9 @@ class ObligationStatus(StrEnum):
 
 @dataclass(frozen=True, slots=True)
 class DisplayPeriod:
-    """How long a publication hangs: ``days`` counts both ends; ``least`` is 0 where no law sets one.
+    """How long a publication is displayed: ``days`` counts both ends; ``least`` is the legal minimum or 0.
 
-    ``line`` is where the register says so.
+    ``line`` is the publication's line in the register.
     """
 
     start: date
@@ -49,13 +49,13 @@ class DisplayPeriod:
 
     @property
     def is_short(self) -> bool:
-        """Return whether it hangs for fewer days than the law asks."""
+        """Return whether the display is shorter than the statute requires."""
         return self.days < self.least
 
 
 @dataclass(frozen=True, slots=True)
 class Obligation:
-    """One item in one period: when it is due, what answers it, how it stands.
+    """One item in one period: its due date, its resource and publication, and its status.
 
     ``days_late`` is 0 unless the state is LATE or OVERDUE. ``basis`` cites the rule behind a due date.
     """
@@ -89,7 +89,7 @@ def obligations_of(package: Package, config: CountyConfig, as_of: date) -> tuple
         lines = register.get((resource.item.name, resource.stem), [])
         obligations.append(_published(resource, lines, config, as_of))
     owed = {(item.name, period): item for item, period in _owed(package, config, as_of)}
-    for (_name, period), item in (owed | _told_early(package, config)).items():
+    for (_name, period), item in (owed | _declared_nil(package, config)).items():
         if (item.name, period) not in answered:
             obligations.append(_unanswered(item, period, package, config, as_of))
     obligations.sort(
@@ -102,16 +102,16 @@ def obligations_of(package: Package, config: CountyConfig, as_of: date) -> tuple
     return tuple(reversed(obligations))
 
 
-def _told_early(package: Package, config: CountyConfig) -> dict[tuple[str, Period], DisclosureItem]:
-    """Return the items and periods of which the register says 本期无, be they owed or not."""
-    told = {}
+def _declared_nil(package: Package, config: CountyConfig) -> dict[tuple[str, Period], DisclosureItem]:
+    """Return the items and periods that the register declares 本期无, even if they are not yet due."""
+    declared = {}
     for line in package.publications:
         if line.kind == NOTHING_TO_REPORT:
             period = read_stem(line.stem)[0]
             item = config.catalogue.governing(line.item, period)
             if item is not None and item.period_kind == period.kind:
-                told[item.name, period] = item
-    return told
+                declared[item.name, period] = item
+    return declared
 
 
 def _owed(package: Package, config: CountyConfig, as_of: date) -> Iterator[tuple[DisclosureItem, Period]]:
@@ -148,12 +148,12 @@ def _published(
     )
     if first is None or first.posted_from is None or first.posted_from > as_of:
         return obligation(ObligationStatus.UNPOSTED)
-    hung = [
+    posted = [
         line
         for line in lines
         if line.kind != NOTHING_TO_REPORT and line.posted_from and line.posted_from <= as_of
     ]
-    latest = max(hung, key=lambda line: line.attempt)
+    latest = max(posted, key=lambda line: line.attempt)
     display = _display(item, latest, resource.village.kind, config, as_of)
     if due is None or not due.is_binding:
         return obligation(ObligationStatus.POSTED, display=display)
@@ -233,9 +233,9 @@ def legal_basis_of(item: DisclosureItem, kind: str, config: CountyConfig, day: d
 def calendar_findings(
     package: Package, obligations: Sequence[Obligation], config: CountyConfig
 ) -> Iterator[Finding]:
-    """Yield a warning for each duty that is overdue, late, unposted or displayed too short a time.
+    """Yield a warning for each obligation that is overdue, late, unposted or displayed too briefly.
 
-    What is missing is reported at the folder where it belongs.
+    A missing file is reported at the folder where it belongs.
     """
     register = package.publications_path
     for obligation in obligations:
@@ -265,7 +265,7 @@ def _folder_of(package: Package, item: DisclosureItem, config: CountyConfig) -> 
 
 
 def _is_announced(obligation: Obligation) -> bool:
-    """Return whether the register names the day of posting, be it still to come."""
+    """Return whether the register names a day of posting, even a future one."""
     return obligation.publication is not None and obligation.publication.posted_from is not None
 
 
@@ -282,12 +282,12 @@ def _display_findings(obligation: Obligation, register: str) -> Iterator[Finding
 
 
 def nil_lines(package: Package, item: str) -> list[Publication]:
-    """Return the lines of the register that declare a period of ``item`` to be without anything (本期无)."""
+    """Return the lines of the register that declare a period of ``item`` 本期无."""
     return [line for line in package.publications if line.item == item and line.kind == NOTHING_TO_REPORT]
 
 
 def register_findings(package: Package, config: CountyConfig) -> Iterator[Finding]:
-    """Yield findings where the register speaks of files that are not there, or denies files that are."""
+    """Yield findings where the register lists a missing file, or declares 本期无 although a file exists."""
     files = {(resource.item.name, resource.stem): resource.path for resource in package.resources}
     for line in package.publications:
         path = files.get((line.item, line.stem))

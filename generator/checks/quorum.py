@@ -1,4 +1,4 @@
-"""Quorums: which articles say how many of a body must come, and how many must agree."""
+"""The articles that set the quorum and the majority of each deciding body."""
 
 from __future__ import annotations
 
@@ -13,10 +13,10 @@ Keys = tuple[str, ...]
 
 @dataclass(frozen=True, slots=True)
 class Body:
-    """A body that decides; each field holds the keys of articles, of which those of the day apply.
+    """A deciding body; each field holds keys of articles, of which those in force on the day apply.
 
-    ``households`` stands in the place of ``attend`` where one of each household comes. Where ``of_all`` is
-    true, agreement is counted among all members and not among those who came.
+    ``households`` replaces ``attend`` when one person per household attends. With ``of_all`` the majority is
+    counted among all members instead of those present.
     """
 
     agree: Keys
@@ -50,7 +50,7 @@ BODIES: Mapping[str, Body] = {
 
 @dataclass(frozen=True, slots=True)
 class Mode:
-    """A way to elect: the articles on who must vote, and on the votes asked at first and when again."""
+    """A way to elect: the articles on turnout, and on the votes needed in the first round and a runoff."""
 
     turnout: Keys
     elected: Keys
@@ -73,7 +73,7 @@ def _community(turnout: str) -> Mode:
     return Mode((turnout,), ("RC25-19-elected",), ("RC25-19-again",))
 
 
-# The words that schemas offer in 选举方式, 类型 and 提名, with which code compares.
+# Values of the schema columns 选举方式, 类型 and 提名 that the checks compare with.
 EVERYBODY, HOUSEHOLDS = "全体选民", "户代表"
 RESIDENTS_REPRESENTATIVES, VILLAGERS_REPRESENTATIVES = "居民代表", "村民代表会议"
 BY_ELECTION, ADDED_BY_VOTERS = "补选", "另选人"
@@ -99,7 +99,7 @@ _SHARES = {
 
 
 def mode_of(kind: str, word: str | None) -> Mode | None:
-    """Return how a village of ``kind`` elects; without a ``word``, or by one unknown there, all vote."""
+    """Return how a village of ``kind`` elects; a missing or unknown ``word`` means that all voters vote."""
     modes = MODES.get(kind, {})
     return modes.get(word or EVERYBODY, modes.get(EVERYBODY))
 

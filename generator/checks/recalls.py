@@ -1,4 +1,4 @@
-"""Recalls: whether enough asked for one, and whether its votes bear out its result."""
+"""Checks that a recall had enough petitioners, and that its votes support its result."""
 
 from __future__ import annotations
 

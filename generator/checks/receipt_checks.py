@@ -1,6 +1,4 @@
-"""Receipt checks: whether what a record names is written as it must be, and is in the store as it was put
-there.
-"""
+"""Checks that references to receipts are well-formed and that the stored files are unchanged."""
 
 from __future__ import annotations
 
@@ -25,7 +23,7 @@ NIL = "本期无"
 
 
 def receipts_of(table: Table) -> dict[int, tuple[Receipt, ...]]:
-    """Return the receipts of each row that names any; a cell in another form names none."""
+    """Return the receipts of each row that names any; malformed cells are skipped."""
     name = table.schema.name_of(ROLE)
     texts = table.texts.get(name, ()) if name is not None else ()
     found = {index: receipts_in(text) for index, text in enumerate(texts) if text}
@@ -33,7 +31,7 @@ def receipts_of(table: Table) -> dict[int, tuple[Receipt, ...]]:
 
 
 def receipts_in(text: str) -> tuple[Receipt, ...]:
-    """Return the receipts that a cell names, none when it is not written as it must be."""
+    """Return the receipts that a cell names; a malformed cell names none."""
     try:
         return read_receipts(text)
     except ValueError:
@@ -56,14 +54,14 @@ def line_findings(package: Package, config: CountyConfig) -> Iterator[Finding]:
         if not line.receipts:
             continue
         place = _place_of(package, line, schema)
-        why = _why_not(line, config)
+        why = _refusal_reason(line, config)
         if why:
             yield Finding.of("receipt-refused", place, why=why)
         elif not receipts_in(line.receipts):
             yield Finding.of("receipt-form", place)
 
 
-def _why_not(line: Publication, config: CountyConfig) -> str:
+def _refusal_reason(line: Publication, config: CountyConfig) -> str:
     if config.catalogue.versions[line.item][-1].is_private:
         return _("这一项列着个人的姓名，图上的遮不住")
     return _("这一期登记为「本期无」") if line.kind == NIL else ""
@@ -72,7 +70,7 @@ def _why_not(line: Publication, config: CountyConfig) -> str:
 def read_with_receipts(
     package_reader: PackageReader, village: Village, config: CountyConfig, listing: VillageFiles | None = None
 ) -> tuple[Package, Mapping[str, Stored]]:
-    """Return all that ``village`` discloses, and what the county's store holds of its receipts."""
+    """Return the village's package and the stored state of each receipt that it names."""
     store = store_of(config.settings)
     return check_receipts(package_reader.read_package(village, listing), config, partial(look_up, store))
 
@@ -80,9 +78,9 @@ def read_with_receipts(
 def check_receipts(
     package: Package, config: CountyConfig, ask: Callable[[str], Stored]
 ) -> tuple[Package, Mapping[str, Stored]]:
-    """Return ``package`` with a finding wherever a receipt cannot be shown, and what is stored of each.
+    """Return ``package`` with a finding for each missing or changed receipt, and each receipt's state.
 
-    ``ask`` says what is stored under a SHA-256; it is asked once for each.
+    ``ask`` looks up a SHA-256 in the store, and is called once per receipt.
     """
     stored: dict[str, Stored] = {}
 
@@ -112,7 +110,7 @@ def check_receipts(
     of_lines = [
         finding
         for line in package.publications
-        if line.receipts and not _why_not(line, config)
+        if line.receipts and not _refusal_reason(line, config)
         for finding in wrong(receipts_in(line.receipts), _place_of(package, line, register))
     ]
     if not stored:

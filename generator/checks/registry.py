@@ -1,4 +1,4 @@
-"""The laws that a schema can state, and the judging of tables by them."""
+"""Lists the checks that a schema can state, and runs them in order."""
 
 from __future__ import annotations
 
@@ -96,33 +96,33 @@ CHECK_MISTAKES = {name: check.mistake for name, check in _BY_NAME.items()}
 
 
 def check_resource(resource: Resource, context: CheckContext, *, across: bool) -> Iterator[Finding]:
-    """Yield what the stated laws find; a table with unreadable cells is not put to arithmetic.
+    """Yield the findings of the checks that the item states; a table that is held back is skipped.
 
-    First the laws that look at the table alone; ``across``, those that compare it with other tables.
+    ``across`` selects the checks that compare with other tables instead of those of the table alone.
     """
     if resource.is_held_back:
         return
     broken: set[str] = set()
-    for law in _stated(tuple(resource.item.laws), across):
-        if law.rests_on in broken:
+    for definition in _stated_checks(tuple(resource.item.laws), across):
+        if definition.rests_on in broken:
             continue
-        for finding in law.check(resource, resource.item.laws[law.name], context):
+        for finding in definition.check(resource, resource.item.laws[definition.name], context):
             if finding.is_error:
-                broken.add(law.name)
+                broken.add(definition.name)
             yield finding
 
 
-# An item states the same laws of all its tables.
+# All tables of an item have the same checks.
 @lru_cache(maxsize=256)
-def _stated(names: tuple[str, ...], across: bool) -> tuple[CheckDefinition, ...]:
-    """Return the laws called ``names`` that look across tables, or those that do not, in their order."""
+def _stated_checks(names: tuple[str, ...], across: bool) -> tuple[CheckDefinition, ...]:
+    """Return the checks called ``names`` whose ``looks_across`` equals ``across``, in running order."""
     return tuple(check for check in ALL_CHECKS if check.name in names and check.looks_across is across)
 
 
 def check_sequence(resources: Sequence[Resource], nil: Nil) -> Iterator[Finding]:
-    """Yield what the laws between periods find in one item's ``resources``, oldest first.
+    """Yield the findings of the checks between periods; ``resources`` are one item's, oldest first.
 
-    They begin anew where a later version of the item tells accounts apart by other columns.
+    The comparison restarts where a later version of the item identifies accounts by other columns.
     """
     for _by, same in groupby(resources, key=lambda resource: resource.item.laws.get(CONTINUITY)):
         if _by is not None:
@@ -130,9 +130,9 @@ def check_sequence(resources: Sequence[Resource], nil: Nil) -> Iterator[Finding]
 
 
 def require_valid_checks(catalogue: Catalogue) -> None:
-    """Raise SetupError for a law that nobody implements, or that its own schema cannot carry.
+    """Raise SetupError when a schema states an unknown check or gives a check invalid options.
 
-    Laws across items come last, so that a mistake is named in the schema that makes it.
+    Checks across items come last, so that a mistake is reported in the schema that makes it.
     """
     for across in (False, True):
         for versions in catalogue.versions.values():
@@ -147,24 +147,24 @@ def require_valid_checks(catalogue: Catalogue) -> None:
 
 def _require_check(
     item: DisclosureItem,
-    law: CheckDefinition | None,
+    definition: CheckDefinition | None,
     name: str,
     options: Mapping[str, Any],
     catalogue: Catalogue,
 ) -> None:
     if name == CONTINUITY:
         _require_continuity(item, options)
-    elif law is None:
+    elif definition is None:
         names = "、".join(_BY_NAME)
         refuse(item, name, _("没有这条规则，可以写的有：{names}").format(names=names))
-    elif law.rule_options:
-        require_rules(item, law, options, catalogue)
+    elif definition.rule_options:
+        require_rules(item, definition, options, catalogue)
     else:
-        require_statement(item, law, options)
+        require_statement(item, definition, options)
 
 
 def _require_continuity(item: DisclosureItem, options: Mapping[str, Any]) -> None:
-    """Balances are carried in the very series in which they run, or from one column into another."""
+    """Require either opening and closing columns, or the same ``by`` as the item's balance check."""
     if "opening" in options or "closing" in options:
         require_statement(item, CONTINUITY_CHECK, options)
         return

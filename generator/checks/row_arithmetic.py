@@ -1,7 +1,7 @@
-"""Row arithmetic: what the cells of one row, or a head and its lists, must have to do with each other.
+"""Checks relations between the cells of one row, or between a document's head and its lists.
 
-Each law takes a list of ``rules``: with a ``part`` a rule speaks of that list of a document, with ``where``
-only of the rows that hold the words named there.
+Each check takes a list of ``rules``. ``part`` applies a rule to that list of a document, and ``where`` limits
+it to the rows that hold the given words.
 """
 
 from __future__ import annotations
@@ -33,7 +33,7 @@ Options = Mapping[str, Any]
 def sums(resource: Resource, options: Options, context: CheckContext) -> Iterator[Finding]:
     """Yield a finding where a cell is not the sum of others in its row.
 
-    A row without it is silent, and so is one that says nothing of what it is made of, carried sums apart.
+    A row is skipped when the sum is empty, or when all its terms other than derived ones are empty.
     """
     for rule in options["rules"]:
         table, rows = rule_rows(resource, rule)
@@ -97,10 +97,9 @@ LIMITS_CHECK = CheckDefinition(
 
 
 def counts(resource: Resource, options: Options, context: CheckContext) -> Iterator[Finding]:
-    """Yield a finding where a stated number is not that of the rows listed.
+    """Yield a finding where a stated count differs from the number of rows listed.
 
-    With ``by`` a row is of somebody who may stand on the list twice: the number may be that of the rows or,
-    down to that, of those who differ in these columns.
+    With ``by`` a person may be listed twice: any count from the distinct keys up to all rows is accepted.
     """
     for rule in options["rules"]:
         part, rows = rule_rows(resource, rule)
@@ -152,13 +151,13 @@ PART_TOTALS_CHECK = CheckDefinition(
 
 
 def listed(rule: Mapping[str, Any]) -> str:
-    """Return how a finding names the rows of which ``rule`` speaks: 名单（女）."""
+    """Return a finding's name for the rows that ``rule`` selects: 名单（女）."""
     words = "、".join(word for words in rule.get("where", {}).values() for word in words)
     return f"{rule.get('part', '')}（{words}）" if words else str(rule.get("part", ""))
 
 
 def distinct(resource: Resource, options: Options, context: CheckContext) -> Iterator[Finding]:
-    """Yield a warning where duties that should be apart lie in one hand."""
+    """Yield a warning where one person holds two roles that must be separate."""
     for rule in options["rules"]:
         table, rows = rule_rows(resource, rule)
         for index in rows:

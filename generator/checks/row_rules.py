@@ -1,4 +1,4 @@
-"""Row rules: what must be filled in, what must not be there, what must not come twice or be left out."""
+"""Checks for required cells, and for forbidden, repeated, missing, unordered and overlapping rows."""
 
 from __future__ import annotations
 
@@ -34,10 +34,10 @@ _NUMBER = re.compile(r"(?P<head>.*?)(?P<number>[0-9]{1,9})", re.DOTALL)
 
 
 def requires(resource: Resource, options: Options, context: CheckContext) -> Iterator[Finding]:
-    """Yield a warning for each cell that must be filled in and is not, in the rows of the rule.
+    """Yield a warning for each required cell that is empty in the rows of the rule.
 
-    With ``over`` only rows count whose number there exceeds the county's ``threshold``; a threshold that
-    the county has not set asks for nothing. In ``above_zero`` a 0 is as good as nothing.
+    ``over`` limits the rule to rows whose number there exceeds the county's ``threshold``; without such a
+    threshold the rule is skipped. In the columns ``above_zero`` a 0 counts as empty.
     """
     for rule in options["rules"]:
         table, rows = rule_rows(resource, rule)
@@ -116,19 +116,19 @@ FORBIDDEN_CHECK = CheckDefinition(
 
 
 def repeated(resource: Resource, options: Options, context: CheckContext) -> Iterator[Finding]:
-    """Yield a warning where a row says of the same thing what a row above said; the value is not repeated."""
-    known: dict[tuple[int, tuple[str, ...]], Sequence[int]] = {}
+    """Yield a warning, without quoting the values, where a row duplicates an earlier row."""
+    candidates: dict[tuple[int, tuple[str, ...]], Sequence[int]] = {}
     for rule in options["rules"]:
         table, rows = rule_rows(resource, rule)
-        # Rows whose words differ are not compared by their numbers as well.
+        # Text columns are compared first; numbers only in rows whose texts match.
         words = tuple(name for name in rule["columns"] if not table.schema.field_named(name).is_numeric)
         if "where" in rule:
             alike = _alike(table, words, rows)
         else:
-            # Two rules that differ in a number alone ask about the same rows.
-            if (id(table), words) not in known:
-                known[id(table), words] = _alike(table, words, rows)
-            alike = known[id(table), words]
+            # Rules that differ only in numeric columns share their candidate rows.
+            if (id(table), words) not in candidates:
+                candidates[id(table), words] = _alike(table, words, rows)
+            alike = candidates[id(table), words]
         columns = [table.column(name) for name in rule["columns"]]
         seen: dict[tuple[Any, ...], int] = {}
         for index in alike:
@@ -139,8 +139,8 @@ def repeated(resource: Resource, options: Options, context: CheckContext) -> Ite
             if first != index:
                 name = rule["columns"][-1]
                 place = Place(resource.path, table.line_of(index, name), name)
-                told = "、".join(rule["columns"])
-                yield Finding.of("repeated", place, columns=told, line=table.line_of(first, name))
+                column_names = "、".join(rule["columns"])
+                yield Finding.of("repeated", place, columns=column_names, line=table.line_of(first, name))
 
 
 REPEATED_CHECK = CheckDefinition(
@@ -211,9 +211,9 @@ def _numbered(cell: str) -> tuple[str, int] | None:
 
 
 def ascending(resource: Resource, options: Options, context: CheckContext) -> Iterator[Finding]:
-    """Yield a warning where a row bears an earlier date, or a smaller number, than the row above.
+    """Yield a warning where a row has an earlier date, or a smaller number, than the row above.
 
-    Words of which the column allows only some, such as stages, come in the order in which they are allowed.
+    The values of an enumerated column, such as stages, rank in the order of the enumeration.
     """
     for rule in options["rules"]:
         table, rows = rule_rows(resource, rule)
@@ -246,9 +246,9 @@ ASCENDING_CHECK = CheckDefinition(
 
 
 def overlaps(resource: Resource, options: Options, context: CheckContext) -> Iterator[Finding]:
-    """Yield a warning where the same thing is given away twice for the same days, both ends included.
+    """Yield a warning where two spans of the same thing overlap, both ends included.
 
-    A span whose end comes first is no span; the order of dates is another law.
+    A span that ends before it starts is left to the date_order check.
     """
     for rule in options["rules"]:
         table, rows = rule_rows(resource, rule)

@@ -1,4 +1,4 @@
-"""Sides: on which side of a ledger the amounts of a category stand, and what a negative amount is there."""
+"""Checks that a ledger's amounts are on their category's side, and that negative ones are explained."""
 
 from __future__ import annotations
 
@@ -41,12 +41,12 @@ SIDES_CHECK = CheckDefinition(
 
 
 def _in_balance(resource: Resource, rows: Sequence[int]) -> Sequence[int]:
-    """Return those of ``rows`` whose balance comes out: a wrong side or sign elsewhere is told by that."""
+    """Return those of ``rows`` whose balance is right; the balance check already reports the others."""
     if not rows:
         return rows
-    table, laws = resource.table, resource.item.laws
-    if "running_balance" in laws:
-        broken = {index for _series, index, _before in books_of(table, laws["running_balance"]).breaks()}
+    table, checks = resource.table, resource.item.laws
+    if "running_balance" in checks:
+        broken = {index for _series, index, _before in books_of(table, checks["running_balance"]).breaks()}
         return [index for index in rows if index not in broken]
     flows = flows_of(resource)
     lines = {flow.line for flow in flows if flow.opening + flow.income - flow.expense != flow.closing}
@@ -67,12 +67,12 @@ def _crossed(resource: Resource, where: Mapping[str, list[str]], role: str) -> I
 
 def _late_openings(resource: Resource, where: Mapping[str, list[str]]) -> Iterator[Finding]:
     """Yield a warning for each row of ``where`` that is not the first of its account, or moves money."""
-    table, laws = resource.table, resource.item.laws
+    table, checks = resource.table, resource.item.laws
     rows = rows_where(table, where)
-    if not rows or "running_balance" not in laws:
+    if not rows or "running_balance" not in checks:
         return
-    books = books_of(table, laws["running_balance"])
-    first = {own[0] for own in books.rows.values()}
+    books = books_of(table, checks["running_balance"])
+    first = {series_rows[0] for series_rows in books.rows.values()}
     for index in rows:
         if index not in first or books.income[index] or books.expense[index]:
             place = Place(resource.path, table.lines[index], next(iter(where)))
@@ -84,27 +84,27 @@ def _category(resource: Resource, where: Mapping[str, list[str]], index: int) ->
 
 
 def carried_lines(resource: Resource) -> frozenset[int]:
-    """Return the lines that say that their balance comes from the period before: all of a statement's do."""
-    table, laws = resource.table, resource.item.laws
-    if "running_balance" not in laws:
+    """Return the lines whose balance is brought forward from the last period; in a statement, all."""
+    table, checks = resource.table, resource.item.laws
+    if "running_balance" not in checks:
         return frozenset(table.lines)
-    rules = laws.get("sides", {}).get("rules", ())
+    rules = checks.get("sides", {}).get("rules", ())
     rows = [index for rule in rules if "carried" in rule for index in rows_where(table, rule["carried"])]
     return frozenset(table.lines[index] for index in rows)
 
 
 def reversals(resource: Resource, options: Options, context: CheckContext) -> Iterator[Finding]:
-    """Yield a warning for each negative amount whose row does not say which entry it takes back.
+    """Yield a warning for each negative amount whose row does not say which entry it reverses.
 
-    Bookkeepers reverse an entry in red, on its own side; a minus that nobody explains is a slip of the hand.
+    Bookkeepers reverse an entry in red on its own side; an unexplained minus is a typing mistake.
     """
     for rule in options["rules"]:
         table, rows = rule_rows(resource, rule)
         amounts = table.column(rule["column"])
         rows = [index for index in rows if amounts[index] is not None and amounts[index] < 0]
         for index in _in_balance(resource, rows):
-            told = "".join(str(table.column(name)[index] or "") for name in rule["told_in"])
-            if not any(word in told for word in rule["words"]):
+            explanation = "".join(str(table.column(name)[index] or "") for name in rule["told_in"])
+            if not any(word in explanation for word in rule["words"]):
                 place = Place(resource.path, table.line_of(index, rule["column"]), rule["column"])
                 facts = {
                     "column": rule["column"],

@@ -1,4 +1,4 @@
-"""Succession: villages that are merged or split hand all their money on to those that follow them."""
+"""Checks that merged or split villages hand all their money on to their successors."""
 
 from __future__ import annotations
 
@@ -17,9 +17,9 @@ _ONE_DAY = timedelta(days=1)
 
 
 def successions(villages: Sequence[Village]) -> Iterator[tuple[list[Village], list[Village]]]:
-    """Yield the villages that closed together, and the new ones to which all of their money went.
+    """Yield the villages that closed together, and the new villages that received all their money.
 
-    Where money went into a village that was there before, it is mixed with that one's own: not yielded.
+    A merger into an existing village is skipped, since the money mixes with that village's own.
     """
     by_slug = {village.slug: village for village in villages}
     left = [village for village in villages if village.valid_to is not None and village.successors]
@@ -36,19 +36,21 @@ def successions(villages: Sequence[Village]) -> Iterator[tuple[list[Village], li
 
 
 def succession_findings(closed: Sequence[Package], heirs: Sequence[Package]) -> Iterator[Finding]:
-    """Yield a warning for each item whose new tables do not open with all that the old ones closed with.
+    """Yield a warning for each item whose new tables do not open with the total closing of the old ones.
 
-    ``heirs`` are the new villages. Where a table is missing or held back, nobody knows.
+    ``heirs`` are the new villages. An item with a missing or held-back table is skipped.
     """
     stated = {r.item.name for package in heirs for r in package.resources if CONTINUITY in r.item.laws}
     for name in sorted(stated):
         last = [_of_one_period(package, name, -1) for package in closed]
         first = [_of_one_period(package, name, 0) for package in heirs]
         # A village that never disclosed the item had nothing to hand on.
-        known = [tables for tables in last if tables]
-        if not known or not all(first) or not _follow(known, first):
+        disclosed = [tables for tables in last if tables]
+        if not disclosed or not all(first) or not _follow(disclosed, first):
             continue
-        closing = sum((flow.closing for tables in known for r in tables for flow in carried_flows(r)), ZERO)
+        closing = sum(
+            (flow.closing for tables in disclosed for r in tables for flow in carried_flows(r)), ZERO
+        )
         opening = sum((flow.opening for tables in first for r in tables for flow in carried_flows(r)), ZERO)
         if closing != opening:
             names = "、".join(package.village.name for package in closed)
@@ -63,7 +65,7 @@ def _of_one_period(package: Package, item: str, at: int) -> list[Resource]:
 
 
 def _follow(last: Sequence[Sequence[Resource]], first: Sequence[Sequence[Resource]]) -> bool:
-    """Return whether the new tables are sound and begin where the old ones, sound as well, end."""
+    """Return whether no table is held back and the new tables begin where the old ones end."""
     end = min(tables[0].period.end for tables in last)
     begin = max(tables[0].period.start for tables in first)
     return begin <= end + _ONE_DAY and not any(r.is_held_back for tables in (*last, *first) for r in tables)

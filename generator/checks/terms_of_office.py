@@ -1,4 +1,4 @@
-"""Terms of office: terms that end together, and what must be known so many days before a body is chosen."""
+"""Checks terms that must end together, notice before an election, and households per representative."""
 
 from __future__ import annotations
 
@@ -17,8 +17,8 @@ from generator.model.resource import Resource
 
 Options = Mapping[str, Any]
 # Representatives, group heads and supervisors may be chosen some weeks before the committee itself.
-_AROUND = timedelta(days=62)
-_FIRST = date.min + _AROUND
+_EARLY_START = timedelta(days=62)
+_FIRST = date.min + _EARLY_START
 _YEAR = 366
 Term = tuple[date, date, str]
 
@@ -27,8 +27,7 @@ def same_term(resource: Resource, options: Options, context: CheckContext) -> It
     """Yield a warning where a term does not end with that of the other item in which it began."""
     for rule in options["rules"]:
         terms = sorted(_terms(rule, context))
-        # A day lies in the last of the terms begun by then, unless that ended before: then in the one of
-        # the earlier that lasts longest, if in any.
+        # A day lies in the last term begun by then or, if that term has ended, in the longest-lasting one.
         longest = list(accumulate(terms, _longer))
         table, rows = rule_rows(resource, rule)
         for index in rows:
@@ -68,7 +67,7 @@ def _longer(first: Term, second: Term) -> Term:
 
 def _term_of(day: date, terms: Sequence[Term], longest: Sequence[Term]) -> Term | None:
     """Return the term in which ``day`` lies, some weeks before its start included."""
-    begun = bisect_right(terms, day, key=lambda term: max(term[0], _FIRST) - _AROUND)
+    begun = bisect_right(terms, day, key=lambda term: max(term[0], _FIRST) - _EARLY_START)
     if not begun:
         return None
     held = terms[begun - 1] if terms[begun - 1][1] >= day else longest[begun - 1]
@@ -85,22 +84,21 @@ def _terms(rule: Mapping[str, Any], context: CheckContext) -> Iterator[Term]:
 
 
 def ahead(resource: Resource, options: Options, context: CheckContext) -> Iterator[Finding]:
-    """Yield a warning where a step lies fewer days before that of another item than the article asks.
+    """Yield a warning where a step precedes that of another item by fewer days than the article requires.
 
-    Of several, the nearest in time is meant; one more than a year away is not. From the day ``until`` of the
-    same row there it is another law that speaks.
+    The nearest step within a year is compared. From the other row's ``until`` date on, another check applies.
     """
     for rule in options["rules"]:
         ends = _days_before(rule, context)
         days = sorted(ends)
         table, rows = rule_rows(resource, rule)
         for index in rows:
-            own = table.column(rule["column"])[index]
-            other = None if own is None else nearest(days, own)
-            if other is None or own >= ends[other]:
+            step_day = table.column(rule["column"])[index]
+            other = None if step_day is None else nearest(days, step_day)
+            if other is None or step_day >= ends[other]:
                 continue
-            for article in context.articles(rule, resource, own):
-                least, between = article.number("days"), (other - own).days
+            for article in context.articles(rule, resource, step_day):
+                least, between = article.number("days"), (other - step_day).days
                 if between >= least or abs(between) > _YEAR:
                     continue
                 place = Place(resource.path, table.line_of(index, rule["column"]), rule["column"])
@@ -108,7 +106,7 @@ def ahead(resource: Resource, options: Options, context: CheckContext) -> Iterat
                     facts = {"first": rule["column"], "second": rule["other"], "least": least}
                     yield Finding.of("gap-short", place, days=between, basis=article.citation, **facts)
                 else:
-                    facts = {"column": rule["column"], "date": own, "other": rule["other"]}
+                    facts = {"column": rule["column"], "date": step_day, "other": rule["other"]}
                     facts |= {"item": context.others[rule["item"]][0].item.title, "other_date": other}
                     yield Finding.of("too-late", place, basis=cited(article.citation), **facts)
 
@@ -131,7 +129,7 @@ AHEAD_CHECK = CheckDefinition(
 
 
 def _days_before(rule: Mapping[str, Any], context: CheckContext) -> dict[date, date]:
-    """Return each day of the other step, and from when on the rule is silent about it."""
+    """Return each date of the other step, with the day from which the rule no longer applies to it."""
     ends: dict[date, date] = {}
     for other in context.others.get(rule["item"], ()):
         table = other.parts[rule["other_part"]] if "other_part" in rule else other.table

@@ -1,4 +1,4 @@
-"""Upcoming periods: the periods of this year that are not over yet, and when they will be due."""
+"""Lists the periods of this year that have not ended yet, with their due dates."""
 
 from __future__ import annotations
 

@@ -61,29 +61,33 @@ def check(
     """Print the findings below ``paths`` (default: all) and exit 1 when one of them is an error."""
     if span is not None:
         found = permission_findings(root, user, span, is_proposed=is_proposed)
-        write_report_parts(_told(form, found, permission_summary(root, span, found), shows_all=True), output)
+        write_report_parts(
+            _report_parts(form, found, permission_summary(root, span, found), shows_all=True), output
+        )
         raise SystemExit(1 if found else 0)
     if user or is_proposed:
         raise click.UsageError(_("--as 和 --proposed 要和 --range 一起写"))
     settings = settings_without_lists(root)
-    # The records are judged as they lie here; but who corrects them now would commit onto nothing.
+    # The check needs no history, but a clerk could not commit corrections onto an unreadable HEAD.
     require_readable_head(settings.content)
     day = effective_date(as_of, settings.as_of)
-    inspection = check_county(
+    result = check_county(
         root,
         as_of=day,
         workers=workers or os.cpu_count() or 1,
         below=_below(paths, root),
         progress=show_pictures_read,
     )
-    findings = inspection.findings
-    summary = summary_line(findings, inspection.villages, inspection.rows)
-    write_report_parts(_told(form, findings, summary, shows_all=shows_all), output)
+    findings = result.findings
+    summary = summary_line(findings, result.villages, result.rows)
+    write_report_parts(_report_parts(form, findings, summary, shows_all=shows_all), output)
     if findings.errors:
         raise SystemExit(1)
 
 
-def _told(form: str, findings: Collection[FindingDict], summary: str, *, shows_all: bool) -> Iterator[str]:
+def _report_parts(
+    form: str, findings: Collection[FindingDict], summary: str, *, shows_all: bool
+) -> Iterator[str]:
     """Yield the report in the format that is asked for."""
     if form in REPORTS:
         yield REPORTS[form](findings, _("村务公开检查"), summary)
@@ -103,8 +107,8 @@ def _json_parts(findings: Iterable[FindingDict]) -> Iterator[str]:
     """Yield the findings as JSON, one after the other."""
     before = "["
     for finding in findings:
-        told = json.dumps(finding, ensure_ascii=False, indent=1).replace("\n", "\n ")
-        yield f"{before}\n {told}"
+        text = json.dumps(finding, ensure_ascii=False, indent=1).replace("\n", "\n ")
+        yield f"{before}\n {text}"
         before = ","
     yield "[]\n" if before == "[" else "\n]\n"
 
@@ -125,10 +129,10 @@ def _below(paths: Iterable[Path], root: Path) -> tuple[str, ...]:
 
 def summary_line(findings: FindingStore, villages: int, rows: int) -> str:
     """Return the last line of a report: how much was looked at and what was found."""
-    looked = _("查了 {villages} 个村和单位、{rows} 行").format(villages=villages, rows=rows)
+    counts = _("查了 {villages} 个村和单位、{rows} 行").format(villages=villages, rows=rows)
     if not findings:
-        return looked + _("，没有发现问题")
-    return looked + _("：错误 {errors} 处，提醒 {warnings} 处").format(
+        return counts + _("，没有发现问题")
+    return counts + _("：错误 {errors} 处，提醒 {warnings} 处").format(
         errors=findings.errors, warnings=len(findings) - findings.errors
     )
 
@@ -144,8 +148,8 @@ def annotation(finding: FindingDict) -> str:
 
 
 def _escaped(text: str, extra: str = "") -> str:
-    for mark in "%\r\n" + extra:
-        text = text.replace(mark, f"%{ord(mark):02X}")
+    for char in "%\r\n" + extra:
+        text = text.replace(char, f"%{ord(char):02X}")
     return text
 
 
@@ -157,7 +161,7 @@ def permission_findings(root: Path, user: str, span: str, *, is_proposed: bool) 
     old, separator, new = span.rpartition("..")
     if not separator or not old:
         raise click.UsageError(_("--range 写成 A..B；A 全为 0 表示新分支"))
-    top, prefix = _placed(root)
+    top, prefix = _repository_and_prefix(root)
     if not is_proposed and new.strip("0"):
         require_sound_setup(top, old, new or "HEAD", prefix=prefix)
     found = check_push(top, old, new or "HEAD", user, prefix=prefix, is_proposed=is_proposed)
@@ -168,7 +172,7 @@ def permission_summary(root: Path, span: str, findings: list[dict[str, Any]]) ->
     """Return the last line of the report."""
     from generator.submissions.push_rules import has_rules
 
-    top, prefix = _placed(root)
+    top, prefix = _repository_and_prefix(root)
     old = span.rpartition("..")[0]
     if findings:
         return _("不能收下：{count} 处").format(count=len(findings))
@@ -177,7 +181,7 @@ def permission_summary(root: Path, span: str, findings: list[dict[str, Any]]) ->
     return _("这些提交都在职责范围内")
 
 
-def _placed(root: Path) -> tuple[Path, str]:
+def _repository_and_prefix(root: Path) -> tuple[Path, str]:
     """Return the top of the repository around ``root``, and the path from there, with a slash behind it."""
     from generator.git.queries import find_top
 

@@ -1,4 +1,4 @@
-"""Allowlist: what the county lets stand, each with its reason and the role that answers for it."""
+"""The leaks that a county allows, each with a reason and a responsible role."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ _WORD = re.compile(r"[^*?/.]")
 
 @dataclass(frozen=True, slots=True)
 class AllowlistEntry:
-    """A kind of leak that may stand in some files: where, why, who says so, until which day.
+    """Allows one kind of leak in some files, with reason, responsible role and last day.
 
     ``file`` is a pattern (``*`` within a folder, ``**`` across folders); it never holds the value itself.
     """
@@ -35,7 +35,7 @@ class AllowlistEntry:
     until: date | None = None
 
     def covers(self, leak: Leak, file: str, day: date) -> bool:
-        """Return whether this allowance lets ``leak`` stand on ``day``, in what the county calls ``file``."""
+        """Return whether this entry allows ``leak`` on ``day``; ``file`` is its path in the county."""
         return (
             leak.kind == self.kind
             and (self.column is None or leak.column == self.column)
@@ -46,7 +46,7 @@ class AllowlistEntry:
 
 @dataclass(slots=True)
 class Allowlist:
-    """The list of a county. It remembers which entries were needed."""
+    """A county's allowlist; records which entries were used."""
 
     entries: tuple[AllowlistEntry, ...] = ()
     _used: set[int] = field(default_factory=set)
@@ -61,14 +61,14 @@ class Allowlist:
                 yield leak
 
     def unused(self) -> Iterator[Leak]:
-        """Yield a warning for each entry that nothing needed; an old one is an open door."""
+        """Yield a warning for each unused entry, which could let a future leak through."""
         for number in range(len(self.entries)):
             if number not in self._used:
                 yield Leak(FILE, UNUSED, Severity.WARNING, where=f"entry:{number + 1}")
 
 
 def load_allowances(root: Path) -> Allowlist:
-    """Return the allowances of the county at ``root``; raises SetupError at the first mistake."""
+    """Return the allowlist of the county at ``root``; raises SetupError at the first mistake."""
     path = root / FILE
     if not path.is_file():
         return Allowlist()
@@ -102,7 +102,7 @@ def _pattern(file: str) -> re.Pattern[str]:
 
 
 def ruleset_hash(phones: Iterable[str], allowances: Allowlist, day: date) -> str:
-    """Return the SHA-256 of what is looked for, the offices' ``phones``, and what is allowed on ``day``."""
+    """Return the SHA-256 of the detectors' source, the office ``phones`` and the allowlist on ``day``."""
     digest = hashlib.sha256()
     for path in sorted(Path(__file__).parent.rglob("*.py")):
         digest.update(hashlib.sha256(path.read_bytes()).digest())

@@ -1,4 +1,4 @@
-"""Bank cards: bank cards, accounts of 一卡通 and passbooks, social-security cards."""
+"""Detects bank cards, accounts of 一卡通 and passbooks, and social-security cards."""
 
 from __future__ import annotations
 
@@ -15,12 +15,12 @@ _BARE = range(15, 22)
 
 
 def claim_card(numbers: Numbers, at: int) -> bool:
-    """Claim a bank card: its issuer, its length and its check digit speak for it."""
+    """Claim a number whose issuer, length and check digit are those of a bank card."""
     if numbers.joined.digits[at] not in _FIRST:
         return False
     for length in (19, 18, 17, 16):
-        marks = numbers.marks(at, length)
-        if len(marks) < length or not marks.isdigit() or not _is_issued(numbers, at, marks):
+        digits = numbers.marks(at, length)
+        if len(digits) < length or not digits.isdigit() or not _is_issued(numbers, at, digits):
             continue
         gap = numbers.gap(at, length)
         is_shaped = gap == NEAR or (gap == WEAK and _is_card_shape(numbers.joined.shape(at, length)))
@@ -29,11 +29,13 @@ def claim_card(numbers: Numbers, at: int) -> bool:
     return False
 
 
-def _is_issued(numbers: Numbers, at: int, marks: str) -> bool:
+def _is_issued(numbers: Numbers, at: int, digits: str) -> bool:
     if numbers.label(at) in _NO_CARD:
-        # A document's number passes for a card once in a thousand; nearly all villagers' cards are these.
-        return marks.startswith("62") and len(marks) in (16, 19) and is_own_card(marks)
-    return is_own_card(marks) or (is_card(marks) and not is_dated_serial(marks) and not is_credit_code(marks))
+        # One document number in a thousand passes as a card, so require the form that villagers' cards have.
+        return digits.startswith("62") and len(digits) in (16, 19) and is_own_card(digits)
+    return is_own_card(digits) or (
+        is_card(digits) and not is_dated_serial(digits) and not is_credit_code(digits)
+    )
 
 
 def _is_card_shape(shape: tuple[int, ...]) -> bool:
@@ -67,13 +69,13 @@ def _is_labelled(numbers: Numbers, at: int, length: int) -> bool:
     )
     if not (6 if is_column else 8) <= length <= 30:
         return False
-    is_stamp = not is_column and length in (8, 14) and is_dated_serial(numbers.marks(at, length))
-    return not is_stamp and not is_quantity(numbers.text, start, end)
+    is_timestamp = not is_column and length in (8, 14) and is_dated_serial(numbers.marks(at, length))
+    return not is_timestamp and not is_quantity(numbers.text, start, end)
 
 
 def _is_bare(numbers: Numbers, at: int, length: int) -> bool:
-    marks = numbers.marks(at, length)
-    if length not in _BARE or is_dated_serial(marks) or is_credit_code(marks):
+    digits = numbers.marks(at, length)
+    if length not in _BARE or is_dated_serial(digits) or is_credit_code(digits):
         return False
     start, end = numbers.joined.span(at, length)
     return numbers.text[max(0, start - 1) : start] != "." and not is_coordinate(
@@ -92,10 +94,10 @@ def _fours(numbers: Numbers, at: int) -> int:
         if numbers.marks(at + length, 2) in ("19", "20"):
             return 0
         length += 4
-    marks = numbers.marks(at, length)
-    if length < 16 or not marks.isdigit():
+    digits = numbers.marks(at, length)
+    if length < 16 or not digits.isdigit():
         return 0
-    return length if length > 16 or marks.startswith("62") or numbers.label(at) in _LABELLED else 0
+    return length if length > 16 or digits.startswith("62") or numbers.label(at) in _LABELLED else 0
 
 
 def _is_in_letters(numbers: Numbers, at: int, length: int) -> bool:

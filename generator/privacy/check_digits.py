@@ -1,4 +1,4 @@
-"""Check digits: what the standards say about the digits of a number, without the text around it."""
+"""Validates the structure and check digits of numbers by their standards, without context."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ _YEARS = range(1900, 2051)
 _MOD_11_2 = (7, 9, 10, 5, 8, 4, 2, 1, 6, 3, 7, 9, 10, 5, 8, 4, 2)
 _ORGANISATION = (3, 7, 9, 10, 5, 8, 4, 2)
 _CREDIT_PREFIX = lazy_regex("1[1239]|2[19]|3[1-59]|4[19]|5[1-59]|6[129]|7[129]|8[19]|9[123]|A[19]|N[1239]|Y1")
-# Issuers whose cards the check digit alone may betray; the others want the absence of a document as well.
+# For these issuers the check digit suffices; the others also need the absence of a document label.
 _OWN_ISSUER = lazy_regex("62|9558|60|685800|690755|966666|984301|940")
 _OTHER_ISSUER = lazy_regex("4.{15}$|(?:5[1-5]|22|35).{14}$|(?:6[89]|9[08]).{14,17}$")
 _SHORT_AREA = lazy_regex("010|02[0-5789]")
@@ -34,7 +34,7 @@ _STATE = lazy_regex(
 
 
 def is_day(digits: str) -> bool:
-    """Return whether eight digits are a day on which somebody now in a list may have been born."""
+    """Return whether eight digits are a plausible date of birth."""
     year, month, day = int(digits[:4]), int(digits[4:6]), int(digits[6:8])
     if year not in _YEARS:
         return False
@@ -46,13 +46,13 @@ def is_day(digits: str) -> bool:
 
 
 def has_check_digit(number: str) -> bool:
-    """Return whether 18 marks end in the check mark of GB 11643."""
+    """Return whether 18 characters end in the check digit of GB 11643."""
     weighted = sum(int(digit) * weight for digit, weight in zip(number[:17], _MOD_11_2, strict=True))
     return "10X98765432"[weighted % 11] == number[17]
 
 
 def is_citizen_id(number: str) -> bool:
-    """Return whether 18 marks are a citizen's or a 港澳台 resident's number: region, day, check mark."""
+    """Return whether 18 characters are a citizen's or 港澳台 resident's number: region, day, check digit."""
     return (
         number[:2] in PROVINCES and number[:17].isdigit() and is_day(number[6:14]) and has_check_digit(number)
     )
@@ -90,7 +90,7 @@ def is_own_card(digits: str) -> bool:
 
 
 def is_card(digits: str) -> bool:
-    """Return whether 16 to 19 digits may be anybody's bank card."""
+    """Return whether 16 to 19 digits may be a bank card of any issuer."""
     if is_own_card(digits):
         return True
     return _OTHER_ISSUER.match(digits) is not None and is_luhn(digits)
@@ -102,18 +102,18 @@ def is_mobile(digits: str) -> bool:
 
 
 def is_landline(digits: str) -> bool:
-    """Return whether digits are an area code and a subscriber's number; 000 is nobody's, for examples."""
+    """Return whether digits are an area code and a subscriber's number; 000 is unassigned, for examples."""
     if _SHORT_AREA.match(digits):
         return len(digits) in (10, 11) and digits[3] in _SUBSCRIBERS
     return _LONG_AREA.match(digits) is not None and len(digits) in (11, 12) and digits[4] in _SUBSCRIBERS
 
 
 def is_credit_code(code: str) -> bool:
-    """Return whether 18 marks are a unified credit code: prefix of a body and check mark of GB 32100."""
+    """Return whether 18 characters are a unified credit code: valid prefix, check digit of GB 32100."""
     return _CREDIT_PREFIX.match(code) is not None and has_credit_check(code)
 
 
 def has_organisation(code: str) -> bool:
-    """Return whether marks 9 to 17 of a unified credit code end in the check mark of GB 11714."""
+    """Return whether places 9 to 17 of a unified credit code end in the check digit of GB 11714."""
     weighted = sum(int(mark, 36) * weight for mark, weight in zip(code[8:16], _ORGANISATION, strict=True))
     return "0123456789X0"[11 - weighted % 11] == code[16]

@@ -1,4 +1,4 @@
-"""Clean images: a picture drawn anew, upright, small enough for a phone, and nothing but its pixels."""
+"""Re-encodes a picture upright, small enough for a phone, and without metadata."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ Bar = tuple[tuple[float, float], ...]
 KIND = "jpg"
 LONGEST_SIDE = 1_600
 PIXEL_LIMIT = 89_478_485  # Pillow's own: beyond it, a file of a few kB may be made to fill the memory
-_AIM = 200_000
+_TARGET_BYTES = 200_000
 _QUALITIES = (82, 74, 66, 58, 50)
 _FORMATS = ("JPEG", "PNG", "WEBP", "GIF")
 _WHITE = (255, 255, 255)
@@ -24,15 +24,15 @@ _SIXTEEN_BITS = 257
 
 
 def clean_image(content: bytes, bars: Sequence[Bar] = ()) -> bytes:
-    """Return the picture in ``content`` as a JPEG without any metadata; the same bytes for the same input.
+    """Return the picture in ``content`` as a JPEG without metadata; the same input gives the same bytes.
 
-    What lies below ``bars`` is black, and gone. Of what moves, the first frame. Raises UncleanError for what
-    cannot be read or is too large.
+    Pixels under ``bars`` become black. An animation gives its first frame. Raises ReceiptRejectedError for an
+    unreadable or oversized picture.
     """
     Image.init()  # a format that is asked for by name is not looked for where it is not yet loaded
     try:
         with warnings.catch_warnings():
-            # Size is judged below, and oddities of metadata go with the metadata.
+            # The size is checked below, and odd metadata is dropped anyway.
             warnings.simplefilter("ignore")
             with Image.open(io.BytesIO(content), formats=_FORMATS) as image:
                 if image.width * image.height > PIXEL_LIMIT:
@@ -81,17 +81,19 @@ def _in_srgb(image: Image.Image) -> Image.Image:
         image = backed
     if profile and image.mode in ("RGB", "CMYK", "L"):
         try:
-            own = ImageCms.ImageCmsProfile(io.BytesIO(profile))
-            turned = ImageCms.profileToProfile(image, own, ImageCms.createProfile("sRGB"), outputMode="RGB")
-            return turned or image.convert("RGB")
+            source_profile = ImageCms.ImageCmsProfile(io.BytesIO(profile))
+            converted = ImageCms.profileToProfile(
+                image, source_profile, ImageCms.createProfile("sRGB"), outputMode="RGB"
+            )
+            return converted or image.convert("RGB")
         except (ImageCms.PyCMSError, OSError):
             pass  # a broken profile: the colours are those that it would have corrected
     return image.convert("RGB")
 
 
 def _encoded(image: Image.Image) -> bytes:
-    """Return the best quality that keeps to the aim, the least when none does."""
-    # A new picture has nothing but pixels: what is in ``info`` would be written along.
+    """Return the JPEG at the best quality within the target size, else at the lowest quality."""
+    # Copied into a new image, because Pillow would save the metadata in ``info``.
     bare = Image.new("RGB", image.size)
     bare.paste(image)
     content = b""
@@ -99,6 +101,6 @@ def _encoded(image: Image.Image) -> bytes:
         buffer = io.BytesIO()
         bare.save(buffer, "JPEG", quality=quality, optimize=True, progressive=True, subsampling="4:2:0")
         content = buffer.getvalue()
-        if len(content) <= _AIM:
+        if len(content) <= _TARGET_BYTES:
             break
     return content

@@ -1,4 +1,4 @@
-"""Clean PDFs: the pages of a paper, without what was written or packed beside them."""
+"""Copies the pages of a PDF without metadata, annotations and attachments."""
 
 from __future__ import annotations
 
@@ -14,19 +14,27 @@ from generator.privacy.jpeg_metadata import bare_jpeg
 KIND = "pdf"
 PAGE_LIMIT = 20
 SIZE_LIMIT = 5_000_000
-# What is drawn of a page. Notes, forms, programs and attached files hang on other keys, and on the
-# document itself, which is left behind.
+# The keys needed to draw a page. Notes, forms, scripts and attachments are under other keys or belong to the
+# document, which is not copied.
 _DRAWN = frozenset(
     ("/Type", "/Parent", "/Contents", "/Resources", "/MediaBox", "/CropBox", "/Rotate", "/UserUnit", "/Group")
 )
-_BESIDE = ("/Metadata", "/PieceInfo", "/OPI", "/AF", "/LastModified", "/StructParent", "/StructParents")
+_METADATA_KEYS = (
+    "/Metadata",
+    "/PieceInfo",
+    "/OPI",
+    "/AF",
+    "/LastModified",
+    "/StructParent",
+    "/StructParents",
+)
 _JPEG, _JPEG_FILTER = b"\xff\xd8\xff", "/DCTDecode"
 
 
 def clean_pdf(content: bytes) -> bytes:
-    """Return the pages of a PDF alone; the same bytes for the same input.
+    """Return only the pages of a PDF; the same input gives the same bytes.
 
-    Raises UncleanError for one that is locked, damaged, too long or too large.
+    Raises ReceiptRejectedError for a PDF that is encrypted, damaged, too long or too large.
     """
     try:
         reader = PdfReader(io.BytesIO(content), strict=False)
@@ -74,16 +82,16 @@ def _strip(page: PageObject) -> None:
         if isinstance(value, ArrayObject):
             waiting += value
             continue
-        for key in [key for key in value if _is_beside(value, key)]:
+        for key in [key for key in value if _is_metadata(value, key)]:
             del value[key]
         if isinstance(value, StreamObject):
             _strip_picture(value)
         waiting += [inner for key, inner in value.items() if key != "/Parent"]
 
 
-def _is_beside(owner: DictionaryObject, key: str) -> bool:
-    """Return whether an entry is not drawn; elsewhere the same key may be the name of a letter."""
-    if isinstance(owner, StreamObject) and key in _BESIDE:
+def _is_metadata(owner: DictionaryObject, key: str) -> bool:
+    """Return whether an entry is metadata; outside a stream the same key may name a glyph."""
+    if isinstance(owner, StreamObject) and key in _METADATA_KEYS:
         return True
     value = owner.get(key)
     value = value.get_object() if isinstance(value, IndirectObject) else value
@@ -91,12 +99,12 @@ def _is_beside(owner: DictionaryObject, key: str) -> bool:
         return True
     if isinstance(value, StreamObject):
         return False
-    # What layers are called, and the words of a page for readers aloud.
+    # Layer names, and text for screen readers.
     return key == "/Properties" and isinstance(value, DictionaryObject)
 
 
 def _strip_picture(stream: StreamObject) -> None:
-    """Take out of a photograph what the camera wrote into it: where, when, by which telephone."""
+    """Remove the camera's metadata (place, time, device) from an embedded photograph."""
     filters = stream.get("/Filter")
     if isinstance(filters, ArrayObject) and len(filters) == 1:
         filters = filters[0]

@@ -1,4 +1,4 @@
-"""Clean receipt: what a clerk offers, told by its bytes and cleaned as its kind wants it."""
+"""Recognises the format of an uploaded receipt by its bytes, and cleans the file accordingly."""
 
 from __future__ import annotations
 
@@ -27,11 +27,10 @@ class ReceiptRejectedError(FindingError):
 
 
 def cleaned(content: bytes, bars: Sequence[Bar] = ()) -> tuple[str, bytes]:
-    """Return how a receipt's name ends, and its bytes with nothing in them but what is seen.
+    """Return a receipt's suffix, and its bytes reduced to the visible content.
 
-    On a picture, what lies below ``bars`` is gone; a PDF has none.
-
-    Raises UncleanError for whatever is no picture and no PDF, and for those that cannot be cleaned.
+    ``bars`` are blacked out in a picture and ignored for a PDF. Raises ReceiptRejectedError for any other
+    format, and for a file that cannot be cleaned.
     """
     form = form_of(content)
     if form == _PDF:
@@ -45,7 +44,7 @@ def cleaned(content: bytes, bars: Sequence[Bar] = ()) -> tuple[str, bytes]:
 
 
 def form_of(content: bytes) -> str:
-    """Return JPEG, PNG, GIF, WebP or PDF; raises UncleanError for anything else."""
+    """Return JPEG, PNG, GIF, WebP or PDF; raises ReceiptRejectedError for anything else."""
     head = content[:_HEAD]
     if not content:
         raise ReceiptRejectedError("attach-empty")
@@ -67,7 +66,7 @@ def form_of(content: bytes) -> str:
 
 
 def wrong_suffix(name: str, content: bytes) -> tuple[str, str] | None:
-    """Return how a file's name ends and what it really is, where the two do not agree."""
+    """Return a file's suffix and its real format when they disagree, else None."""
     form = form_of(content)
     suffix = name.rpartition(".")[2].lower() if "." in name else ""
     return None if suffix in _SUFFIXES[form] or not suffix else (f".{suffix[:8]}", form)

@@ -1,4 +1,4 @@
-"""Cover numbers: where black bars belong on a picture, so that nobody's number is seen."""
+"""Proposes the black bars that cover the personal numbers in a picture."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from generator.privacy.extractors.picture_text import holds_doubtful_number
 def proposed_bars(content: bytes, offices: frozenset[str]) -> list[tuple[str, Bar]]:
     """Return the kind of each personal number in the picture ``content``, and the bar that covers it.
 
-    A line that is said to hold one and could not be read is covered whole, as ``unreadable``. Ask
+    A line labelled as holding such a number that could not be read is covered whole, as ``unreadable``. Call
     ``generator.ocr.reader.why_not`` first; raises PictureUnreadableError.
     """
     text = read_picture(content)

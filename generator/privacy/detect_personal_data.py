@@ -1,4 +1,4 @@
-"""Detect personal data: everything personal that a text, or a row of cells, gives away."""
+"""Runs all detectors of personal data on a text or on a row of cells."""
 
 from __future__ import annotations
 
@@ -34,13 +34,13 @@ _LABELLED = frozenset(
     {NumberLabel.ID, NumberLabel.SOCIAL, NumberLabel.ACCOUNT, NumberLabel.PASSPORT, NumberLabel.PHONE}
 )
 _DIGITS = re.compile(r"(?:\d\D{0,4}){3}[\dXx]|[*＊]")
-_TELLING_HEADING = re.compile(
+_SENSITIVE_HEADING = re.compile(
     "出生|(?<![产发])生日|出世|年龄|岁数|班级|年级|就读|学校|住址|家庭|现住|居住|户籍|门牌|地址"
 )
 
 
 def office_lines(phones: Sequence[str]) -> frozenset[str]:
-    """Return the telephones of offices, however they are written, as ``offices`` asks for them."""
+    """Return office telephone numbers as bare digits, the form that ``offices`` arguments take."""
     return frozenset(digits for phone in phones if (digits := re.sub("[^0-9]", "", normalise(phone))))
 
 
@@ -49,7 +49,7 @@ def detect(text: str, heading: str = "", *, offices: frozenset[str] = frozenset(
 
     ``heading`` is its column or key; ``offices`` are public telephones, as :func:`office_lines` puts them.
     """
-    if not _is_worth(heading, text):
+    if not _needs_detectors(heading, text):
         return []
     return _detect(text, heading, offices, has_person=is_person_heading(heading))
 
@@ -62,13 +62,13 @@ def detect_row(
     A number that is cut over neighbouring cells is a hit in each of them.
     """
     row = CELL.join(text for _, text in cells)
-    is_telling = any(_is_told(heading, text) for heading, text in cells)
-    if not is_telling and not may_match(row):
+    is_sensitive = any(_is_sensitive_by_heading(heading, text) for heading, text in cells)
+    if not is_sensitive and not may_match(row):
         return []
     has_person = any(is_person_heading(heading) and is_person(text) for heading, text in cells)
     found: list[tuple[int, Match]] = []
     for index, (heading, text) in enumerate(cells):
-        if (has_person and text) or _is_worth(heading, text):
+        if (has_person and text) or _needs_detectors(heading, text):
             hits = _detect(text, heading, offices, has_person=has_person or is_person_heading(heading))
             found.extend((index, hit) for hit in hits)
     whole = {index for index, hit in found if hit.is_error}
@@ -77,52 +77,52 @@ def detect_row(
 
 
 @lru_cache(maxsize=4096)
-def _tells(heading: str) -> tuple[bool, bool]:
-    """Return whether a column makes personal a number, or any text, that alone would say nothing."""
-    return label_of_heading(heading) in _LABELLED, bool(_TELLING_HEADING.search(heading))
+def _heading_sensitivity(heading: str) -> tuple[bool, bool]:
+    """Return whether a heading makes the numbers below it personal, and whether it makes any text so."""
+    return label_of_heading(heading) in _LABELLED, bool(_SENSITIVE_HEADING.search(heading))
 
 
-def _is_told(heading: str, text: str) -> bool:
+def _is_sensitive_by_heading(heading: str, text: str) -> bool:
     """Return whether the column alone is reason enough to look at a text."""
-    of_numbers, of_all = _tells(heading)
+    of_numbers, of_all = _heading_sensitivity(heading)
     return (of_all and bool(text)) or (of_numbers and bool(_DIGITS.search(text)))
 
 
-def _is_worth(heading: str, text: str) -> bool:
-    """Return whether a cell may hold something; most are too short to, or pass the gate."""
+def _needs_detectors(heading: str, text: str) -> bool:
+    """Return whether a cell needs the detectors; most are too short or ruled out by the prefilter."""
     if len(text) < 6 and text.isascii():
-        return _is_told(heading, text)
-    return _is_told(heading, text) or may_match(text)
+        return _is_sensitive_by_heading(heading, text)
+    return _is_sensitive_by_heading(heading, text) or may_match(text)
 
 
 def _detect(text: str, heading: str, offices: frozenset[str], *, has_person: bool) -> list[Match]:
-    marks = without_codes(normalise(text))
+    normalised = without_codes(normalise(text))
     label = label_of_heading(heading)
-    return _apart(_all_hits(marks, heading, label, offices, has_person=has_person))
+    return _without_overlaps(_all_hits(normalised, heading, label, offices, has_person=has_person))
 
 
 def _all_hits(
-    marks: str, heading: str, label: NumberLabel, offices: frozenset[str], *, has_person: bool
+    normalised: str, heading: str, label: NumberLabel, offices: frozenset[str], *, has_person: bool
 ) -> Iterator[Match]:
-    numbers = Numbers.of(marks, label, offices)
+    numbers = Numbers.of(normalised, label, offices)
     for claim in _CLAIMS:
         numbers.claim(claim)
     yield from numbers.hits
-    yield from paper_hits(marks, label)
-    yield from plate_hits(marks)
-    yield from mask_hits(marks, heading, label)
-    yield from people_hits(marks, heading, has_person=has_person)
+    yield from paper_hits(normalised, label)
+    yield from plate_hits(normalised)
+    yield from mask_hits(normalised, heading, label)
+    yield from people_hits(normalised, heading, has_person=has_person)
 
 
-def _apart(hits: Iterator[Match]) -> list[Match]:
-    """Return hits in reading order without those that lie in a graver or an earlier one."""
-    kept: list[Match] = []
+def _without_overlaps(hits: Iterator[Match]) -> list[Match]:
+    """Return hits in reading order, dropping those that overlap a more severe or an earlier hit."""
+    disjoint: list[Match] = []
     end = -1
     for hit in sorted(hits, key=lambda hit: (hit.start, not hit.is_error, -hit.end)):
         if hit.start >= end:
-            kept.append(hit)
+            disjoint.append(hit)
             end = hit.end
-        elif hit.is_error and not kept[-1].is_error:
-            kept[-1] = hit
+        elif hit.is_error and not disjoint[-1].is_error:
+            disjoint[-1] = hit
             end = hit.end
-    return kept
+    return disjoint

@@ -1,4 +1,4 @@
-"""Digit runs: the digits of a text brought together over what separates them, each knowing its place."""
+"""Joins the digits of a text across separators, keeping the position of each digit."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from itertools import pairwise
 
 CELL = "\x1f"
-# What stands before a digit: nothing, a separator of its own number, words or another cell, or too much.
+# The gap before a digit: none, a separator within a number, words or a cell border, or too wide to join.
 NEAR, WEAK, WIDE, FAR = 0, 1, 2, 3
 _REACH = 12
 _RUN = re.compile(r"[0-9]+|(?<=[0-9]{17})[X×](?![X×*])|(?<![A-Z×*])[X×](?![0-9A-Z×*])")
@@ -17,7 +17,7 @@ _SEPARATORS = frozenset(" -._/\\()·+\n\r\u200b'\"")
 
 @dataclass(frozen=True, slots=True)
 class DigitRun:
-    """A run of digits, or one check mark X: where it stands in the joined digits and in the text."""
+    """A run of digits, or one check digit X: where it stands in the joined digits and in the text."""
 
     at: int
     start: int
@@ -26,7 +26,7 @@ class DigitRun:
 
 @dataclass(frozen=True, slots=True)
 class JoinedDigits:
-    """All digits of a plain text; ``gaps[i]`` says what stands before the digit ``i``, the end being far."""
+    """All digits of a normalised text; ``gaps[i]`` is the gap before digit ``i``, and FAR at the end."""
 
     text: str
     digits: str
@@ -35,7 +35,7 @@ class JoinedDigits:
     starts: tuple[int, ...]
 
     def gap_within(self, at: int, length: int) -> int:
-        """Return the widest gap inside ``length`` digits from ``at``; too few digits are too far."""
+        """Return the widest gap inside ``length`` digits from ``at``; FAR when too few digits remain."""
         if at + length > len(self.digits):
             return FAR
         return max(self.gaps[at + 1 : at + length], default=NEAR)
@@ -64,7 +64,7 @@ class JoinedDigits:
 
 
 def join_digits(text: str) -> JoinedDigits:
-    """Return the joined digits of a plain ``text``."""
+    """Return the joined digits of a normalised ``text``."""
     pieces: list[str] = []
     gaps = bytearray()
     runs: list[DigitRun] = []

@@ -1,6 +1,4 @@
-"""Embedded texts: the texts inside workbooks, documents, images and archives, for whoever looks for a
-value.
-"""
+"""Extracts all text from workbooks, documents, images and archives, to search it for a known value."""
 
 from __future__ import annotations
 
@@ -17,15 +15,15 @@ _ZIP, _GZIP = b"PK", b"\x1f\x8b"
 def embedded_texts(name: str, content: bytes) -> Iterator[str | None]:
     """Yield the texts packed into a file, and None for each part that cannot be read."""
     limits = Limits()
-    for lifted in read_file(name, content, limits):
-        if isinstance(lifted, Notice):
-            if lifted.kind == UNREADABLE:
+    for extracted in read_file(name, content, limits):
+        if isinstance(extracted, Notice):
+            if extracted.kind == UNREADABLE:
                 yield None
-        elif isinstance(lifted, Piece):
-            yield lifted.text
+        elif isinstance(extracted, Piece):
+            yield extracted.text
         else:
-            yield from (piece.text for piece in lifted.pieces)
-    # The reader leaves out what can hold no identifier; a value may also be a name.
+            yield from (piece.text for piece in extracted.pieces)
+    # The extractors skip text without identifiers, but the value may also be a name.
     try:
         if content.startswith(_ZIP):
             for member, inside in ZipMembers(content, limits).members():

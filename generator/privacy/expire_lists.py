@@ -1,4 +1,4 @@
-"""Expire lists: lists of persons are sealed in the public root while they are there, and then dropped."""
+"""Writes the commitments of lists of persons, and deletes the lists when their display has ended."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ from generator.readers.source_file import SALT_SUFFIX, SEAL_SUFFIX
 
 @dataclass(frozen=True, slots=True)
 class SealedList:
-    """A list whose seal was written to ``path`` (below the content root)."""
+    """A list whose commitment was written to ``path`` (below the content root)."""
 
     title: str
     path: str
@@ -30,7 +30,7 @@ class SealedList:
 
 @dataclass(frozen=True, slots=True)
 class DeletedList:
-    """A list that was dropped: how many rows, and the last day on which it hung."""
+    """A deleted list, with its number of rows and its last day of display."""
 
     title: str
     path: str
@@ -41,7 +41,7 @@ class DeletedList:
 def commit_to_lists(
     config: CountyConfig, county: County, new_salt: Callable[[], str]
 ) -> Iterator[SealedList]:
-    """Seal every readable private list that is not sealed as it stands; yield each seal written.
+    """Write a commitment for each readable private list that lacks a matching one; yield each such list.
 
     ``new_salt`` returns 64 random hexadecimal digits; a list keeps its salt when it is corrected.
     """
@@ -49,12 +49,12 @@ def commit_to_lists(
     for village in county.villages:
         for resource in package_reader.read_package(village).resources:
             if resource.item.is_private and not resource.is_forgotten and not resource.is_held_back:
-                sealed = _seal(config, village, resource, new_salt)
+                sealed = _write_commitment(config, village, resource, new_salt)
                 if sealed is not None:
                     yield sealed
 
 
-def _seal(
+def _write_commitment(
     config: CountyConfig, village: Village, resource: Resource, new_salt: Callable[[], str]
 ) -> SealedList | None:
     if resource.seal is not None and resource.salt and resource.seal.binds(resource.table, resource.salt):
@@ -62,7 +62,7 @@ def _seal(
     salt = resource.salt or new_salt()
     seal = commitment_of(resource.table, salt)
     if not resource.salt:
-        # The salt first: a seal whose salt is lost binds nothing.
+        # The salt is written first: a commitment without its salt proves nothing.
         _private_file(config, village, resource, SALT_SUFFIX).write_bytes(f"{salt}\n".encode("ascii"))
     path = config.settings.content / village.folder / resource.item.name / f"{resource.stem}{SEAL_SUFFIX}"
     path.parent.mkdir(parents=True, exist_ok=True)
@@ -73,10 +73,10 @@ def _seal(
 def expire_lists(
     config: CountyConfig, county: County, as_of: date, *, keeps_files: bool = False
 ) -> Iterator[DeletedList]:
-    """Drop the rows and the salt of every sealed list whose last display is over; yield each one dropped.
+    """Delete the rows and the salt of each committed list whose display has ended; yield each such list.
 
-    Lists whose schema keeps masked names, that are not sealed, whose seal is not theirs, or that never hung
-    are left alone: ``cunwu check`` speaks of them. With ``keeps_files`` nothing is dropped, only told.
+    A list stays if its schema keeps masked names, if it has no matching commitment, or if it was never
+    displayed; ``cunwu check`` reports on those. ``keeps_files`` makes this a dry run.
     """
     package_reader = PackageReader(config)
     for village in county.villages:
@@ -92,13 +92,13 @@ def expire_lists(
 
 
 def _may_be_dropped(resource: Resource) -> bool:
-    is_ripe = resource.item.is_private and resource.item.names_after == "totals"
+    expires = resource.item.is_private and resource.item.names_after == "totals"
     is_bound = resource.seal is not None and bool(resource.salt) and not resource.is_held_back
-    return is_ripe and is_bound and not resource.is_forgotten
+    return expires and is_bound and not resource.is_forgotten
 
 
 def _shown_until(package: Package, resource: Resource, as_of: date) -> date | None:
-    """Return the last day of display of a list that hung and will not hang again, as far as is registered."""
+    """Return a list's last day of display, if the register shows that all its displays have ended."""
     lines = [
         line
         for line in package.publications

@@ -1,6 +1,4 @@
-"""False positives: dates, amounts, serials, coordinates and codes, which look like identifiers and are
-not.
-"""
+"""Recognises dates, amounts, serials, coordinates and codes that only look like identifiers."""
 
 from __future__ import annotations
 
@@ -12,7 +10,7 @@ from generator.privacy.digit_runs import DigitRun
 from generator.privacy.number_labels import NumberLabel
 from generator.system.lazy_regex import lazy_regex
 
-_SPOKEN = lazy_regex(
+_DATE_OR_AMOUNT = lazy_regex(
     r"(?:19|20)[0-9]{2}[-/.年][0-9]{1,2}(?:[-/.月][0-9]{1,2})?"
     r"|(?<![0-9])[0-9]{1,3}(?:,[0-9]{3}){1,6}(?![0-9])(?:\.[0-9]{1,4})?"
     r"|[0-9]{1,15}\.[0-9]{1,16}(?![0-9])"
@@ -30,7 +28,7 @@ _FAR_DECIMAL = lazy_regex(r"[0-9]{1,3}\.[0-9]{5,}")
 
 
 def without_codes(text: str) -> str:
-    """Return a plain text with hashes and unified credit codes blanked out, of the same length."""
+    """Return a normalised text with hashes and unified credit codes blanked out, of the same length."""
     return _CODE.sub(_blank, text)
 
 
@@ -39,15 +37,17 @@ def _blank(match: re.Match[str]) -> str:
     if len(code) == 18:
         is_code = not code[:17].isdigit() and "XXX" not in code and is_credit_code(code)
     else:
-        is_code = sum(mark.isalpha() for mark in code) >= 4
+        is_code = sum(char.isalpha() for char in code) >= 4
     return "\x1e" * len(code) if is_code else code
 
 
 def is_part_of_date_or_amount(text: str, runs: Sequence[DigitRun]) -> bool:
     """Return whether a run of digits is part of a date, an amount or a count."""
     start, end = runs[0].start, runs[-1].end
-    spoken = [match.span() for match in _SPOKEN.finditer(text, max(0, start - 16), min(len(text), end + 8))]
-    return any(first < run.end and run.start < last for run in runs for first, last in spoken)
+    spans = [
+        match.span() for match in _DATE_OR_AMOUNT.finditer(text, max(0, start - 16), min(len(text), end + 8))
+    ]
+    return any(first < run.end and run.start < last for run in runs for first, last in spans)
 
 
 def is_dated_serial(digits: str) -> bool:
@@ -69,8 +69,8 @@ def is_coordinate(text: str, start: int, end: int, label: NumberLabel) -> bool:
     """Return whether the digits between ``start`` and ``end`` are the decimals of a coordinate."""
     if not re.search(r"(?<![0-9])[0-9]{1,3}\.$", text[max(0, start - 4) : start]):
         return False
-    around = text[max(0, start - 48) : end + 48]
-    return label is NumberLabel.PLACE or len(_FAR_DECIMAL.findall(around)) > 1
+    context = text[max(0, start - 48) : end + 48]
+    return label is NumberLabel.PLACE or len(_FAR_DECIMAL.findall(context)) > 1
 
 
 def is_quantity(text: str, start: int, end: int) -> bool:

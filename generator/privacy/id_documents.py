@@ -1,6 +1,4 @@
-"""ID documents: numbers with letters, which are passports, permits, social-security cards and licence
-plates.
-"""
+"""Detects numbers with letters: passports, permits, social-security cards and licence plates."""
 
 from __future__ import annotations
 
@@ -28,7 +26,7 @@ _PAPERS = {NumberLabel.PASSPORT: "passport", NumberLabel.ID: "passport", NumberL
 
 
 def paper_hits(text: str, heading: NumberLabel) -> Iterator[Match]:
-    """Yield the lettered numbers of a plain text that a label calls papers, and old permits of foreigners."""
+    """Yield the numbers that are labelled as identity documents, and old permits of foreigners."""
     previous, end = NumberLabel.NONE, 0
     for match in _LETTERED.finditer(text):
         if match["permit"]:
@@ -46,7 +44,7 @@ def paper_hits(text: str, heading: NumberLabel) -> Iterator[Match]:
 
 
 def plate_hits(text: str) -> Iterator[Match]:
-    """Yield the licence plates of a plain text."""
+    """Yield the licence plates of a normalised text."""
     for match in _PLATE.finditer(text):
         if sum(mark.isdigit() for mark in match[0]) >= 2:
             yield error("plate", *match.span())

@@ -1,6 +1,4 @@
-"""Identity numbers: the digits of one text, each claimed at most once, and the identity numbers among
-them.
-"""
+"""Detects identity numbers, and tracks which digits of a text a detector has claimed."""
 
 from __future__ import annotations
 
@@ -31,7 +29,7 @@ _NO_IDENTITY = (NumberLabel.DOCUMENT, NumberLabel.CREDIT, NumberLabel.PLACE)
 
 @dataclass(slots=True)
 class Numbers:
-    """One plain text's digits, what its words and its column say of them, and which are claimed."""
+    """The digits of one normalised text, their labels, and which digits are claimed."""
 
     joined: JoinedDigits
     heading: NumberLabel
@@ -42,13 +40,13 @@ class Numbers:
 
     @classmethod
     def of(cls, text: str, heading: NumberLabel, offices: frozenset[str]) -> Numbers:
-        """Return the numbers of a plain ``text``; no digit is claimed yet."""
+        """Return the numbers of a normalised ``text``; no digit is claimed yet."""
         joined = join_digits(text)
         return cls(joined, heading, offices, _labels(joined), bytearray(len(joined.digits) + 1))
 
     @property
     def text(self) -> str:
-        """Return the plain text."""
+        """Return the normalised text."""
         return self.joined.text
 
     def marks(self, at: int, length: int) -> str:
@@ -56,7 +54,7 @@ class Numbers:
         return self.joined.digits[at : at + length]
 
     def gap(self, at: int, length: int) -> int:
-        """Return the widest gap inside ``length`` digits that end where a run ends and are free; else far."""
+        """Return the widest gap inside ``length`` digits; FAR unless they are unclaimed and end a run."""
         if self.taken.find(1, at, at + length) >= 0:
             return FAR
         gap = self.joined.gap_within(at, length)
@@ -71,11 +69,11 @@ class Numbers:
         return len(between) == 1 or not is_part_of_date_or_amount(self.text, runs)
 
     def near(self, at: int) -> NumberLabel:
-        """Return what the words before the run at ``at`` say that it is."""
+        """Return the label in the words before the run at ``at``."""
         return self.labels[self.joined.run_index(at)]
 
     def label(self, at: int) -> NumberLabel:
-        """Return what the words before the run at ``at``, or else its column, say that it is."""
+        """Return the label before the run at ``at``, or else the label of its column."""
         near = self.near(at)
         return self.heading if near is NumberLabel.NONE else near
 
@@ -85,11 +83,11 @@ class Numbers:
         return run.end - run.start
 
     def release(self, at: int, length: int) -> None:
-        """Claim ``length`` digits from ``at`` as nobody's, so that nothing else is seen in them."""
+        """Claim ``length`` digits from ``at`` without a hit, so that other detectors skip them."""
         self.taken[at : at + length] = b"\1" * length
 
     def take(self, kind: str, at: int, length: int) -> bool:
-        """Claim ``length`` digits from ``at`` as somebody's."""
+        """Claim ``length`` digits from ``at`` as a personal number of ``kind``."""
         self.release(at, length)
         self.hits.append(error(kind, *self.joined.span(at, length)))
         return True
@@ -120,9 +118,9 @@ def _labels(joined: JoinedDigits) -> list[NumberLabel]:
 
 def claim_identity(numbers: Numbers, at: int) -> bool:
     """Claim a citizen's or a foreigner's identity number that begins at ``at``."""
-    marks = numbers.marks(at, 18)
-    kind = _kind(marks)
-    if kind and not _is_credit_code(numbers, at, marks):
+    digits = numbers.marks(at, 18)
+    kind = _kind(digits)
+    if kind and not _is_credit_code(numbers, at, digits):
         gap = numbers.gap(at, 18)
         if gap < WIDE or (gap == WIDE and _is_one_number(numbers, at)):
             return numbers.take(kind, at, 18)
@@ -134,33 +132,33 @@ def claim_identity(numbers: Numbers, at: int) -> bool:
     return _claim_old(numbers, at) or _claim_labelled(numbers, at)
 
 
-def _is_credit_code(numbers: Numbers, at: int, marks: str) -> bool:
-    return numbers.label(at) is NumberLabel.CREDIT and is_credit_code(marks) and has_organisation(marks)
+def _is_credit_code(numbers: Numbers, at: int, digits: str) -> bool:
+    return numbers.label(at) is NumberLabel.CREDIT and is_credit_code(digits) and has_organisation(digits)
 
 
 def _claim_inside(numbers: Numbers, at: int, length: int) -> bool:
     """Claim an identity number that begins or ends a longer run, as where columns have run together."""
-    marks = numbers.marks(at, length)
-    if "citizen-id" in _parts(marks):
+    digits = numbers.marks(at, length)
+    if "citizen-id" in _parts(digits):
         return numbers.take("citizen-id", at, length)
     if numbers.label(at) in _NO_IDENTITY or length > 60:
         return False
     for start in (0, length - 18):
-        if is_citizen_id(marks[start : start + 18]):
+        if is_citizen_id(digits[start : start + 18]):
             return numbers.take("citizen-id", at + start, 18)
     return False
 
 
-def _kind(marks: str) -> str:
-    if len(marks) < 18 or not marks[:17].isdigit():
+def _kind(digits: str) -> str:
+    if len(digits) < 18 or not digits[:17].isdigit():
         return ""
-    if is_citizen_id(marks):
-        return "residence-permit" if is_permit_region(marks) else "citizen-id"
-    return "residence-permit" if is_foreign_permit(marks) else ""
+    if is_citizen_id(digits):
+        return "residence-permit" if is_permit_region(digits) else "citizen-id"
+    return "residence-permit" if is_foreign_permit(digits) else ""
 
 
 def _is_one_number(numbers: Numbers, at: int) -> bool:
-    """Return whether 18 digits that words part are pieces few and whole enough to be one number."""
+    """Return whether 18 digits separated by words come in few and long enough pieces to be one number."""
     joined = numbers.joined
     shape = joined.shape(at, 18)
     if numbers.label(at) is NumberLabel.ID:
@@ -171,8 +169,8 @@ def _is_one_number(numbers: Numbers, at: int) -> bool:
 
 
 def _claim_old(numbers: Numbers, at: int) -> bool:
-    marks = numbers.marks(at, 15)
-    if len(marks) < 15 or not marks.isdigit() or not is_old_citizen_id(marks):
+    digits = numbers.marks(at, 15)
+    if len(digits) < 15 or not digits.isdigit() or not is_old_citizen_id(digits):
         return False
     gap, label = numbers.gap(at, 15), numbers.label(at)
     if gap == FAR or label in _NO_IDENTITY:
@@ -189,7 +187,7 @@ def _claim_old(numbers: Numbers, at: int) -> bool:
 
 
 def _claim_labelled(numbers: Numbers, at: int) -> bool:
-    """Claim what its label calls an identity number although its check mark or its day is wrong."""
+    """Claim what its label calls an identity number although its check digit or its day is wrong."""
     if numbers.label(at) is not NumberLabel.ID:
         return False
     for size in (18, 15):
@@ -200,7 +198,7 @@ def _claim_labelled(numbers: Numbers, at: int) -> bool:
 
 
 def _parts(digits: str) -> list[str]:
-    """Return the kinds of number that, one after the other, make up a run too long for one; or nothing."""
+    """Return the kinds of the numbers that an overlong run concatenates; [] when it does not split."""
     if not digits:
         return ["end"]
     if len(digits) > 60:

@@ -1,4 +1,4 @@
-"""JPEG metadata: pictures in which nothing is written beside their pixels."""
+"""Detects and strips the metadata of a JPEG without decoding its pixels."""
 
 from __future__ import annotations
 
@@ -6,39 +6,39 @@ from collections.abc import Iterator
 
 # Segments in which cameras write: APP1 to APP13, APP15 and remarks. APP0 and APP14 say how the colours of
 # the picture are meant.
-_WRITTEN = frozenset({*range(0xE1, 0xEE), 0xEF, 0xFE})
+_METADATA_MARKERS = frozenset({*range(0xE1, 0xEE), 0xEF, 0xFE})
 _ABOUT_COLOURS, _LONGEST_ABOUT_COLOURS = (0xE0, 0xEE), 18
 _START, _PIXELS, _END = b"\xff\xd8", 0xDA, 0xD9
 _WITHOUT_LENGTH = frozenset({0x01, *range(0xD0, 0xD8)})
 _FILLING = 0xFF
-# Inside of pixels, 0xFF stands before these alone.
+# Within pixel data, only these bytes follow 0xFF.
 _AMONG_PIXELS = frozenset({0x00, *range(0xD0, 0xD8)})
 
 
 def is_bare_jpeg(content: bytes) -> bool:
-    """Return whether ``content`` is a whole JPEG of pixels, and what is needed to draw them, alone."""
+    """Return whether ``content`` is a complete JPEG without metadata or trailing bytes."""
     found = list(_segments(content))
     is_whole = bool(found) and found[-1][0] == _END and found[-1][2] == len(content)
-    return is_whole and not any(_is_written(marker, end - start) for marker, start, end in found)
+    return is_whole and not any(_is_metadata(marker, end - start) for marker, start, end in found)
 
 
 def bare_jpeg(content: bytes) -> bytes:
-    """Return a JPEG without what was written into it or hung behind it; its pixels are not touched."""
-    kept, end, last = [content[:2]], 2, 0
+    """Return a JPEG without metadata and trailing bytes; its pixels are not touched."""
+    segments, end, last = [content[:2]], 2, 0
     for last, start, end in _segments(content):
-        if not _is_written(last, end - start):
-            kept.append(content[start:end])
-    # Where the form is lost, what follows may be pixels still.
-    return b"".join(kept) if last == _END else b"".join([*kept, content[end:]])
+        if not _is_metadata(last, end - start):
+            segments.append(content[start:end])
+    # In a malformed file the remainder may still be pixel data.
+    return b"".join(segments) if last == _END else b"".join([*segments, content[end:]])
 
 
-def _is_written(marker: int, size: int) -> bool:
-    """Return whether a segment may say anything: also one about colours that is longer than they need."""
-    return marker in _WRITTEN or (marker in _ABOUT_COLOURS and size > _LONGEST_ABOUT_COLOURS)
+def _is_metadata(marker: int, size: int) -> bool:
+    """Return whether a segment may hold metadata, as an overlong colour segment may too."""
+    return marker in _METADATA_MARKERS or (marker in _ABOUT_COLOURS and size > _LONGEST_ABOUT_COLOURS)
 
 
 def _segments(content: bytes) -> Iterator[tuple[int, int, int]]:
-    """Yield each segment's marker, its start and its end, pixels included, as far as the form is kept."""
+    """Yield marker, start and end of each segment, pixels included, until the file is malformed."""
     position = 2 if content.startswith(_START) else len(content)
     while position + 2 <= len(content) and content[position] == _FILLING:
         marker, end = content[position + 1], position + 2

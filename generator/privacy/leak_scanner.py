@@ -1,4 +1,4 @@
-"""Leak scanner: pieces of text become leaks; what is masked is compared over all files of one scan."""
+"""Turns extracted text into leaks, and compares mask styles across all files of one scan."""
 
 from __future__ import annotations
 
@@ -14,107 +14,107 @@ from generator.privacy.person_names import is_person, is_person_heading
 
 # Not the 某 of 张某: it stands for a name in every example and newspaper, and hides no number.
 _MASK = re.compile("[*＊×xX•●]")
-_SOLID = re.compile(r"\W+")
+_NON_WORD = re.compile(r"\W+")
 _FILENAME = "filename"
-_MOST = 100_000
+_MAX_CLEAN_HASHES = 100_000
 
 
 class LeakScanner:
-    """Says what is personal in the files of one scan; ``offices`` are telephones that are public.
+    """Finds the leaks in the files of one scan; ``offices`` are the public telephone numbers.
 
-    ``unseen`` counts the pictures whose text nobody could look at on this machine.
+    ``unseen`` counts the pictures whose text this machine could not read.
     """
 
     def __init__(self, offices: frozenset[str] = frozenset()) -> None:
         self._offices = offices
         self.unseen = 0
         self._styles: MaskStyles[Leak] = MaskStyles()
-        self._idle: set[int] = set()
-        # Headings come again with every file.
-        self._shown = lru_cache(maxsize=4_096)(self._starred)
+        self._clean_hashes: set[int] = set()
+        # Every file repeats the same headings.
+        self._shown = lru_cache(maxsize=4_096)(self._redacted)
 
     @property
     def has_masks(self) -> bool:
-        """Return whether any file held half-masked values, which only ``judge_styles`` can judge."""
+        """Return whether any file held masked values, which ``judge_styles`` must compare."""
         return bool(self._styles)
 
     def judge(self, file: str, lifted: Iterable[Extracted], *, is_content: bool) -> list[Leak]:
-        """Return the leaks in what was lifted from ``file``, in reading order.
+        """Return the leaks in the pieces extracted from ``file``, in reading order.
 
-        What could not be checked is an error among the county's records and a warning elsewhere.
+        An unreadable part is an error in the county's records and a warning elsewhere.
         """
         shown = self.shown(file)
         found: list[Leak] = []
-        known: set[tuple[str, str]] = set()
+        reported: set[tuple[str, str]] = set()
         raw: list[Piece] = []
-        for one in lifted:
-            if isinstance(one, Notice) and one.kind == UNSEEN:
+        for part in lifted:
+            if isinstance(part, Notice) and part.kind == UNSEEN:
                 self.unseen += 1
-            elif isinstance(one, Notice):
-                # Writing that is too faint to be read is on many receipts, and a person looks at those.
-                is_grave = one.kind != UNREADABLE or (is_content and not one.where.endswith(UNCLEAR))
-                severity = Severity.ERROR if is_grave else Severity.WARNING
-                found.append(Leak(shown, one.kind, severity, where=self._shown(one.where)))
-            elif isinstance(one, Piece) and one.is_raw:
-                raw.append(one)
-            elif isinstance(one, Row):
-                self._judge_one(one, shown, found, known)
+            elif isinstance(part, Notice):
+                # Only a warning: many receipts have faint writing, and a person reviews them.
+                is_error = part.kind != UNREADABLE or (is_content and not part.where.endswith(UNCLEAR))
+                severity = Severity.ERROR if is_error else Severity.WARNING
+                found.append(Leak(shown, part.kind, severity, where=self._shown(part.where)))
+            elif isinstance(part, Piece) and part.is_raw:
+                raw.append(part)
+            elif isinstance(part, Row):
+                self._scan_part(part, shown, found, reported)
             else:
-                # A schema says the same of a hundred tables.
-                told = hash((one.column, one.text))
-                if told not in self._idle and not self._judge_one(one, shown, found, known):
-                    self._idle.add(told)
-        if len(self._idle) > _MOST:
-            self._idle.clear()
+                # Clean texts are remembered: a schema's texts recur in a hundred tables.
+                text_hash = hash((part.column, part.text))
+                if text_hash not in self._clean_hashes and not self._scan_part(part, shown, found, reported):
+                    self._clean_hashes.add(text_hash)
+        if len(self._clean_hashes) > _MAX_CLEAN_HASHES:
+            self._clean_hashes.clear()
         for piece in raw:
             for hit in detect(piece.text, offices=self._offices):
-                mark = (hit.kind, _marks(piece, hit))
-                # Bytes of unknown meaning: words among them are chance, whole numbers are not.
-                if hit.is_error and mark not in known:
-                    known.add(mark)
+                key = (hit.kind, _matched_value(piece, hit))
+                # In raw bytes words occur by chance, so only whole identifiers count.
+                if hit.is_error and key not in reported:
+                    reported.add(key)
                     found.append(self._leak(shown, piece, hit))
         return found
 
     def judge_name(self, file: str, where: str | None = None) -> Iterator[Leak]:
-        """Yield what the name of a file and of its folders gives away."""
+        """Yield the leaks in the name of a file and of its folders."""
         for part in file.split("/"):
             for hit in _name_hits(part, self._offices):
                 place = f"{where};{_FILENAME}" if where else _FILENAME
                 yield Leak(self.shown(file), hit.kind, hit.severity, where=place)
 
     def shown(self, file: str) -> str:
-        """Return a file's name as it may be shown."""
+        """Return a path with its personal data redacted."""
         return "/".join(map(self._shown, file.split("/")))
 
     def judge_styles(self) -> Iterator[Leak]:
-        """Yield the masks that differ from the others or that together show what none shows alone."""
+        """Yield the masks that differ from the usual style, or that combine to reveal more of a value."""
         for leak, hit in self._styles.hits():
             yield Leak(
                 leak.file, hit.kind, hit.severity, leak.line, leak.column, leak.cell, leak.sheet, leak.where
             )
 
-    def _judge_one(
-        self, one: Piece | Row, shown: str, found: list[Leak], known: set[tuple[str, str]]
+    def _scan_part(
+        self, part: Piece | Row, shown: str, found: list[Leak], reported: set[tuple[str, str]]
     ) -> bool:
-        """Add the leaks in a piece or a row to ``found``; return whether it holds anything, or a mask."""
+        """Add the leaks in a piece or a row to ``found``; return whether it has a leak or a mask."""
         before = len(found)
-        for piece, hit in self._hits(one):
-            known.add((hit.kind, _marks(piece, hit)))
+        for piece, hit in self._hits(part):
+            reported.add((hit.kind, _matched_value(piece, hit)))
             found.append(self._leak(shown, piece, hit))
-        is_masked = self._collect(shown, one.pieces if isinstance(one, Row) else (one,))
+        is_masked = self._collect(shown, part.pieces if isinstance(part, Row) else (part,))
         return is_masked or len(found) > before
 
-    def _hits(self, one: Piece | Row) -> Iterator[tuple[Piece, Match]]:
-        if isinstance(one, Piece):
-            for hit in detect(one.text, one.column or "", offices=self._offices):
-                yield one, hit
+    def _hits(self, part: Piece | Row) -> Iterator[tuple[Piece, Match]]:
+        if isinstance(part, Piece):
+            for hit in detect(part.text, part.column or "", offices=self._offices):
+                yield part, hit
             return
-        cells = [(piece.column or "", piece.text) for piece in one.pieces]
+        cells = [(piece.column or "", piece.text) for piece in part.pieces]
         for index, hit in detect_row(cells, offices=self._offices):
-            yield one.pieces[index], hit
+            yield part.pieces[index], hit
 
     def _collect(self, file: str, pieces: Sequence[Piece]) -> bool:
-        """Keep the masks in some pieces, to be compared; return whether there are any."""
+        """Collect the masked values of ``pieces`` for comparison; return whether there are any."""
         person: str | None = None
         is_masked = False
         for piece in pieces:
@@ -138,15 +138,15 @@ class LeakScanner:
             self._shown(piece.where) if piece.where else None,
         )
 
-    def _starred(self, text: str) -> str:
-        """Return a name as it may be shown: with stars where it holds what must not be repeated."""
+    def _redacted(self, text: str) -> str:
+        """Return a name with its identifiers replaced by stars."""
         for hit in reversed(_name_hits(text, self._offices)):
             if hit.is_error:
                 text = text[: hit.start] + "*" * (hit.end - hit.start) + text[hit.end :]
         return text
 
 
-# Folders and periods are called alike in every village.
+# Every village has the same folder and period names.
 @lru_cache(maxsize=16_384)
 def _name_hits(name: str, offices: frozenset[str]) -> tuple[Match, ...]:
     return tuple(detect(name, offices=offices))
@@ -159,5 +159,5 @@ def _person_among(pieces: Sequence[Piece]) -> str:
     return ""
 
 
-def _marks(piece: Piece, hit: Match) -> str:
-    return _SOLID.sub("", piece.text[hit.start : hit.end]).upper()
+def _matched_value(piece: Piece, hit: Match) -> str:
+    return _NON_WORD.sub("", piece.text[hit.start : hit.end]).upper()

@@ -1,4 +1,4 @@
-"""Leaks: where something personal stands in a text or a file, of what kind, and never what it is."""
+"""The kind and position of personal data in a text or a file, never its value."""
 
 from __future__ import annotations
 
@@ -13,9 +13,9 @@ UNUSED = "allowance-unused"
 
 @dataclass(frozen=True, slots=True)
 class Match:
-    """A stretch of a text that looks personal: its kind, how grave it is, and its span in the text as given.
+    """A span of a text that looks personal, with its kind and severity.
 
-    A hit carries no value, so that no message, log or report can repeat one.
+    A match carries no value, so that no message, log or report can repeat one.
     """
 
     kind: str
@@ -31,10 +31,9 @@ class Match:
 
 @dataclass(frozen=True, slots=True)
 class Leak:
-    """One thing that must not get out: its file, its place there, its kind and how grave it is.
+    """Personal data in a file: its position, kind and severity.
 
-    What a commit says has no file. A part of the place that holds a value itself (a file's name, a heading)
-    is shown with stars.
+    A leak in a commit message has no file. A file name or heading that itself holds a value is redacted.
     """
 
     file: str
@@ -66,7 +65,7 @@ class Leak:
 
 
 def has_errors(leaks: Iterable[Leak]) -> bool:
-    """Return whether any of the leaks stops what it was looked for."""
+    """Return whether any of the leaks is an error."""
     return any(leak.is_error for leak in leaks)
 
 
@@ -76,5 +75,5 @@ def error(kind: str, start: int, end: int) -> Match:
 
 
 def warning(kind: str, start: int, end: int) -> Match:
-    """Return the hit of something that a named person confirms or removes."""
+    """Return a match that a responsible person must confirm or remove."""
     return Match(kind, Severity.WARNING, start, end)

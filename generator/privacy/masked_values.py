@@ -1,4 +1,4 @@
-"""Masked values: values of which a part is hidden, and what their styles give away together."""
+"""Detects partly masked values that reveal too much, alone or in combination."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ _TOKEN = lazy_regex(r"(?<![0-9A-Z*×])[0-9X*×](?:[ -]?[0-9X*×]){5,35}(?![0-9A-
 _SEEN = "[\u3400-\u4dbf\u4e00-\u9fff\U00020000-\U000323af]{0,2}"
 _NAME = lazy_regex(rf"\s*({_SEEN})(\*{{1,4}}|[×X]{{2,3}})({_SEEN})\s*")
 _HIDDEN = lazy_regex(r"[*×X]{2}|\*")
-_MARKS = frozenset("*＊×xX" + MASK_MARKS)
+_MASK_CHARS = frozenset("*＊×xX" + MASK_MARKS)
 _TAIL_WORD = "(?:身份证|证件|身份)(?:号码?)?(?:的)?(?:后|末|最后|尾)(?:[四五六4-6])?(?:位数?|号|数)?"
 _TAIL = lazy_regex(rf"{_TAIL_WORD}[^0-9,;。\n]{{0,3}}(?P<seen>[0-9]{{3,5}}[0-9X])(?![0-9])")
 _TAIL_HEADING = lazy_regex(_TAIL_WORD)
@@ -34,7 +34,7 @@ _TOO_FEW = {"mobile": 4, "card": 6}
 
 @dataclass(frozen=True, slots=True)
 class MaskedValue:
-    """A half-masked value: what family of number it is, which marks are seen, and where it stands."""
+    """A partly masked number: its family, its visible characters and its span."""
 
     family: str
     seen: str
@@ -43,23 +43,23 @@ class MaskedValue:
 
     @property
     def style(self) -> str:
-        """Return how many marks are seen before and after what is hidden."""
+        """Return how many characters are visible before and after the mask."""
         before = len(self.seen) - len(self.seen.lstrip("0123456789"))
         return f"{before}*{len(self.seen) - len(self.seen.rstrip('0123456789X'))}"
 
     @property
     def hidden(self) -> int:
-        """Return how many marks are hidden."""
+        """Return how many characters are hidden."""
         return self.seen.count("*")
 
 
 def masked_values(text: str, heading: NumberLabel) -> Iterator[MaskedValue]:
-    """Yield the half-masked numbers of a plain text."""
+    """Yield the half-masked numbers of a normalised text."""
     for match in _TOKEN.finditer(text):
-        marks = re.sub("[ -]", "", match[0])
-        if not _HIDDEN.search(marks) or sum(mark.isdigit() for mark in marks) < 3:
+        token = re.sub("[ -]", "", match[0])
+        if not _HIDDEN.search(token) or sum(char.isdigit() for char in token) < 3:
             continue
-        body, last = marks[:-1], marks[-1]
+        body, last = token[:-1], token[-1]
         seen = re.sub("[×X]", "*", body) + (
             "*" if last == "×" or (last == "X" and body.endswith("X")) else last
         )
@@ -105,7 +105,7 @@ def _tail_hits(text: str, heading: str) -> Iterator[Match]:
 
 
 def mask_hits(text: str, column: str, heading: NumberLabel) -> Iterator[Match]:
-    """Yield masks that are never proper: of an identity number, and those that hide too little to protect."""
+    """Yield masks that are never allowed: of an identity number, or hiding too few digits."""
     for value in masked_values(text, heading):
         if value.family == "id":
             yield error("masked-id", value.start, value.end)
@@ -130,17 +130,17 @@ class MaskStyles(Generic[Where]):
 
     def collect(self, where: Where, text: str, *, heading: str = "", person: str = "") -> bool:
         """Remember the half-masked values of one text; return whether it holds any."""
-        if _MARKS.isdisjoint(text):
+        if _MASK_CHARS.isdisjoint(text):
             return False
-        marks = normalise(text)
-        name = _NAME.fullmatch(marks)
+        normalised = normalise(text)
+        name = _NAME.fullmatch(normalised)
         if name and (name[1] or name[3]):
             self._remember(
                 "name", f"{min(len(name[1]), 1)}*{len(name[3])}", (where, name.start(2), name.end(2))
             )
             return True
-        is_whole = bool(person) and _MARKS.isdisjoint(person)
-        values = [*masked_values(marks, label_of_heading(heading))]
+        is_whole = bool(person) and _MASK_CHARS.isdisjoint(person)
+        values = [*masked_values(normalised, label_of_heading(heading))]
         for value in values:
             self._remember(value.family, value.style, (where, value.start, value.end))
             if is_whole:
@@ -152,8 +152,7 @@ class MaskStyles(Generic[Where]):
         self._styles.setdefault(family, {}).setdefault(style, []).append(place)
 
     def hits(self) -> Iterator[tuple[Where, Match]]:
-        """Yield what is masked otherwise than most of its family, and masks that together show more of "
-        "one person."""
+        """Yield masks that differ from their family's usual style, or that combine to reveal more digits."""
         for styles in self._styles.values():
             counts = Counter({style: len(places) for style, places in styles.items()})
             most = max(counts.values())

@@ -1,6 +1,6 @@
-"""Normalise: the same text, mark for mark, with one kind of digit, letter, dash, space and mask mark.
+"""Maps the variants of digits, letters, dashes, spaces and mask characters to one form each.
 
-Every mark becomes exactly one mark, so a place in the plain text is that place in the text as given.
+Each character maps to exactly one character, so offsets stay valid for the original text.
 """
 
 from __future__ import annotations
@@ -50,5 +50,5 @@ _TABLE: dict[int, str] = {
 
 
 def normalise(text: str) -> str:
-    """Return ``text`` in plain marks, of the same length."""
+    """Return ``text`` normalised, with its length unchanged."""
     return text.translate(_TABLE)

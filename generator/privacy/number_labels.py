@@ -1,4 +1,4 @@
-"""Number labels: the words beside a number, or above its column, that say what it is."""
+"""Recognises the words beside a number, or above its column, that say what kind of number it is."""
 
 from __future__ import annotations
 
@@ -57,13 +57,13 @@ FREE_HEADING = re.compile(
     r"(?:备注|说明|摘要|内容|其他|附注|正文|列|栏|第)?[0-9一二三四五六七八九十A-Z]{0,2}列?"
 )
 _NEXT_TO = re.compile(r"[A-Z号码为是第:：#.\s(\[（\-/'\"]{0,6}")
-# As far back as a label is looked for, and what may stand between it and the number.
+# How many characters before a number are searched for a label.
 _REACH = 24
 
 
 @lru_cache(maxsize=4096)
 def label_of_heading(heading: str) -> NumberLabel:
-    """Return what a column's heading or a key says; the graver meaning of two comes first."""
+    """Return the label of a column heading or key; of two labels the more sensitive wins."""
     if not heading:
         return NumberLabel.NONE
     word = normalise(heading[:200])
@@ -71,7 +71,7 @@ def label_of_heading(heading: str) -> NumberLabel:
 
 
 def label_before(text: str, start: int) -> NumberLabel:
-    """Return the last label between the number before ``start`` and ``start`` itself, in a plain text."""
+    """Return the last label between the previous number and ``start``, in a normalised text."""
     reach = text[max(0, start - _REACH) : start]
     found = NumberLabel.NONE
     since = _since_last_number(reach)

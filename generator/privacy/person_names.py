@@ -1,6 +1,4 @@
-"""Person names: columns that list persons, cells that are a name, sentences that speak of somebody by
-name.
-"""
+"""Recognises persons' names in cells and sentences, and the headings of columns that list persons."""
 
 from __future__ import annotations
 
@@ -81,10 +79,10 @@ def is_person(text: str) -> bool:
 
 
 def named_persons(text: str) -> list[int]:
-    """Return where the names of persons begin in a plain text."""
+    """Return where the names of persons begin in a normalised text."""
     return [match.start("name") for match in _PERSON.finditer(text)]
 
 
 def names_person(role: str) -> bool:
-    """Return whether a text that should say what somebody is says who: 田某某, 报账员田某某, 田会计."""
+    """Return whether a text that should give a role names a person: 田某某, 报账员田某某, 田会计."""
     return bool(_SIGNATURE.fullmatch(normalise(role.strip())))

@@ -1,6 +1,4 @@
-"""Personal facts: home addresses, health, minors and birth dates, which a named person must confirm or
-remove.
-"""
+"""Detects home addresses, health, minors and birth dates, as warnings for a person to review."""
 
 from __future__ import annotations
 
@@ -78,19 +76,19 @@ _PUBLIC_PLACE = lazy_regex(
     "合作社|农家书屋|食堂|日间照料|"
     "阅览|大厅|仓库|门面"
 )
-# How far from a name a word still speaks of its bearer.
+# A word within this many characters of a name is taken to be about that person.
 _BESIDE = 40
 _NUMERALS = {"一": 1, "二": 2, "两": 2, "三": 3, "四": 4, "五": 5, "六": 6, "七": 7, "八": 8, "九": 9}
 
 
 def names_a_door(text: str) -> bool:
-    """Return whether a text has a house number, at which somebody may live."""
+    """Return whether a text has a house number."""
     return _DOOR.search(text) is not None
 
 
 @dataclass(frozen=True, slots=True)
 class _Persons:
-    """Where a plain text names persons; ``everywhere`` when its row or its column does."""
+    """Where a normalised text names persons; ``everywhere`` when its row or its column does."""
 
     text: str
     everywhere: bool
@@ -103,7 +101,7 @@ class _Persons:
         )
 
     def are_beside(self, start: int) -> bool:
-        """Return whether somebody is named on the same line, a sentence or so from ``start``."""
+        """Return whether a person is named on the same line, within about a sentence of ``start``."""
         if self.everywhere:
             return True
         index = bisect_right(self.places, start)
@@ -114,7 +112,7 @@ class _Persons:
 
 
 def people_hits(text: str, heading: str, *, has_person: bool) -> Iterator[Match]:
-    """Yield what a plain text tells about a person; ``has_person`` when the row or the column names one."""
+    """Yield the personal facts in a normalised text; ``has_person`` when its row or column names a person."""
     # Unless its row or column gives it a meaning, every such fact takes a Chinese word.
     if text.isascii() and not has_person and not _BIRTH_HEADING.search(heading):
         return
@@ -146,10 +144,10 @@ def _address_hits(text: str, heading: str, persons: _Persons) -> Iterator[Match]
     for pattern, needs_reason in ((_ROOM, False), (_DOOR, True)):
         for match in pattern.finditer(text):
             before = text[max(0, match.start() - _BESIDE) : match.start()]
-            is_somebodys = is_home_column or bool(_HOME.search(before)) or persons.are_beside(match.start())
+            is_home = is_home_column or bool(_HOME.search(before)) or persons.are_beside(match.start())
             place = text[max(0, match.start() - 16) : match.end() + 8]
-            is_public = bool(_PUBLIC_PLACE.search(place)) and (needs_reason or not is_somebodys)
-            if not is_public and (is_somebodys or not needs_reason):
+            is_public = bool(_PUBLIC_PLACE.search(place)) and (needs_reason or not is_home)
+            if not is_public and (is_home or not needs_reason):
                 yield warning("address", *match.span())
 
 

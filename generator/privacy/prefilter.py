@@ -1,4 +1,4 @@
-"""Prefilter: a few passes over the bytes of a text that say that nothing personal can stand in it."""
+"""A few fast passes over a text that rule out personal data before the detectors run."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ import re
 from generator.privacy.id_documents import PLATE_PROVINCES
 from generator.privacy.personal_facts import names_a_door
 
-# Each stands for every text in which a label, or a word about a person, can matter.
+# Every label and every personal fact that the detectors know contains one of these words.
 _WORDS = (
     "身份 证件号 居住证 居留 残疾 户口簿 社保 医保卡 医保号 医疗证 社会保障 账号 帐号 卡号 一卡通 一折通 "
     "存折 银行卡 储蓄卡 借记卡 护照 通行证 回乡证 "
@@ -23,19 +23,19 @@ _WORDS = (
     "学校 职中 附小 附中 一中 二中 三中 实小 完小 "
     "孤儿 困境儿童 留守儿童 无人抚养 未成年 辍学 婴 新生儿 服刑 HIV TEL tel Tel ASSPORT assport "
 )
-# A word is looked for from a mark of it that ledgers seldom hold, so that few places need a second look.
+# Characters that are common in ledgers. A word is searched from a rarer character, so few positions match.
 _COMMON = frozenset(
     "银结电现居出生账拨户类证社三小学服存一年二初中门心大地手家身号实心人行会卡保医高精白因病新留"
 )
 
 
-def _by_rare_mark(words: list[str]) -> str:
+def _by_rare_char(words: list[str]) -> str:
     endings: dict[str, list[str]] = {}
     for word in words:
-        index = next((i for i, mark in enumerate(word) if mark not in _COMMON), 0)
+        index = next((i for i, char in enumerate(word) if char not in _COMMON), 0)
         before = f"(?<={word[: index + 1]})" if index else ""
         endings.setdefault(word[index], []).append(before + word[index + 1 :])
-    return "|".join(f"{mark}(?:{'|'.join(rest)})" for mark, rest in endings.items())
+    return "|".join(f"{char}(?:{'|'.join(rest)})" for char, rest in endings.items())
 
 
 # Markup is full of Latin letters: as branches of the pattern these words would slow it to a quarter.
@@ -43,7 +43,7 @@ _LATIN = tuple(word for word in _WORDS.split() if word.isascii())
 _WORD = re.compile(
     "|".join(
         (
-            _by_rare_mark([word for word in _WORDS.split() if word not in _LATIN]),
+            _by_rare_char([word for word in _WORDS.split() if word not in _LATIN]),
             "岁(?![以及至到~-])",
             "生(?<=[日月年0-9]生)",
             "室(?<=[0-9]室)",
@@ -51,9 +51,11 @@ _WORD = re.compile(
         )
     )
 )
-# Digits and marks of other scripts, by the first byte of their UTF-8; scripts that no clerk uses count whole.
-_RARE_MARKS = tuple(bytes((code,)) for code in (0xCD, 0xCE, 0xCF, 0xD0, 0xD1, 0xD9, 0xDB, 0xE0, 0xE1, 0xF0))
-# Each with the byte that it begins with, which most texts do not hold.
+# Digits and symbols of other scripts, by first UTF-8 byte; a script that no clerk uses matches as a whole.
+_RARE_LEAD_BYTES = tuple(
+    bytes((code,)) for code in (0xCD, 0xCE, 0xCF, 0xD0, 0xD1, 0xD9, 0xDB, 0xE0, 0xE1, 0xF0)
+)
+# Each pattern comes with its first byte, whose absence rules out most texts.
 _ODD_BYTES = (
     (
         b"\xef",
@@ -76,9 +78,8 @@ _NUMBERED = re.compile("号(?<=[0-9一二三四五六七八九十 ]号)")
 _LETTERS = bytes(range(65, 91)) + bytes(range(97, 123))
 
 
-def _table(kept: bytes) -> bytes:
-    """Return a table that makes all digits 0, all letters A, and what is not ``kept`` nothing in "
-    "particular."""
+def _table(unchanged: bytes) -> bytes:
+    """Return a table that maps each byte outside ``unchanged`` to its class: digits to 0, letters to A."""
     table = bytearray(b"~" * 128 + b"H" * 128)
     for code in _LETTERS:
         table[code] = ord("A")
@@ -87,35 +88,35 @@ def _table(kept: bytes) -> bytes:
         table[code] = ord("X")
     for code in b",;\t|\n\x1f":
         table[code] = ord(",")
-    for code in kept:
+    for code in unchanged:
         table[code] = code
     return bytes(table)
 
 
-# Once with the digits as they stand, cells parted by commas; once with all that may part one number left out,
-# which is bytes of rare dashes and spaces too: what remains of other characters only makes runs longer.
+# A text is searched twice: as written, with commas between cells, and with all separators of a number
+# deleted. Deleting the bytes of rare dashes and spaces damages other characters, which only lengthens runs.
 _AS_WRITTEN = _table(b".*-")
 _QUOTES = b" \"'\r"
 _TOGETHER = _table(b"").replace(b"X", b"0")
-_PARTING = b" \t-._/\\()+\r" + bytes.fromhex(
+_SEPARATORS = b" \t-._/\\()+\r" + bytes.fromhex(
     "80 88 89 8b 8c 8d 8e 8f 90 91 92 93 94 95 a0 b7 bb bc bf c2 e2 e3 ef"
 )
 _LONG_RUN = re.compile(rb"000000(?!0{0,3}\.)")
-# The second stands in a number of four cells of four digits as well.
+# The second pattern also matches a number in four cells of four digits.
 _CELLS = (b"000-0000", b"000,0000,0000")
 _STARS = (b"0**", b"**0", b"0*0")
 _CROSSES = (b"0XX", b"XX0")
 
 
 def may_match(text: str) -> bool:
-    """Return whether anything personal can stand in ``text``, whichever way it is cut into cells."""
+    """Return whether ``text`` may hold personal data, however it is split into cells."""
     if _WORD.search(text) or any(word in text for word in _LATIN):
         return True
     if text.isascii():
         raw = text.encode()
     else:
         raw = text.encode("utf-8", "surrogatepass")
-        if _has_odd_marks(raw):
+        if _has_odd_chars(raw):
             return True
     return _has_number(raw) or any(
         names_a_door(text[max(0, match.start() - 16) : match.end() + 16])
@@ -123,8 +124,8 @@ def may_match(text: str) -> bool:
     )
 
 
-def _has_odd_marks(raw: bytes) -> bool:
-    return any(mark in raw for mark in _RARE_MARKS) or any(
+def _has_odd_chars(raw: bytes) -> bool:
+    return any(char in raw for char in _RARE_LEAD_BYTES) or any(
         first in raw and odd.search(raw) for first, odd in _ODD_BYTES
     )
 
@@ -133,11 +134,11 @@ def _has_number(raw: bytes) -> bool:
     written = raw.translate(_AS_WRITTEN, _QUOTES)
     if b"000000" in written and _LONG_RUN.search(written):
         return True
-    if any(cells in written for cells in _CELLS) or b"0000000000" in raw.translate(_TOGETHER, _PARTING):
+    if any(cells in written for cells in _CELLS) or b"0000000000" in raw.translate(_TOGETHER, _SEPARATORS):
         return True
     if b"*" in written and any(stars in written for stars in _STARS):
         return True
-    # Most tables hold no letter at all, which is seen far sooner than that none follows a character.
+    # Most tables hold no Latin letter, and searching for one byte is much faster than searching for two.
     has_letter, has_cross = b"A" in written, b"X" in written
     if has_cross and any(crosses in written for crosses in _CROSSES):
         return True
@@ -148,6 +149,6 @@ def _has_number(raw: bytes) -> bool:
 def is_suspicious(text: str) -> bool:
     """Return whether :func:`detect` or :class:`MaskStyles` can find anything in any part of ``text``.
 
-    It is for the text of a whole file: what is false here need not be read again cell by cell.
+    Meant for a whole file: when the answer is false, its cells need no scan.
     """
     return "*" in text or may_match(text)

@@ -1,6 +1,4 @@
-"""Privacy gate: what goes into a village's site, and what comes out of it, looked through for personal
-data.
-"""
+"""Scans a village's records before a build, and its finished pages after it, for personal data."""
 
 from __future__ import annotations
 
@@ -27,46 +25,46 @@ from generator.readers.find_files import County, VillageFiles
 from generator.readers.receipt_store import ReceiptFolder
 
 _SETUP = ("site_config", "schemas")
-# Pages and tables that we print ourselves: no tag splits a number in them, so a long run of digits, or
-# digits of another script, is what any identifier needs. Everything else is read whole.
-_OWN_TEXTS = (".html", ".csv", ".json", ".yaml", ".ics", ".xml")
+# In our own output no tag splits a number, so any identifier shows as a long run of digits or as full-width
+# digits. Files of other types always get the full scan.
+_GENERATED_SUFFIXES = (".html", ".csv", ".json", ".yaml", ".ics", ".xml")
 _RUN = b"0" * 11
 _DIGITS = bytes(48 if 48 <= code <= 57 else code for code in range(256))
 # A mobile number, or as many digits as the shortest old identity number, not inside a hash.
 _LONG_RUN = re.compile(
     rb"(?<![0-9A-Fa-f.])(?:1[ -]?[3-9](?:[ -]?[0-9]){9}(?![0-9])|[0-9](?:[ -]?[0-9]){13,})(?![0-9A-Fa-f])"
 )
-# Digits and what may part them made one mark, where a number may stand is found by its length alone.
+# Maps digits and their separators to one byte, so that candidates are found by length alone.
 _PLACES = bytes(48 if 48 <= code <= 57 or code in b" -" else 126 for code in range(256))
 _PLACE = re.compile(_RUN + b"0*")
 _WIDE_DIGIT = re.compile(rb"\xef\xbc[\x90-\x99]")
 
 
 class PrivacyGate:
-    """Looks through villages one by one; knows the telephones that the county and its townships publish."""
+    """Scans villages one by one, honouring the allowlist and the offices' public telephone numbers."""
 
     def __init__(self, config: CountyConfig, townships: Iterable[Township], day: date) -> None:
-        self._promises = config
+        self._config = config
         use_models(config.settings.ocr_models)
-        self._allowances: Allowlist = load_allowances(config.root)
+        self._allowlist: Allowlist = load_allowances(config.root)
         self._day = day
         self._contacts = {township.folder: township.contacts for township in townships}
 
     def leaks_of_records(self, village: Village, listing: VillageFiles | None = None) -> list[Leak]:
-        """Return what stands in the village's own files, in both roots, that must not get out."""
+        """Return the leaks in the village's folders of both roots, reusing the bytes of ``listing``."""
         folders = [root / village.folder for root in self._roots()]
-        return self._scanned(
+        return self._scan_paths(
             [folder for folder in folders if folder.is_dir()], self._offices(village), listing
         )
 
     def leaks_of_setup(self) -> list[Leak]:
-        """Return what stands in the county's settings, theme and schemas that must not get out."""
-        folders = [self._promises.root / name for name in _SETUP]
-        return self._scanned([folder for folder in folders if folder.is_dir()], self._offices(None))
+        """Return the leaks in the county's settings, theme and schemas."""
+        folders = [self._config.root / name for name in _SETUP]
+        return self._scan_paths([folder for folder in folders if folder.is_dir()], self._offices(None))
 
     def leaks_beside(self, county: County) -> list[Leak]:
-        """Return what must not get out of the files that lie in the content roots but in no village."""
-        known = {village.folder for village in county.villages}
+        """Return the leaks in files that lie in the content roots but in no village."""
+        village_folders = {village.folder for village in county.villages}
         beside: list[Path] = []
         for root in self._roots():
             for path in sorted(root.glob("*")):
@@ -76,18 +74,20 @@ class PrivacyGate:
                     inner = path.relative_to(root).as_posix()
                     beside += (
                         []
-                        if inner in known
-                        else sorted(p for p in path.glob("*") if p.relative_to(root).as_posix() not in known)
+                        if inner in village_folders
+                        else sorted(
+                            p for p in path.glob("*") if p.relative_to(root).as_posix() not in village_folders
+                        )
                     )
                 else:
                     beside.append(path)
-        return self._scanned(beside, self._offices(None))
+        return self._scan_paths(beside, self._offices(None))
 
     def leaks_of_receipts(
         self, villages: Iterable[Village], progress: Callable[[int, int], None]
     ) -> list[Leak]:
-        """Return what is seen on the receipts in the county's store; each is read once."""
-        folder = self._promises.settings.receipts
+        """Return the leaks visible on the county's stored receipts; each receipt is read once."""
+        folder = self._config.settings.receipts
         if folder is None:
             return []
         from generator.privacy.scan_pictures import Picture, scan_pictures
@@ -97,50 +97,52 @@ class PrivacyGate:
         paths = [folder / name for name in ReceiptFolder(folder).names()]
         pictures = [Picture(str(path), is_content=True, sha256=path.stem) for path in paths]
         seen = scan_pictures(pictures, offices, progress)
-        return self._kept(
-            replace(leak, file=self._promises.shown(Path(path)))
+        return self._not_allowed(
+            replace(leak, file=self._config.shown(Path(path)))
             for path, leaks in seen.items()
             for leak in leaks
         )
 
     def leaks_of_files(self, village: Village | None, files: Iterable[File]) -> list[Leak]:
-        """Return what finished files show that must not get out; ``village`` None for the portal."""
-        judge = LeakScanner(self._offices(village))
+        """Return the blocking leaks in output files; ``village`` is None for the portal."""
+        scanner = LeakScanner(self._offices(village))
         # The village's own offices come first: most pages name no others.
         contacts = [*(village.contacts if village else ()), *self._contacts_of(village)]
         links = {link: _count_runs(link) for contact in contacts for link in _links_to(contact)}
         found: list[Leak] = []
         for file in files:
             if _may_leak(file.path, file.content, links):
-                found += judge.judge(file.path, read_file(file.path, file.content), is_content=False)
-        return [leak for leak in self._kept(found) if leak.is_error]
+                found += scanner.judge(file.path, read_file(file.path, file.content), is_content=False)
+        return [leak for leak in self._not_allowed(found) if leak.is_error]
 
     def leaking_files(self, village: Village, folder: Path, names: Sequence[str]) -> list[str]:
-        """Return those of ``names`` below ``folder`` that show what must not get out."""
+        """Return those of the files ``names`` below ``folder`` that hold a blocking leak."""
         paths = [(name, folder / name) for name in names]
         files = (File(name, path.read_bytes()) for name, path in paths if path.is_file())
         return [file.path for file in files if self.leaks_of_files(village, [file])]
 
     def _roots(self) -> list[Path]:
-        settings = self._promises.settings
+        settings = self._config.settings
         return [root for root in (settings.content, settings.private_content) if root is not None]
 
-    def _scanned(
+    def _scan_paths(
         self, paths: Iterable[Path], offices: frozenset[str], listing: VillageFiles | None = None
     ) -> list[Leak]:
-        named = [(path, self._promises.shown(path)) for path in paths]
-        return self._kept(scan_entries(named, offices=offices, listing=listing))
+        named = [(path, self._config.shown(path)) for path in paths]
+        return self._not_allowed(scan_entries(named, offices=offices, listing=listing))
 
-    def _kept(self, leaks: Iterable[Leak]) -> list[Leak]:
-        return list(self._allowances.keep(leaks, self._day))
+    def _not_allowed(self, leaks: Iterable[Leak]) -> list[Leak]:
+        return list(self._allowlist.keep(leaks, self._day))
 
     def _offices(self, village: Village | None) -> frozenset[str]:
         return office_lines([contact.phone for contact in self._contacts_of(village)])
 
     def _contacts_of(self, village: Village | None) -> list[Contact]:
-        contacts: list[Contact] = [*self._promises.settings.contacts]
+        contacts: list[Contact] = [*self._config.settings.contacts]
         if village is None:
-            contacts += [contact for known in self._contacts.values() for contact in known]
+            contacts += [
+                contact for township_contacts in self._contacts.values() for contact in township_contacts
+            ]
         else:
             contacts += [*village.contacts, *self._contacts.get(village.township, ())]
         return contacts
@@ -163,7 +165,7 @@ def _links_to(contact: Contact) -> tuple[bytes, bytes]:
 
 def _may_leak(path: str, content: bytes, links: Mapping[bytes, int]) -> bool:
     """Return whether an output file needs the full scan; ``links`` maps office links to their digit runs."""
-    if not path.endswith(_OWN_TEXTS):
+    if not path.endswith(_GENERATED_SUFFIXES):
         return True
     runs = _count_runs(content)
     # Every page names an office. When office numbers account for all digit runs, there is nothing to search.

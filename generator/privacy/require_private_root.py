@@ -1,4 +1,4 @@
-"""Require private root: what must be forgotten lies in no public history, and is sent to no host unasked."""
+"""Refuses a private root that is in the public git history or has a remote on an unapproved host."""
 
 from __future__ import annotations
 
@@ -25,18 +25,18 @@ def require_private_root(config: CountyConfig) -> None:
         return
     from generator.git.remotes import repository_root
 
-    own = repository_root(private)
-    if own is None:
+    private_repository = repository_root(private)
+    if private_repository is None:
         return
     public = {repository_root(settings.content), repository_root(config.root)}
-    if own not in public:
-        _require_known_hosts(own, settings.private_hosts)
+    if private_repository not in public:
+        _require_known_hosts(private_repository, settings.private_hosts)
     elif not settings.is_demo:
-        _require_left_out(own, private)
+        _require_left_out(private_repository, private)
 
 
 def _require_left_out(top: Path, private: Path) -> None:
-    """Raise SetupError where the repository of the public records keeps private ones, or soon would."""
+    """Raise SetupError when the public repository tracks the private root or does not ignore it."""
     from generator.git.remotes import count_tracked, is_ignored
 
     tracked = count_tracked(top, private)
@@ -60,7 +60,7 @@ def _require_left_out(top: Path, private: Path) -> None:
 def _require_known_hosts(top: Path, hosts: tuple[str, ...]) -> None:
     from generator.git.remotes import list_remotes
 
-    known = {host.strip().lower().rstrip(".") for host in hosts}
+    allowed_hosts = {host.strip().lower().rstrip(".") for host in hosts}
     for remote in list_remotes(top):
         if remote.host is None:
             raise SetupError(
@@ -70,7 +70,7 @@ def _require_known_hosts(top: Path, hosts: tuple[str, ...]) -> None:
                 file=_FILE,
                 key=_HOSTS,
             )
-        if remote.host and remote.host not in known:
+        if remote.host and remote.host not in allowed_hosts:
             raise SetupError(
                 _(
                     "不公开的名单的仓库连着 {host}（远端 {name}），它不在本县允许的主机名单里。"

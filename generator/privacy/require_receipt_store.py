@@ -1,4 +1,4 @@
-"""Require receipt store: outside the records and outside git, which never forgets."""
+"""Refuses a receipt store inside the records or inside git, from which files cannot be deleted."""
 
 from __future__ import annotations
 
@@ -10,9 +10,9 @@ _FILE, _KEY = "site_config/county.yaml", "receipts"
 
 
 def require_receipt_store(config: CountyConfig, *, is_needed: bool = False) -> None:
-    """Raise SetupError when the folder of receipts lies among the records, or where git keeps it for ever.
+    """Raise SetupError when the receipt folder lies among the records, or where git would track it.
 
-    One that is not there yet cannot be in git, and is looked at when it ``is_needed``.
+    A folder that does not exist yet cannot be in git, so git is asked only if it ``is_needed``.
     """
     settings = config.settings
     if settings.receipts is None:

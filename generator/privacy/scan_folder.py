@@ -1,4 +1,4 @@
-"""Scan folder: every file below a folder, whether it is a county or not, read once and judged."""
+"""Scans every file below a folder for personal data, whether or not the folder is a county."""
 
 from __future__ import annotations
 
@@ -32,9 +32,9 @@ from generator.privacy.leaks import UNREADABLE, Leak
 from generator.readers.find_files import FolderEntries, VillageFiles, sorted_entries
 from generator.readers.source_file import SourceFile
 
-# Git's own store is read by its history, object by object; nothing else is skipped unasked:
-# a file that git ignores is published all the same when it lies in the wrong folder.
-_STORE = ".git"
+# The history scan reads .git object by object. Nothing else is skipped by default: a file that git ignores is
+# still published when it lies in the wrong folder.
+_GIT_FOLDER = ".git"
 _PICTURES = (".jpg", ".jpeg", ".png", ".webp", ".tif", ".tiff", ".gif", ".bmp", ".avif", ".pdf")
 SETTINGS = "site_config/county.yaml"
 # Files whose contacts are telephones of offices.
@@ -57,9 +57,7 @@ class CountyContext:
 
 @dataclass(slots=True)
 class Tally:
-    """How much was looked at: files (or versions of files) read, files of which a part was not, and pictures
-    whose text was not.
-    """
+    """Counts of a scan: files or file versions read, partly unreadable files, and unread pictures."""
 
     files: int = 0
     unchecked: int = 0
@@ -86,35 +84,35 @@ def scan_path(
     limits: Limits | None = None,
     progress: Callable[[int, int], None] = lambda done, total: None,
 ) -> Iterator[Leak]:
-    """Yield what must not get out of the files at or below ``path``, in order of file and of place.
+    """Yield the leaks in the files at or below ``path``, in order of file and position.
 
-    Files are named below ``path``. Folders called as in ``exclude`` are left out. Links are named and not
-    followed. Pictures are read first, on all cores; ``progress`` is told how many of how many are done.
+    File names are relative to ``path``. Folders matching ``exclude`` are skipped. Symbolic links are
+    reported, not followed. Pictures are read first, on all cores, with calls of ``progress(done, total)``.
     """
     entries = list(_entries(path, exclude))
-    surroundings = read_surroundings(
+    context = read_surroundings(
         (entry.shown, Path(entry.path).read_bytes())
         for entry in entries
         if not entry.problem and _name(entry.path) in NAMES and os.access(entry.path, os.R_OK)
     )
-    seen = _scanned_pictures(entries, surroundings, limits, progress)
-    yield from _scan(entries, surroundings, tally or Tally(), limits or Limits(), seen=seen)
+    seen = _scanned_pictures(entries, context, limits, progress)
+    yield from _scan(entries, context, tally or Tally(), limits or Limits(), seen=seen)
 
 
 def _scanned_pictures(
     entries: Iterable[_Entry],
-    surroundings: CountyContext,
+    context: CountyContext,
     limits: Limits | None,
     progress: Callable[[int, int], None],
 ) -> Mapping[str, Sequence[Leak]]:
     pictures = [entry for entry in entries if not entry.problem and entry.path.lower().endswith(_PICTURES)]
     if not pictures:
         return {}
-    # What reads pictures takes long to load.
+    # The picture reader is slow to import.
     from generator.privacy.scan_pictures import Picture, scan_pictures
 
-    asked = [Picture(entry.path, surroundings.holds(entry.shown)) for entry in pictures]
-    return scan_pictures(asked, surroundings.offices, progress, limits)
+    asked = [Picture(entry.path, context.holds(entry.shown)) for entry in pictures]
+    return scan_pictures(asked, context.offices, progress, limits)
 
 
 def scan_entries(
@@ -124,10 +122,10 @@ def scan_entries(
     tally: Tally | None = None,
     listing: VillageFiles | None = None,
 ) -> list[Leak]:
-    """Return what must not get out of a county's own folders and files, each with the name it is shown by.
+    """Return the leaks in a county's own folders and files; ``named`` pairs each path with its shown name.
 
-    They are records: what cannot be checked in them is an error. The folders and files of a village's
-    ``listing`` are not opened a second time; whatever else lies among them is read from the disk.
+    They are records, so an unreadable part is an error. The folders and files of a village's ``listing`` are
+    not opened a second time; any other file among them is read from the disk.
     """
     entries: list[_Entry] = []
     for path, shown in named:
@@ -146,44 +144,44 @@ def scan_output(
     only: Container[str] | None = None,
     tally: Tally | None = None,
 ) -> list[Leak]:
-    """Return what must not get out of a finished output: pages, downloads, search index, feeds, images.
+    """Return the leaks in a built site: pages, downloads, search index, feeds and images.
 
-    ``offices`` are the telephones that are public. ``only`` names the files that are new, below ``folder``;
-    None means all. What cannot be checked is no reader's business: an error. Masks of names are compared in
-    the records, not here, where one style is drawn for all.
+    ``offices`` are the public telephone numbers. ``only`` names the new files below ``folder``; None
+    means all. An unreadable file is an error. Mask styles of names are compared in the records, since
+    pages mask all names alike.
     """
-    surroundings = CountyContext(offices, ("",))
+    context = CountyContext(offices, ("",))
     entries = [entry for entry in _entries(folder, ()) if only is None or entry.shown in only]
-    return list(_scan(entries, surroundings, tally or Tally(), Limits(), CleanTextCache(may_say)))
+    return list(_scan(entries, context, tally or Tally(), Limits(), CleanTextCache(may_say)))
 
 
 def _scan(
     entries: Sequence[_Entry],
-    surroundings: CountyContext,
+    context: CountyContext,
     tally: Tally,
     limits: Limits,
-    familiar: CleanTextCache | None = None,
+    clean_cache: CleanTextCache | None = None,
     seen: Mapping[str, Sequence[Leak]] = MappingProxyType({}),
     sources: Mapping[str, SourceFile] = MappingProxyType({}),
 ) -> Iterator[Leak]:
-    judge = LeakScanner(surroundings.offices)
+    scanner = LeakScanner(context.offices)
     for entry in entries:
-        leaks = [*judge.judge_name(entry.shown)]
+        leaks = [*scanner.judge_name(entry.shown)]
         if entry.path in seen:
-            leaks += (replace(leak, file=judge.shown(entry.shown)) for leak in seen[entry.path])
+            leaks += (replace(leak, file=scanner.shown(entry.shown)) for leak in seen[entry.path])
         else:
-            pieces = _extract(entry, sources.get(entry.path), limits, familiar)
-            leaks += judge.judge(entry.shown, pieces, is_content=surroundings.holds(entry.shown))
+            pieces = _extract(entry, sources.get(entry.path), limits, clean_cache)
+            leaks += scanner.judge(entry.shown, pieces, is_content=context.holds(entry.shown))
         tally.count(leaks)
-        if familiar is not None:
-            familiar.settle(is_clean=not leaks)
+        if clean_cache is not None:
+            clean_cache.settle(is_clean=not leaks)
         yield from leaks
-    tally.unseen += judge.unseen
-    yield from judge.judge_styles()
+    tally.unseen += scanner.unseen
+    yield from scanner.judge_styles()
 
 
 def _extract(
-    entry: _Entry, source: SourceFile | None, limits: Limits, familiar: CleanTextCache | None
+    entry: _Entry, source: SourceFile | None, limits: Limits, clean_cache: CleanTextCache | None
 ) -> Iterable[Extracted]:
     if entry.problem:
         return [unreadable(entry.problem)]
@@ -192,12 +190,12 @@ def _extract(
         return read_file(source.name, content, limits, parse_yaml=source.parse_yaml)
     try:
         with FileIO(entry.path) as file:
-            # Asked for more than there is, Python would set that much memory aside for each file.
+            # read(n) allocates n bytes, so the limit is passed only for a file that exceeds it.
             is_huge = os.fstat(file.fileno()).st_size > limits.file_bytes
             content = file.read(limits.file_bytes + 1) if is_huge else file.read()
     except OSError:
         return [unreadable(DAMAGED)]
-    return read_file(_name(entry.path), content, limits, familiar=familiar)
+    return read_file(_name(entry.path), content, limits, familiar=clean_cache)
 
 
 def _entries(path: Path, exclude: Sequence[str]) -> Iterator[_Entry]:
@@ -216,7 +214,7 @@ def _below(folder: str, prefix: str, exclude: Sequence[str], listed: FolderEntri
     for entry in entries:
         shown = prefix + printable(entry.name)
         if entry.is_dir(follow_symlinks=False):
-            if entry.name != _STORE and not any(fnmatchcase(entry.name, name) for name in exclude):
+            if entry.name != _GIT_FOLDER and not any(fnmatchcase(entry.name, name) for name in exclude):
                 yield from _below(entry.path, f"{shown}/", exclude, listed)
         elif entry.is_file(follow_symlinks=False):
             yield _Entry(entry.path, shown)
@@ -237,7 +235,10 @@ def _name(path: str) -> str:
 
 
 def read_surroundings(files: Iterable[tuple[str, bytes]]) -> CountyContext:
-    """Return what ``files`` (those called as in NAMES, with their paths) say; what is broken says nothing."""
+    """Return the office telephones and content roots that the settings ``files`` state.
+
+    ``files`` are (path, bytes) of the files named as in NAMES; a broken file is ignored.
+    """
     phones: list[str] = []
     roots: list[str] = []
     for path, content in files:

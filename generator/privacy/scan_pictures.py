@@ -1,4 +1,4 @@
-"""Scan pictures: many are read at once, on all cores, and what was found in each is kept by its hash."""
+"""Scans many pictures on all cores, and caches each result by the picture's digest."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ from generator.system.parallel_map import parallel_map
 
 @dataclass(frozen=True, slots=True)
 class Picture:
-    """A picture or a scan to be looked through; ``sha256`` where its name says it."""
+    """A picture or scanned PDF to scan; ``sha256`` is set when the file is named by its digest."""
 
     path: str
     is_content: bool
@@ -38,34 +38,35 @@ def scan_pictures(
     progress: Callable[[int, int], None],
     limits: Limits | None = None,
 ) -> dict[str, list[Leak]]:
-    """Return by its path what must not get out of each picture; the leaks name no file.
+    """Return the leaks of each picture by its path; the leaks name no file.
 
-    Each result is kept as soon as it is there, so that a run that was stopped goes on where it was. What is
-    not in the answer was not looked through: pictures that cannot be read here, and those with masked
-    values, which are compared over all files.
+    Each result is cached at once, so an interrupted run resumes. The caller must scan the pictures missing
+    from the result: unreadable ones, and those with masked values, which are compared across files.
     """
     if not pictures or why_not():
         return {}
     folder = kept_folder() / ruleset_hash(offices, Allowlist(), date.min)[:16]
-    known = {picture.path: _kept(folder, picture, picture.sha256) for picture in pictures if picture.sha256}
-    left = [picture for picture in pictures if known.get(picture.path) is None]
+    leaks_by_path = {
+        picture.path: _cached_leaks(folder, picture, picture.sha256) for picture in pictures if picture.sha256
+    }
+    uncached = [picture for picture in pictures if leaks_by_path.get(picture.path) is None]
     make_tool = partial(_PictureScanner, models_folder(), folder, offices, limits or Limits())
-    looked = parallel_map(_PictureScanner.look, left, make_tool=make_tool)
-    for done, (picture, leaks) in enumerate(zip(left, looked, strict=True), start=1):
-        known[picture.path] = leaks
-        progress(done, len(left))
-    return {path: leaks for path, leaks in known.items() if leaks is not None}
+    results = parallel_map(_PictureScanner.look, uncached, make_tool=make_tool)
+    for done, (picture, leaks) in enumerate(zip(uncached, results, strict=True), start=1):
+        leaks_by_path[picture.path] = leaks
+        progress(done, len(uncached))
+    return {path: leaks for path, leaks in leaks_by_path.items() if leaks is not None}
 
 
 class _PictureScanner:
-    """Looks through one picture after the other, in a process of its own."""
+    """Scans pictures one by one in a worker process."""
 
     def __init__(self, models: Path | None, folder: Path, offices: frozenset[str], limits: Limits) -> None:
         use_models(models)
         self._folder, self._offices, self._limits = folder, offices, limits
 
     def look(self, picture: Picture) -> list[Leak] | None:
-        """Return what must not get out of a picture, from memory where it was looked through before."""
+        """Return the leaks in a picture, from the cache if it was scanned before."""
         path = Path(picture.path)
         try:
             if path.stat().st_size > self._limits.file_bytes:
@@ -74,30 +75,30 @@ class _PictureScanner:
         except OSError:
             return None
         sha256 = hashlib.sha256(content).hexdigest()
-        leaks = _kept(self._folder, picture, sha256)
+        leaks = _cached_leaks(self._folder, picture, sha256)
         if leaks is None:
-            judge = LeakScanner(self._offices)
-            leaks = judge.judge(
+            scanner = LeakScanner(self._offices)
+            leaks = scanner.judge(
                 "", read_file(path.name, content, self._limits), is_content=picture.is_content
             )
-            if judge.has_masks:
+            if scanner.has_masks:
                 return None
-            # Who may not write here looks again the next time.
+            # Without a writable cache the picture is scanned again next time.
             with suppress(HaltError, OSError):
-                told = json.dumps([leak.facts() for leak in leaks]).encode()
-                write_cache(_place(self._folder, picture, sha256), told, str(os.getpid()))
+                serialised = json.dumps([leak.facts() for leak in leaks]).encode()
+                write_cache(_cache_path(self._folder, picture, sha256), serialised, str(os.getpid()))
         return leaks
 
 
-def _place(folder: Path, picture: Picture, sha256: str) -> Path:
+def _cache_path(folder: Path, picture: Picture, sha256: str) -> Path:
     return folder / ("records" if picture.is_content else "files") / sha256[:2] / sha256[2:]
 
 
-def _kept(folder: Path, picture: Picture, sha256: str) -> list[Leak] | None:
-    told = read_cache(_place(folder, picture, sha256))
-    return None if told is None else list(_leaks_from(told))
+def _cached_leaks(folder: Path, picture: Picture, sha256: str) -> list[Leak] | None:
+    serialised = read_cache(_cache_path(folder, picture, sha256))
+    return None if serialised is None else list(_leaks_from(serialised))
 
 
-def _leaks_from(told: bytes) -> Iterator[Leak]:
-    for facts in json.loads(told):
+def _leaks_from(serialised: bytes) -> Iterator[Leak]:
+    for facts in json.loads(serialised):
         yield Leak(**(facts | {"file": "", "severity": Severity(facts["severity"])}))

@@ -1,4 +1,4 @@
-"""Split numbers: identifiers that are cut over neighbouring cells of one row."""
+"""Detects identifiers that are split over neighbouring cells of one row."""
 
 from __future__ import annotations
 
@@ -77,24 +77,24 @@ def _split_at(numbers: Numbers, at: int) -> tuple[str, int] | None:
     for length in (18, 11, 19, 17, 16, 15):
         if numbers.gap(at, length) != WIDE or not _crosses(numbers, at, length):
             continue
-        marks, shape = numbers.marks(at, length), numbers.joined.shape(at, length)
+        digits, shape = numbers.marks(at, length), numbers.joined.shape(at, length)
         if (
             length == 18
-            and marks[:17].isdigit()
+            and digits[:17].isdigit()
             and max(shape) >= 6
             and len(shape) <= 5
-            and is_citizen_id(marks)
+            and is_citizen_id(digits)
         ):
             return "citizen-id", length
-        if length == 11 and shape in _MOBILE_SHAPES and is_mobile(marks) and marks not in numbers.offices:
+        if length == 11 and shape in _MOBILE_SHAPES and is_mobile(digits) and digits not in numbers.offices:
             return "mobile", length
-        if marks.isdigit() and shape in _CARD_SHAPES and is_own_card(marks):
+        if digits.isdigit() and shape in _CARD_SHAPES and is_own_card(digits):
             return "bank-card", length
         if (
             length == 15
-            and marks.isdigit()
+            and digits.isdigit()
             and shape in ((6, 6, 3), (6, 9), (12, 3))
-            and is_old_citizen_id(marks)
+            and is_old_citizen_id(digits)
         ):
             return "citizen-id-15", length
     return None

@@ -1,4 +1,4 @@
-"""Telephones: mobile numbers, and lines that are not those of an office."""
+"""Detects mobile and landline numbers, other than those of offices."""
 
 from __future__ import annotations
 
@@ -50,9 +50,9 @@ def claim_mobile(numbers: Numbers, at: int) -> bool:
         return False
     for code, length in _COUNTRY:
         subscriber = at + len(code)
-        marks = numbers.marks(subscriber, 11)
+        digits = numbers.marks(subscriber, 11)
         if (
-            not is_mobile(marks)
+            not is_mobile(digits)
             or not numbers.joined.digits.startswith(code, at)
             or (code and _is_decimal(numbers, at))
         ):
@@ -60,7 +60,7 @@ def claim_mobile(numbers: Numbers, at: int) -> bool:
         gap = numbers.gap(at, length)
         if gap == FAR or not _is_mobile_here(numbers, at, subscriber, gap):
             continue
-        if marks in numbers.offices:
+        if digits in numbers.offices:
             numbers.release(at, length)
             return False
         return numbers.take("mobile", at, length)
@@ -156,25 +156,25 @@ def _claim_local(numbers: Numbers, at: int) -> bool:
     if numbers.label(at) is not NumberLabel.PHONE or numbers.joined.gaps[at] <= WEAK:
         return False
     for length in (8, 7):
-        gap, marks = numbers.gap(at, length), numbers.marks(at, length)
+        gap, digits = numbers.gap(at, length), numbers.marks(at, length)
         is_whole = gap == NEAR or (
             gap == WEAK
             and numbers.joined.shape(at, length) in ((4, 4), (3, 4))
             and not _is_decimal(numbers, at)
         )
-        if not is_whole or marks[0] not in "2345678":
+        if not is_whole or digits[0] not in "2345678":
             continue
-        is_day = is_dated_serial(marks) and numbers.heading is not NumberLabel.PHONE
+        is_day = is_dated_serial(digits) and numbers.heading is not NumberLabel.PHONE
         if not is_day and not is_quantity(numbers.text, *numbers.joined.span(at, length)):
             return _claim_unless_office(numbers, at, length, gap)
     return False
 
 
 def _claim_unless_office(numbers: Numbers, at: int, length: int, gap: int, code: str = "") -> bool:
-    marks = numbers.marks(at, length)
+    digits = numbers.marks(at, length)
     if code:
-        marks = "0" + marks.removeprefix(code)
-    if any(line == marks or (length < 9 and line.endswith(marks)) for line in numbers.offices):
+        digits = "0" + digits.removeprefix(code)
+    if any(line == digits or (length < 9 and line.endswith(digits)) for line in numbers.offices):
         numbers.release(at, length)
         return False
     text, label = numbers.text, numbers.label(at)
@@ -193,6 +193,6 @@ def _claim_unless_office(numbers: Numbers, at: int, length: int, gap: int, code:
     numbers.take("landline", at, length)
     beside = text[max(0, start - _REACH) : start]
     if _OFFICE.search(beside) and not _HOME.search(beside):
-        # An office that is in no list of contacts: a person adds it there, and nothing is held back.
+        # Probably an office missing from the contacts: a warning, so that nothing is held back.
         numbers.hits[-1] = warning("landline", start, end)
     return True

@@ -1,4 +1,4 @@
-"""Amounts: 1,234.50, ￥1,234, 1.2万元, （123.45） and nothing else become exact decimals."""
+"""Parses amounts such as 1,234.50, ￥1,234, 1.2万元 and （123.45） into exact decimals."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ EXPONENT = re.compile(r"[0-9](?:\.[0-9]+)?[Ee]\+?[0-9]+")
 
 @dataclass(frozen=True, slots=True)
 class Amount:
-    """A number that was read; one with a ``unit`` of its own (元, 万元) is in 元 whatever its sheet is in."""
+    """A parsed number; with a ``unit`` of its own (元, 万元) it is in 元, whatever the sheet's unit."""
 
     number: Decimal
     unit: str = ""

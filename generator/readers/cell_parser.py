@@ -1,4 +1,4 @@
-"""Cell parser: what stands in a clerk's cell becomes the canonical text of its column, or a problem."""
+"""Converts a clerk's spreadsheet cell into the canonical text of its column, or a problem."""
 
 from __future__ import annotations
 
@@ -28,16 +28,16 @@ _DAY_LIKE = lazy_regex(r"[12][0-9]{3}-[01][0-9]")
 _DIGITS = lazy_regex(r"[0-9][0-9.,]*")
 _SPREAD = lazy_regex(r"(?<=[\u3400-\u9fff\uf900-\ufaff])\s+(?=[\u3400-\u9fff\uf900-\ufaff])")
 _YEAR = lazy_regex(r"[12][0-9]{3}年")
-# A column of whole numbers that begins here holds years.
+# An integer column whose minimum is at least this holds years.
 _FIRST_YEAR = 1900
 _ONE = Decimal(1)
 
 
 @dataclass(frozen=True, slots=True)
 class CellProblem:
-    """Why a cell could not be read: the code of its wording, and what fills that.
+    """Why a cell could not be read: the code of the finding, and the facts for its wording.
 
-    ``value`` is what stands there, to be shown only as far as it may be.
+    ``value`` is the cell's content, which must be redacted before it is shown.
     """
 
     code: str
@@ -47,11 +47,10 @@ class CellProblem:
 
 @dataclass(frozen=True, slots=True)
 class ParseOptions:
-    """How a sheet is to be read: the factor of its money, the year of its title, its epoch, its spellings.
+    """How to read a sheet: its money factor, the year of its title, its date epoch and its spellings.
 
-    ``first_day`` is that of the period, as far as the title tells.
-    ``suggested`` are words that stand in a category of the clerk's own, each with the category it means.
-    ``keeps_plain``: a file of text keeps a plain number as it is written.
+    ``first_day`` starts the period, if the title states it. ``suggested`` maps words within a clerk's own
+    categories to the schema's categories. ``keeps_plain`` leaves the plain numbers of a text file unchanged.
     """
 
     factor: Decimal = _ONE
@@ -101,7 +100,7 @@ def is_lost(text: str) -> bool:
     return bool(EXPONENT.fullmatch(words)) or (len(words) >= _LEAST_LONG and bool(_LONG.fullmatch(words)))
 
 
-def _read_number(cell: Cell, column: Field, manner: ParseOptions, factor: Decimal | None) -> Answer:
+def _read_number(cell: Cell, column: Field, options: ParseOptions, factor: Decimal | None) -> Answer:
     number, has_unit = cell.number, False
     if year := _year_in(cell, column):
         return year
@@ -111,7 +110,7 @@ def _read_number(cell: Cell, column: Field, manner: ParseOptions, factor: Decima
         if is_nothing(cell.text):
             return _nothing(column)
         written_out = cell.exact or cell.text
-        # Where the schema asks for no unit, a column of its own tells it, or the heading.
+        # When the schema sets no unit, another column or the heading states it.
         unit = "" if is_money(column) else normalise_label(column.unit) or measure_in(written_out)
         has_unit = bool(unit) and normalise_label(written_out).endswith(unit)
         text = normalise_label(written_out).removesuffix(unit) if has_unit else written_out
@@ -120,18 +119,18 @@ def _read_number(cell: Cell, column: Field, manner: ParseOptions, factor: Decima
         amount = read_amount(text)
         if amount is None or (amount.has_unit and not is_money(column)):
             return _not_a_number(cell, column)
-        expected = _expected_factor(cell, manner, factor)
+        expected = _expected_factor(cell, options, factor)
         if amount.has_unit and expected is not None and money_factor(amount.unit) != expected:
             facts = {"unit": amount.unit, "expected": unit_called(expected)}
             return CellProblem("sheet-cell-unit", cell.text, facts)
         number, has_unit = amount.number, has_unit or amount.has_unit
     scale = _ONE
     if is_money(column) and not has_unit:
-        scale = manner.factor if factor is None else factor
-    # A unit beside the number says what it is worth; without one it must be what is stored.
+        scale = options.factor if factor is None else factor
+    # Without a unit beside it, the displayed number must equal the stored number.
     if cell.stored and (not number or (not has_unit and number * scale != cell.stored)):
         return CellProblem("sheet-shown-otherwise", cell.text)
-    if manner.keeps_plain and scale == 1 and is_plain_decimal(cell.text.strip()):
+    if options.keeps_plain and scale == 1 and is_plain_decimal(cell.text.strip()):
         return cell.text.strip()
     answer = written(number * scale, column)
     if answer is None:
@@ -141,7 +140,7 @@ def _read_number(cell: Cell, column: Field, manner: ParseOptions, factor: Decima
 
 
 def _year_in(cell: Cell, column: Field) -> str:
-    """Return the year of the day or month that stands in a column of years, "" for any other."""
+    """Return the year of a date or month in a column of years, else ""."""
     if Decimal(column.constraints.get("minimum", 0)) < _FIRST_YEAR:
         return ""
     if cell.day is not None:
@@ -153,18 +152,18 @@ def _year_in(cell: Cell, column: Field) -> str:
         return words.removesuffix("年") if _YEAR.fullmatch(words) else ""
 
 
-def _expected_factor(cell: Cell, manner: ParseOptions, factor: Decimal | None) -> Decimal | None:
-    """Return the unit that must stand beside an amount if any does, or None where none is asked for.
+def _expected_factor(cell: Cell, options: ParseOptions, factor: Decimal | None) -> Decimal | None:
+    """Return the factor that a unit beside an amount must have; None when any unit is accepted.
 
-    A heading's own unit holds for all below it; that of the title for what a format put beside a number.
+    A heading's unit binds all cells below it; the title's unit binds only units added by a number format.
     """
-    if factor is None and cell.stored is not None and manner.factor != 1:
-        return manner.factor
+    if factor is None and cell.stored is not None and options.factor != 1:
+        return options.factor
     return factor
 
 
 def _not_a_number(cell: Cell, column: Field) -> CellProblem:
-    """Return what is wrong with a text in a column of numbers; a format may have put it there."""
+    """Return the problem with a text in a numeric column; a number format may have produced the text."""
     unit = _DIGITS.sub("", normalise_label(cell.exact)).strip("-()")
     if cell.stored is None or not unit:
         return CellProblem("sheet-amount", cell.text)
@@ -172,65 +171,65 @@ def _not_a_number(cell: Cell, column: Field) -> CellProblem:
 
 
 def _nothing(column: Field) -> str:
-    """Return what 「无」 is in a column: zero where something has to stand, else an empty cell."""
+    """Return the cell for 「无」: zero in a required column, else empty."""
     zero = written(Decimal(0), column)
     return zero if column.is_required and zero is not None else ""
 
 
-def _read_date(cell: Cell, column: Field, manner: ParseOptions, factor: Decimal | None) -> Answer:
+def _read_date(cell: Cell, column: Field, options: ParseOptions, factor: Decimal | None) -> Answer:
     if cell.day is not None:
-        if cell.is_rounded and manner.year is not None and manner.year != cell.day.year:
+        if cell.is_rounded and options.year is not None and options.year != cell.day.year:
             shown = _("{month}月{day}日").format(month=cell.day.month, day=cell.day.day)
-            return CellProblem("sheet-year-unseen", shown, {"year": cell.day.year, "stated": manner.year})
+            return CellProblem("sheet-year-unseen", shown, {"year": cell.day.year, "stated": options.year})
         return cell.day.isoformat()
     try:
         if cell.number is not None:
-            return day_of_serial(cell.number, counts_from_1904=manner.counts_from_1904).isoformat()
+            return day_of_serial(cell.number, counts_from_1904=options.counts_from_1904).isoformat()
         if is_nothing(cell.text) and not column.is_required:
             return ""
         if _SERIAL.fullmatch(normalise_label(cell.text)):
             serial = Decimal(normalise_label(cell.text))
-            return day_of_serial(serial, counts_from_1904=manner.counts_from_1904).isoformat()
-        return read_day(cell.text, manner.year).isoformat()
+            return day_of_serial(serial, counts_from_1904=options.counts_from_1904).isoformat()
+        return read_day(cell.text, options.year).isoformat()
     except YearMissingError:
         return CellProblem("sheet-date-year", cell.text)
     except ValueError:
         return CellProblem("sheet-date", cell.text)
 
 
-def _read_boolean(cell: Cell, column: Field, manner: ParseOptions, factor: Decimal | None) -> Answer:
+def _read_boolean(cell: Cell, column: Field, options: ParseOptions, factor: Decimal | None) -> Answer:
     words = {"是": "true", "有": "true", "√": "true", "true": "true"}
     words |= {"否": "false", "无": "false", "×": "false", "false": "false"}
     found = words.get(normalise_label(cell.text).lower())
     return CellProblem("sheet-yes-no", cell.text) if found is None else found
 
 
-def _read_text(cell: Cell, column: Field, manner: ParseOptions, factor: Decimal | None) -> Answer:
-    text = cell.text if manner.keeps_plain else tidy(cell.text)
+def _read_text(cell: Cell, column: Field, options: ParseOptions, factor: Decimal | None) -> Answer:
+    text = cell.text if options.keeps_plain else tidy(cell.text)
     if normalise_label(text) in _TOTALS:
         text = normalise_label(text)  # 合 计 is spread only to look well
     if column.role in ("person", "group"):
         text = _SPREAD.sub("", text)  # so is 王 五
     if "enum" in column.constraints:
-        return _read_enum(text, column, manner)
+        return _read_enum(text, column, options)
     pattern = str(column.constraints.get("pattern", ""))
     if pattern and not re.fullmatch(pattern, text):
         text = _fitted(cell, text, column, pattern)
-    is_right = re.fullmatch(pattern, text) if pattern else _tells_days(column)
+    is_right = re.fullmatch(pattern, text) if pattern else _holds_dates(column)
     if cell.kind is Kind.DAY and not is_right:
         return CellProblem("sheet-turned-date", cell.text)
     return text
 
 
-def _tells_days(column: Field) -> bool:
-    """Return whether dates stand in a column of text; elsewhere a spreadsheet made one of 3-5."""
+def _holds_dates(column: Field) -> bool:
+    """Return whether a text column holds dates; in other columns a date is a converted code like 3-5."""
     is_named = _DAYS_NAMED.search(column.name) or _DAY_LIKE.search(column.example)
     return bool(is_named) and not holds_numbers(column)
 
 
 def _fitted(cell: Cell, text: str, column: Field, pattern: str) -> str:
     """Return the text in the form that its pattern asks for, where only the form differs."""
-    # Of 2026-01 a spreadsheet makes the first of the month; of 1-15 another day, and no month is meant.
+    # A spreadsheet turns 2026-01 into the first of the month; any other day came from a code like 1-15.
     is_month = cell.day is not None and (cell.day.day == 1 or not holds_numbers(column))
     for form in (
         normalise_label(text),
@@ -245,24 +244,26 @@ def _fitted(cell: Cell, text: str, column: Field, pattern: str) -> str:
     return short.zfill(digits) if short.isascii() and short.isdigit() and len(short) < digits else text
 
 
-def _read_enum(text: str, column: Field, manner: ParseOptions) -> Answer:
+def _read_enum(text: str, column: Field, options: ParseOptions) -> Answer:
     allowed = column.constraints["enum"]
     words = normalise_label(text)
-    for spelling in (text, words, manner.spellings.get((column.name, words), "")):
+    for spelling in (text, words, options.spellings.get((column.name, words), "")):
         if spelling in allowed:
             return str(spelling)
     alike = [word for word in allowed if normalise_label(word) == words]
     if len(alike) == 1:
         return str(alike[0])
     if column.role == "category":
-        # 慰问费 is no word of the list, and can mean only one of them.
-        meant = {word for part, word in manner.suggested.items() if part in words}
+        # 慰问费 is not an allowed category, but can mean only one.
+        meant = {word for part, word in options.suggested.items() if part in words}
         if len(meant) == 1:
             return meant.pop()
     if column.role == "entity":
         # 青石村股份经济合作社 is the village's collective.
-        said = [(part, word) for (name, part), word in manner.spellings.items() if name == column.name]
-        owners = {str(word) for part, word in [*zip(allowed, allowed, strict=True), *said] if part in words}
+        spellings = [(part, word) for (name, part), word in options.spellings.items() if name == column.name]
+        owners = {
+            str(word) for part, word in [*zip(allowed, allowed, strict=True), *spellings] if part in words
+        }
         if len(owners) == 1:
             return owners.pop()
     return CellProblem("cell-enum", text, {"allowed": "、".join(allowed)})

@@ -1,4 +1,4 @@
-"""Column parsers: the cells of one column that are plainly right, each text of them judged once."""
+"""Fast parsers for the obviously valid cells of a column; each distinct text is parsed once."""
 
 from __future__ import annotations
 
@@ -12,17 +12,17 @@ from generator.model.item import Field
 from generator.readers.damaged_text import FORMULA_IN_LINES, has_traces, has_unseen
 
 CELL_LIMIT = 5_000
-# Of the texts of a column so many are kept in mind; beyond that they are judged anew.
+# The most parsed texts that one column caches; a fuller cache is emptied.
 KEPT = 8_192
-_COVERED = {
+_SUPPORTED_CONSTRAINTS = {
     "string": {"required", "unique", "enum", "pattern", "minLength", "maxLength"},
     "number": {"required", "unique", "minimum", "maximum"},
     "integer": {"required", "unique", "minimum", "maximum"},
     "date": {"required", "unique", "minimum", "maximum"},
     "boolean": {"required", "unique"},
 }
-# What a descriptor may say without changing what its cells mean.
-_TELLING_NOTHING = frozenset(
+# Descriptor keys that do not change how cells are parsed.
+_NEUTRAL_KEYS = frozenset(
     ("name", "type", "title", "description", "example", "constraints", "role", "unit", "step", "optional")
 )
 _BOOLEANS = dict.fromkeys(("true", "True", "TRUE", "1"), True) | dict.fromkeys(
@@ -30,62 +30,62 @@ _BOOLEANS = dict.fromkeys(("true", "True", "TRUE", "1"), True) | dict.fromkeys(
 )
 _DATE = re.compile(r"[0-9]{4}-[0-9]{2}-[0-9]{2}")
 
-# From texts, none of them empty, to their values in the same order; None when one is not plainly right.
+# Parses non-empty texts in order; returns None unless all are obviously valid.
 _Values = Callable[[Sequence[str]], "Sequence[Any] | None"]
 
 
 class ColumnParser:
-    """Knows the plainly right cells of one field, whose verdict and value Frictionless would confirm.
+    """Parses the obviously valid cells of one field to the values that Frictionless would give.
 
-    Villages write the same words, days and numbers again and again: what a text means is kept in mind.
+    Villages repeat the same words, dates and numbers, so values are cached by their text.
     """
 
-    __slots__ = ("_known", "_seed", "_values_of")
+    __slots__ = ("_cache", "_initial_cache", "_values_of")
 
     def __init__(self, field: Field) -> None:
         self._values_of = _values_of(field)
-        is_known = field.is_derived or (self._values_of is not None and not field.is_required)
-        self._seed: Mapping[str, Any] = {"": None} if is_known else {}
-        self._known: dict[str, Any] = dict(self._seed)
+        accepts_empty = field.is_derived or (self._values_of is not None and not field.is_required)
+        self._initial_cache: Mapping[str, Any] = {"": None} if accepts_empty else {}
+        self._cache: dict[str, Any] = dict(self._initial_cache)
 
     def column(self, cells: Sequence[str]) -> list[Any] | None:
         """Return the values of ``cells``, or None when any of them needs a closer look."""
-        known = self._known
+        cache = self._cache
         try:
-            # Nearly every file says only what others said before it.
-            return list(map(known.__getitem__, cells))
+            # Nearly every file holds only texts that earlier files held.
+            return list(map(cache.__getitem__, cells))
         except KeyError:
-            strange = set(cells).difference(known)
-        if not self._learn(known, list(strange)):
+            uncached = set(cells).difference(cache)
+        if not self._parse_into(cache, list(uncached)):
             return None
-        values = list(map(known.__getitem__, cells))
-        if len(known) > KEPT:
-            # Another thread may still be reading by the old one.
-            self._known = dict(self._seed)
+        values = list(map(cache.__getitem__, cells))
+        if len(cache) > KEPT:
+            # Replaced rather than cleared: another thread may still be reading the old cache.
+            self._cache = dict(self._initial_cache)
         return values
 
     def plain(self, cells: Iterable[str]) -> Mapping[str, Any]:
-        """Return the values of those among ``cells`` that are plainly right, by their text."""
-        known = dict(self._seed)
+        """Return the values of the obviously valid ``cells``, by their text."""
+        cache = dict(self._initial_cache)
         for text in set(cells):
-            self._learn(known, [text])
-        return known
+            self._parse_into(cache, [text])
+        return cache
 
-    def _learn(self, known: dict[str, Any], texts: Sequence[str]) -> bool:
+    def _parse_into(self, cache: dict[str, Any], texts: Sequence[str]) -> bool:
         if self._values_of is None or "" in texts:
             return False
         values = self._values_of(texts)
         if values is None:
             return False
-        known.update(zip(texts, values, strict=True))
+        cache.update(zip(texts, values, strict=True))
         return True
 
 
 def _values_of(field: Field) -> _Values | None:
-    """Return how texts of ``field`` become values; None where every cell is left to Frictionless."""
-    if field.type not in _COVERED or set(field.descriptor) - _TELLING_NOTHING:
+    """Return the parser for the texts of ``field``; None when Frictionless must parse every cell."""
+    if field.type not in _SUPPORTED_CONSTRAINTS or set(field.descriptor) - _NEUTRAL_KEYS:
         return None
-    if set(field.constraints) - _COVERED[field.type]:
+    if set(field.constraints) - _SUPPORTED_CONSTRAINTS[field.type]:
         return None
     if field.type == "string":
         return _texts(field)
@@ -135,7 +135,7 @@ def number_form(field: Field) -> re.Pattern[str]:
 
 def _numbers(field: Field) -> _Values:
     form = number_form(field).pattern
-    # No number can be read as another and a rest, so nothing is lost by never going back.
+    # The repeat is possessive: a number matches in one way only, so backtracking cannot help.
     column = re.compile(rf"{form}(?:\n{form})*+")
     convert: Callable[[str], Any] = int if field.type == "integer" else Decimal
     step = field.step
@@ -167,7 +167,7 @@ def _booleans(texts: Sequence[str]) -> Sequence[bool] | None:
 
 
 def _within(field: Field, values_of: _Values) -> _Values:
-    """Return ``values_of`` for values within the bounds of ``field`` alone."""
+    """Wrap ``values_of`` so that it rejects values outside the bounds of ``field``."""
     minimum, maximum = field.constraints.get("minimum"), field.constraints.get("maximum")
     if minimum is None and maximum is None:
         return values_of

@@ -1,4 +1,4 @@
-"""Commitment file: what the public root keeps of a private list, and the salt that its private root keeps."""
+"""Reads and writes list commitments (in the public root) and their salts (in the private root)."""
 
 from __future__ import annotations
 
@@ -16,8 +16,8 @@ from generator.readers.csv_file import decode_csv
 _HEX = re.compile(r"[0-9a-f]{64}")
 _COUNT = re.compile(r"0|[1-9][0-9]{0,6}")
 _KEYS = {"rows", "totals", "root"}
-# Seals of version 0.1 say less.
-_MORE = {"standard", "groups"}
+# Commitments written by version 0.1 lack these keys.
+_OPTIONAL_KEYS = {"standard", "groups"}
 # The form that ``commitment_text`` writes; its quoted group names would send it through PyYAML.
 _SUM = re.compile(r'  "?(\w+)"?: "(.*)"\n')
 _SUMS = r'((?:  (?:\w{1,100}|"\w{1,100}"): "-?[0-9]+(?:\.[0-9]+)?"\n)+)'
@@ -30,7 +30,7 @@ _AS_WRITTEN = re.compile(
 def read_commitment(
     content: bytes, file: str, parse_yaml: Callable[[str], YamlText] = read_yaml
 ) -> ListCommitment | Finding:
-    """Return the seal in a ``.sealed.yaml`` file, or the finding that it is none."""
+    """Return the list commitment in a ``.sealed.yaml`` file, or the finding that the file is malformed."""
     text = decode_csv(content, file)
     if isinstance(text, Finding):
         return text
@@ -39,7 +39,7 @@ def read_commitment(
         return commitment
     document = parse_yaml(text)
     value = document.value
-    if document.problems or not isinstance(value, dict) or not _KEYS <= set(value) <= _KEYS | _MORE:
+    if document.problems or not isinstance(value, dict) or not _KEYS <= set(value) <= _KEYS | _OPTIONAL_KEYS:
         return Finding.of("seal-form", Place(file))
     totals, standard, groups = (_sums(value.get(name)) for name in ("totals", "standard", "groups"))
     rows, root = value["rows"], value["root"]
@@ -66,7 +66,7 @@ def _read_as_written(text: str, content: bytes) -> ListCommitment | None:
 
 
 def _sums(entry: object) -> dict[str, Decimal] | None:
-    """Return sums by what they are of; None where it is anything else."""
+    """Return a YAML mapping of names to amounts as decimals; None for any other value."""
     if not entry:
         return {}
     if not isinstance(entry, dict) or not all(isinstance(amount, str) for amount in entry.values()):
@@ -79,26 +79,26 @@ def _sums(entry: object) -> dict[str, Decimal] | None:
 
 
 def read_salt(content: bytes, file: str) -> str | Finding:
-    """Return the salt in a ``.salt`` file, or the finding that it is none."""
+    """Return the salt in a ``.salt`` file, or the finding that the file is malformed."""
     text = content.decode("ascii", "replace").strip()
     return text if _HEX.fullmatch(text) else Finding.of("seal-form", Place(file))
 
 
 def seal_bytes(seal: ListCommitment) -> bytes:
-    """Return the file of a seal, as it was read where it was."""
+    """Return the bytes that a commitment was read from, or serialise a new commitment."""
     return seal.written or commitment_text(seal).encode()
 
 
 def commitment_text(seal: ListCommitment) -> str:
-    """Return what a ``.sealed.yaml`` file holds, to the byte the same for the same seal."""
+    """Return the text of a ``.sealed.yaml`` file; equal commitments give equal bytes."""
     return "".join(
         (
-            # The same in every language: the log knows the file by its hash.
+            # Never translated: the publication log records the file's digest.
             N_("# 名单的承诺，由 cunwu privacy seal 写出，请勿手改。名单在不公开的目录里，公示期满后删除。"),
             f'\nrows: "{seal.rows}"\n',
             _block("totals", seal.totals) or "totals: {}\n",
             _block("standard", seal.standard),
-            # A clerk names the groups: with any mark that has a meaning in YAML.
+            # Quoted, because a clerk's group names may hold characters that are special in YAML.
             _block(
                 "groups", {json.dumps(name, ensure_ascii=False): total for name, total in seal.groups.items()}
             ),

@@ -1,4 +1,4 @@
-"""CSV files: bytes become columns of text under the schema's header, or findings."""
+"""Reads a CSV record: decodes its bytes, checks its header and splits it into columns."""
 
 from __future__ import annotations
 
@@ -13,8 +13,8 @@ from generator.model.table import Table
 from generator.readers.source_file import SIZE_LIMIT
 from generator.readers.table_reader import TableReader
 
-# What git leaves in a file where two people changed the same lines.
-_UNMERGED = ("<<<<<<<", "=======", ">>>>>>>", "|||||||")
+# Git's merge conflict markers.
+_CONFLICT_MARKERS = ("<<<<<<<", "=======", ">>>>>>>", "|||||||")
 ROW_LIMIT = 100_000
 _UTF8_BOM = b"\xef\xbb\xbf"
 _UTF16_BOMS = (b"\xff\xfe", b"\xfe\xff")
@@ -22,7 +22,7 @@ _OTHER_COMMAS = "，；;、|\t"
 _UNREADABLE_HEADERS = frozenset(
     ("csv-separator", "header-absent", "header-missing", "header-duplicate", "header-alias")
 )
-# A long cell is found where it stands, by our own limit; the library's would end the reading.
+# Our own limit reports a long cell at its position; the library's limit would abort the whole file.
 csv.field_size_limit(SIZE_LIMIT)
 
 
@@ -53,12 +53,12 @@ def _read_rows(text: str, file: str, reader: TableReader) -> tuple[Table, list[F
     findings = list(header_findings(rows[0], reader, file))
     if any(finding.code in _UNREADABLE_HEADERS for finding in findings):
         return empty, findings
-    kept, lines = _whole_rows(rows, file, findings)
-    if not kept:
+    complete_rows, lines = _whole_rows(rows, file, findings)
+    if not complete_rows:
         if not findings:
             findings.append(Finding.of("rows-missing", Place(file, 1)))
         return empty, findings
-    columns: list[Sequence[str]] = list(zip(*kept, strict=True))
+    columns: list[Sequence[str]] = list(zip(*complete_rows, strict=True))
     table, cell_findings = _read_columns(rows[0], columns, lines, file, reader)
     return table, findings + cell_findings
 
@@ -70,7 +70,7 @@ def _read_columns(
     file: str,
     reader: TableReader,
 ) -> tuple[Table, list[Finding]]:
-    # A table with unknown or moved columns is still read, so that one round of mending is enough.
+    # A table with unknown or moved columns is still read, so that one run reports all errors.
     positions = {name: position for position, name in enumerate(header)}
     order = [positions.get(field.name) for field in reader.schema.fields]
     in_order = [None if position is None else columns[position] for position in order]
@@ -78,9 +78,9 @@ def _read_columns(
 
 
 def _plain_columns(text: str) -> tuple[list[str], list[list[str]]] | None:
-    """Return the header and the columns of a table that needs no CSV reader, or None for any other.
+    """Return header and columns of a simple table; None when the table needs the csv module.
 
-    Its cells stand between commas, none in quotes, as many in each line, and no line is blank.
+    A simple table has no quotes, no blank lines, and the same number of cells in every line.
     """
     text = text.replace("\r\n", "\n")
     if '"' in text or "\r" in text or "\n" not in text:
@@ -91,7 +91,7 @@ def _plain_columns(text: str) -> tuple[list[str], list[list[str]]] | None:
     blank = f"\n{',' * (width - 1)}\n"
     if width == 1 or rows >= ROW_LIMIT or not head.strip(",") or blank in f"\n{body}\n":
         return None
-    # Each end of a line opens a cell: where the first column holds them all, every line is of the same width.
+    # Each line break starts a cell. If all breaks land in the first column, all lines are equally wide.
     cells = body.replace("\n", ",\n").split(",")
     first = "".join(cells[::width]).split("\n")
     if len(cells) != rows * width or len(first) != rows:
@@ -139,7 +139,7 @@ def header_findings(header: Sequence[str], reader: TableReader, file: str) -> It
 def _header_findings(header: Sequence[str], reader: TableReader, file: str) -> Iterator[Finding]:
     names = [field.name for field in reader.schema.columns_of(header)]
     if not set(names) & set(header):
-        is_one_cell = len(header) == 1 and any(mark in header[0] for mark in _OTHER_COMMAS)
+        is_one_cell = len(header) == 1 and any(char in header[0] for char in _OTHER_COMMAS)
         code = "csv-separator" if is_one_cell else "header-absent"
         yield Finding.of(code, Place(file, 1), columns=",".join(names))
         return
@@ -156,7 +156,7 @@ def _header_findings(header: Sequence[str], reader: TableReader, file: str) -> I
             yield Finding.of("header-missing", Place(file, 1, field.name), column=field.name)
     unknown = {name: position for position, name in enumerate(header, start=1) if name not in explained}
     for name, position in unknown.items():
-        # Where the header row is missing, a person's name stands here.
+        # When the header row is missing, this may be a person's name.
         shown = reader.heading(name)
         place = Place(file, 1, None if reader.hides_values else shown or None)
         facts = {"position": position, "column": shown, "columns": "、".join(names)}
@@ -172,15 +172,15 @@ def _whole_rows(
     body, width = rows[1:], len(rows[0])
     if set(map(len, rows)) == {width} and all(map(any, body)):
         return body, range(2, len(rows) + 1)
-    kept, lines = [], []
+    complete_rows, lines = [], []
     for line, row in enumerate(body, start=2):
         if not any(row):
             findings.append(Finding.of("row-blank", Place(file, line)))
-        elif len(row) != width and row[0].startswith(_UNMERGED):
+        elif len(row) != width and row[0].startswith(_CONFLICT_MARKERS):
             findings.append(Finding.of("row-unmerged", Place(file, line)))
         elif len(row) != width:
             findings.append(Finding.of("row-cells", Place(file, line), cells=len(row), columns=width))
         else:
-            kept.append(row)
+            complete_rows.append(row)
             lines.append(line)
-    return kept, lines
+    return complete_rows, lines

@@ -1,4 +1,4 @@
-"""Date parser: the ways in which clerks write a date."""
+"""Parses the ways in which clerks write a date."""
 
 from __future__ import annotations
 
@@ -14,8 +14,8 @@ from generator.system.lazy_regex import lazy_regex
 _FULL = lazy_regex(r"([12][0-9]{3})(?:年([0-9]{1,2})月([0-9]{1,2})[日号]?|([./-])([0-9]{1,2})\4([0-9]{1,2}))")
 _PACKED = lazy_regex(r"([12][0-9]{3})([01][0-9])([0-3][0-9])")
 _WITHOUT_YEAR = lazy_regex(r"([0-9]{1,2})月([0-9]{1,2})[日号]")
-# What may stand behind a day: the day of the week and the time, in this order. Without a gap between them
-# 2026/10/200:00 could be the 2nd or the 20th.
+# A weekday and a time may follow a date, in this order. A gap is required, since 2026/10/200:00
+# could be the 2nd or the 20th.
 _WEEKDAY = r"(?:\s*\(?(?:星期|周|礼拜)[一二三四五六日天]\)?)?"
 _CLOCK = (
     r"(?:[01]?[0-9]|2[0-3])(?::[0-5][0-9]){1,2}(?:\.[0-9]+)?|(?:[01]?[0-9]|2[0-3])[时点](?:[0-5]?[0-9]分?)?"
@@ -38,12 +38,12 @@ _CHINESE_DAY = lazy_regex(
 _DIGITS = str.maketrans("〇○零O一二三四五六七八九", "0000123456789")
 _MONTH = lazy_regex(r"([12][0-9]{3})(?:年([0-9]{1,2})月份?|[./-]([0-9]{1,2}))")
 _EPOCH_1900, _EPOCH_1904 = date(1899, 12, 30), date(1904, 1, 1)
-# Serial numbers of the years in which anybody could disclose anything: others are a slip of the hand.
+# A serial number outside these years is a typing mistake.
 _FIRST, _LAST = date(1950, 1, 1), date(2099, 12, 31)
 
 
 class YearMissingError(ValueError):
-    """A day and a month are written, and no title says of which year."""
+    """A date has day and month, and the sheet's title states no year."""
 
 
 def read_day(text: str, year: int | None) -> date:
@@ -69,7 +69,7 @@ def read_day(text: str, year: int | None) -> date:
 
 
 def _without_time(text: str) -> str:
-    """Return the day of a text in figures, without what stands behind it."""
+    """Return the date of a text in digits, without weekday and time."""
     text = without_unseen(unicodedata.normalize("NFKC", text)).strip()
     packed = _PACKED_TIME.fullmatch(text)
     if packed is not None:
@@ -97,7 +97,7 @@ def day_of_serial(number: Decimal, *, counts_from_1904: bool) -> date:
     if _PACKED.fullmatch(f"{number:f}") or _PACKED_TIME.fullmatch(f"{number:f}"):
         return read_day(f"{number:f}", None)
     days = int(number)
-    # Before March 1900 the two ways of counting differ by a day that never was.
+    # Spreadsheets count a 29 February 1900 that did not exist, so earlier serials are off by one.
     if not 60 < days < 100_000:
         raise ValueError
     day = (_EPOCH_1904 if counts_from_1904 else _EPOCH_1900) + timedelta(days=days)

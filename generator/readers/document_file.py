@@ -1,4 +1,4 @@
-"""Document files: one YAML record becomes a head table and its parts, or findings."""
+"""Reads a YAML record into a head table and the tables of its parts."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from generator.model.table import Table
 from generator.readers.csv_file import decode_csv
 from generator.readers.table_reader import TableReader
 
-# What is said of a problem in our own words.
+# Facts of a YAML problem that hold our own wording, never the file's content.
 _OWN_FACTS = ("what", "count", "character")
 
 
@@ -31,10 +31,10 @@ def read_document(
     if isinstance(text, Finding):
         return Table.empty(head.schema), {}, [text]
     names = [field.name for field in head.schema.fields]
-    known = {*names, *parts, *(field.name for part in parts.values() for field in part.schema.fields)}
-    document = parse_yaml(text, known)
+    keys = {*names, *parts, *(field.name for part in parts.values() for field in part.schema.fields)}
+    document = parse_yaml(text, keys)
     findings = [
-        _told(problem, file, head, known)
+        _yaml_finding(problem, file, head, keys)
         for problem in (*document.problems, *document.doubts)
         if not is_remark(problem.facts.get("text", ""))
     ]
@@ -45,9 +45,9 @@ def read_document(
     record = document.value
     findings += _unknown_keys(record, [*names, *parts], (), document, file, head)
     lines = {name: document.line_of(name) for name in names}
-    findings += _misshapen(record, lines, file)
+    findings += _shape_findings(record, lines, file)
     table, cell_findings = head.read([[_scalar(record.get(name))] for name in names], [1], file)
-    findings += _new_of([_at_key(finding, lines) for finding in cell_findings], findings)
+    findings += _unreported([_at_key(finding, lines) for finding in cell_findings], findings)
     tables = {
         name: _read_part(record.get(name), name, document, file, reader, findings)
         for name, reader in parts.items()
@@ -55,10 +55,10 @@ def read_document(
     return replace(table, cell_lines=lines), tables, findings
 
 
-def _told(problem: YamlProblem, file: str, reader: TableReader, known: Container[str]) -> Finding:
-    """Return the finding about something in the writing; of what the file says no more than may be shown."""
+def _yaml_finding(problem: YamlProblem, file: str, reader: TableReader, keys: Container[str]) -> Finding:
+    """Return a YAML problem as a finding that quotes no personal data."""
     facts = {
-        name: _(fact) if name in _OWN_FACTS or fact in known else reader.shown(fact)
+        name: _(fact) if name in _OWN_FACTS or fact in keys else reader.shown(fact)
         for name, fact in problem.facts.items()
     }
     return Finding.of(problem.code, Place(file, problem.line), **facts)
@@ -73,44 +73,42 @@ def _at_key(finding: Finding, lines: Mapping[str, int]) -> Finding:
 
 def _unknown_keys(
     record: Mapping[str, Any],
-    known: Sequence[str],
+    keys: Sequence[str],
     path: tuple[str | int, ...],
     document: YamlText,
     file: str,
     reader: TableReader,
 ) -> Iterator[Finding]:
     for key in record:
-        if key in known:
+        if key in keys:
             continue
-        cause = _colon_of(key, known, Place(file, document.line_of(*path, key)))
+        cause = _colon_of(key, keys, Place(file, document.line_of(*path, key)))
         if cause is not None:
             yield cause
         else:
             shown = reader.shown(key)
             place = Place(file, document.line_of(*path, key), None if reader.hides_values else shown)
-            yield Finding.of("key-unknown", place, key=shown, known="、".join(known))
+            yield Finding.of("key-unknown", place, key=shown, known="、".join(keys))
 
 
-def _colon_of(text: str, known: Sequence[str], place: Place) -> Finding | None:
-    """Return the finding that a name and what belongs to it were taken for one text, or None."""
+def _colon_of(text: str, keys: Sequence[str], place: Place) -> Finding | None:
+    """Return a finding when a Chinese colon joined a key and its value into one text, else None."""
     name, colon, _value = text.partition("：")
-    if not colon or name.strip() not in known:
+    if not colon or name.strip() not in keys:
         return None
     return Finding.of("yaml-colon", place, key=name.strip(), what=_(CHINESE_COLON))
 
 
-def _colons_of(
-    rows: Any, part: str, known: Sequence[str], document: YamlText, file: str
-) -> Iterator[Finding]:
-    """Yield the findings that the names in the entries of a part have Chinese colons."""
+def _colons_of(rows: Any, part: str, keys: Sequence[str], document: YamlText, file: str) -> Iterator[Finding]:
+    """Yield a finding for each entry of a part whose key has a Chinese colon."""
     for index, row in enumerate(rows if isinstance(rows, list) else ()):
         if isinstance(row, str):
-            cause = _colon_of(row, known, Place(file, document.line_of(part, index)))
+            cause = _colon_of(row, keys, Place(file, document.line_of(part, index)))
             if cause is not None:
                 yield cause
 
 
-def _misshapen(record: Mapping[str, Any], lines: Mapping[str, int], file: str) -> Iterator[Finding]:
+def _shape_findings(record: Mapping[str, Any], lines: Mapping[str, int], file: str) -> Iterator[Finding]:
     for name, line in lines.items():
         if not isinstance(record.get(name, ""), str):
             yield Finding.of("value-shape", Place(file, line, name))
@@ -120,9 +118,9 @@ def _scalar(value: Any) -> str:
     return value if isinstance(value, str) else ""
 
 
-def _new_of(found: Sequence[Finding], known: Sequence[Finding]) -> list[Finding]:
-    """Return those of ``found`` that are not about a cell which has its finding already."""
-    places = {finding.place for finding in known if finding.code == "value-shape"}
+def _unreported(found: Sequence[Finding], reported: Sequence[Finding]) -> list[Finding]:
+    """Return ``found`` without the findings on cells that already have a value-shape finding."""
+    places = {finding.place for finding in reported if finding.code == "value-shape"}
     return [finding for finding in found if finding.place not in places]
 
 
@@ -136,16 +134,16 @@ def _read_part(
         shape = Finding.of("part-shape", Place(file, document.line_of(name), name), part=name)
         findings += list(_colons_of(value, name, names, document, file)) or [shape]
         return Table.empty(reader.schema)
-    known, texts = frozenset(names), frozenset((str,))
+    keys, texts = frozenset(names), frozenset((str,))
     lines = [document.line_of(name, index) for index in range(len(value))]
     rows = [*value]
     for index, (row, line) in enumerate(zip(value, lines, strict=True)):
-        if not row.keys() <= known:
+        if not row.keys() <= keys:
             findings += _unknown_keys(row, names, (name, index), document, file, reader)
         if not texts.issuperset(map(type, row.values())):
-            findings += _misshapen(row, dict.fromkeys(names, line), file)
+            findings += _shape_findings(row, dict.fromkeys(names, line), file)
             rows[index] = {key: _scalar(cell) for key, cell in row.items()}
     columns = [[row.get(key, "") for row in rows] for key in names]
     table, cell_findings = reader.read(columns, lines, file)
-    findings += _new_of(cell_findings, findings)
+    findings += _unreported(cell_findings, findings)
     return table

@@ -1,4 +1,4 @@
-"""Frictionless adapter: its verdict on the cells and keys that our recognisers do not know."""
+"""Asks Frictionless about the cells and keys that the fast column parsers do not accept."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from generator.model.item import TableSchema
 
 
 class FrictionlessValidator:
-    """Frictionless's judgement of one table schema; the library is imported when it is first asked."""
+    """Validates against one table schema; Frictionless is imported on first use."""
 
     def __init__(self, schema: TableSchema) -> None:
         self._schema = schema
@@ -20,7 +20,7 @@ class FrictionlessValidator:
         from frictionless import Schema
 
         schema = Schema.from_descriptor(table_schema_descriptor(self._schema))
-        # What Field.read_cell makes anew for every cell.
+        # Field.read_cell would create these readers again for every cell.
         return {field.name: field.create_cell_reader() for field in schema.fields}
 
     def read_cell(self, name: str, text: str) -> tuple[Any, tuple[str, ...]]:

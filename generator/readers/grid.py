@@ -1,4 +1,4 @@
-"""Grids: a clerk's sheet as cells, with what a spreadsheet knows of each and what it hides."""
+"""A clerk's sheet as a grid of cells, with their types, formats and hidden parts."""
 
 from __future__ import annotations
 
@@ -11,12 +11,12 @@ from enum import StrEnum
 
 from generator.readers.number_format import ShownNumber, hides_year, shown_number, shown_text
 
-# A spreadsheet keeps 15 digits; what stood behind them is lost.
+# A spreadsheet keeps 15 digits and loses the rest.
 EXACT_DIGITS = 15
 _TOO_LONG = Decimal(10) ** EXACT_DIGITS
-# What a format may put beside an amount without making it another one.
+# Symbols that a format may add to an amount without changing its value.
 _MARKS = re.compile(r"[\s+¥￥]|RMB|CNY|人民币")
-# Words and marks among the digits (3角5分, 0123-4567) make something else of a number.
+# Words or punctuation among the digits (3角5分, 0123-4567) turn a number into text.
 _PARTED = re.compile(r"[^0-9., /〇零一二三四五六七八九十百千万亿壹贰叁肆伍陆柒捌玖拾佰仟]")
 CELL_NAME = re.compile(r"([A-Z]{1,3})([1-9][0-9]{0,6})")
 _MINUS = re.compile(r"[-−(（)）]")
@@ -26,7 +26,7 @@ AREA_LIMIT = 2_000_000
 
 
 class WorkbookTooLargeError(Exception):
-    """A sheet has more cells, or covers more of them, than are read."""
+    """A sheet exceeds the limit on cells or on area."""
 
     def __init__(self, sheet: str, limit: int) -> None:
         super().__init__(sheet)
@@ -89,7 +89,7 @@ class Merge:
 
 @dataclass(frozen=True, slots=True)
 class SeenCell:
-    """How sure a cell was read in a picture, and where: corners as parts of its width and height."""
+    """The OCR confidence of a cell, and its corners as fractions of the picture's width and height."""
 
     sureness: float
     corners: tuple[tuple[float, float], ...]
@@ -99,13 +99,11 @@ class SeenCell:
 class Grid:
     """One sheet. ``rows[i][j]`` is row i+1, column j+1; all rows are equally long.
 
-    ``struck`` are the cells whose text is struck out, ``unseen`` those written in white on white;
-    ``struck_by_rule`` are ranges in which a conditional format may strike out.
-    ``noted_rows`` are rows in which a cell of this sheet, or of another of its workbook, has a note.
-    ``added`` are the columns that it lacks and that stand right of it, each with the words it allows;
-    ``beyond`` are texts that were typed right of the sheet, into columns that it lacks.
-    ``seen`` are the cells that were read in a picture and that nobody has typed since.
-    ``widths`` tells of a text file how many cells each row really had; of a workbook it is empty.
+    ``struck`` cells are struck out, ``unseen`` cells are white on white, and in the ranges ``struck_by_rule``
+    a conditional format may strike cells out. ``noted_rows`` have a note in any sheet of the workbook.
+    ``added`` are missing columns appended on the right, with their allowed words; ``beyond`` are texts typed
+    into such columns. ``seen`` cells were read by OCR and not retyped since. ``widths`` holds the real length
+    of each row of a text file, and is empty for a workbook.
     """
 
     name: str
@@ -132,7 +130,7 @@ class Grid:
 
     @property
     def is_text_file(self) -> bool:
-        """Return whether this came from a file of text, where a cell is what is written and no more."""
+        """Return whether the grid came from a text file, whose cells have no types or formats."""
         return bool(self.widths)
 
     def with_cells(self, changed: Mapping[tuple[int, int], Cell]) -> Grid:
@@ -147,7 +145,7 @@ class Grid:
 
 @dataclass(slots=True)
 class SheetDetails:
-    """What is found out of a sheet beside its cells while it is read; see ``Grid``."""
+    """Collects the properties of a sheet while it is read; see ``Grid``."""
 
     name: str
     is_hidden: bool = False
@@ -190,9 +188,9 @@ class SheetDetails:
 
 @dataclass(frozen=True, slots=True)
 class Workbook:
-    """A file's sheets. ``form`` is xlsx, xls or the encoding of a text.
+    """A file's sheets. ``form`` is xlsx, xls or the encoding of a text file.
 
-    Macros, notes on cells and pictures are not looked at, only told of.
+    Macros, cell notes and pictures are reported but not read.
     """
 
     file: str
@@ -227,7 +225,7 @@ def formatted_cell(cell: Cell, code: str) -> Cell:
 
 
 def shown_cell(number: Decimal, shown: ShownNumber) -> Cell:
-    """Return the cell of a number of which ``shown`` is seen."""
+    """Return the cell of a number that is displayed as ``shown``."""
     text = shown.text
     if not shown.digits:
         if number:
@@ -235,9 +233,9 @@ def shown_cell(number: Decimal, shown: ShownNumber) -> Cell:
         return Cell(Kind.NUMBER if text else Kind.BLANK, text, number=number)
     if _PARTED.search(shown.digits):
         return Cell(Kind.TEXT, text, stored=number)
-    kept = abs(number * shown.scale)
-    digits = f"{kept.normalize():f}"
-    is_rounded = _is_decimal(shown.digits) and Decimal(shown.digits) != kept
+    scaled = abs(number * shown.scale)
+    digits = f"{scaled.normalize():f}"
+    is_rounded = _is_decimal(shown.digits) and Decimal(shown.digits) != scaled
     before, after = (_MARKS.sub("", part) for part in (shown.before, shown.after))
     is_negative = _MINUS.search(before) is not None
     if shown.scale == 1 and is_negative == (number < 0) and not _MINUS.sub("", before + after):

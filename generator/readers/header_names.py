@@ -1,4 +1,4 @@
-"""Header names: which column of the schema a heading on a clerk's form means."""
+"""Matches the headings of a clerk's sheet to the columns of a schema."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ SERIAL = ("序号", "编号", "序", "顺序号", "NO.", "No.", "NO", "No", "行
 VILLAGE = ("村", "村名", "行政村", "所属村", "村(社区)", "村社区", "村(居)", "村别", "村(社区)名称")
 _IDENTIFIERS = ("citizen-id", "account", "phone")
 _AMOUNT = ("金额", "数额", "金额(元)", "发生额", "金额数", "发生金额", "交易金额", "款额")
-# What forms have for those who sign and for the files, and no page shows: left out without a question.
+# Columns for signatures and filing, which no page shows: dropped without asking the clerk.
 _UNSHOWN = lazy_regex(
     r"(?:经手|经办|承办|审批|审核|审查|批准|证明|验收|领款|领取|收款|付款|缴款|交款|报账|报销|记账|制单|制表|填表|复核"
     r"|稽核|出纳|会计|监督|监委会|村监会|理财小组|负责|主管|书记|主任|见证|保管|开票|登记|录入)(?:人|员|单位)?"
@@ -32,13 +32,13 @@ _NEUTRAL = lazy_regex(
     r"(?:单位:?)?(?:人民币)?(?:[十百千万亿]{0,2}元|[亩个人户月次份件条天时分元]|公顷|平方米|平米|m2|平方公里|小时|人次|工日|公斤|吨|%)"
     r"(?:/.{1,4})?|小写|必填|选填|签字|签名|盖章|公章|户主|姓名|全称|年月日|年[./-]?月(?:[./-]?日)?|[Yy]{4}.*|可不填|非必填|可空|可选|如有|自动(?:计算|生成)|勿填|不填|公式"
 )
-# What a row says of its side in a column 收支类型; 借贷标志 is a word of banks, who owe what they were given.
+# Values of a column 收支类型. A bank's 借贷标志 takes the bank's view, so 贷 is income.
 _SIDE_MARKS = {"收": "income", "贷": "income", "支": "expense", "付": "expense", "借": "expense"}
 _SIDES: Mapping[str, re.Pattern[str]] = {
     "income": re.compile("收入|进账|收款|来源|捐赠"),
     "expense": re.compile("支出|开支|付款|支付|花费|花销|用途|报销"),
 }
-# How forms call the columns of a ledger, made of a few words: 进账金额, 滚存余额, 登记日期.
+# Ledger headings, composed of a few common words: 进账金额, 滚存余额, 登记日期.
 _MONTHLY = "(?:本[月期日次年季]|当[月期日])?"
 _SUM = "(?:金额|数额|款额|数目|数|额|款)?"
 _LEDGER = {
@@ -102,7 +102,7 @@ class Vocabulary:
         for column in self.schema.fields:
             for alias in column.aliases:
                 names.setdefault(normalise_label(alias), column)
-        # A column's own name goes before another's alias.
+        # A column's name takes precedence over another column's alias.
         names |= {normalise_label(column.name): column for column in self.schema.fields}
         return names
 
@@ -121,13 +121,13 @@ class Vocabulary:
 
     def field_of(self, upper: str, lower: str) -> Field | None:
         """Return the column that a heading of two rows (``upper`` may be "") means, or None."""
-        # Every row of a sheet is asked whether it is the heading again.
-        if (upper, lower) not in self._found:
-            self._found[upper, lower] = self._find(upper, lower)
-        return self._found[upper, lower]
+        # Cached, because every row of a sheet is tested for being a repeated heading.
+        if (upper, lower) not in self._field_cache:
+            self._field_cache[upper, lower] = self._find(upper, lower)
+        return self._field_cache[upper, lower]
 
     @cached_property
-    def _found(self) -> dict[tuple[str, str], Field | None]:
+    def _field_cache(self) -> dict[tuple[str, str], Field | None]:
         return {}
 
     def _find(self, upper: str, lower: str) -> Field | None:
@@ -153,7 +153,7 @@ class Vocabulary:
         return days if len(days) > 1 and words not in self._confirmed else []
 
     def is_left_out(self, upper: str, lower: str) -> bool:
-        """Return whether the clerk said that the column so headed is not to be taken."""
+        """Return whether the clerk chose to drop the column with this heading."""
         return any(
             self._confirmed.get(normalise_label(label)) == "" for label in (upper + lower, lower or upper)
         )
@@ -164,13 +164,13 @@ class Vocabulary:
             kind = personal_heading(normalise_label(label), of_persons=True)
             if kind and (self.of_persons or kind in _IDENTIFIERS):
                 return kind
-            # An address is somebody's home unless the schema asks for it, as it may for a meeting room.
+            # An address counts as a home address unless the schema has the column, as for a meeting room.
             if kind == "address" and self._names.get(normalise_label(label)) is None:
                 return kind
         return ""
 
     def is_unshown(self, upper: str, lower: str) -> bool:
-        """Return whether a column so headed is for those who sign or for the files, and on no page."""
+        """Return whether this heading is of a signature or filing column, which no page shows."""
         return any(
             _UNSHOWN.fullmatch(without_brackets(label)[0]) for label in (upper + lower, lower) if label
         )
@@ -184,7 +184,7 @@ class Vocabulary:
         return {side: self.schema.field_named(str(name)) for side, name in names.items()}
 
     def is_amount(self, label: str) -> bool:
-        """Return whether a heading says 金额 where a ledger parts income and expense."""
+        """Return whether a heading says 金额 while the schema separates income and expense."""
         return bool(self.sides) and without_brackets(label)[0] in _AMOUNT
 
     def is_signed_amount(self, label: str) -> bool:
@@ -206,7 +206,9 @@ class Vocabulary:
         stripped, remarks = without_brackets(whole)
         meant = self._names.get(stripped)
         # 收入（借方）: what stands in the brackets is another name of the same column.
-        if not all(_NEUTRAL.fullmatch(one) or (meant and self._names.get(one) is meant) for one in remarks):
+        if not all(
+            _NEUTRAL.fullmatch(remark) or (meant and self._names.get(remark) is meant) for remark in remarks
+        ):
             stripped = whole
         found = self._names.get(whole) or self._names.get(stripped) or self._in_ledger(stripped)
         if found is None and stripped in SERIAL:
@@ -239,14 +241,14 @@ class Vocabulary:
 
 
 def side_in(text: str) -> str:
-    """Return income or expense when a text speaks of one of them alone, else ""."""
+    """Return "income" or "expense" when a text mentions exactly one of them, else ""."""
     words = normalise_label(text)
     found = [side for side, pattern in _SIDES.items() if pattern.search(words)]
     return found[0] if len(found) == 1 else ""
 
 
 def side_marked(text: str) -> str:
-    """Return income or expense as a cell tells it of its row: 收入, 付, 贷; else ""."""
+    """Return "income" or "expense" for a cell such as 收入, 付 or 贷, else ""."""
     words = normalise_label(text)
     return side_in(words) or _SIDE_MARKS.get(words.removesuffix("方"), "")
 

@@ -1,4 +1,4 @@
-"""Normalise label: what clerks write in full width and with spaces, as one form that can be compared."""
+"""Normalises the width, spaces and brackets of labels, so that they can be compared."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ _MARKS = "*★☆※●▲△#:、。.·_-"
 
 @lru_cache(maxsize=8192)
 def normalise_label(text: str) -> str:
-    """Return ``text`` in half width, without any space and without what nobody sees."""
+    """Return ``text`` in half width, without spaces and invisible characters."""
     return _SPACES.sub("", unicodedata.normalize("NFKC", without_unseen(text)))
 
 
@@ -31,6 +31,6 @@ def plain_heading(text: str) -> str:
 
 @lru_cache(maxsize=8192)
 def without_brackets(text: str) -> tuple[str, tuple[str, ...]]:
-    """Return plain text without what stands in brackets, and that."""
+    """Return a normalised heading without its bracketed remarks, and the remarks."""
     text = plain_heading(text)
     return _BRACKET.sub("", text), tuple(_BRACKET.findall(text))

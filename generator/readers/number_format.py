@@ -1,4 +1,4 @@
-"""Number formats: what a spreadsheet shows of a number that is kept behind it."""
+"""Applies a spreadsheet's number formats, to learn how a stored number is displayed."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ _CONDITION = re.compile(r"(<=|>=|<>|<|>|=)(-?[0-9.]+)")
 _NUMERALS = re.compile(r"DBNum([12])", re.IGNORECASE)
 _CURRENCY = re.compile(r"\$([^-\]]*)")
 _EXACT_PLACES = 15
-# A text that is shown of a number falls into these parts, by digits or, where it has none, by Chinese ones.
+# Splits a displayed number into prefix, digits and suffix; Chinese digits are the fallback.
 _SHOWN, _SHOWN_IN_CHINESE = (
     re.compile(rf"(?P<before>[^{digits}.]*)(?P<digits>[.{digits}](?:.*[{digits}])?)(?P<after>[^{digits}]*)")
     for digits in ("0-9", "〇零一二三四五六七八九十百千壹贰叁肆伍陆柒捌玖拾佰仟")
@@ -30,10 +30,10 @@ _SHOWN, _SHOWN_IN_CHINESE = (
 
 @dataclass(frozen=True, slots=True)
 class ShownNumber:
-    """What is shown of a number: the text ``before`` its ``digits`` and ``after`` them.
+    """A displayed number: its ``digits`` and the text ``before`` and ``after`` them.
 
-    What is shown is ``scale`` times what is kept: a thousandth, a hundredfold. ``digits`` are "" where no
-    part of the number is seen.
+    The displayed value is ``scale`` times the stored value. ``digits`` is "" when the
+    format hides the number.
     """
 
     before: str
@@ -75,20 +75,20 @@ def shown_number(number: Decimal, code: str) -> ShownNumber:
 
 
 def shown_in(text: str, number: Decimal) -> ShownNumber:
-    """Return the parts of a ``text`` that is shown of ``number``, by a program that keeps both."""
+    """Split ``text``, the display of ``number`` in a file that stores both."""
     match = _SHOWN.fullmatch(text.strip()) or _SHOWN_IN_CHINESE.fullmatch(text.strip())
     if match is None:
         return ShownNumber(text, "", "")
     digits = match["digits"].replace(",", "")
     if not re.fullmatch(r"[0-9]*\.?[0-9]+", digits):
         return ShownNumber(match["before"], digits, match["after"])
-    shown, kept = Decimal(digits), abs(number)
+    shown, stored = Decimal(digits), abs(number)
     scale = Decimal(1)
-    if not shown and kept >= _least_seen(digits):
+    if not shown and stored >= _least_seen(digits):
         return ShownNumber(text, "", "")
-    if shown and kept:
-        # Rounded as it may be, it is a power of ten times what is kept.
-        scale = scale.scaleb(round((shown / kept).log10()))
+    if shown and stored:
+        # Apart from rounding, the displayed value is the stored value times a power of ten.
+        scale = scale.scaleb(round((shown / stored).log10()))
     return ShownNumber(match["before"], digits, match["after"], scale)
 
 
@@ -115,9 +115,9 @@ def hides_year(code: str) -> bool:
 
 @lru_cache(maxsize=512)
 def plain_places(code: str) -> int | None:
-    """Return how many decimals a format shows of a number that is not 0, and otherwise the number itself.
+    """Return the decimal places of a format that displays non-zero numbers plainly.
 
-    None stands for a format that may show something else: a unit, a part of the number, leading zeros.
+    Returns None for a format that may add a unit or leading zeros, or show only part of the number.
     """
     parts = [s for s in _sections(code)[:2] if not any(kind == "text" for kind, _text in s.tokens)]
     if not parts:
@@ -158,7 +158,9 @@ def _sections(code: str) -> tuple[_Section, ...]:
             sections[-1] += [("word", currency[1])] if currency else []
         elif kind != "fill":
             sections[-1].append(_token(kind, text))
-    return tuple(_section(tokens, own) for tokens, own in zip(sections, marks, strict=True))
+    return tuple(
+        _section(tokens, section_marks) for tokens, section_marks in zip(sections, marks, strict=True)
+    )
 
 
 def _token(kind: str, text: str) -> tuple[str, str]:

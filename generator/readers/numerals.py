@@ -1,4 +1,4 @@
-"""Numerals: numbers in Chinese characters, plain (一千二百) and as on cheques (壹仟贰佰), both ways."""
+"""Reads and writes Chinese numerals, plain (一千二百) and as on cheques (壹仟贰佰)."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ _VALUES = {
     for mark in marks
 }
 _DIGIT = "".join(_VALUES)
-# What stands before a sum and says nothing of it: 人民币（大写）：
+# Prefixes that do not change a sum: 人民币（大写）：
 _LEAD = lazy_regex("^(?:人民币|大写|[（）(): ：￥¥])+")
 _ALIKE = str.maketrans("圆圓萬億正〇", "元元万亿整零")
 # Below 万; 拾元 is written for ten, without 壹.
@@ -84,7 +84,7 @@ def _whole(text: str) -> int | None:
         part, found, rest = written.partition(mark) if mark else (written, "", "")
         if mark and not found:
             continue
-        # 壹万元 has nothing below 万, 万元 nothing to be counted.
+        # The last section may be empty (壹万元); a section before 万 or 亿 may not (万元).
         section = _section(part)
         if section is None or (mark and not section):
             return None

@@ -1,4 +1,4 @@
-"""Package reader: all files of one village, read."""
+"""Reads all files of one village into a package."""
 
 from __future__ import annotations
 
@@ -22,24 +22,27 @@ from generator.readers.publications_file import read_register
 from generator.readers.source_file import SourceFile
 from generator.readers.table_reader import TableReader
 
-# So many errors at least are one, where a spreadsheet that saved a table explains them.
-_MANY = 5
+# When re-saving in a spreadsheet explains at least this many errors, one finding replaces them.
+_MIN_EXPLAINED_ERRORS = 5
 
 
 class PackageReader:
     """Reads villages; made once per process, so that each schema is compiled once.
 
-    Without ``reads_tables`` every table is left empty: who asks only which bytes are there need not wait.
+    With ``reads_tables=False`` all tables stay empty, for callers that need only bytes and digests.
     """
 
     def __init__(self, config: CountyConfig, *, reads_tables: bool = True) -> None:
-        self._promises, self._reads_tables = config, reads_tables
+        self._config, self._reads_tables = config, reads_tables
         self._register = TableReader(config.catalogue.register.schema)
         self._readers: dict[int, tuple[TableReader, dict[str, TableReader]]] = {}
 
     def read_package(self, village: Village, listing: VillageFiles | None = None) -> Package:
-        """Return all that ``village`` discloses; nothing that is wrong in it stops the reading."""
-        listing = listing or list_files(village, self._promises)
+        """Return the village's package; bad data becomes findings and reading goes on.
+
+        Pass the ``listing`` that the privacy gate scanned, so that no file is opened twice.
+        """
+        listing = listing or list_files(village, self._config)
         findings = list(listing.findings)
         resources: list[Resource] = []
         seen: dict[tuple[str, str], str] = {}
@@ -54,7 +57,7 @@ class PackageReader:
                 findings.append(resource)
             else:
                 resources.append(resource)
-        resources = self._sealed(village, resources, listing.seals, findings)
+        resources = self._with_commitments(village, resources, listing.seals, findings)
         publications, wrong = self._read_register(listing)
         findings.extend(wrong)
         resources.sort(key=lambda r: (r.item.name, r.period, r.slug))
@@ -63,14 +66,14 @@ class PackageReader:
 
     def read_publications(self, village: Village) -> tuple[Publication, ...]:
         """Return the lines of the village's register that can be used; nothing else is read."""
-        return self._read_register(list_files(village, self._promises))[0]
+        return self._read_register(list_files(village, self._config))[0]
 
     def read_lists(self, village: Village) -> list[Resource]:
-        """Return the lists of persons that the private root still holds, with their seals; nothing else."""
-        listing = list_files(village, self._promises)
+        """Return only the lists of persons that the private root still holds, with their commitments."""
+        listing = list_files(village, self._config)
         found = [self._read_resource(village, file) for file in listing.files if file.is_private]
         lists = [resource for resource in found if isinstance(resource, Resource)]
-        return self._sealed(village, lists, listing.seals, []) if lists else []
+        return self._with_commitments(village, lists, listing.seals, []) if lists else []
 
     def _read_register(self, listing: VillageFiles) -> tuple[tuple[Publication, ...], list[Finding]]:
         if listing.publications is None:
@@ -78,27 +81,27 @@ class PackageReader:
         content = listing.publications.read()
         if isinstance(content, Finding):
             return (), [content]
-        return read_register(content, listing.publications.shown, self._register, self._promises.catalogue)
+        return read_register(content, listing.publications.shown, self._register, self._config.catalogue)
 
-    def _sealed(
+    def _with_commitments(
         self,
         village: Village,
         resources: list[Resource],
         seals: Iterable[SourceFile],
         findings: list[Finding],
     ) -> list[Resource]:
-        """Return the lists with their seals and salts; a seal without a list is one that was forgotten."""
+        """Attach commitments and salts to their lists; a commitment without a list is an expired list."""
         by_key = {(resource.item.name, resource.stem): resource for resource in resources}
         for file in seals:
             resource = by_key.get((file.item, file.stem))
-            found = self._read_sealed(village, file, resource)
+            found = self._read_commitment_or_salt(village, file, resource)
             if isinstance(found, Finding):
                 findings.append(found)
             elif found is not None:
                 by_key[file.item, file.stem] = found
         return list(by_key.values())
 
-    def _read_sealed(
+    def _read_commitment_or_salt(
         self, village: Village, file: SourceFile, resource: Resource | None
     ) -> Resource | Finding | None:
         content = file.read()
@@ -106,41 +109,41 @@ class PackageReader:
             return content
         if file.is_private:
             salt = read_salt(content, file.shown)
-            # The salt of a list that is gone says nothing; expiring removes both.
+            # The salt of a deleted list is ignored; expiry removes both files.
             return salt if isinstance(salt, Finding) else resource and replace(resource, salt=salt)
         seal = read_commitment(content, file.shown, file.parse_yaml)
         if isinstance(seal, Finding):
             return seal
-        return replace(resource, seal=seal) if resource else self._forgotten(village, file, content, seal)
+        return replace(resource, seal=seal) if resource else self._expired_list(village, file, content, seal)
 
-    def _forgotten(
+    def _expired_list(
         self, village: Village, file: SourceFile, content: bytes, seal: ListCommitment
     ) -> Resource | Finding:
-        found = self._begun(village, file, "csv")
+        found = self._empty_resource(village, file, "csv")
         if isinstance(found, Finding):
             return found
         digest = hashlib.sha256(content).hexdigest()
         return replace(found, sha256=digest, committed=content, seal=seal, is_forgotten=True)
 
     def _has_other_ending(self, file: SourceFile) -> bool:
-        return file.suffix != suffix_of(self._promises.catalogue.versions[file.item][-1])
+        return file.suffix != suffix_of(self._config.catalogue.versions[file.item][-1])
 
-    def _begun(self, village: Village, file: SourceFile, suffix: str) -> Resource | Finding:
-        """Return the still empty resource of a file, or the finding that it can be of no item or period."""
+    def _empty_resource(self, village: Village, file: SourceFile, suffix: str) -> Resource | Finding:
+        """Return an empty resource for a file, or the finding that its path fits no item or period."""
         place = Place(file.shown)
         try:
             period, slug = read_stem(file.stem)
         except ValueError:
             return Finding.of("period-unknown", place, name=mask_digits(file.name))
-        item = self._promises.catalogue.governing(file.item, period)
+        item = self._config.catalogue.governing(file.item, period)
         if item is None:
-            title = self._promises.catalogue.versions[file.item][-1].title
+            title = self._config.catalogue.versions[file.item][-1].title
             return Finding.of("schema-not-valid", place, item=title, period=period.title)
-        wrong = next(_misfits(item, village, period, file, suffix), None)
+        wrong = next(_path_findings(item, village, period, file, suffix), None)
         return wrong or Resource(village, item, period, slug, file.shown, "", Table.empty(item.schema))
 
     def _read_resource(self, village: Village, file: SourceFile) -> Resource | Finding:
-        found = self._begun(village, file, file.suffix)
+        found = self._empty_resource(village, file, file.suffix)
         if isinstance(found, Finding):
             return found
         item = found.item
@@ -152,7 +155,7 @@ class PackageReader:
         else:
             table, parts, findings = self._read_tables(item, content, file)
             if not item.is_document and any(finding.is_error for finding in findings):
-                table, findings = self._read_again(village, item, file, content, table, findings)
+                table, findings = self._recover_resaved(village, item, file, content, table, findings)
         return replace(
             found,
             sha256=hashlib.sha256(content).hexdigest(),
@@ -162,7 +165,7 @@ class PackageReader:
             committed=None if item.is_private else content,
         )
 
-    def _read_again(
+    def _recover_resaved(
         self,
         village: Village,
         item: DisclosureItem,
@@ -171,9 +174,9 @@ class PackageReader:
         table: Table,
         findings: list[Finding],
     ) -> tuple[Table, list[Finding]]:
-        """Return a table with errors as it was before a spreadsheet saved it, where that explains them.
+        """Return the table as it was before a spreadsheet re-saved it, if that explains its errors.
 
-        Stock validators would refuse it all the same: one finding tells how to have it put right.
+        Other validators would still refuse the file, so one finding says how to repair it.
         """
         # The parsers of spreadsheet cells are slow to load, and valid tables do not need them.
         from generator.readers.resaved_values import read_saved_again
@@ -181,12 +184,14 @@ class PackageReader:
         saved = read_saved_again(content, item.schema)
         if saved is None:
             return table, findings
-        before, left = read_csv(saved.content, file.shown, self._readers_of(item)[0])
-        explained = sum(one.is_error for one in findings) - sum(one.is_error for one in left)
-        if findings[0].code != "file-encoding" and explained < _MANY:
+        recovered, remaining = read_csv(saved.content, file.shown, self._readers_of(item)[0])
+        explained = sum(finding.is_error for finding in findings) - sum(
+            finding.is_error for finding in remaining
+        )
+        if findings[0].code != "file-encoding" and explained < _MIN_EXPLAINED_ERRORS:
             return table, findings
         line, column = saved.changed[0] if saved.changed else (1, None)
-        told = Finding.of(
+        resaved_finding = Finding.of(
             "file-saved-again",
             Place(file.shown, line, column),
             count=len(saved.changed),
@@ -196,7 +201,7 @@ class PackageReader:
             stem=file.stem,
             file=file.shown,
         )
-        return before, [told, *left]
+        return recovered, [resaved_finding, *remaining]
 
     @staticmethod
     def _unread(item: DisclosureItem, finding: Finding) -> tuple[Table, dict[str, Table], list[Finding]]:
@@ -224,11 +229,11 @@ class PackageReader:
 
 
 def suffix_of(item: DisclosureItem) -> str:
-    """Return how the item's files end."""
+    """Return the suffix of the item's files."""
     return "yaml" if item.is_document else "csv"
 
 
-def _misfits(
+def _path_findings(
     item: DisclosureItem, village: Village, period: Period, file: SourceFile, ending: str
 ) -> Iterator[Finding]:
     place = Place(file.shown)

@@ -1,4 +1,4 @@
-"""Publications file: publications.csv becomes Publications."""
+"""Reads a village's register, publications.csv."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ def read_register(
 ) -> tuple[tuple[Publication, ...], list[Finding]]:
     """Return the lines of a register that can be used, and what is wrong with it."""
     table, findings = read_csv(content, file, reader)
-    if _is_odd(table, findings):
+    if _looks_resaved(table, findings):
         table, findings = read_csv(kept_register(content, catalogue), file, reader)
     # A village that has published nothing yet keeps a register with its header alone.
     findings = [finding for finding in findings if finding.code != "rows-missing"]
@@ -48,12 +48,12 @@ def kept_register(content: bytes, catalogue: Catalogue) -> bytes:
             cells["期间"] = _stem_before(cells["期间"], catalogue.versions[item][-1])
 
     saved = read_saved_again(content, catalogue.register.schema, mend)
-    is_kept = saved is None or (saved.has_own_form and not saved.changed)
-    return content if saved is None or is_kept else saved.content
+    is_canonical = saved is None or (saved.has_own_form and not saved.changed)
+    return content if saved is None or is_canonical else saved.content
 
 
-def _is_odd(table: Table, findings: list[Finding]) -> bool:
-    """Return whether a spreadsheet may have saved a register: cells are wrong, or periods are none."""
+def _looks_resaved(table: Table, findings: list[Finding]) -> bool:
+    """Return whether a spreadsheet may have re-saved a register: it has errors, or dates for periods."""
     if any(finding.is_error for finding in findings):
         return True
     return any(_OFFICE_PERIOD.search(stem) for stem in table.texts.get("期间", ()))

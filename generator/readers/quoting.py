@@ -1,4 +1,4 @@
-"""Quoting: how much of what stands in a file a message may repeat."""
+"""Limits how much of a file's content a message may quote."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from generator.system.lazy_regex import lazy_regex
 _LIMIT = 30
 _HEADING_LIMIT = 60
 _PERSONAL_DIGITS = 11
-# A day and its time have as many digits as a telephone number; none of those begins like a year.
+# A date with a time has as many digits as a telephone number, but begins with a year.
 _DAY = lazy_regex(r"\s*(?:19|20)[0-9]{2}[-/.年]?[01]?[0-9][-/.月]?[0-3]?[0-9]日?[\s:T0-9]{0,10}")
 _NAME_LENGTH = 4
 _OF_SHELLS = lazy_regex(r"[\s()&|;<>*?!$#~^%'`]")
@@ -24,36 +24,36 @@ _HEADING_WORDS = lazy_regex(
 
 
 def is_long_number(text: str) -> bool:
-    """Return whether a text has as many digits as a number that belongs to somebody, and is no day."""
+    """Return whether a text has enough digits to be a personal number, and is not a date."""
     return sum(map(str.isdigit, text)) >= _PERSONAL_DIGITS and _DAY.fullmatch(text) is None
 
 
 def quoted(text: str) -> str:
-    """Return the beginning of a text, without what nobody sees."""
+    """Return the beginning of a text, without invisible characters."""
     return _shortened(text, _LIMIT)
 
 
 def quoted_heading(text: str) -> str:
-    """Return a heading as it must be written to be known again."""
+    """Return a heading in a form that still matches when the clerk types it back."""
     return _shortened(" ".join(text.split()), _HEADING_LIMIT)
 
 
 def typed(word: str) -> str:
-    """Return a word as it must be typed on a command line, where brackets and spaces mean something else."""
+    """Return a word quoted for a shell, if it holds special characters."""
     return f'"{word}"' if _OF_SHELLS.search(word) else word
 
 
 def _shortened(text: str, limit: int) -> str:
-    text = "".join(mark for mark in without_unseen(text) if mark.isprintable())
+    text = "".join(char for char in without_unseen(text) if char.isprintable())
     return text if len(text) <= limit else text[:limit] + "…"
 
 
 def is_heading(text: str, schema: TableSchema) -> bool:
-    """Return whether a text is a heading and not somebody's name that came into the first row."""
+    """Return whether a text in the first row is a heading rather than a person's name."""
     if len(text.strip()) > _NAME_LENGTH or _HEADING_WORDS.search(text):
         return True
-    known = _pairs(word for field in schema.fields for word in (field.name, *field.aliases))
-    return not known.isdisjoint(_pairs([text]))
+    schema_pairs = _pairs(word for field in schema.fields for word in (field.name, *field.aliases))
+    return not schema_pairs.isdisjoint(_pairs([text]))
 
 
 def _pairs(words: Iterable[str]) -> set[str]:

@@ -1,4 +1,4 @@
-"""The store of receipts: a folder outside git, in which a name says the SHA-256 of what it holds."""
+"""Stores receipts in a folder outside git, each file named by its SHA-256."""
 
 from __future__ import annotations
 
@@ -19,23 +19,23 @@ _BARE = frozenset({0x01, *range(0xD0, 0xDA)})
 
 
 class ReceiptStore(Protocol):
-    """What keeps receipts, by name (ab/abcd….jpg): a folder today, a bucket whenever a county has one."""
+    """Stores receipts by name (ab/abcd….jpg)."""
 
     def get(self, name: str) -> bytes | None:
-        """Return what is kept under ``name``, or None."""
+        """Return the bytes stored under ``name``, or None."""
 
     def put(self, name: str, content: bytes) -> None:
-        """Keep ``content`` under ``name``, whole or not at all."""
+        """Store ``content`` under ``name`` atomically."""
 
     def stamp(self, name: str) -> str:
-        """Return what changes whenever what is kept under ``name`` does; "" where nothing is."""
+        """Return a text that changes whenever the file ``name`` does; "" when the file is missing."""
 
     def names(self) -> Iterator[str]:
-        """Yield the names of all that is kept, in order."""
+        """Yield all stored names, in order."""
 
 
 class ReceiptFolder:
-    """A store in a folder: ab/abcd….jpg; it also reads what is ``drawn`` for a made-up county."""
+    """A store in a folder; it also reads the folder ``drawn``, a demonstration's generated receipts."""
 
     def __init__(self, folder: Path, drawn: Path | None = None) -> None:
         self._folder = folder
@@ -49,7 +49,7 @@ class ReceiptFolder:
         return None
 
     def put(self, name: str, content: bytes) -> None:
-        """Write a file at once: a reader sees all of it or nothing."""
+        """Write a file atomically."""
         write_atomic(self._folder / name, content)
 
     def stamp(self, name: str) -> str:
@@ -61,7 +61,7 @@ class ReceiptFolder:
         return ""
 
     def names(self) -> Iterator[str]:
-        """Yield the names of the receipts; whatever else lies in the folder is none of them."""
+        """Yield the names of the receipts, skipping other files."""
         if not self._folder.is_dir():
             return
         for folder in sorted(path.name for path in self._folder.iterdir() if len(path.name) == 2):
@@ -76,12 +76,12 @@ def store_of(settings: Settings) -> ReceiptStore | None:
 
 
 def receipt_stat(store: ReceiptStore | None, sha256: str) -> str:
-    """Return what changes whenever what is kept of a receipt does."""
+    """Return a text that changes whenever the stored receipt does."""
     return "" if store is None else "|".join(store.stamp(stored_name(sha256, kind)) for kind in KINDS)
 
 
 def look_up(store: ReceiptStore | None, sha256: str) -> Stored:
-    """Return what is kept of a receipt, its bytes checked against its name."""
+    """Return the stored state of a receipt, after checking its bytes against its digest."""
     for kind in KINDS if store is not None else ():
         content = store.get(stored_name(sha256, kind)) if store is not None else None
         if content is not None:
@@ -90,7 +90,7 @@ def look_up(store: ReceiptStore | None, sha256: str) -> Stored:
 
 
 def stored_of(sha256: str, kind: str, content: bytes) -> Stored:
-    """Return what ``content``, kept as the receipt ``sha256``, is; other bytes than its own are changed."""
+    """Return the state of the receipt ``sha256``; it counts as changed unless ``content`` matches."""
     size = picture_size(content) if kind == "jpg" else (0, 0)
     is_kind = content.startswith(_PDF) if kind == "pdf" else size != (0, 0)
     if not is_kind or hashlib.sha256(content).hexdigest() != sha256:

@@ -1,4 +1,4 @@
-"""Record path: which village, item and period the path of a record names."""
+"""Works out village, item and period from the path of a record."""
 
 from __future__ import annotations
 
@@ -32,8 +32,8 @@ class RecordPath:
     @property
     def has_village(self) -> bool:
         """Return whether ``village`` is a folder in which records may lie: "dong/xi", or the county's own."""
-        township, _slash, own = self.village.partition("/")
-        return self.village == COUNTY or (township != COUNTY and own != "")
+        township, _slash, village_folder = self.village.partition("/")
+        return self.village == COUNTY or (township != COUNTY and village_folder != "")
 
     @property
     def period(self) -> Period:
@@ -42,7 +42,7 @@ class RecordPath:
 
     @property
     def slug(self) -> str:
-        """Return what tells a record, whose item is known, from others of its period; mostly ""."""
+        """Return the suffix that distinguishes records of one period, mostly ""; the item must be known."""
         return read_stem(self.stem)[1]
 
     @property
@@ -60,15 +60,15 @@ def parse_record_path(path: str, config: CountyConfig) -> RecordPath:
     stem = name.removesuffix(suffix)
     if name == _REGISTER:
         return RecordPath(path, _village_in(folders), "", stem, None, config.catalogue.register.schema)
-    own = folders.pop() if folders else ""
+    item_folder = folders.pop() if folders else ""
     item = None
-    if own in config.catalogue.versions:
+    if item_folder in config.catalogue.versions:
         try:
-            item = config.catalogue.governing(own, read_stem(stem)[0])
+            item = config.catalogue.governing(item_folder, read_stem(stem)[0])
         except ValueError:
             item = None
     schema = item.schema if item is not None else _NO_SCHEMA
-    return RecordPath(path, _village_in(folders), own if item else "", stem, item, schema)
+    return RecordPath(path, _village_in(folders), item_folder if item else "", stem, item, schema)
 
 
 def _village_in(folders: list[str]) -> str:

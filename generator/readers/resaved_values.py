@@ -1,6 +1,4 @@
-"""Resaved values: a table of ours that a spreadsheet wrote back in its own way, read as an import reads
-it.
-"""
+"""Recovers a record that a spreadsheet re-saved in its own formats, using the importer's parsers."""
 
 from __future__ import annotations
 
@@ -20,9 +18,9 @@ Cells = Sequence[str]
 
 @dataclass(frozen=True, slots=True)
 class SavedAgain:
-    """A table as it was before: its bytes, the encoding it was found in, and the cells written otherwise.
+    """A recovered table: its canonical bytes, the file's encoding, and the cells that had changed.
 
-    ``has_own_form`` tells that heading and commas are in the file as they are kept.
+    ``has_own_form`` means that the file's header and commas are already canonical.
     """
 
     content: bytes
@@ -34,9 +32,9 @@ class SavedAgain:
 def read_saved_again(
     content: bytes, schema: TableSchema, mend: Callable[[dict[str, str]], None] = lambda _cells: None
 ) -> SavedAgain | None:
-    """Return the table that a spreadsheet made ``content`` of, or None where the columns are not ours.
+    """Return the table recovered from ``content``; None when its columns are not the schema's.
 
-    A cell that cannot be read stays as it is. ``mend`` may put right what only a whole row tells.
+    An unreadable cell stays unchanged. ``mend`` may repair cells that depend on the rest of their row.
     """
     try:
         encoding, grid = read_text_grid(content, "")
@@ -53,23 +51,23 @@ def read_saved_again(
         return None
     fields = [schema.field_named(name) for name in names]
     changed: list[tuple[int, str]] = []
-    kept = [names]
+    recovered = [names]
     for line, row in enumerate(rows[1:], start=2):
-        cells = {field.name: _as_kept(text, field) for field, text in zip(fields, row, strict=False)}
+        cells = {field.name: _canonical(text, field) for field, text in zip(fields, row, strict=False)}
         mend(cells)
         pairs = zip(cells.items(), row, strict=False)
         changed += [(line, name) for (name, cell), text in pairs if cell != text]
-        kept.append(list(cells.values()) if any(row) else [])
+        recovered.append(list(cells.values()) if any(row) else [])
     has_own_form = encoding == "utf-8" and ",".join(names).encode() in content
-    return SavedAgain(_written(kept), encoding, tuple(changed), has_own_form)
+    return SavedAgain(_csv_bytes(recovered), encoding, tuple(changed), has_own_form)
 
 
-def _as_kept(text: str, field: Field) -> str:
+def _canonical(text: str, field: Field) -> str:
     answer = read_cell(text_cell(text), field, ParseOptions(keeps_plain=True))
     return answer if isinstance(answer, str) else text
 
 
-def _written(rows: Sequence[Cells]) -> bytes:
+def _csv_bytes(rows: Sequence[Cells]) -> bytes:
     buffer = io.StringIO(newline="")
     csv.writer(buffer, lineterminator="\n").writerows(rows)
     return buffer.getvalue().encode("utf-8")

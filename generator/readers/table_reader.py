@@ -1,4 +1,4 @@
-"""Table readers: rows of text become a typed table, and a finding for every cell that is wrong."""
+"""Turns columns of text into a typed table, with a finding for every invalid cell."""
 
 from __future__ import annotations
 
@@ -30,27 +30,27 @@ _CONSTRAINT_CODES = {
 _EXAMPLES = {"number": "1234.50", "integer": "12", "date": "2026-03-05", "boolean": "true"}
 # An amount whose only fault can be its number of places.
 _PLAIN = re.compile(r"-?(?:0|[1-9][0-9]{0,14})(?:\.[0-9]{1,8})?")
-_CALLED = {"\t": N_("制表符"), "\r": N_("回车符")}
+_CHARACTER_NAMES = {"\t": N_("制表符"), "\r": N_("回车符")}
 
 
 class TableReader:
     """Reads tables of one schema; made once per process and schema.
 
-    With ``hides_values`` no finding repeats what a file holds: its cells are about persons. Headers in
-    which nothing is wrong are kept in mind in ``right_headers``: a village has hundreds of them.
+    With ``hides_values`` findings never quote a cell, because the table lists persons. ``right_headers``
+    caches valid headers, which a village repeats hundreds of times.
     """
 
     def __init__(self, schema: TableSchema, *, hides_values: bool = False) -> None:
         self.schema = schema
         self.hides_values = hides_values
         self.right_headers: set[tuple[str, ...]] = set()
-        self._judge = FrictionlessValidator(schema)
-        self._recognisers = [(field, ColumnParser(field)) for field in schema.fields]
+        self._validator = FrictionlessValidator(schema)
+        self._parsers = [(field, ColumnParser(field)) for field in schema.fields]
         fields = [schema.field_named(name) for name in schema.primary_key]
-        # Where a column of the key must be filled in, a row without a key has its finding there.
+        # If a key column is required, that constraint already reports a missing key.
         self._loose_key = [] if any(field.is_required for field in fields) else fields
         unique = ((field.name,) for field in schema.fields if field.constraints.get("unique") is True)
-        self._unrepeated = dict.fromkeys((schema.primary_key, *unique) if schema.primary_key else unique)
+        self._unique_keys = dict.fromkeys((schema.primary_key, *unique) if schema.primary_key else unique)
 
     def read(
         self, columns: Sequence[Sequence[str] | None], lines: Sequence[int], file: str
@@ -62,13 +62,13 @@ class TableReader:
         findings: list[Finding] = []
         values: dict[str, Sequence[Any]] = {}
         texts: dict[str, Sequence[str]] = {}
-        for (field, recogniser), cells in zip(self._recognisers, columns, strict=True):
+        for (field, parser), cells in zip(self._parsers, columns, strict=True):
             if cells is None:
                 values[field.name] = (None,) * len(lines)
                 continue
-            typed = recogniser.column(cells)
+            typed = parser.column(cells)
             if typed is None:
-                plain = recogniser.plain(cells)
+                plain = parser.plain(cells)
                 typed = list(self._read_cells(field, cells, plain, lines, file, findings))
             values[field.name] = typed
             texts[field.name] = cells
@@ -78,7 +78,7 @@ class TableReader:
         return table, findings
 
     def shown(self, text: str) -> str:
-        """Return ``text`` as a finding may repeat it: what can be somebody's name or number is hidden."""
+        """Return ``text`` as a finding may quote it; a possible name or personal number is hidden."""
         return HIDDEN if self.hides_values or is_long_number(text) else quoted(text)
 
     def heading(self, text: str) -> str:
@@ -95,21 +95,21 @@ class TableReader:
         file: str,
         findings: list[Finding],
     ) -> Iterator[Any]:
-        judged: dict[str, tuple[Any, tuple[str, ...]]] = {}
+        verdicts: dict[str, tuple[Any, tuple[str, ...]]] = {}
         for text, line in zip(cells, lines, strict=True):
             if text in plain:
                 yield plain[text]
                 continue
             place = Place(file, line, field.name)
             value = None
-            problems = list(_unfit(text, place))
+            problems = list(_forbidden_text(text, place))
             if not problems:
-                if text not in judged:
-                    judged[text] = self._judge.read_cell(field.name, text)
-                value, broken = judged[text]
+                if text not in verdicts:
+                    verdicts[text] = self._validator.read_cell(field.name, text)
+                value, broken = verdicts[text]
                 problems = [self._finding(name, field, text, place) for name in broken]
             if not problems:
-                problems = list(self._own_rules(field, text, value, place))
+                problems = list(self._number_findings(field, text, value, place))
             findings.extend(problems or self._damage(field, text, place))
             yield None if problems else value
 
@@ -119,7 +119,7 @@ class TableReader:
         if rule is not None:
             yield Finding.of(rule.code, place, value=self._shown(field, text), column=field.name)
 
-    def _own_rules(self, field: Field, text: str, value: Any, place: Place) -> Iterator[Finding]:
+    def _number_findings(self, field: Field, text: str, value: Any, place: Place) -> Iterator[Finding]:
         if value is None or not field.is_numeric:
             return
         facts = {"value": self._shown(field, text), "example": _example(field)}
@@ -148,24 +148,24 @@ class TableReader:
         return HIDDEN if field.privacy else self.shown(text)
 
     def _missing_keys(self, table: Table, file: str, findings: Sequence[Finding]) -> Iterator[Finding]:
-        """Yield a finding for each row without a key, where no column of the key must be filled in itself."""
+        """Yield a finding for each row without a key, when no key column is required."""
         if not self._loose_key:
             return
         fields = self._loose_key
-        told = {(finding.place.line, finding.place.column) for finding in findings}
+        reported = {(finding.place.line, finding.place.column) for finding in findings}
         for line, cells in zip(table.lines, table.keys(self.schema.primary_key), strict=True):
-            known = any((line, field.name) in told for field in fields)
-            if not known and all(cell is None for cell in cells):
+            is_reported = any((line, field.name) in reported for field in fields)
+            if not is_reported and all(cell is None for cell in cells):
                 yield self._finding("required", fields[0], "", Place(file, line, fields[0].name))
 
     def _repeated_keys(self, table: Table, file: str) -> Iterator[Finding]:
         key = self.schema.primary_key
-        if not any(_repeats(table, names) for names in self._unrepeated):
+        if not any(_repeats(table, names) for names in self._unique_keys):
             return
         rows = list(zip(*table.texts.values(), strict=True))
         seen: set[tuple[int, tuple[str, ...]]] = set()
         firsts: dict[tuple[str, ...], dict[tuple[Any, ...], int]] = {}
-        for index, column in self._judge.key_errors(list(table.texts), rows):
+        for index, column in self._validator.key_errors(list(table.texts), rows):
             names = (column,) if column else key
             if names not in firsts:
                 firsts[names] = _first_rows(table.keys(names))
@@ -179,13 +179,13 @@ class TableReader:
             yield Finding.of("key-duplicate", place, key="、".join(names), line=table.lines[first])
 
 
-def _unfit(text: str, place: Place) -> Iterator[Finding]:
-    """Yield what no cell of any type may hold."""
+def _forbidden_text(text: str, place: Place) -> Iterator[Finding]:
+    """Yield a finding for text that no cell may hold: too long, a formula, or invisible characters."""
     if len(text) > CELL_LIMIT:
         yield Finding.of("cell-too-long", place, limit=CELL_LIMIT)
         return
     if FORMULA.match(text):
-        yield Finding.of("cell-formula", place, start=_(_CALLED.get(text[0], text[0])))
+        yield Finding.of("cell-formula", place, start=_(_CHARACTER_NAMES.get(text[0], text[0])))
         return
     unseen = UNSEEN.search(text)
     if unseen is not None:
@@ -225,7 +225,7 @@ def _expected(field: Field) -> str:
 
 
 def _reversal(field: Field) -> str:
-    """Return where money that is taken back is written, which is never the amount of a list."""
+    """Return the hint that refunds belong in the ledger, for money columns of other tables."""
     is_own_side = field.role in ("income", "expense")
     return _("；冲销和退款在财务收支里写成负数") if field.unit == "元" and not is_own_side else ""
 

@@ -1,4 +1,4 @@
-"""Files of text (.csv, .txt): bytes become a grid; nothing is decoded by replacing what does not fit."""
+"""Reads a clerk's .csv or .txt file into a grid; undecodable bytes are an error, never replaced."""
 
 from __future__ import annotations
 
@@ -15,9 +15,9 @@ DELIMITERS = (",", "\t", ";")
 _LOOK_ALIKES = "，；、|"
 _UTF8_BOM, _UTF16_LE, _UTF16_BE = b"\xef\xbb\xbf", b"\xff\xfe", b"\xfe\xff"
 _DOS_END = b"\x1a"
-_LOOKED_AT = 200
+_SAMPLE_LINES = 200
 _COMMON_SHARE = 0.8
-# Of UTF-16 one byte in so many at least is null: commas, figures and ends of lines have one each.
+# In UTF-16 at least one byte in this many is null: each comma, digit and line break has one.
 _NULL_SHARE = 50
 
 
@@ -35,7 +35,7 @@ def read_text_grid(content: bytes, name: str) -> tuple[str, Grid]:
     # DOS programs end a text with this mark; what follows it was never meant to be read.
     encoding, text = detect_and_decode(content.removesuffix(_DOS_END))
     delimiter = delimiter_of(text)
-    if _is_parted_otherwise(text):
+    if _has_wrong_delimiter(text):
         raise TextProblem("sheet-separator", 1)
     reader = csv.reader(io.StringIO(text, newline=""), delimiter=delimiter, strict=True)
     rows: list[list[str]] = []
@@ -60,9 +60,9 @@ def detect_and_decode(content: bytes) -> tuple[str, str]:
 
     A byte-order mark decides, then many null bytes mean UTF-16; then UTF-8 is tried, then GB18030.
     """
-    for mark, encoding in ((_UTF8_BOM, "utf-8"), (_UTF16_LE, "utf-16-le"), (_UTF16_BE, "utf-16-be")):
-        if content.startswith(mark):
-            return encoding, _strictly(content.removeprefix(mark), encoding)
+    for bom, encoding in ((_UTF8_BOM, "utf-8"), (_UTF16_LE, "utf-16-le"), (_UTF16_BE, "utf-16-be")):
+        if content.startswith(bom):
+            return encoding, _strictly(content.removeprefix(bom), encoding)
     if content.count(0) * _NULL_SHARE >= len(content):
         evens, odds = content[::2].count(0), content[1::2].count(0)
         encoding = "utf-16-le" if odds > evens else "utf-16-be"
@@ -89,7 +89,7 @@ def _strictly(content: bytes, encoding: str) -> str:
 
 
 def _refuse_mixture(content: bytes) -> None:
-    """Raise TextProblem at the first line that is written otherwise than the lines before it."""
+    """Raise TextProblem at the first line whose encoding differs from that of the lines before it."""
     first = ""
     for number, line in enumerate(content.split(b"\n"), start=1):
         encoding = _encoding_of(line)
@@ -101,19 +101,19 @@ def _refuse_mixture(content: bytes) -> None:
 
 
 def _encoding_of(line: bytes) -> str:
-    """Return what a line alone says of its encoding, "" when it could be either."""
+    """Return the encoding of one line, "" when it could be either."""
     if line.isascii():
         return ""
     try:
         text = line.decode("utf-8")
     except UnicodeDecodeError:
         return "GB18030"
-    # Two bytes of GB18030 may look like one character of UTF-8, three that make a Chinese one hardly.
+    # Two GB18030 bytes may be valid UTF-8, but three rarely form a Chinese character by chance.
     return "UTF-8" if any("\u3000" <= character <= "\uffee" for character in text) else ""
 
 
 def is_plausible(text: str) -> bool:
-    """Return whether the characters are those that people write: Big5 read as GB18030 is not."""
+    """Return whether most characters are common ones, which is false of Big5 decoded as GB18030."""
     written = [character for character in text if not character.isascii()][:10_000]
     if not written:
         return True
@@ -130,22 +130,22 @@ def _is_common(character: str) -> bool:
 
 
 def delimiter_of(text: str) -> str:
-    """Return what parts the cells: the mark by which most lines fall into the most equal cells."""
-    lines = [line for line in text.splitlines()[:_LOOKED_AT] if line.strip()]
-    return max(DELIMITERS, key=lambda mark: _evenness(lines, mark))
+    """Return the delimiter that splits the most lines into the most cells at equal width."""
+    lines = [line for line in text.splitlines()[:_SAMPLE_LINES] if line.strip()]
+    return max(DELIMITERS, key=lambda delimiter: _evenness(lines, delimiter))
 
 
-def _is_parted_otherwise(text: str) -> bool:
-    """Return whether nothing that parts cells is there, and most lines have a mark that looks like it."""
-    lines = [line for line in text.splitlines()[:_LOOKED_AT] if line.strip()]
-    if any(mark in line for line in lines for mark in DELIMITERS):
+def _has_wrong_delimiter(text: str) -> bool:
+    """Return whether the text has no delimiter while most lines have a look-alike such as ，."""
+    lines = [line for line in text.splitlines()[:_SAMPLE_LINES] if line.strip()]
+    if any(delimiter in line for line in lines for delimiter in DELIMITERS):
         return False
-    return 2 * sum(any(mark in line for mark in _LOOK_ALIKES) for line in lines) > len(lines)
+    return 2 * sum(any(delimiter in line for delimiter in _LOOK_ALIKES) for line in lines) > len(lines)
 
 
-def _evenness(lines: Sequence[str], mark: str) -> int:
+def _evenness(lines: Sequence[str], delimiter: str) -> int:
     try:
-        widths = Counter(len(row) for row in csv.reader(lines, delimiter=mark) if len(row) > 1)
+        widths = Counter(len(row) for row in csv.reader(lines, delimiter=delimiter) if len(row) > 1)
     except csv.Error:
         return 0
     return max((width * count for width, count in widths.items()), default=0)

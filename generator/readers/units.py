@@ -1,4 +1,4 @@
-"""Units: 元 and 万元, as a heading or a title states them."""
+"""Recognises the units, such as 元 and 万元, that a heading or a title states."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ _STATED = re.compile(r"(?:^|[^制报填])(?:金额)?单位[::]?(?:人民币)?([�
 
 
 def measure_in(text: str) -> str:
-    """Return the unit, no money, that stands behind a number: 亩 of 5.20亩; "" for none."""
+    """Return the non-monetary unit after a number: 亩 of 5.20亩; "" for none."""
     text = normalise_label(text)
     written = (unit for unit in (*_SAME, *MEASURES) if text.endswith(unit))
     found = next((unit for unit in written if text.removesuffix(unit)[-1:].isdigit()), "")

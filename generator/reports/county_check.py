@@ -1,4 +1,4 @@
-"""County check: all findings of a county, without drawing or writing anything."""
+"""Collects all findings of a county without rendering or writing anything."""
 
 from __future__ import annotations
 
@@ -33,14 +33,14 @@ from generator.reports.finding_json import finding_as_dict
 from generator.reports.village_summaries import pack_text, unpack_text
 from generator.system.parallel_map import parallel_map
 
-# A finding as ``finding_as_dict`` tells it.
+# A finding as ``finding_as_dict`` returns it.
 FindingDict: TypeAlias = Mapping[str, Any]
 
 
 class FindingStore(Collection[FindingDict]):
-    """Findings in order of file, line, column and code; those alike in all stand as they were added.
+    """Findings sorted by file, line, column and code; ties keep the order in which they were added.
 
-    A city has a hundred thousand of them, which say much the same: those of a file are packed together.
+    A city has a hundred thousand similar findings, so each file's findings are compressed together.
     """
 
     def __init__(self) -> None:
@@ -48,7 +48,7 @@ class FindingStore(Collection[FindingDict]):
         self._count = self.errors = 0
 
     def add(self, findings: Iterable[FindingDict]) -> None:
-        """Take in the findings of one village, or of what lies around all of them."""
+        """Add the findings of one village, or of the files outside all villages."""
         for file, found in by_file(findings):
             self._packed.setdefault(file, []).append(pack_text(json.dumps(found)))
             self._count += len(found)
@@ -73,7 +73,7 @@ class FindingStore(Collection[FindingDict]):
 
 @dataclass(frozen=True, slots=True)
 class CheckJob:
-    """What all villages of an inspection have in common; it can be sent to another process."""
+    """The inputs shared by all villages of one check; can be pickled for a worker process."""
 
     config: CountyConfig
     townships: tuple[Township, ...]
@@ -82,7 +82,7 @@ class CheckJob:
 
 
 class CheckWorker:
-    """What one process needs to look through villages; made once per process."""
+    """The reader and the privacy gate of one worker process."""
 
     def __init__(self, order: CheckJob) -> None:
         self.config, self.as_of, self.language = order.config, order.as_of, order.language
@@ -92,7 +92,7 @@ class CheckWorker:
 
 @dataclass(frozen=True, slots=True)
 class CheckResult:
-    """What was found, in order of file and line, and how much was looked at."""
+    """The findings in order of file and line, and the numbers of villages and rows checked."""
 
     findings: FindingStore
     villages: int
@@ -107,9 +107,9 @@ def check_county(
     below: Sequence[str] = (),
     progress: Callable[[int, int], None] = lambda done, total: None,
 ) -> CheckResult:
-    """Return the findings of the county at ``root``; with ``below``, of those paths alone.
+    """Return the findings of the county at ``root``; with ``below``, only those below these paths.
 
-    ``progress`` is told how many of the stored receipts that nobody has read yet are done.
+    ``progress(done, total)`` reports on the stored receipts that have not been scanned before.
     """
     config = load_config(root, needs_private=False)
     require_valid_checks(config.catalogue)
@@ -118,61 +118,61 @@ def check_county(
     county = walk_county(config)
     roots = _content_roots(config)
     villages = [village for village in county.villages if not below or _touches(village, roots, below)]
-    order = CheckJob(config, county.townships, as_of, spoken_language())
-    leaks = map(finding_of, _leaks_outside_villages(county, order, below, progress))
-    handed_on = _handed_on(county, villages, order)
-    around = ([finding_as_dict(finding) for finding in (*county.findings, *leaks, *handed_on)], 0)
+    job = CheckJob(config, county.townships, as_of, spoken_language())
+    leaks = map(finding_of, _leaks_outside_villages(county, job, below, progress))
+    handed_on = _succession_findings(county, villages, job)
+    outside_villages = ([finding_as_dict(finding) for finding in (*county.findings, *leaks, *handed_on)], 0)
     findings, rows = FindingStore(), 0
-    looked = parallel_map(_look_through, villages, workers=workers, make_tool=partial(CheckWorker, order))
-    for found, own in chain([around], looked):
+    results = parallel_map(_village_findings, villages, workers=workers, make_tool=partial(CheckWorker, job))
+    for found, village_rows in chain([outside_villages], results):
         findings.add(finding for finding in found if not below or _is_below(finding["file"], below))
-        rows += own
+        rows += village_rows
     return CheckResult(findings, len(villages), rows)
 
 
 def _leaks_outside_villages(
-    county: County, order: CheckJob, below: Sequence[str], progress: Callable[[int, int], None]
+    county: County, job: CheckJob, below: Sequence[str], progress: Callable[[int, int], None]
 ) -> list[Leak]:
     """Return the leaks in the configuration, in stray files and on receipts, unless ``below`` omits them."""
     if below:
         folders = [
-            f"{root}{village.folder}" for root in _content_roots(order.config) for village in county.villages
+            f"{root}{village.folder}" for root in _content_roots(job.config) for village in county.villages
         ]
         if all(_is_below(path, folders) for path in below):
             return []
-    gate = PrivacyGate(order.config, county.townships, order.as_of)
+    gate = PrivacyGate(job.config, county.townships, job.as_of)
     receipts = () if below else gate.leaks_of_receipts(county.villages, progress)
     return [*gate.leaks_of_setup(), *gate.leaks_beside(county), *receipts]
 
 
-def _handed_on(county: County, asked: Sequence[Village], order: CheckJob) -> Iterator[Finding]:
-    """Yield what is wrong with the money that merged and split villages handed on, of those ``asked`` for."""
+def _succession_findings(county: County, asked: Sequence[Village], job: CheckJob) -> Iterator[Finding]:
+    """Yield findings on the balances handed on in mergers and splits that involve the villages ``asked``."""
     slugs = {village.slug for village in asked}
     for closed, heirs in successions(county.villages):
         if slugs.isdisjoint(village.slug for village in (*closed, *heirs)):
             continue
-        desk = CheckWorker(order)
-        packages = [[_package(village, desk) for village in villages] for villages in (closed, heirs)]
+        worker = CheckWorker(job)
+        packages = [[_package(village, worker) for village in villages] for villages in (closed, heirs)]
         yield from succession_findings(*packages)
         clear_balance_cache()
 
 
-def _package(village: Village, desk: CheckWorker) -> Package:
-    package, _stored = read_with_receipts(desk.package_reader, village, desk.config)
-    return check_village(package, desk.config, desk.as_of).package
+def _package(village: Village, worker: CheckWorker) -> Package:
+    package, _stored = read_with_receipts(worker.package_reader, village, worker.config)
+    return check_village(package, worker.config, worker.as_of).package
 
 
-def _look_through(desk: CheckWorker, village: Village) -> tuple[list[dict[str, Any]], int]:
-    with use_language(desk.language):
-        listing = list_files(village, desk.config)
-        package, _stored = read_with_receipts(desk.package_reader, village, desk.config, listing)
-        checked_village = check_village(package, desk.config, desk.as_of)
+def _village_findings(worker: CheckWorker, village: Village) -> tuple[list[dict[str, Any]], int]:
+    with use_language(worker.language):
+        listing = list_files(village, worker.config)
+        package, _stored = read_with_receipts(worker.package_reader, village, worker.config, listing)
+        checked_village = check_village(package, worker.config, worker.as_of)
         rows = sum(
             len(resource.table) + sum(map(len, resource.parts.values()))
             for resource in checked_village.package.resources
         )
         clear_balance_cache()
-        leaks = map(finding_of, desk.guard.leaks_of_records(village, listing))
+        leaks = map(finding_of, worker.guard.leaks_of_records(village, listing))
         return [finding_as_dict(finding) for finding in (*checked_village.findings, *leaks)], rows
 
 

@@ -1,4 +1,4 @@
-"""Finding JSON: a finding as reports in JSON tell it; apart from the workshop, which loads MkDocs."""
+"""A finding as a JSON object, the form that every report takes."""
 
 from __future__ import annotations
 

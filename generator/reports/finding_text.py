@@ -1,4 +1,4 @@
-"""Finding text: findings as lines for a terminal."""
+"""Formats findings as lines for a terminal."""
 
 from __future__ import annotations
 
@@ -15,9 +15,9 @@ SHOWN_ALIKE = 20
 
 def finding_line(finding: Mapping[str, Any]) -> str:
     """Return where in its file a finding is, what is wrong, what to write instead, and its code."""
-    told = f"{severity_word(finding)}：{finding['message']}。{finding['hint']} [{finding['code']}]"
+    text = f"{severity_word(finding)}：{finding['message']}。{finding['hint']} [{finding['code']}]"
     where = where_of(finding)
-    return f"{where} {told}" if where else told
+    return f"{where} {text}" if where else text
 
 
 def line_with_file(finding: Finding) -> str:
@@ -26,7 +26,7 @@ def line_with_file(finding: Finding) -> str:
 
 
 def finding_lines(findings: Iterable[Mapping[str, Any]], rest: str, limit: int | None) -> Iterator[str]:
-    """Yield the findings of one file; of more than ``limit`` alike the ``rest`` is counted, never dropped."""
+    """Yield the lines for one file; findings of one code beyond ``limit`` are counted in a ``rest`` line."""
     alike: Counter[str] = Counter()
     for finding in findings:
         alike[finding["code"]] += 1

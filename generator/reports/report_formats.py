@@ -1,4 +1,4 @@
-"""Report formats: findings as the texts that code hosts and test viewers understand."""
+"""Formats findings for code hosts and test viewers: Markdown, GitLab and JUnit."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from generator.messages import _
 from generator.reports.report_html import html_report, printable_text, severity_word, where_of
 
 Findings = Collection[Mapping[str, Any]]
-# By this line a bot finds its own comment again, to write it anew instead of adding one more.
+# A bot finds its earlier comment by this line, and updates it instead of adding another.
 MARKER = "<!-- cunwu-check -->"
 # Code hosts cut comments at 65,536 letters.
 _MOST_IN_MARKDOWN = 60_000
@@ -23,32 +23,32 @@ _MARKDOWN = re.compile(r"[\\`*_{}\[\]<>()#+!|~@&]")
 
 
 def markdown_report(findings: Findings, title: str, summary: str) -> str:
-    """Return the comment for a merge request; after the pass the same comment says that all is well."""
+    """Return the comment for a merge request; without findings it reports success."""
     errors = sum(1 for finding in findings if finding["severity"] == "error")
     sign = "❌" if errors else "⚠️" if findings else "✅"
     lines = [MARKER, f"## {sign} {quoted(title)}", "", quoted(summary), ""]
     length = sum(map(len, lines))
     file = None
     for shown, finding in enumerate(findings):
-        told = []
+        entry = []
         if finding["file"] != file:
             file = finding["file"]
-            told += ["", f"### {quoted(file)}", ""]
+            entry += ["", f"### {quoted(file)}", ""]
         where = quoted(where_of(finding))
         word = f"**{severity_word(finding)}**"
         text = quoted(f"{finding['message']}。{finding['hint']}")
-        told.append(f"- {word} {where} {text} `{finding['code']}`")
-        length += sum(len(line) + 1 for line in told)
+        entry.append(f"- {word} {where} {text} `{finding['code']}`")
+        length += sum(len(line) + 1 for line in entry)
         if length > _MOST_IN_MARKDOWN:
             rest = len(findings) - shown
             lines += ["", _("还有 {count} 处没有列出，请运行 cunwu check 查看").format(count=rest)]
             break
-        lines += told
+        lines += entry
     return "\n".join(lines).rstrip() + "\n"
 
 
 def quoted(text: str) -> str:
-    """Return text that Markdown shows as it is: no markup, no mention of anybody, no line of its own."""
+    """Escape text for Markdown, so that it holds no markup, no @mention and no line break."""
     plain = " ".join(printable_text(text).split())
     return _MARKDOWN.sub(lambda match: f"&#{ord(match[0])};", plain)
 
@@ -58,11 +58,11 @@ def gitlab_report(findings: Findings, title: str, summary: str) -> str:
     seen: Counter[tuple[str, ...]] = Counter()
     issues = []
     for finding in findings:
-        # Without the line: a finding stays the same one when a row is put in above it.
-        own = tuple(str(finding[key] or "") for key in ("file", "column", "code", "message"))
-        key = "\x1f".join((*own, str(seen[own])))
+        # The line number is left out, so that inserting a row does not make a finding new.
+        identity = tuple(str(finding[key] or "") for key in ("file", "column", "code", "message"))
+        key = "\x1f".join((*identity, str(seen[identity])))
         fingerprint = hashlib.sha256(key.encode("utf-8", "replace")).hexdigest()
-        seen[own] += 1
+        seen[identity] += 1
         issues.append(
             {
                 "description": printable_text(f"{finding['message']}。{finding['hint']}"),
@@ -120,13 +120,13 @@ def _case(suite: ElementTree.Element, finding: Mapping[str, Any]) -> None:
         failure = ElementTree.SubElement(case, "failure", message=message, type=finding["code"])
         failure.text = hint
     else:
-        told = ElementTree.SubElement(case, "system-out")
-        told.text = _("{severity}：{message}。{hint}").format(
+        output = ElementTree.SubElement(case, "system-out")
+        output.text = _("{severity}：{message}。{hint}").format(
             severity=severity_word(finding), message=message, hint=hint
         )
 
 
-# How each format is written: findings, title, one line that sums up.
+# The function for each format; each takes findings, title and summary line.
 REPORTS: Mapping[str, Callable[[Findings, str, str], str]] = {
     "html": html_report,
     "markdown": markdown_report,

@@ -1,4 +1,4 @@
-"""Report HTML: for a phone, for paper, with nothing to load and no script."""
+"""Formats findings as one self-contained HTML page without scripts, for phone and print."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from xml.etree.ElementTree import Element, SubElement, indent, tostring
 from generator.messages import _
 from generator.system.lazy_regex import lazy_regex
 
-# What XML cannot hold, and lone surrogates of file names that are no UTF-8.
+# Characters that XML forbids, among them the lone surrogates of file names that are not UTF-8.
 _UNPRINTABLE = lazy_regex(r"[^\t\n\r\x20-\ud7ff\ue000-\ufffd\U00010000-\U0010ffff]")
 _STYLE = """
 :root { color-scheme: light; }
@@ -68,7 +68,7 @@ def begin_page(title: str, summary: Iterable[str], style: str) -> tuple[Element,
 
 
 def say(parent: Element, text: str, tag: str = "p") -> Element:
-    """Add an element that says ``text``."""
+    """Append an element that holds ``text``."""
     element = SubElement(parent, tag)
     element.text = printable_text(text)
     return element
@@ -81,7 +81,7 @@ def page_text(page: Element) -> str:
 
 
 def severity_word(finding: Mapping[str, Any]) -> str:
-    """Return whether a finding is an error or asks for attention, in a word."""
+    """Return the word for a finding's severity."""
     return _("错误") if finding["severity"] == "error" else _("提醒")
 
 

@@ -1,4 +1,4 @@
-"""Check descriptions: the checks of an item and the articles behind them, as the data dictionary tells."""
+"""Describes an item's checks and their statutes for the data dictionary."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from generator.config.statutes import Statutes
 from generator.messages import _, translate_term
 from generator.model.item import DisclosureItem
 
-# Keys of a rule whose values are no columns of the item's own.
+# Keys of a rule whose values are not columns of the item.
 _NOT_COLUMNS = (
     "at_least",
     "more_than",
@@ -22,7 +22,7 @@ _NOT_COLUMNS = (
     "words",
     "schemes",
 )
-# The same where the rule speaks of another item.
+# Further such keys, in a rule that names another item.
 _OF_THE_OTHER = ("item", "to", "other", "total")
 
 
@@ -59,7 +59,7 @@ def _detail(rule: Mapping[str, Any], book: Statutes) -> str:
 
 
 def cited_by(item: DisclosureItem, law: str) -> tuple[str, ...]:
-    """Return the keys of the articles by which ``law`` judges ``item``, each once; () for other laws."""
+    """Return the keys of the articles built into the check ``law`` for ``item``; most checks have none."""
     options = item.laws[law]
     found: list[str] = []
     if law == "majority" and "rounds" in options:

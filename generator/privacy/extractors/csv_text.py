@@ -1,4 +1,4 @@
-"""CSV text: CSV and TSV, cell by cell, numbered as a spreadsheet numbers its rows."""
+"""Extracts the cells of CSV and TSV files, with rows numbered as in a spreadsheet."""
 
 from __future__ import annotations
 
@@ -26,10 +26,10 @@ def read_csv_cells(text: str, *, is_tsv: bool = False) -> Iterator[Extracted]:
 
 
 def read_masks(text: str, *, is_tsv: bool = False) -> Iterator[Extracted]:
-    """Yield what matters of a table in which nothing can be found but masks.
+    """Yield the masked values of a table in which the prefilter found nothing else.
 
-    That is every row with a half-masked number, and of each column one masked name of each shape: a second
-    one alike says nothing more. Lists of a whole county are read in a fraction of the time.
+    A table with a masked number is yielded whole. Otherwise one masked name per column and shape is enough to
+    compare mask styles, which makes the scan of a county's lists much faster.
     """
     rows = _rows(text, is_tsv=is_tsv)
     if rows is None:
@@ -83,10 +83,10 @@ def heading_row(rows: Sequence[Sequence[str]]) -> int:
 
 
 def separator_of(text: str) -> str:
-    """Return the mark that stands most often in the first lines, a comma where there is none."""
+    """Return the most frequent separator of the first lines; a comma wins, and is the default."""
     head = text[:4_096].split("\n", 3)[:3]
-    counts = {mark: sum(line.count(mark) for line in head) for mark in _SEPARATORS}
-    best = max(_SEPARATORS, key=lambda mark: counts[mark])
+    counts = {separator: sum(line.count(separator) for line in head) for separator in _SEPARATORS}
+    best = max(_SEPARATORS, key=lambda separator: counts[separator])
     return best if counts[best] and not counts[","] else ","
 
 

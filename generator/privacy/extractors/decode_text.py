@@ -1,4 +1,4 @@
-"""Decode text: bytes become text in one of the encodings that clerks' programs write, or in none."""
+"""Decodes bytes in the encodings that clerks' programs write."""
 
 from __future__ import annotations
 
@@ -13,17 +13,17 @@ _SAMPLE, _SHORT_SAMPLE = 4_096, 512
 _COMMON = lazy_regex(r"[\t\n\r\x20-\x7e\xa0-\xff\u2010-\u2027\u3000-\u30ff\u4e00-\u9fff\uff00-\uffef]+")
 _CONTROL = lazy_regex(r"[\x00-\x08\x0e-\x1a\x1c-\x1f]")
 _TEXT_SHARE, _CONTROL_SHARE = 0.85, 0.02
-# What reads as a number or as words in any encoding that keeps ASCII; anything shorter names nobody.
+# Runs of printable ASCII in any ASCII-compatible encoding; a shorter run identifies no person.
 _ASCII_RUN = re.compile(rb"[\x20-\x7e]{6,}")
 _WIDE_RUN = re.compile(rb"(?:[\x20-\x7e]\x00){6,}|(?:\x00[\x20-\x7e]){6,}")
 _WORTH = re.compile(rb"[0-9](?:[^\n]{0,3}[0-9]){5}")
 
 
 def decode_or_none(content: bytes) -> str | None:
-    """Return the text of a file, or None when it is none: first its mark, then UTF-16, UTF-8, GB18030."""
-    for mark, encoding in _BOMS:
-        if content.startswith(mark):
-            return _decoded(content[len(mark) :], encoding)
+    """Return a file's text, or None for binary data; tries byte-order mark, UTF-16, UTF-8, GB18030."""
+    for bom, encoding in _BOMS:
+        if content.startswith(bom):
+            return _decoded(content[len(bom) :], encoding)
     if b"\0" in content[:_SAMPLE]:
         encoding = (
             "utf-16-be" if content[:_SAMPLE:2].count(0) > content[1:_SAMPLE:2].count(0) else "utf-16-le"

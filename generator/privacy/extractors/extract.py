@@ -1,4 +1,4 @@
-"""Extract: a file's name and bytes become pieces; what the bytes are decides, not what the name says."""
+"""Picks the extractor for a file by its content, whatever its name claims."""
 
 from __future__ import annotations
 
@@ -30,14 +30,14 @@ _ZIP = (b"PK\x03\x04", b"PK\x05\x06", b"PK\x07\x08")
 _GZIP = b"\x1f\x8b"
 _IMAGES = (b"\xff\xd8\xff", b"\x89PNG\r\n\x1a\n", b"GIF8", b"II*\0", b"MM\0*", b"BM")
 _PHOTO_BOX, _READABLE_BRANDS = b"ftyp", (b"avif", b"avis")
-# Letters and small pictures of a page: they say nothing of anybody.
-_IDLE = (b"wOF2", b"wOFF", b"OTTO", b"\0\1\0\0\0", b"true\0")
+# Fonts, which hold no personal data.
+_FONTS = (b"wOF2", b"wOFF", b"OTTO", b"\0\1\0\0\0", b"true\0")
 _PDF, _PDF_WINDOW = b"%PDF-", 1_024
 _MARKUP = ("html", "htm", "xhtml", "xml", "svg", "rss", "atom", "xsl", "xsd", "vml", "kml", "gpx", "j2")
 _JSON = ("json", "geojson", "webmanifest", "jsonl", "ipynb", "map")
 _MARKDOWN = ("md", "markdown")
-# A SHA-256 as seals and salts hold it. Where a file is read, such a code is blanked out as well; that it has
-# four letters tells it from a row of digits.
+# The SHA-256 of a list commitment or a salt, which the detectors blank out too. Four letters distinguish a
+# digest from a run of digits.
 _DIGEST = re.compile(r"^(?:root: )?(?=(?:[0-9]*[a-f]){4})[0-9a-f]{64}$", re.MULTILINE)
 
 
@@ -49,21 +49,21 @@ def read_file(
     familiar: CleanTextCache | None = None,
     parse_yaml: Callable[[str], YamlText] = read_yaml,
 ) -> Iterator[Extracted]:
-    """Yield the pieces of a file that may hold something, and notices of what could not be checked.
+    """Yield the pieces of a file that may hold personal data, and notices of unreadable parts.
 
-    Of markup, what is ``familiar`` is left out.
+    Text that the cache ``familiar`` knows to be clean is skipped.
     """
     yield from _Reading(limits or Limits(), familiar, parse_yaml).read(name, content, 0)
 
 
 class _Reading:
-    """Reads a file and the files inside it; how deep it may go is limited."""
+    """Extracts a file and the files nested inside it, to a limited depth."""
 
     def __init__(
         self, limits: Limits, familiar: CleanTextCache | None, parse_yaml: Callable[[str], YamlText]
     ) -> None:
         self._limits = limits
-        self._familiar = familiar
+        self._clean_cache = familiar
         self._parse_yaml = parse_yaml
 
     def read(self, name: str, content: bytes, depth: int) -> Iterator[Extracted]:
@@ -94,7 +94,7 @@ class _Reading:
             yield from read_image(content, limits)
         elif content.startswith(_GZIP):
             yield from self._gunzip(name, content, depth)
-        elif not content.startswith(_IDLE):
+        elif not content.startswith(_FONTS):
             yield from self._text(name, content)
 
     def _gunzip(self, name: str, content: bytes, depth: int) -> Iterator[Extracted]:
@@ -114,10 +114,10 @@ class _Reading:
             yield unreadable(FORMAT if text is None else ENCODING)
             yield from lines_of(text) if text is not None else raw_runs(content)
             return
-        if self._familiar is not None:
+        if self._clean_cache is not None:
             if _suffix(name) in _MARKUP:
-                text = self._familiar.strange(text)
-            elif not self._familiar.may_hold(text, _suffix(name)):
+                text = self._clean_cache.strange(text)
+            elif not self._clean_cache.may_hold(text, _suffix(name)):
                 return
         yield from extract_text(name, text, self._parse_yaml)
 
@@ -125,7 +125,7 @@ class _Reading:
 def extract_text(
     name: str, text: str, parse_yaml: Callable[[str], YamlText] = read_yaml
 ) -> Iterator[Extracted]:
-    """Yield the pieces of a text that may hold something, read as its name says."""
+    """Yield the pieces of a text that may hold personal data; the suffix of ``name`` picks the parser."""
     suffix = _suffix(name)
     if suffix in _JSON:
         if _is_worth_reading(unescaped(text) if hides_letters(text) else text):
@@ -153,12 +153,12 @@ def extract_text(
 
 
 def _without_digests(text: str) -> str:
-    """Return ``text`` without the hashes that stand on lines of their own, or say what a list was."""
+    """Return ``text`` without the digest lines of salts and list commitments."""
     return _DIGEST.sub("\x1e", text)
 
 
 def _is_pdf(content: bytes) -> bool:
-    """Return whether this is a PDF: anything may stand before its mark, but a text about PDFs is none."""
+    """Return whether this is a PDF; other bytes may precede the signature, unless the file is text."""
     if content[: len(_PDF)] == _PDF:
         return True
     return _PDF in content[:_PDF_WINDOW] and decode_or_none(content) is None
@@ -169,7 +169,7 @@ def _suffix(name: str) -> str:
 
 
 def may_say(text: str) -> bool:
-    """Return whether more than a masked name can be found in a text, even split by tags or as escapes."""
+    """Return whether a text may hold more than masked names, even split by tags or written as escapes."""
     return may_match(text) or hides_numbers(text) or hides_letters(text)
 
 

@@ -1,4 +1,4 @@
-"""HTML text: HTML, XML and SVG; what a browser shows, joined where tags split it, and what it hides."""
+"""Extracts the visible text of HTML, XML and SVG, joined across inline tags, and the hidden text too."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ _WRITTEN_DIGIT = lazy_regex(r"&#0*(?:x0*3\d|4[89]|5[0-7]|x0*ff1\d|6530[0-5]|6529
 
 
 def hides_numbers(text: str) -> bool:
-    """Return whether a number may stand in ``text`` that its plain characters do not show."""
+    """Return whether tags or character references may hide a number in ``text``."""
     return _SPLIT.search(text) is not None or ("&#" in text and _WRITTEN_DIGIT.search(text) is not None)
 
 
@@ -97,7 +97,7 @@ class _MarkupReader:
         return closing
 
     def _after_opaque(self, opening: int, position: int, ends: dict[str, int]) -> int:
-        """Return where the text of a script goes on as markup; what stands inside is added as it is."""
+        """Add the content of a script or style element as plain text; return where markup resumes."""
         for name in _OPAQUE:
             if self._text[opening + 1 : opening + 1 + len(name)].lower() == name:
                 closing = self._end_of(f"</{name}", position, ends)
@@ -107,7 +107,7 @@ class _MarkupReader:
         return position
 
     def _end_of(self, mark: str, position: int, ends: dict[str, int]) -> int:
-        """Return the offset after the next ``mark``; that there is none is remembered: time stays linear."""
+        """Return the offset after the next ``mark``; a failed search is cached, to keep the time linear."""
         if ends.get(mark, len(self._text)) <= position:
             return len(self._text)
         found = self._text.find(mark, position)
@@ -128,7 +128,7 @@ class _MarkupReader:
         if "=" in inside:
             for match in _ATTRIBUTE.finditer(inside):
                 value = next((group for group in match.groups()[1:] if group), "")
-                # Plain letters without a figure name a class or a picture, and nobody.
+                # ASCII without digits is a class or a file name, not personal data.
                 if value and not (value.isascii() and _FIGURE.search(value) is None):
                     place = opening + 1 + match.start()
                     yield self._piece(unescape(value), place, f"attribute:{match[1]}")

@@ -1,4 +1,4 @@
-"""Image metadata: what is written into a photograph beside its pixels; the only door to Pillow."""
+"""Extracts the metadata of a picture with Pillow."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ from generator.privacy.extractors.text_piece import (
 from generator.privacy.extractors.xml_parts import read_xml
 from generator.privacy.extractors.zip_reader import UnpackError
 
-# It writes oddities of a file to the terminal.
+# Pillow logs the oddities of a file to the terminal.
 logging.getLogger("PIL").setLevel(logging.CRITICAL)
 _FORMATS = ("JPEG", "PNG", "WEBP", "TIFF", "GIF", "BMP", "AVIF")
 _LATITUDE, _LONGITUDE = 2, 4
@@ -41,7 +41,7 @@ def read_image(content: bytes, limits: Limits) -> Iterator[Extracted]:
     """Yield the texts in an image's metadata, and a notice when it says where it was taken."""
     try:
         with warnings.catch_warnings():
-            # A warning about many pixels concerns nobody here: they are never unpacked.
+            # The warning about large pictures does not apply: the pixels are not decoded here.
             warnings.simplefilter("ignore")
             with Image.open(io.BytesIO(content), formats=_FORMATS) as image:
                 yield from _metadata(image)

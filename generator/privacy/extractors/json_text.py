@@ -1,4 +1,4 @@
-"""JSON: every string, number and key, with the line it stands on and the key above it."""
+"""Extracts every string, number and key of JSON, with its line and its key."""
 
 from __future__ import annotations
 
@@ -44,6 +44,6 @@ def read_json(text: str) -> Iterator[Extracted]:
 def _letter(match: re.Match[str]) -> str:
     if match[1]:
         code = int(match[1], 16)
-        # Half of a pair says nothing alone; as a mark it keeps the text printable.
+        # A lone surrogate becomes the replacement character, which keeps the text printable.
         return "\ufffd" if 0xD800 <= code <= 0xDFFF else chr(code)
     return _SHORT.get(match[2], match[2])

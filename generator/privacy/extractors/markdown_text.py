@@ -1,4 +1,4 @@
-"""Markdown: line by line, with emphasis taken out, tables by cell, and comments as comments."""
+"""Extracts Markdown line by line, without emphasis, and its tables cell by cell."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""PDF text: text, properties, notes, form fields and attached files; the only door to pypdf."""
+"""Extracts the text, properties, notes, form fields and attachments of a PDF with pypdf."""
 
 from __future__ import annotations
 
@@ -30,9 +30,9 @@ from generator.privacy.extractors.text_piece import (
     with_place,
 )
 
-_STRANGE_SHARE = 0.3
+_GARBLED_SHARE = 0.3
 _ANNOTATION_KEYS = ("/Contents", "/T", "/V", "/DV", "/RC", "/Subj", "/TU", "/NM")
-# It writes every oddity of a file to the terminal, values included.
+# pypdf logs every oddity of a file to the terminal, values included.
 logging.getLogger("pypdf").setLevel(logging.CRITICAL)
 
 
@@ -101,7 +101,7 @@ def _shown(page: PageObject, *, is_readable: bool) -> Iterator[Extracted]:
 
 
 def scanned_pages(content: bytes, most: int) -> list[bytes]:
-    """Return the pictures of a scanned paper, one a page, of at most ``most`` pages; none of a locked one."""
+    """Return the largest picture on each of the first ``most`` pages; none for an encrypted PDF."""
     try:
         reader = PdfReader(io.BytesIO(content), strict=False)
         if reader.is_encrypted and not reader.decrypt(""):
@@ -117,8 +117,8 @@ def _is_readable(text: str) -> bool:
     solid = text.strip()
     if not solid:
         return False
-    strange = sum(1 for mark in solid if mark == "\ufffd" or "\ue000" <= mark <= "\uf8ff" or mark < "\t")
-    return strange <= _STRANGE_SHARE * len(solid)
+    garbled = sum(1 for char in solid if char == "\ufffd" or "\ue000" <= char <= "\uf8ff" or char < "\t")
+    return garbled <= _GARBLED_SHARE * len(solid)
 
 
 def _annotation(note: Any) -> Iterator[Extracted]:

@@ -1,4 +1,4 @@
-"""Picture text: what is written in a picture, told with its place there."""
+"""Extracts the text in a picture by OCR, with its position."""
 
 from __future__ import annotations
 
@@ -21,16 +21,16 @@ from generator.privacy.extractors.text_piece import (
 )
 from generator.privacy.number_labels import NumberLabel, label_of_heading
 
-# Below it, a line with figures may say another number than it seems to.
+# Below these confidences, a line with digits may have been misread.
 _UNSURE, _DOUBTFUL, _FIGURES, _DIGITS = 0.7, 0.5, 6, 4
 _BROKEN_OFF = re.compile(r"(?:手机|电话|身份证|账号|卡号)(?:号码|号)?[:：\s]*(?:[0-9][ -]?){1,6}(?![0-9 -])")
 _PERSONAL = (NumberLabel.ID, NumberLabel.SOCIAL, NumberLabel.ACCOUNT, NumberLabel.PASSPORT, NumberLabel.PHONE)
 
 
 def read_shown_text(content: bytes) -> Iterator[Extracted]:
-    """Yield the rows of text in a picture, and a notice when some of it is too faint to be read.
+    """Yield the rows of text in a picture, and a notice when some text is too faint to read.
 
-    On a machine that cannot read pictures, yield that nobody looked.
+    A machine without OCR yields the notice that the picture was not read.
     """
     if why_not():
         yield Notice(UNSEEN, "")
@@ -54,12 +54,12 @@ def pieces_of(text: PictureText) -> Iterator[Extracted]:
 
 
 def is_unclear(line: TextLine) -> bool:
-    """Return whether a line may hold a number that was not read: it is faint, or is said to hold one."""
+    """Return whether a line may hold an unread number: the line is faint, or its number is doubtful."""
     return (len(line.text) >= _FIGURES and line.sureness < _UNSURE) or holds_doubtful_number(line)
 
 
 def holds_doubtful_number(line: TextLine) -> bool:
-    """Return whether a line is said to hold somebody's number, and it breaks off or is partly a guess."""
+    """Return whether a line has the label of a personal number whose digits are cut off or uncertain."""
     if _BROKEN_OFF.search(line.text):
         return True
     digits = [sure for mark, sure in zip(line.text, line.sure, strict=True) if mark.isdigit()]
@@ -78,6 +78,6 @@ def _hundredths(place: float, size: int) -> int:
 
 
 def _is_harmless(text: PictureText) -> bool:
-    """Return whether a reading may be kept: what is personal is never written down."""
+    """Return whether an OCR result may be cached; personal data is never written to disk."""
     rows = ([("", line.text) for line in row] for row in text.rows())
     return not any(hit.is_error for row in rows for _index, hit in detect_row(row))

@@ -1,4 +1,4 @@
-"""Text piece: stretches of text lifted out of a file, each with the place where a person finds it."""
+"""What extractors yield: pieces of text with their positions, rows of pieces, and notices."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ LINK = "symlink"
 NO_TEXT = "no-text"
 TOO_LARGE = "too-large"
 UNCLEAR = "unclear"
-# A picture whose text is not looked at on this machine.
+# A picture whose text this machine cannot read.
 UNSEEN = "unseen"
 
 
@@ -32,10 +32,10 @@ class Limits:
 
 @dataclass(frozen=True, slots=True)
 class Piece:
-    """A text and where it stands: line and column as a spreadsheet shows them, cell and sheet in a workbook.
+    """A text and its position: line and column, and in a workbook also cell and sheet.
 
-    ``starts`` holds the offsets at which a further source line begins, each with its number.
-    ``is_raw`` marks bytes read without knowing the format: what was found elsewhere in the file is not news.
+    ``starts`` holds the offset and the number of each further source line. ``is_raw`` marks bytes read
+    without knowing the format; a value found elsewhere in the file is not reported again from them.
     """
 
     text: str
@@ -55,14 +55,14 @@ class Piece:
 
 @dataclass(frozen=True, slots=True)
 class Row:
-    """The pieces of one row, which are judged together: a word beside a name says more than alone."""
+    """The pieces of one row, scanned together because a name makes the words beside it personal."""
 
     pieces: tuple[Piece, ...]
 
 
 @dataclass(frozen=True, slots=True)
 class Notice:
-    """Something about the file itself: a part that could not be checked, or a position in a photograph."""
+    """A fact about the file itself: an unreadable part, or the GPS position of a photograph."""
 
     kind: str
     where: str
@@ -77,16 +77,16 @@ def unreadable(reason: str) -> Notice:
 
 
 def with_place(place: str, lifted: Iterable[Extracted]) -> Iterator[Extracted]:
-    """Yield what was lifted from a part of a file, each saying that it stands in ``place``."""
-    for one in lifted:
-        if isinstance(one, Row):
-            yield Row(tuple(replace(piece, where=joined(place, piece.where)) for piece in one.pieces))
+    """Yield the pieces extracted from a part of a file, with ``place`` prefixed to their positions."""
+    for part in lifted:
+        if isinstance(part, Row):
+            yield Row(tuple(replace(piece, where=joined(place, piece.where)) for piece in part.pieces))
         else:
-            yield replace(one, where=joined(place, one.where))
+            yield replace(part, where=joined(place, part.where))
 
 
 def joined(place: str, where: str | None) -> str:
-    """Return one place inside another."""
+    """Return the position ``where`` nested inside ``place``."""
     return f"{place};{where}" if where else place
 
 

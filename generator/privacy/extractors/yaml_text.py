@@ -1,4 +1,4 @@
-"""YAML: values under their keys, keys and comments; what YAML refuses is read line by line."""
+"""Extracts the keys, values and comments of YAML; invalid YAML is read line by line."""
 
 from __future__ import annotations
 
@@ -36,7 +36,7 @@ def read_yaml_text(text: str, parse_yaml: Callable[[str], YamlText] = read_yaml)
 
 
 def read_yaml_masks(text: str) -> Iterator[Extracted]:
-    """Yield the lines of a YAML file in which nothing can be found but masks, one of each shape."""
+    """Yield one masked value of each shape from a YAML file in which the prefilter found nothing else."""
     shapes: set[str] = set()
     for piece in lines_of(text):
         if "*" in piece.text:
@@ -83,7 +83,7 @@ def _values(
 
 
 def _scalar(value: str, line: int, column: str | None, lines: list[str], blocks: set[int]) -> Piece:
-    """Return a value whose every part knows its line: a long text may be folded over several."""
+    """Return a value as a piece with the source line of each part; a long text may span several lines."""
     source = lines[line - 1] if line <= len(lines) else ""
     is_block = _BLOCK.search(source[: comment_start(source)].rstrip()) is not None
     offset, starts, current = 0, [], line if is_block else line - 1
