@@ -11,6 +11,7 @@ from typing import Any
 
 import click
 
+from generator.builder.config_cache import load_county
 from generator.commands.common_options import (
     as_of_option,
     effective_date,
@@ -71,12 +72,16 @@ def check(
     # The check needs no history, but a clerk could not commit corrections onto an unreadable HEAD.
     require_readable_head(settings.content)
     day = effective_date(as_of, settings.as_of)
+    below = _below(paths, root)
+    has_all_roots = settings.private_content is None or settings.private_content.is_dir()
     result = check_county(
         root,
         as_of=day,
         workers=workers or os.cpu_count() or 1,
-        below=_below(paths, root),
+        below=below,
         progress=show_pictures_read,
+        # A check of a few paths starts from the last build's cache; a check of everything trusts no cache.
+        loaded=load_county(root) if below and has_all_roots else None,
     )
     findings = result.findings
     summary = summary_line(findings, result.villages, result.rows)

@@ -185,9 +185,8 @@ class PackageReader:
         if saved is None:
             return table, findings
         recovered, remaining = read_csv(saved.content, file.shown, self._readers_of(item)[0])
-        explained = sum(finding.is_error for finding in findings) - sum(
-            finding.is_error for finding in remaining
-        )
+        errors_before = sum(finding.is_error for finding in findings)
+        explained = errors_before - sum(finding.is_error for finding in remaining)
         if findings[0].code != "file-encoding" and explained < _MIN_EXPLAINED_ERRORS:
             return table, findings
         line, column = saved.changed[0] if saved.changed else (1, None)

@@ -106,16 +106,20 @@ def check_county(
     workers: int,
     below: Sequence[str] = (),
     progress: Callable[[int, int], None] = lambda done, total: None,
+    loaded: tuple[CountyConfig, County] | None = None,
 ) -> CheckResult:
     """Return the findings of the county at ``root``; with ``below``, only those below these paths.
 
     ``progress(done, total)`` reports on the stored receipts that have not been scanned before.
+    ``loaded`` holds the county's configuration and villages, if the caller has them already.
     """
-    config = load_config(root, needs_private=False)
+    config, county = loaded or (load_config(root, needs_private=False), None)
     require_valid_checks(config.catalogue)
     require_private_root(config)
     require_receipt_store(config)
-    county = walk_county(config)
+    # Cached findings may be worded in another language.
+    if county is None or county.findings:
+        county = walk_county(config)
     roots = _content_roots(config)
     villages = [village for village in county.villages if not below or _touches(village, roots, below)]
     job = CheckJob(config, county.townships, as_of, spoken_language())

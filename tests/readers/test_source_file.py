@@ -47,8 +47,12 @@ def opened_village(root: Path):
     )
 
 
-@pytest.mark.parametrize("verb", ["check"])
-def test_each_folder_and_record_of_a_village_is_opened_once(root: Path, verb: str):
+# A build lists the folders again afterwards, to notice files that were edited meanwhile.
+@pytest.mark.parametrize(("verb", "listings"), [("check", 1), ("build", 2)])
+def test_each_record_of_a_village_is_opened_once(root: Path, verb: str, listings: int):
+    # Without git, a build also lists the folders to learn what changed.
+    for command in ("init -q", "add .", "-c user.name=a -c user.email=a@example.org commit -qm records"):
+        subprocess.run(["git", *command.split()], cwd=root, check=True)
     folders = list(root.glob(f"content*/{VILLAGE}"))
     # village.yaml is no record: it is also read to find out which villages there are.
     paths = [*folders, *(path for top in folders for path in top.rglob("*") if path.name != "village.yaml")]
@@ -57,7 +61,9 @@ def test_each_folder_and_record_of_a_village_is_opened_once(root: Path, verb: st
 
     opens = Counter(output.splitlines())
     assert {path.suffix for path in paths} == {"", ".csv", ".yaml", ".salt"}
-    assert {path: opens[str(path)] for path in paths} == dict.fromkeys(paths, 1)
+    assert {path: opens[str(path)] for path in paths} == {
+        path: listings if path.is_dir() else 1 for path in paths
+    }
 
 
 def test_a_document_that_the_privacy_scan_parsed_is_not_parsed_again(root: Path):
