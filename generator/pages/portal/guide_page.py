@@ -8,7 +8,6 @@ from generator.checks.registry import CHECK_MISTAKES
 from generator.config.county_config import CountyConfig
 from generator.config.describe_field import kind_of, rules_of
 from generator.config.due_dates import DueRule
-from generator.importer.excel_output.example_rows import example_rows
 from generator.messages import N_, _, translate_term
 from generator.model.item import DisclosureItem, Field, TableSchema
 from generator.model.site import Page
@@ -36,6 +35,9 @@ def guide_page(
 
     ``kinds`` are the titles of those who disclose: village, community and so on.
     """
+    # Guides change only with the set-up, so most builds need not load the importer.
+    from generator.importer.excel_output.example_rows import example_rows
+
     title = _("{item}填报指南").format(item=item.title)
     tables = [(translate_term(item.schema.title) or _("要填的列"), list(_columns(item.schema)))]
     tables += [
