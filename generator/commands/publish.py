@@ -11,6 +11,7 @@ from pathlib import Path
 import click
 
 from generator.builder.build_paths import BuildPaths
+from generator.builder.config_cache import load_county
 from generator.commands.common_options import root_option
 from generator.commands.mirrors import copy_to_mirrors, mirror_options, mirror_targets
 from generator.commands.publish_common import (
@@ -24,7 +25,7 @@ from generator.commands.publish_common import (
     push_option,
     sign_option,
 )
-from generator.config.county_config import CountyConfig, load_config
+from generator.config.county_config import CountyConfig
 from generator.git.copy_to_branch import BranchCopy, copy_to_branch
 from generator.messages import N_, _
 from generator.publish.check_release import ReleaseProblems
@@ -94,11 +95,18 @@ def publish(
     """Publish site/ below TARGET; exit 1 when it does not match its manifest or shows personal data."""
     started = time.monotonic()
     mirrors = mirror_targets(address, endpoint, machine, ssh)
-    config = load_config(root)
+    config, county = load_county(root)
     _require_branch_options(config, branch, remote, forgets=forgets)
     only_changes = only_changes and not whole
     options = publish_options(
-        config, key, signs, authority=authority, keep=keep, is_whole=whole, only_changes=only_changes
+        config,
+        key,
+        signs,
+        authority=authority,
+        keep=keep,
+        is_whole=whole,
+        only_changes=only_changes,
+        county=county,
     )
     with disk_errors_as_messages(target):
         result = _publish_or_hold(config, target, options)

@@ -8,6 +8,7 @@ from pathlib import Path
 
 import click
 
+from generator.builder.config_cache import load_county
 from generator.commands.common_options import root_option
 from generator.commands.mirrors import copy_to_mirrors, mirror_options, mirror_targets
 from generator.commands.publish_common import (
@@ -21,7 +22,6 @@ from generator.commands.publish_common import (
     push_option,
     sign_option,
 )
-from generator.config.county_config import load_config
 from generator.git.server_user import require_owner
 from generator.messages import N_, _
 from generator.model.publication_log import NAME as LOG
@@ -61,8 +61,8 @@ def rollback(
     started = time.monotonic()
     require_owner(target)
     mirrors = mirror_targets(address, endpoint, machine, ssh)
-    config = load_config(root)
-    options = publish_options(config, key=key, signs=signs, keep=keep)
+    config, county = load_county(root)
+    options = publish_options(config, key=key, signs=signs, keep=keep, county=county)
     with disk_errors_as_messages(target):
         result = roll_back(config, target, wanted, datetime.now(UTC), options)
     if isinstance(result, ReleaseProblems):

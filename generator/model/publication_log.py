@@ -18,7 +18,7 @@ START = "0" * 64
 PUBLICATION, PURGE, ROLLBACK = "publication", "purge", "rollback"
 _KINDS = (PUBLICATION, PURGE, ROLLBACK)
 # Days are counted in the villagers' time zone.
-_CHINA = timezone(timedelta(hours=8))
+CHINA = timezone(timedelta(hours=8))
 _FIRST_LOGS = datetime(2026, 1, 1, tzinfo=UTC)
 _HEX_DIGITS = b"0123456789abcdef"
 
@@ -156,7 +156,7 @@ def days_of(entries: Sequence[LogEntry]) -> list[date]:
     for entry in reversed(entries):
         if entry.moment >= _FIRST_LOGS:
             latest = min(entry.moment, latest or entry.moment)
-        days.append((latest or entry.moment).astimezone(_CHINA).date())
+        days.append((latest or entry.moment).astimezone(CHINA).date())
     return days[::-1]
 
 

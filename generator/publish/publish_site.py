@@ -9,6 +9,7 @@ from datetime import date, datetime
 from pathlib import Path
 
 from generator.config.county_config import CountyConfig
+from generator.git.queries import uncommitted_paths
 from generator.git.repository_health import require_git
 from generator.git.ssh_signatures import Signer
 from generator.messages import _
@@ -163,8 +164,6 @@ def missing_signer(config: CountyConfig, terms: PublishOptions) -> ReleaseProble
 
 def _uncommitted_records(config: CountyConfig) -> ReleaseProblems:
     """Return a finding for each uncommitted record: the history could not prove it later."""
-    from generator.git.queries import uncommitted_paths
-
     content = config.settings.content
     paths = uncommitted_paths(content, config.shown(content))
     return ReleaseProblems(tuple(Finding.of("record-loose", Place(path)) for path in paths))

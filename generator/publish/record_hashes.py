@@ -11,7 +11,7 @@ from pathlib import Path
 
 from generator.config.county_config import CountyConfig
 from generator.git.run_git import feed_git, git_output, run_git
-from generator.model.publication_log import state_after
+from generator.model.publication_log import CHINA, state_after
 from generator.publish.log_file import LogFile
 from generator.publish.release_folders import RELEASES
 from generator.system.atomic_write import write_atomic
@@ -89,7 +89,8 @@ def _key(config: CountyConfig, log: LogFile, number: int, tree: str, moment: dat
     Two checkouts of one tree can differ in their line endings, so every file is read once a day.
     """
     content = config.settings.content
-    facts = (log.digest_of(number), tree, config.root, content, content.stat().st_ino, moment.date())
+    day = moment.astimezone(CHINA).date()
+    facts = (log.digest_of(number), tree, config.root, content, content.stat().st_ino, day)
     return hashlib.sha256(ascii(facts).encode()).hexdigest()
 
 

@@ -73,7 +73,7 @@ fi
 # 看到过的那个版本：历史只往前长，就只看新的提交；每天第一次，或设置有变动，从头看一遍。
 # 记在这份克隆的 .git 里，不进缓存：能改缓存的人不能借它跳过检查。代码托管平台上每次都从头看。
 looked=$store/cunwu-looked
-day=$(date +%F)
+day=$(TZ=CST-8 date +%F) # 北京时间：从头看的是夜里那一次，不是上班后的第一次推送
 last=
 if [ -z "${CI:-}" ] && [ -f "$looked" ]; then
     read -r then last <"$looked" || last=
