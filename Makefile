@@ -20,17 +20,16 @@ check: ## check the content without building
 	@sh scripts/setup.sh run
 	.venv/bin/cunwu check
 
-# pytest stays last: its closing line is the last line printed.
+# mypy uses one core, so it runs beside pytest; it ends first, and pytest's closing line is the last printed.
 test: ## lint, types, tests
 	@sh scripts/setup.sh test
 	.venv/bin/ruff check .
 	.venv/bin/ruff format --check .
-	.venv/bin/mypy
-	$(python) -m pytest -n 2 --dist worksteal
+	.venv/bin/mypy & types=$$!; $(python) -m pytest -n 2 --dist worksteal; tests=$$?; wait $$types && exit $$tests
 
-soak: ## the long tests
+soak: ## the long tests, and every property with all its examples
 	@sh scripts/setup.sh test
-	$(python) -m pytest -m soak
+	$(python) -m pytest -m "soak or hypothesis" --hypothesis-profile soak
 
 format: ## put the code in the form `make test` asks for
 	@sh scripts/setup.sh test

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import gc
 import os
 import shutil
 import subprocess
@@ -12,8 +13,8 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 import pytest
-from hypothesis import settings
 
+from tests.hypothesis_examples import load_profiles
 from tests.once import made_once
 
 if TYPE_CHECKING:
@@ -64,9 +65,15 @@ for _name in [name for name in os.environ if name == "CI" or name.startswith("CU
     del os.environ[_name]
 
 
-# How long an example takes tells of the machine, not of the code.
-settings.register_profile("any machine", deadline=None)
-settings.load_profile("any machine")
+load_profiles()
+
+# Collecting the tests makes millions of objects that live to the end of the run.
+gc.set_threshold(50_000)
+
+
+def pytest_collection_finish() -> None:
+    """Keep modules and tests out of every later garbage collection, in forked workers too."""
+    gc.freeze()
 
 
 @pytest.fixture(scope="session")
@@ -93,6 +100,14 @@ def cluster(scheduler: Cluster) -> Iterator[Cluster]:
     """Yield a cluster to which a test adds workers; they end with it."""
     yield scheduler
     scheduler.stop(workers_only=True)
+
+
+@pytest.fixture(scope="session")
+def sample(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    """Return the root of the sample county, built."""
+    from tests.end_to_end.conftest import build_sample
+
+    return made_once(tmp_path_factory, "sample", build_sample)
 
 
 @pytest.fixture(scope="session")

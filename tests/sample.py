@@ -7,7 +7,9 @@ from collections.abc import Collection
 from datetime import date
 from pathlib import Path
 
+from generator.config.county_config import load_config
 from tests.copies import lay
+from tests.counties import lean
 
 ROOT = Path(__file__).parents[1]
 AS_OF = date(2026, 10, 20)
@@ -36,6 +38,22 @@ def copy_sample(target: Path, *villages: str, items: Collection[str] = ()) -> Pa
         if folder.name not in items:
             shutil.rmtree(folder)
     return target
+
+
+def sample_with(target: Path, *items: str, villages: Collection[str] = ()) -> Path:
+    """Return the sample with all its schemas, and the records and register lines of ``items`` alone."""
+    root = copy_sample(target, *villages, items=items)
+    versions = load_config(ROOT).catalogue.versions
+    starts = tuple(f"{word}," for item in items for word in (item, versions[item][-1].title))
+    for register in root.glob("content/*/*/publications.csv"):
+        header, *lines = register.read_text(encoding="utf-8").splitlines(keepends=True)
+        register.write_text(header + "".join(line for line in lines if line.startswith(starts)), "utf-8")
+    return root
+
+
+def lean_sample(target: Path, *items: str, villages: Collection[str] = ("qingxi/qingshi",)) -> Path:
+    """Return ``sample_with`` without the other items' schemas: the cheapest to build with real figures."""
+    return lean(sample_with(target, *items, villages=villages))
 
 
 def tree(folder: Path) -> dict[str, bytes]:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import shutil
 from datetime import date
 from decimal import Decimal
 from pathlib import Path
@@ -10,7 +9,7 @@ from pathlib import Path
 import pytest
 
 from generator.api import CountyRecords, SetupError, open_county
-from tests.sample import AS_OF, ROOT, copy_sample
+from tests.sample import AS_OF, ROOT, lean_sample
 
 LEDGER = "content/qingxi/qingshi/finance/2026-09.csv"
 
@@ -79,9 +78,7 @@ def test_a_document_gives_its_lists(county: CountyRecords):
 
 
 def test_a_program_checks_and_builds_a_county(tmp_path: Path):
-    root = copy_sample(tmp_path / "county")
-    shutil.rmtree(root / "content/baiyun")
-    shutil.rmtree(root / "content_private/baiyun")
+    root = lean_sample(tmp_path / "county", "finance")
     text = (root / LEDGER).read_text(encoding="utf-8")
     (root / LEDGER).write_text(text.replace("2026-09-01", "2026-13-01", 1), encoding="utf-8")
     county = open_county(root)

@@ -13,6 +13,7 @@ import shutil
 import subprocess
 import sys
 import zipfile
+from functools import partial
 from pathlib import Path
 
 import pytest
@@ -170,8 +171,9 @@ def test_what_is_broken_on_the_machine_apart_from_it_stops_no_county(county: Pat
 
 def test_two_wheels_of_one_commit_are_the_same_bytes(tmp_path: Path):
     first, second = tmp_path / "first", tmp_path / "second"
+    copy_sources = partial(shutil.copytree, ignore=shutil.ignore_patterns("__pycache__"))
     for name in BUILT_FROM:
-        copy = shutil.copytree if (ROOT / name).is_dir() else shutil.copy2
+        copy = copy_sources if (ROOT / name).is_dir() else shutil.copy2
         first.mkdir(exist_ok=True)
         copy(ROOT / name, first / name)
     Repo(first).commit("源代码")

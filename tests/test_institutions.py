@@ -8,8 +8,7 @@ import pytest
 
 from generator.config.county_config import load_config
 from generator.messages import WORDING
-from tests.builder.conftest import build
-from tests.sample import ROOT, copy_sample
+from tests.sample import ROOT
 
 PROMISES = load_config(ROOT)
 INSTITUTIONS = PROMISES.institutions
@@ -17,10 +16,8 @@ _ALMOST_ALL = 75
 
 
 @pytest.fixture(scope="module")
-def site(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    root = copy_sample(tmp_path_factory.mktemp("institutions") / "county")
-    build(root)
-    return root / "site"
+def site(sample: Path) -> Path:
+    return sample / "site"
 
 
 def test_the_rows_are_those_of_the_list():

@@ -13,8 +13,9 @@ from generator.checks.registry import require_valid_checks
 from generator.config.county_config import CountyConfig, load_config
 from generator.config.yaml_document import read_yaml
 from generator.model.finding import Finding
+from generator.model.resource import Resource
 from generator.model.village import Village
-from generator.readers.find_files import County, walk_county
+from generator.readers.find_files import County, SourceFile, walk_county
 from generator.readers.package_reader import PackageReader
 from tests.sample import AS_OF, ROOT, copy_sample
 
@@ -56,6 +57,21 @@ def slips() -> list[Slip]:
 
 
 SLIPS = slips()
+
+
+class ReaderOfChanges(PackageReader):
+    """Parses the same bytes of a sound file once: a slip changes one file of a hundred."""
+
+    def __init__(self, config: CountyConfig) -> None:
+        super().__init__(config)
+        self._sound: dict[tuple[str, bytes], Resource] = {}
+
+    def _read_resource(self, village: Village, file: SourceFile) -> Resource | Finding:
+        key = file.shown, Path(file.path).read_bytes()
+        resource = self._sound.get(key) or super()._read_resource(village, file)
+        if isinstance(resource, Resource) and not resource.findings:
+            self._sound[key] = resource
+        return resource
 
 
 @dataclass
@@ -105,7 +121,7 @@ def sample(tmp_path_factory: pytest.TempPathFactory) -> Sample:
     root = copy_sample(tmp_path_factory.mktemp("slips") / "county")
     config = load_config(root)
     require_valid_checks(config.catalogue)
-    return Sample(root, config, walk_county(config), PackageReader(config))
+    return Sample(root, config, walk_county(config), ReaderOfChanges(config))
 
 
 @pytest.mark.parametrize("slip", SLIPS, ids=lambda slip: slip.name)

@@ -9,6 +9,9 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
 
+# Seconds until a server notices ``shutdown``; by default each test would wait half a second for that.
+SHUTDOWN_POLL = 0.02
+
 
 class Quiet(http.server.SimpleHTTPRequestHandler):
     """Serves files as they lie, without a word."""
@@ -23,7 +26,7 @@ def served(folder: Path, handler: type[Quiet] = Quiet) -> Iterator[str]:
     with http.server.ThreadingHTTPServer(
         ("127.0.0.1", 0), functools.partial(handler, directory=str(folder))
     ) as server:
-        thread = threading.Thread(target=server.serve_forever, daemon=True)
+        thread = threading.Thread(target=server.serve_forever, args=(SHUTDOWN_POLL,), daemon=True)
         thread.start()
         try:
             yield f"http://127.0.0.1:{server.server_port}/"

@@ -11,6 +11,7 @@ from hypothesis import strategies as st
 
 from tests.checks.small import context_of, findings_of, resource_of, table_of
 from tests.checks.trials import HEAD, TRIALS, Trial
+from tests.hypothesis_examples import scaled
 
 texts = st.none() | st.sampled_from(["号1", "号 3", "99999999999", "其中：甲", "甲", "壹元", "男", "女"])
 days = st.none() | st.sampled_from([date.min, date.max, date(2024, 2, 29), date(2026, 2, 14)]) | st.dates()
@@ -25,7 +26,7 @@ periods = st.sampled_from(["2026", "2026-02", "2024-02-29", "1000", "2999"])
 
 @pytest.mark.parametrize("trial", TRIALS, ids=lambda trial: f"{trial.law}-{'-'.join(trial.rule)}")
 @given(own=st.lists(rows, max_size=6), there=st.lists(rows, max_size=6), period=periods)
-@settings(max_examples=30, suppress_health_check=[HealthCheck.too_slow])
+@settings(max_examples=scaled(30), suppress_health_check=[HealthCheck.too_slow])
 def test_no_row_is_too_odd_for_a_law(
     trial: Trial, own: list[tuple[object, ...]], there: list[tuple[object, ...]], period: str
 ):

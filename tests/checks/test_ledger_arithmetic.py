@@ -18,6 +18,7 @@ from generator.checks.ledger_arithmetic import money
 from generator.readers.csv_file import read_csv
 from generator.readers.table_reader import TableReader
 from tests.counties import AS_OF, changed, sample_packages, verdict_on, written
+from tests.hypothesis_examples import scaled
 
 Spoil = Callable[..., list[str]]
 JANUARY, FEBRUARY, SHEET = "finance/2026-01.csv", "finance/2026-02.csv", "finance_summary/2025Q4.csv"
@@ -157,7 +158,7 @@ def test_an_amount_is_the_exact_product_rounded_half_up(county: Path, row: str, 
 
 
 @given(seed=st.integers(0, 2**32))
-@settings(max_examples=150)
+@settings(max_examples=scaled(150))
 def test_one_planted_error_in_the_sample_holds_back_exactly_one_table(seed: int):
     chance = random.Random(seed)
     config, packages = sample_packages()

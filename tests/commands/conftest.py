@@ -13,7 +13,7 @@ from unittest.mock import patch
 import pytest
 
 from generator.cli import main
-from tests.sample import ROOT, copy_sample
+from tests.sample import ROOT, copy_sample, lean_sample
 
 
 @pytest.fixture
@@ -23,8 +23,8 @@ def county(tmp_path: Path) -> Path:
 
 @pytest.fixture
 def small(tmp_path: Path) -> Path:
-    """Return the sample county with one village and its township's office alone, which is soon built."""
-    return copy_sample(tmp_path / "county", "qingxi/qingshi")
+    """Return one village of the sample with its ledgers and subsidies alone, which is soon built."""
+    return lean_sample(tmp_path / "county", "finance", "subsidy")
 
 
 def cunwu(*arguments: str | Path, cwd: Path = ROOT) -> subprocess.CompletedProcess[str]:

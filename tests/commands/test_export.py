@@ -7,7 +7,7 @@ import sqlite3
 from pathlib import Path
 
 from tests.commands.conftest import cunwu
-from tests.counties import ROOT, county_at
+from tests.counties import ROOT, county_at, lean
 
 
 def test_a_database_is_written_and_what_is_not_in_it_is_said(tmp_path: Path):
@@ -21,7 +21,7 @@ def test_a_database_is_written_and_what_is_not_in_it_is_said(tmp_path: Path):
 
 
 def test_a_clone_without_the_lists_of_persons_is_read_and_says_so_once(tmp_path: Path):
-    root = county_at(tmp_path / "county")
+    root = lean(county_at(tmp_path / "county"))
     shutil.copy(ROOT / "mkdocs.yml", root)
     shutil.rmtree(root / "content_private", ignore_errors=True)
     said = "这里没有名单的仓库，不查名单"

@@ -20,7 +20,7 @@ from generator.model.publication_log import NAME as LOG
 from generator.model.publication_log import next_entry
 from generator.model.site import File
 from generator.publish.record_hashes import record_hashes
-from tests.counties import county_at
+from tests.counties import county_at, lean
 from tests.git.recording import Records
 from tests.sample import tree
 
@@ -34,7 +34,7 @@ def run(*arguments: str | Path) -> Result:
 @pytest.fixture
 def records(tmp_path: Path) -> Records:
     """Return a county of two commits whose log registered what each of them held."""
-    root = county_at(tmp_path / "county")
+    root = lean(county_at(tmp_path / "county"))
     found = Records(root)
     found.commit("2026-01-31", "开始")
     log = registered(root, b"")
@@ -208,7 +208,7 @@ def test_a_clone_without_the_private_root_is_enough_to_verify_and_to_compare(
 
 
 def test_a_repository_in_which_nothing_was_committed_is_one_clear_error(tmp_path: Path):
-    root = county_at(tmp_path / "county")
+    root = lean(county_at(tmp_path / "county"))
     Records(root)
     site = small_site(tmp_path / "site")
 
@@ -228,7 +228,7 @@ def test_a_commit_that_a_shallow_clone_lacks_is_asked_for_by_its_way_back(record
 
 
 def test_outside_of_any_repository_nothing_can_be_made_anew(tmp_path: Path):
-    root = county_at(tmp_path / "county")
+    root = lean(county_at(tmp_path / "county"))
     done = run("reproduce", "HEAD", small_site(tmp_path / "site"), "--root", root)
 
     assert isinstance(done.exception, SetupError)

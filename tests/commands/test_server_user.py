@@ -17,7 +17,7 @@ import pytest
 from generator.git.nightly_job import NightlyJob
 from generator.model.finding import SetupError
 from tests.commands.server_places import readable_place
-from tests.counties import county_at, written
+from tests.counties import county_at, lean, written
 from tests.git.repositories import Repo, left_alone
 
 ROOT = Path(__file__).parents[2]
@@ -79,7 +79,7 @@ def server(place: Place) -> Place:
     done = place.run(place.program, *words)
     assert done.returncode == 0, done.stderr
     clone = Repo(place.folder / "home/clone")
-    county_at(clone.root)
+    lean(county_at(clone.root))
     written(clone.root, ".gitignore", "/site/\n/site-audit/\n/build/\n")
     (clone.root / "mkdocs.yml").write_bytes((ROOT / "generator/scaffold/files/mkdocs.yml").read_bytes())
     clone.commit("起点")

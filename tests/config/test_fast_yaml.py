@@ -8,6 +8,7 @@ from hypothesis import strategies as st
 
 from generator.config.yaml_document import read_plain
 from generator.config.yaml_reader import read_any
+from tests.hypothesis_examples import scaled
 from tests.sample import ROOT
 
 _INDENTS = st.sampled_from(["", "", "  ", "  ", "    ", " ", "   ", "- ", "  - ", "  - ", "-", "- - "])
@@ -73,7 +74,7 @@ def _same(text: str) -> bool:
     return True
 
 
-@settings(max_examples=300)
+@settings(max_examples=scaled(300))
 @given(_TEXTS)
 @example("a:\n- b: 1\n  c:\n  - 2\nd: 3")
 @example("a:\n  b:\n  - 1\n  c: 2\n")

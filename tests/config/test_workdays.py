@@ -12,6 +12,7 @@ from hypothesis import strategies as st
 from generator.config.due_dates import load_workdays
 from generator.model.finding import SetupError
 from tests.counties import ROOT, written
+from tests.hypothesis_examples import scaled
 
 TABLE = "schemas/codes/holidays.yaml"
 WORKDAYS = load_workdays(ROOT)
@@ -59,7 +60,7 @@ def test_working_days_are_counted_with_both_ends_in_years_that_are_known(
 
 
 @given(first=st.integers(0, 600), number=st.integers(1, 60))
-@settings(max_examples=200)
+@settings(max_examples=scaled(200))
 def test_the_day_after_so_many_working_days_is_counted_back_to_as_many(first: int, number: int):
     day = date(2025, 1, 1) + timedelta(days=first)
 

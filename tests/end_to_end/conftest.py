@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 import os
+import shutil
 import subprocess
 from pathlib import Path
 
 import pytest
 
 from generator.builder.build_county import BuildPaths, BuildReport, run_build
-from tests.once import made_once
 from tests.sample import AS_OF, copy_sample, tree
 
 DATA = Path(__file__).parent / "data"
@@ -46,12 +46,6 @@ def commit(root: Path, day: str) -> str:
     return git("rev-parse", "--short", "HEAD").strip()
 
 
-@pytest.fixture(scope="session")
-def sample(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """Return the root of the sample county, built."""
-    return made_once(tmp_path_factory, "sample", build_sample)
-
-
 def build_sample(root: Path) -> None:
     """Make ``root`` the sample county, built."""
     copy_sample(root)
@@ -68,6 +62,12 @@ def build_sample(root: Path) -> None:
 def outputs(sample: Path) -> dict[str, bytes]:
     """Return every file of the public site."""
     return tree(sample / "site")
+
+
+def copy_site(sample: Path, target: Path) -> Path:
+    """Return ``target`` as a copy of the sample's portal and of 青石村, for a test to change."""
+    others = shutil.ignore_patterns("dictionary", "county", "baiyun", "hexin", "shiqiao", "qingxi", "zhuyuan")
+    return Path(shutil.copytree(sample / "site", target, ignore=others))
 
 
 def pages_of(files: dict[str, bytes]) -> dict[str, str]:

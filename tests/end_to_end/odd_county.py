@@ -22,7 +22,7 @@ _LEDGER = "序号,日期,凭证号,摘要,主体,账户,类别,收入,支出,结
 
 def odd_county(root: Path) -> Path:
     """Return ``root`` as a county with the odd village ``odd`` and the empty one ``bare``, built."""
-    copy_sample(root)
+    copy_sample(root, "qingxi/_township", "qingxi/zhuyuan")
     public, private = root / "content/qingxi/odd", root / "content_private/qingxi/odd"
     for path, content in {
         public / "village.yaml": _village("odd", NAME, "999901203000"),

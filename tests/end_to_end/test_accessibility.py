@@ -10,7 +10,7 @@ from playwright.sync_api import Browser, Page
 
 from tests.end_to_end.axe import ALL, ALL_BUT_COLOURS, COLOURS, bring_axe, violations
 from tests.end_to_end.browsing import DESK, LARGE_TYPE, PHONE
-from tests.end_to_end.test_phone import KINDS, address
+from tests.end_to_end.test_phone import PER_TEMPLATE, address
 
 __all__ = ["address"]
 
@@ -37,7 +37,7 @@ def line_of(violation: dict[str, Any]) -> str:
     )
 
 
-@pytest.mark.parametrize("url", KINDS)
+@pytest.mark.parametrize("url", PER_TEMPLATE)
 def test_axe_finds_nothing_on_a_page_of_any_kind_by_day_or_in_the_dark(page: Page, address: str, url: str):
     found = {}
     page.emulate_media(color_scheme="light")

@@ -16,7 +16,7 @@ from click.testing import CliRunner, Result
 
 from generator.cli import verbs
 from tests.git.recording import Records
-from tests.sample import copy_sample
+from tests.sample import lean_sample
 
 LEDGER = "content/qingxi/qingshi/finance/2026-06.csv"
 PAGE = "qingshi/finance/2026-06/index.html"
@@ -58,7 +58,7 @@ def mistaken(content: str) -> tuple[str, str, str]:
 @pytest.fixture(scope="module")
 def published(tmp_path_factory: pytest.TempPathFactory) -> Case:
     work = tmp_path_factory.mktemp("auditor")
-    root = copy_sample(work / "county")
+    root = lean_sample(work / "county", "finance", "subsidy")
     records = Records(root)
     records.write(".gitignore", "/site/\n/site-audit/\n/build/\n/receipts/\n")
     sound = (root / LEDGER).read_text(encoding="utf-8")

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import json
 import re
-import shutil
 from collections.abc import Iterator
 from pathlib import Path
 
@@ -15,7 +14,7 @@ from tests.end_to_end.browsing import PHONE, hosted
 from tests.end_to_end.conftest import build
 from tests.end_to_end.fitting import misfits
 from tests.end_to_end.test_search import ask, titles
-from tests.sample import copy_sample
+from tests.sample import lean_sample
 
 MARKS = "石溪河东坪云竹泉凤高柏沙田园岭松槐龙虎新安和平"
 NAMES = [f"{one}{MARKS[(n + step) % len(MARKS)]}村" for step in range(1, 6) for n, one in enumerate(MARKS)]
@@ -24,11 +23,8 @@ TOWNSHIPS = {"dongshan": "东山镇", "jinsha": "金沙乡", "shanjia": "单家�
 
 @pytest.fixture(scope="module")
 def city(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """Return the root of a county of one full village and a hundred that have published nothing yet."""
-    root = copy_sample(tmp_path_factory.mktemp("city") / "county")
-    for others in ("_county", "baiyun", "qingxi/zhuyuan", "qingxi/shiqiao"):
-        shutil.rmtree(root / "content" / others, ignore_errors=True)
-        shutil.rmtree(root / "content_private" / others, ignore_errors=True)
+    """Return the root of a county of one village with books and a hundred that have published nothing."""
+    root = lean_sample(tmp_path_factory.mktemp("city") / "county", "finance", "finance_summary")
     for number, name in enumerate(NAMES):
         place, (folder, township) = number % 3, list(TOWNSHIPS.items())[number % 3]
         path = root / "content" / folder / f"v{number:03}"

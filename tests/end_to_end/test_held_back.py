@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import shutil
 from dataclasses import dataclass
 from pathlib import Path
 
@@ -9,7 +10,7 @@ import pytest
 
 from tests.end_to_end.conftest import build, commit
 from tests.pages.parsing import Parsed
-from tests.sample import copy_sample, tree
+from tests.sample import copy_sample, lean_sample, tree
 
 FILE = "content/qingxi/qingshi/finance/2026-03.csv"
 PAGE = "qingshi/finance/2026-03/index.html"
@@ -61,13 +62,21 @@ def balance_off_by_one(cells: list[str]) -> None:
     cells[9] = f"{int(whole) + 1}.{cents}"
 
 
+@pytest.fixture(scope="module")
+def before_the_mistake(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    root = copy_sample(tmp_path_factory.mktemp("sound") / "county")
+    commit(root, "2026-10-01")
+    build(root)
+    return root
+
+
 @pytest.fixture(
     scope="module", params=[words_for_a_number, balance_off_by_one], ids=lambda plant: plant.__name__
 )
-def planted(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory) -> Planted:
-    root = copy_sample(tmp_path_factory.mktemp("held") / "county")
-    commit(root, "2026-10-01")
-    build(root)
+def planted(
+    request: pytest.FixtureRequest, before_the_mistake: Path, tmp_path_factory: pytest.TempPathFactory
+) -> Planted:
+    root = shutil.copytree(before_the_mistake, tmp_path_factory.mktemp("held") / "county")
     clean = tree(root / "site")
     lines = (root / FILE).read_text(encoding="utf-8").split("\n")
     index = max(i for i, line in enumerate(lines) if line and line.split(",")[8])
@@ -142,7 +151,7 @@ def test_the_lists_and_the_audit_board_say_that_it_awaits_correction(planted: Pl
 
 
 def test_an_error_that_is_not_yet_committed_is_said_to_be_so(tmp_path: Path):
-    root = copy_sample(tmp_path / "county")
+    root = lean_sample(tmp_path / "county", "finance")
     path = root / FILE
     path.write_text(path.read_text(encoding="utf-8").replace(",村委会,", ",村委,", 1), encoding="utf-8")
     build(root)

@@ -18,6 +18,7 @@ from tests.end_to_end.test_links import target_of
 from tests.languages import make_up, speak
 from tests.pages.parsing import Parsed
 from tests.sample import copy_sample, tree
+from tests.soak import with_soak
 
 LANGUAGES = ("zh-Hans", "zh-Hant", "en", "ug")
 KINDS = (
@@ -185,7 +186,7 @@ def test_the_county_is_searched_in_english_and_leads_to_english_pages(
         assert page.evaluate("link => link.href", link.element_handle()).startswith(f"{address}en/")
 
 
-@pytest.mark.parametrize("language", ["en", "zh-Hant", "ug"])
+@pytest.mark.parametrize("language", with_soak(("en", "zh-Hant", "ug"), "zh-Hant"))
 def test_pages_in_other_languages_fit_a_phone_and_pass_axe(site: Path, browser: Browser, language: str):
     found = {}
     with hosted(site) as address, browser.new_context(viewport={"width": 360, "height": 740}) as context:

@@ -11,6 +11,7 @@ from playwright.sync_api import Browser, BrowserContext, Page
 from playwright.sync_api import Error as BrowserError
 
 from tests.end_to_end.browsing import hosted, on_the_sample_s_day
+from tests.end_to_end.conftest import copy_site
 
 LEDGER = "qingshi/finance/2026-09/"
 PASSING = "qingshi/subsidy/2026Q3--elderly/"
@@ -28,7 +29,7 @@ KEPT = """async () => {
 @pytest.fixture
 def site(sample: Path, tmp_path: Path) -> Path:
     """Return a copy of the public site, for a test to change."""
-    return Path(shutil.copytree(sample / "site", tmp_path / "web" / "site")).parent
+    return copy_site(sample, tmp_path / "web" / "site").parent
 
 
 @pytest.fixture

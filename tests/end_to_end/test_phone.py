@@ -10,6 +10,7 @@ import pytest
 from playwright.sync_api import Browser, BrowserContext, Locator, Page, Request, Response
 
 from tests.end_to_end.browsing import DESK, PHONE, on_the_sample_s_day
+from tests.soak import with_soak
 from tests.web import served, served_below
 
 PREFIX = "a/b/"  # a site is put where its owner likes, so no link may lean on the root
@@ -43,6 +44,8 @@ KINDS = (
     "qingshi/notice/2026-08-03--water/",
     "zhuyuan/finance/",
 )
+# These come from the same templates as another page of the list.
+PER_TEMPLATE = with_soak(KINDS, "county/", "hexin/", "qingshi/topics/rules/", "zhuyuan/finance/")
 # Pages with tables, which are widest on a desk.
 WIDE = (
     "dictionary/finance/",
@@ -160,7 +163,7 @@ def test_typing_what_no_village_is_called_hides_all_and_clearing_shows_all(phone
     assert page.locator("[data-filter-list] li:visible").count() == 4
 
 
-@pytest.mark.parametrize("url", KINDS)
+@pytest.mark.parametrize("url", PER_TEMPLATE)
 def test_a_page_of_each_kind_fits_the_phone_in_ordinary_and_in_large_type(phone: Watch, url: str):
     page = phone.open(url)
     small = page.evaluate(HEADING_SIZE)

@@ -66,8 +66,7 @@ def test_only_lists_on_display_today_show_names(names: set[str], outputs: dict[s
         path
         for path, content in outputs.items()
         # The dictionary is drawn from the schemas alone; its examples are made-up persons too.
-        if not path.startswith("dictionary/")
-        and any(name in content.decode("utf-8", "replace") for name in names)
+        if not path.startswith("dictionary/") and any(name.encode() in content for name in names)
     }
 
     assert showing == on_display

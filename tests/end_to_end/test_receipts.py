@@ -13,7 +13,7 @@ from generator.readers.find_files import walk_county
 from tests.end_to_end.browsing import DESK, PHONE
 from tests.end_to_end.conftest import build
 from tests.receipts import paper, photograph
-from tests.sample import AS_OF, copy_sample
+from tests.sample import AS_OF, lean_sample
 from tests.web import served
 
 PAGE = "qingshi/finance/2026-09/"
@@ -21,7 +21,7 @@ PAGE = "qingshi/finance/2026-09/"
 
 @pytest.fixture(scope="module")
 def base(tmp_path_factory: pytest.TempPathFactory) -> Iterator[str]:
-    root = copy_sample(tmp_path_factory.mktemp("receipts") / "county")
+    root = lean_sample(tmp_path_factory.mktemp("receipts") / "county", "finance")
     config = load_config(root)
     village = walk_county(config).village_named("qingshi")
     assert village is not None

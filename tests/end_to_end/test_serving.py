@@ -20,7 +20,7 @@ from generator.builder.build_county import BuildPaths, run_build
 from generator.cli import verbs
 from generator.engine.site_menu import PASSING_ROBOTS
 from generator.publish.release_folders import files_below
-from tests.counties import AS_OF, ROOT, county_at
+from tests.counties import AS_OF, ROOT, county_at, lean
 from tests.end_to_end.web_servers import (
     NAME,
     PASSWORD,
@@ -51,7 +51,7 @@ def configured(work: Path, kind: str, *options: str | Path) -> str:
 def work(tmp_path_factory: pytest.TempPathFactory) -> Path:
     """Return a folder with a small county, its site put out below www, and its audit site."""
     work = tmp_path_factory.mktemp("serving")
-    root = county_at(work / "county")
+    root = lean(county_at(work / "county"))
     (root / "mkdocs.yml").write_bytes((ROOT / "mkdocs.yml").read_bytes())
     village = root / "content/dong/xi/village.yaml"
     text = village.read_text(encoding="utf-8")

@@ -12,14 +12,14 @@ from click.testing import CliRunner
 from generator.commands.new import new
 from tests.end_to_end.conftest import DATA, build
 from tests.pages.parsing import Parsed
-from tests.sample import copy_sample
+from tests.sample import lean_sample
 
 PAGE = "qingshi/time_bank/2026Q3/index.html"
 
 
 def with_time_bank(root: Path) -> Path:
-    """Return a copy of the sample county that keeps a time bank."""
-    copy_sample(root)
+    """Return two villages of the sample county, one of which keeps a time bank."""
+    lean_sample(root, "finance", villages=("qingxi/qingshi", "qingxi/zhuyuan"))
     shutil.copy2(DATA / "time_bank.yaml", root / "schemas")
     folder = root / "content/qingxi/qingshi/time_bank"
     folder.mkdir()

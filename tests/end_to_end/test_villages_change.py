@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 
 from tests.commands.conftest import cunwu
-from tests.counties import ROOT, changed, county_at, written
+from tests.counties import ROOT, changed, county_at, lean, written
 from tests.end_to_end.web_servers import Server, free_port, nginx
 from tests.git.repositories import Repo
 
@@ -64,7 +64,7 @@ def put_out(root: Path, www: Path) -> None:
 @pytest.fixture(scope="module")
 def web(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Web]:
     work = tmp_path_factory.mktemp("changes")
-    root, www = county_at(work / "county"), work / "www"
+    root, www = lean(county_at(work / "county")), work / "www"
     written(root, "mkdocs.yml", (ROOT / "mkdocs.yml").read_text(encoding="utf-8"))
     written(root, ".gitignore", "/site/\n/site-audit/\n/build/\n/content_private/\n")
     written(root, "content/xishan/township.yaml", 'name: 西山镇\ncode: "999902000000"\n')

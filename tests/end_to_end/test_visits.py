@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import json
-import shutil
 from collections.abc import Iterator
 from pathlib import Path
 
@@ -11,6 +10,7 @@ import pytest
 from playwright.sync_api import Browser, BrowserContext, Page
 
 from tests.end_to_end.browsing import hosted, on_the_sample_s_day
+from tests.end_to_end.conftest import copy_site
 
 HOME = "qingshi/"
 TITLES = "qingshi/search/titles.json"
@@ -37,7 +37,7 @@ KINDS = (
 @pytest.fixture
 def site(sample: Path, tmp_path: Path) -> Path:
     """Return a copy of the public site, for a test to change."""
-    return Path(shutil.copytree(sample / "site", tmp_path / "site"))
+    return copy_site(sample, tmp_path / "site")
 
 
 @pytest.fixture

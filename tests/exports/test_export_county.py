@@ -18,7 +18,7 @@ from generator.model.finding import SetupError
 from generator.model.publication_log import NAME as LOG
 from generator.model.publication_log import next_entry
 from tests.git.repositories import Repo
-from tests.sample import AS_OF, ROOT, copy_sample
+from tests.sample import AS_OF, ROOT, copy_sample, lean_sample
 
 NOON = datetime(2026, 10, 20, 12, tzinfo=UTC)
 
@@ -158,7 +158,7 @@ def test_a_correction_is_told_cell_by_cell_with_day_role_and_reason(tmp_path: Pa
 
 
 def test_a_village_whose_records_show_a_number_of_a_person_is_left_out_and_named(tmp_path: Path):
-    root = copy_sample(tmp_path / "county")
+    root = lean_sample(tmp_path / "county", "finance", villages=("qingxi/qingshi", "qingxi/zhuyuan"))
     mobile = "139" + "0" * 4 + "1234"
     path = root / "content/qingxi/zhuyuan/finance/2026-08.csv"
     path.write_text(path.read_text(encoding="utf-8").replace("收", f"收{mobile}", 1), encoding="utf-8")

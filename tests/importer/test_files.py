@@ -6,6 +6,7 @@ import io
 import struct
 import zipfile
 from collections.abc import Callable
+from functools import cache
 
 import pytest
 import xlwt
@@ -45,6 +46,7 @@ def locked_zip() -> bytes:
     return bytes(content)
 
 
+@cache
 def bomb() -> bytes:
     """Return a workbook that unfolds to far more than anybody writes."""
     return repacked(xlsx(PLAIN), lambda _name, part: part, {"xl/sharedStrings2.xml": bytes(160 << 20)})

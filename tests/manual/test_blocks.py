@@ -11,7 +11,7 @@ from tests.commands.conftest import cunwu
 from tests.git.recording import Records
 from tests.manual.blocks import Block, Reader, blocks_of, every_block
 from tests.receipts import photograph
-from tests.sample import copy_sample
+from tests.sample import lean_sample
 
 # By page and first line: what is not run here, and why. Those of "operators" are walked in test_walk.py.
 NOT_RUN = {
@@ -58,8 +58,7 @@ def leave_one_village(county: Path) -> None:
 def published(tmp_path_factory: pytest.TempPathFactory) -> Path:
     """Return a folder that holds a county with its history, what it published, and what people keep of it."""
     place = tmp_path_factory.mktemp("published")
-    county = copy_sample(place / "county")
-    leave_one_village(county)
+    county = lean_sample(place / "county", "finance", "subsidy")
     (county / ".gitignore").write_text("/site/\n/site-audit/\n/build/\n/receipts/\n", encoding="utf-8")
     (county / "receipts").mkdir()
     records = Records(county)
@@ -148,7 +147,7 @@ def test_the_researcher_s_page_is_true(clone: Path):
 
     assert said[0] == "青石村 37256.80"
     assert "2026-09     37256.80" in said
-    assert said[-1] == "3 sites"
+    assert said[-1] == "2 sites"
 
 
 def test_every_block_is_run_or_is_said_why_not():

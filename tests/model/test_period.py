@@ -9,6 +9,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from generator.model.period import Period
+from tests.hypothesis_examples import scaled
 
 KINDS = ("day", "month", "quarter", "half", "year")
 days = st.dates(date(1001, 1, 1), date(2998, 12, 31))
@@ -71,13 +72,13 @@ def test_anything_else_is_no_period(text: str):
 
 
 @given(periods)
-@settings(max_examples=200)
+@settings(max_examples=scaled(200))
 def test_writing_and_reading_a_period_gives_it_back(period: Period):
     assert Period.parse(period.text) == period
 
 
 @given(periods)
-@settings(max_examples=200)
+@settings(max_examples=scaled(200))
 def test_periods_follow_each_other_without_gap(period: Period):
     after = period.following
 
@@ -87,7 +88,7 @@ def test_periods_follow_each_other_without_gap(period: Period):
 
 
 @given(days, st.sampled_from(KINDS))
-@settings(max_examples=200)
+@settings(max_examples=scaled(200))
 def test_the_period_holding_a_day_holds_it(day: date, kind: str):
     period = Period.holding(day, kind)
 
@@ -95,7 +96,7 @@ def test_the_period_holding_a_day_holds_it(day: date, kind: str):
 
 
 @given(st.text(max_size=12))
-@settings(max_examples=300)
+@settings(max_examples=scaled(300))
 def test_what_is_read_is_written_the_same_way(text: str):
     try:
         period = Period.parse(text)

@@ -20,6 +20,7 @@ from generator.pages.village.village_site import village_site
 from generator.pages.village_data import VillageData, village_data
 from generator.readers.find_files import walk_county
 from generator.readers.package_reader import PackageReader
+from tests.copies import lay
 from tests.sample import AS_OF, ROOT
 
 TOWNSHIP = 'name: 云溪镇\ncode: "999801000000"\n'
@@ -41,8 +42,8 @@ class SmallCounty:
 
     def __init__(self, root: Path, *, schemas: bool = True) -> None:
         self.root = root
-        shutil.copytree(ROOT / "site_config", root / "site_config")
-        shutil.copytree(ROOT / "schemas", root / "schemas")
+        lay(ROOT / "site_config", root / "site_config")
+        lay(ROOT / "schemas", root / "schemas")
         shutil.copy2(ROOT / "mkdocs.yml", root / "mkdocs.yml")
         if not schemas:
             for path in (root / "schemas").glob("*.yaml"):

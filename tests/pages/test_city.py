@@ -25,6 +25,7 @@ from generator.pages.renderer import Renderer
 from tests.pages.drawing import draw_audit, file_at, page_at
 from tests.pages.parsing import Parsed
 from tests.sample import AS_OF, ROOT
+from tests.soak import with_soak
 
 VILLAGES, PER_TOWNSHIP, PAGES = 4338, 17, 40
 # What a page may weigh, raw and packed; Material's page around it takes some 8 kB of the first.
@@ -194,7 +195,9 @@ def test_names_that_are_nothing_but_common_characters_have_a_file_too(config: An
     assert others == {summary["slug"] for summary in summaries if summary["name"] == "新村"}
 
 
-def test_each_village_and_each_late_record_stands_on_one_page_of_the_boards(city: City):
+@pytest.mark.parametrize("villages", with_soak((340, VILLAGES), VILLAGES))
+def test_each_village_and_each_late_record_stands_on_one_page_of_the_boards(config: Any, villages: int):
+    city = made(config, villages)
     rows = Counter(
         row[0]
         for page in city.board.pages

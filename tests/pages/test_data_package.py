@@ -15,6 +15,7 @@ import pytest
 from generator.model.site import Site
 from tests.pages.conftest import VILLAGES
 from tests.pages.drawing import SmallCounty, file_at, ledger
+from tests.soak import with_soak
 
 MONTH = ledger("1,期初,村委会,银行,期初,,,1000.00", "6,购纸,村委会,银行,办公费,,30.50,969.50")
 
@@ -40,7 +41,7 @@ def verdict(package: Path) -> list[list[object]]:
     return report.flatten(["type", "title", "rowNumber", "fieldName", "note"])
 
 
-@pytest.mark.parametrize("village", VILLAGES)
+@pytest.mark.parametrize("village", with_soak(VILLAGES, "shiqiao", "zhuyuan"))
 def test_stock_frictionless_passes_the_package_of_every_village_and_office(
     sites, village: str, tmp_path: Path
 ):

@@ -15,6 +15,7 @@ from generator.model.village import Township
 from generator.pages.portal.portal_site import portal_site
 from generator.pages.renderer import Renderer
 from tests.counties import lean
+from tests.hypothesis_examples import scaled
 from tests.pages.drawing import LEDGER, SmallCounty, draw
 from tests.pages.parsing import Parsed, squeeze
 
@@ -124,7 +125,7 @@ def harmless(village: SmallCounty, shell: PageRenderer) -> dict[str, Parsed]:
     return printed(village, shell, HARMLESS)
 
 
-@settings(max_examples=25, suppress_health_check=[HealthCheck.too_slow])
+@settings(max_examples=scaled(25), suppress_health_check=[HealthCheck.too_slow])
 @given(_TEXT)
 @example("".join(NASTY)[:14])
 def test_no_text_changes_the_shape_of_any_page(village, shell, harmless, text):

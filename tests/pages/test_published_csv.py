@@ -11,11 +11,12 @@ from hypothesis import strategies as st
 from generator.model.item import Field, TableSchema
 from generator.model.table import Table
 from generator.pages.public_table import csv_bytes
+from tests.hypothesis_examples import scaled
 
 _CELL = st.text(st.sampled_from('甲1. ,"\n\r\t;\\'), max_size=4)
 
 
-@settings(max_examples=200, deadline=None)
+@settings(max_examples=scaled(200), deadline=None)
 @given(st.integers(1, 4).flatmap(lambda width: st.lists(st.tuples(*[_CELL] * width), min_size=1, max_size=4)))
 def test_a_published_table_is_what_a_stock_writer_makes_of_it(rows: list[tuple[str, ...]]):
     header, body = [f"{place}{cell}" for place, cell in enumerate(rows[0])], rows[1:]

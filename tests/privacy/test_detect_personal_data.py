@@ -17,6 +17,7 @@ from generator.privacy import detect_personal_data
 from generator.privacy.check_digits import is_citizen_id, is_credit_code, is_foreign_permit, is_luhn
 from generator.privacy.detect_personal_data import detect, detect_row, is_suspicious
 from generator.privacy.normalise import _TABLE, normalise
+from tests.hypothesis_examples import scaled
 from tests.privacy.generators import MAKERS, check_mark, fill
 
 # Published examples, their pieces so far apart that a scan of this file finds none of them.
@@ -109,7 +110,7 @@ def test_codes_of_bodies_and_of_places_are_public(seed: int):
     assert [hit for hit in detect(fill("{division}，{credit}", rng)) if hit.kind != "citizen-id"] == []
 
 
-@settings(max_examples=400)
+@settings(max_examples=scaled(400))
 @given(
     st.text(MARKS, max_size=60),
     st.sampled_from(("", "电话", "身份证号", "账号", "出生日期", "姓名", "住址", "备注", "年龄")),
@@ -124,7 +125,7 @@ def test_what_the_gate_lets_pass_holds_nothing(text: str, heading: str):
         assert is_suspicious(f"{heading}\n{text}\n")
 
 
-@settings(max_examples=200)
+@settings(max_examples=scaled(200))
 @given(
     st.lists(
         st.tuples(

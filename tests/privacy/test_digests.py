@@ -14,6 +14,7 @@ from generator.privacy.extractors.extract import read_file
 from generator.privacy.extractors.text_piece import lines_of
 from generator.privacy.extractors.yaml_text import read_yaml_text
 from generator.privacy.leak_scanner import LeakScanner
+from tests.hypothesis_examples import scaled
 from tests.privacy.generators import citizen, mobile
 
 
@@ -64,7 +65,7 @@ LINES = [
 
 
 @given(st.lists(st.sampled_from(LINES), min_size=1, max_size=5), st.sampled_from(["a.txt", "a.yaml"]))
-@settings(max_examples=300)
+@settings(max_examples=scaled(300))
 def test_a_digest_on_a_line_of_its_own_hides_nothing_beside_it(lines: list[str], name: str):
     text = "\n".join(lines)
     read_whole = read_yaml_text if name.endswith("yaml") else lines_of

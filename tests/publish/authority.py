@@ -9,6 +9,8 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
 
+from tests.web import SHUTDOWN_POLL
+
 _CONFIG = """
 [req]
 distinguished_name=dn
@@ -78,7 +80,7 @@ class Authority:
                 pass
 
         with http.server.ThreadingHTTPServer(("127.0.0.1", 0), Answering) as server:
-            thread = threading.Thread(target=server.serve_forever, daemon=True)
+            thread = threading.Thread(target=server.serve_forever, args=(SHUTDOWN_POLL,), daemon=True)
             thread.start()
             yield f"http://127.0.0.1:{server.server_port}/"
             server.shutdown()

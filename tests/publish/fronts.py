@@ -9,6 +9,8 @@ from dataclasses import dataclass, field
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from typing import Any
 
+from tests.web import SHUTDOWN_POLL
+
 HANGS = -1
 
 
@@ -70,5 +72,5 @@ def start_front(service: str, judge: Callable[[str, str, int], int]) -> Failing:
 
     server = ThreadingHTTPServer(("127.0.0.1", 0), Handler)
     front = Failing(server)
-    threading.Thread(target=server.serve_forever, daemon=True).start()
+    threading.Thread(target=server.serve_forever, args=(SHUTDOWN_POLL,), daemon=True).start()
     return front

@@ -26,7 +26,7 @@ from generator.publish.release_folders import files_below
 from generator.publish.sync_bucket import mirror
 from tests.publish.buckets import Store
 from tests.publish.fronts import HANGS
-from tests.sample import AS_OF, copy_sample
+from tests.sample import AS_OF, lean_sample
 
 pytestmark = pytest.mark.usefixtures("credentials")
 
@@ -259,7 +259,7 @@ def test_pages_are_given_packed_to_whoever_asks(release: Path, store: Store):
 
 
 def test_a_county_in_a_bucket_is_verified_at_its_address(tmp_path: Path, store: Store):
-    county = copy_sample(tmp_path / "county", "qingxi/qingshi", items=("finance", "subsidy"))
+    county = lean_sample(tmp_path / "county", "finance", "subsidy")
     target = tmp_path / "www"
     run_build(county, BuildPaths.below(county), as_of=AS_OF)
     readable = {"Effect": "Allow", "Principal": "*", "Action": "s3:GetObject", "Resource": "*"}

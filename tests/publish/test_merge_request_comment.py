@@ -11,6 +11,7 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 import pytest
 
 from generator.commands.comment import CommentError, MergeRequest, put_comment
+from tests.web import SHUTDOWN_POLL
 
 MARK = "<!-- cunwu-check -->"
 TOKEN = "secret-token"
@@ -86,7 +87,7 @@ def host(request: pytest.FixtureRequest) -> Iterator[Host]:
 
     server = ThreadingHTTPServer(("127.0.0.1", 0), Handler)
     found.address = f"http://127.0.0.1:{server.server_port}"
-    threading.Thread(target=server.serve_forever, daemon=True).start()
+    threading.Thread(target=server.serve_forever, args=(SHUTDOWN_POLL,), daemon=True).start()
     yield found
     server.shutdown()
     server.server_close()

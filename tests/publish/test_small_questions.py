@@ -16,6 +16,7 @@ from generator.publish.http_client import HttpResponse, ResponseTooLargeError, h
 from generator.publish.precompress import gzip_copy, original_of, without_copies
 from generator.publish.private_pages import is_list_file
 from generator.publish.verify_folder import reader_of
+from tests.web import SHUTDOWN_POLL
 
 
 class Host(BaseHTTPRequestHandler):
@@ -42,7 +43,7 @@ class Host(BaseHTTPRequestHandler):
 def address() -> Iterator[str]:
     Host.asked.clear()
     with ThreadingHTTPServer(("127.0.0.1", 0), Host) as server:
-        threading.Thread(target=server.serve_forever, daemon=True).start()
+        threading.Thread(target=server.serve_forever, args=(SHUTDOWN_POLL,), daemon=True).start()
         yield f"http://127.0.0.1:{server.server_port}"
         server.shutdown()
 

@@ -24,7 +24,7 @@ from generator.publish.upload_staging import StagingUploader
 from generator.publish.web_server import passing_lists, temporary_pages_pattern
 from tests.clusters import Cluster
 from tests.publish.buckets import Store
-from tests.sample import AS_OF, copy_sample
+from tests.sample import AS_OF, lean_sample
 
 # What tells when it was published.
 LOG = "disclosure-log.jsonl"
@@ -32,7 +32,7 @@ LOG = "disclosure-log.jsonl"
 
 def county_at(folder: Path, *villages: str) -> Path:
     """Return a copy of the sample with little of one township, or of those of its ``villages``."""
-    return copy_sample(folder, *(villages or ("qingxi",)), items=("finance", "subsidy", "notice"))
+    return lean_sample(folder, "finance", "subsidy", "notice", villages=villages or ("qingxi",))
 
 
 def staging(county: Path, store: Store, below: str) -> StagingUploader:

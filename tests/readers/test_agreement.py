@@ -19,6 +19,7 @@ from generator.model.item import Field, TableSchema
 from generator.readers.column_parsers import KEPT, ColumnParser
 from generator.readers.frictionless_adapter import table_schema_descriptor
 from generator.readers.table_reader import TableReader
+from tests.hypothesis_examples import scaled
 from tests.readers.fields import field_of as plain_field
 from tests.readers.fields import schema_of
 from tests.readers.kinds import cells_of, field_of, kinds
@@ -119,7 +120,7 @@ def _once(verdict: Verdict) -> Verdict:
 
 
 @given(st.data())
-@settings(max_examples=250)
+@settings(max_examples=scaled(250))
 def test_every_type_format_and_constraint_is_judged_as_frictionless_judges_it(data: st.DataObject):
     field = data.draw(kinds())
 
@@ -136,7 +137,7 @@ def test_every_type_format_and_constraint_is_judged_as_frictionless_judges_it_fo
 
 
 @given(st.data())
-@settings(max_examples=100)
+@settings(max_examples=scaled(100))
 def test_a_key_is_repeated_or_missing_where_frictionless_says_so(data: st.DataObject):
     kind = data.draw(st.sampled_from(["string", "integer", "number", "date", "boolean"]))
     field = plain_field(kind, data.draw(st.sampled_from([{}, {"required": True}, {"unique": True}])))

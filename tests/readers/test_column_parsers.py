@@ -13,6 +13,7 @@ from generator.model.item import Field
 from generator.readers.column_parsers import ColumnParser
 from generator.readers.frictionless_adapter import FrictionlessValidator
 from generator.readers.table_reader import TableReader
+from tests.hypothesis_examples import scaled
 from tests.readers.fields import cells, dates, field_of, fields, numbers, schema_of
 
 columns = (
@@ -21,7 +22,7 @@ columns = (
 
 
 @given(fields(), columns)
-@settings(max_examples=400)
+@settings(max_examples=scaled(400))
 def test_what_a_recogniser_accepts_frictionless_accepts_with_an_equal_value(field: Field, column: list[str]):
     values = ColumnParser(field).column(column)
 
@@ -34,7 +35,7 @@ def test_what_a_recogniser_accepts_frictionless_accepts_with_an_equal_value(fiel
 
 
 @given(fields(), columns)
-@settings(max_examples=300)
+@settings(max_examples=scaled(300))
 def test_the_reader_never_accepts_what_frictionless_rejects(field: Field, column: list[str]):
     lines = range(2, len(column) + 2)
 
@@ -50,7 +51,7 @@ def test_the_reader_never_accepts_what_frictionless_rejects(field: Field, column
 
 
 @given(fields(), columns)
-@settings(max_examples=200)
+@settings(max_examples=scaled(200))
 def test_a_recogniser_accepts_nothing_that_our_own_rules_refuse(field: Field, column: list[str]):
     if ColumnParser(field).column(column) is not None:
         assert not [

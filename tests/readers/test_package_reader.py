@@ -15,6 +15,7 @@ from generator.config.county_config import CountyConfig, load_config
 from generator.readers.find_files import County, walk_county
 from generator.readers.package_reader import PackageReader
 from tests.counties import changed, county_at, verdict_on, written
+from tests.hypothesis_examples import scaled
 
 VILLAGE = "content/dong/xi"
 TABLE, SHEET = f"{VILLAGE}/finance/2026-02.csv", f"{VILLAGE}/finance_summary/2025Q4.csv"
@@ -50,7 +51,7 @@ def judged(county: Path) -> Callable[[str, bytes], str]:
     return judge_with
 
 
-fast = settings(max_examples=60, suppress_health_check=[HealthCheck.function_scoped_fixture])
+fast = settings(max_examples=scaled(60), suppress_health_check=[HealthCheck.function_scoped_fixture])
 
 
 @given(file=st.sampled_from(FILES), content=st.binary(max_size=60))

@@ -9,6 +9,7 @@ from generator.model.finding import Finding
 from generator.model.table import Table
 from generator.readers.csv_file import ROW_LIMIT, read_csv
 from generator.readers.table_reader import TableReader
+from tests.hypothesis_examples import scaled
 from tests.readers.fields import field_of, schema_of
 
 SCHEMA = schema_of(
@@ -45,7 +46,7 @@ def same(one: Table, other: Table) -> bool:
     ends,
     bodies,
 )
-@settings(max_examples=300)
+@settings(max_examples=scaled(300))
 def test_a_table_is_the_same_whether_or_not_a_cell_stands_in_quotes(header: str, end: str, body: str):
     name, _comma, rest = header.partition(",")
 

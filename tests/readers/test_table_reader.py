@@ -15,6 +15,7 @@ from generator.model.item import TableSchema
 from generator.readers.csv_file import read_csv
 from generator.readers.frictionless_adapter import table_schema_descriptor
 from generator.readers.table_reader import HIDDEN, TableReader
+from tests.hypothesis_examples import scaled
 from tests.readers.fields import field_of, schema_of
 
 LEDGER = schema_of(
@@ -137,7 +138,7 @@ small = st.lists(
 
 
 @given(rows=small)
-@settings(max_examples=60)
+@settings(max_examples=scaled(60))
 def test_a_table_without_findings_passes_stock_frictionless(
     rows: list[tuple[str, str, str]], tmp_path_factory: pytest.TempPathFactory
 ):

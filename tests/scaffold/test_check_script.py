@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 
 from generator.reports.report_formats import MARKER
-from tests.counties import changed, county_at, written
+from tests.counties import changed, county_at, lean, written
 from tests.git.repositories import Repo, left_alone
 
 FILES = Path(__file__).parents[2] / "generator" / "scaffold" / "files"
@@ -23,7 +23,7 @@ reviewers:
 @pytest.fixture
 def county(tmp_path: Path) -> Repo:
     repo = Repo(tmp_path / "county")
-    county_at(repo.root)
+    lean(county_at(repo.root))
     written(repo.root, "site_config/people.yaml", PEOPLE)
     written(repo.root, ".gitignore", "/site/\n/site-audit/\n/build/\n")
     for name, goal in (("check.sh", "ci/check.sh"), ("mkdocs.yml", "mkdocs.yml")):

@@ -18,6 +18,7 @@ from generator.cli import VERBS, verbs
 from generator.scaffold.create_repository import EngineVersion, engine_files
 from generator.scaffold.template_files import HOSTS
 from tests.git.repositories import Repo
+from tests.web import SHUTDOWN_POLL
 
 ROOT = Path(__file__).parents[2]
 FILES = ROOT / "generator" / "scaffold" / "files"
@@ -79,7 +80,7 @@ def test_at_gitlab_a_request_is_judged_by_who_made_it_and_not_by_who_started_it(
     ask, check = job["script"][1:3]
     script = f"{ask}\n{check.replace('sh ci/check.sh', 'echo')}"
     server = ThreadingHTTPServer(("127.0.0.1", 0), GitLab)
-    threading.Thread(target=server.serve_forever, daemon=True).start()
+    threading.Thread(target=server.serve_forever, args=(SHUTDOWN_POLL,), daemon=True).start()
     told = {
         "CI_API_V4_URL": f"http://127.0.0.1:{server.server_port}",
         "CI_PROJECT_ID": "12",

@@ -19,7 +19,7 @@ from generator.readers.cell_parser import CellProblem, ParseOptions, read_cell
 from generator.readers.damaged_text import FORMULA, has_unseen
 from generator.readers.grid import Cell, Kind
 from tests.commands.conftest import cunwu
-from tests.counties import changed, county_at, verdict_on, written
+from tests.counties import changed, county_at, lean, verdict_on, written
 from tests.security.attacks import SHIPPED
 
 LEDGER = "content/dong/xi/finance/2026-02.csv"
@@ -110,7 +110,7 @@ def test_the_name_of_a_village_is_held_to_the_same(tmp_path: Path, name: str):
 @pytest.fixture(scope="module")
 def built(tmp_path_factory: pytest.TempPathFactory) -> Path:
     """Return the public site of a county in which free texts say everything in MARKUP."""
-    root = county_at(tmp_path_factory.mktemp("hostile"))
+    root = lean(county_at(tmp_path_factory.mktemp("hostile")))
     written(root, "mkdocs.yml", SHIPPED.read_text(encoding="utf-8"))
     settings = (root / "site_config/county.yaml").read_text(encoding="utf-8")
     written(

@@ -11,7 +11,7 @@ from pathlib import Path
 import pytest
 
 from tests.commands.conftest import cunwu
-from tests.counties import county_at, written
+from tests.counties import county_at, lean, written
 from tests.git.repositories import Repo, left_alone
 from tests.security.attacks import SHIPPED
 
@@ -54,7 +54,7 @@ def pushed(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Pushed]:
         encoding="utf-8",
     )
     clone = Repo(folder / "clone")
-    county_at(clone.root)
+    lean(county_at(clone.root))
     written(clone.root, "mkdocs.yml", SHIPPED.read_text(encoding="utf-8"))
     written(clone.root, ".gitignore", "/site/\n/site-audit/\n/build/\n")
     _attack(clone, proof)

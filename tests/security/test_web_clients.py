@@ -16,6 +16,7 @@ from generator.commands.comment import CommentError, MergeRequest, put_comment
 from generator.publish.http_client import http_request
 from generator.publish.log_file import StampError, request_timestamp
 from generator.publish.precompress import gunzip
+from tests.web import SHUTDOWN_POLL
 
 Answer = Callable[[BaseHTTPRequestHandler], None]
 
@@ -34,7 +35,7 @@ def answering(answer: Answer) -> Iterator[str]:
             pass
 
     server = ThreadingHTTPServer(("127.0.0.1", 0), Handler)
-    threading.Thread(target=server.serve_forever, daemon=True).start()
+    threading.Thread(target=server.serve_forever, args=(SHUTDOWN_POLL,), daemon=True).start()
     try:
         yield f"http://127.0.0.1:{server.server_address[1]}/"
     finally:

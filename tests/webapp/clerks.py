@@ -12,11 +12,12 @@ from io import BytesIO
 from pathlib import Path
 from typing import Any
 
+from generator.pages.templating.template_compiler import HashedBytecodeCache
 from generator.webapp.access_control import AccessControl
 from generator.webapp.app import create_app
 from generator.webapp.app_context import AppContext
 from tests.git.repositories import copy_of
-from tests.sample import copy_sample
+from tests.sample import sample_with
 
 NOW = datetime(2026, 11, 22, 9, 30, tzinfo=timezone(timedelta(hours=8)))
 PORT = 8765
@@ -45,12 +46,12 @@ def git(root: Path, *arguments: str) -> str:
 
 
 def git_county(folder: Path) -> Path:
-    """Return a copy of the sample county as a repository of its own, with one commit."""
+    """Return the sample, with the records that tests of the desk use, as a repository with one commit."""
     return copy_of(_committed, folder)
 
 
 def _committed(root: Path) -> None:
-    copy_sample(root)
+    sample_with(root, "finance", "subsidy", "assets", "notice", "election", "roster", "village_rules")
     ignored = "/site/\n/site-audit/\n/build/\n/content_private/\n/receipts/\n"
     (root / ".gitignore").write_text(ignored, encoding="utf-8")
     git(root, "init", "--quiet", "--initial-branch=main")
@@ -90,6 +91,8 @@ class Clerk:
     def __init__(self, root: Path, home: Path, *, lan: str = "", address: str = "127.0.0.1") -> None:
         self.desk = AppContext.open(root, home, lambda: NOW, AccessControl(PORT, lan))
         self._app = create_app(self.desk)
+        # Every test has an app of its own; the process compiles their templates once.
+        self._app.jinja_env.bytecode_cache = HashedBytecodeCache(None)
         self.client = self._app.test_client()
         self.address, self.host = address, HOST
 

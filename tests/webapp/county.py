@@ -19,7 +19,7 @@ from generator.submissions.submission_service import (
     SubmittedTable,
 )
 from tests.git.repositories import Repo, copy_of
-from tests.sample import copy_sample
+from tests.sample import lean_sample
 
 MORNING = datetime(2026, 10, 20, 9, 0, tzinfo=timezone(timedelta(hours=8)))
 CLERK, COMMITTEE = "报账员", "村务监督委员会"
@@ -113,11 +113,11 @@ class DeskCounty:
 
 
 def _committed(root: Path) -> None:
-    Repo(copy_sample(root)).commit("现有内容")
+    Repo(lean_sample(root, "finance", "subsidy", villages=("qingxi",))).commit("现有内容")
 
 
 def new_county(folder: Path, name: str = "示范 县") -> DeskCounty:
-    """Return the sample county, committed, in a folder whose name has a space."""
+    """Return one township of the sample, committed, in a folder whose name has a space."""
     root = copy_of(_committed, folder / name)
     return DeskCounty(root, folder / "home", Repo(root), SubmissionService(root, folder / "home"))
 

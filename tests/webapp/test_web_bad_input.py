@@ -13,6 +13,7 @@ from generator.webapp import form_input
 from generator.webapp.hints import hint_of
 from tests.importer.making import identity, xlsx
 from tests.importer.test_files import FILES
+from tests.soak import with_soak
 from tests.webapp.clerks import EXPENSE, INCOME, OPENING, Clerk, git_county, ledger, work_of
 
 # More bytes than are read at all never become a work: that is a promise of its own below.
@@ -25,7 +26,7 @@ def clerk(tmp_path_factory: pytest.TempPathFactory) -> Clerk:
     return Clerk(county, tmp_path_factory.mktemp("home"))
 
 
-@pytest.mark.parametrize("name", [name for name in FILES if name != UNREAD])
+@pytest.mark.parametrize("name", with_soak([name for name in FILES if name != UNREAD], "a million rows"))
 def test_a_file_that_is_no_sheet_is_refused_in_words(clerk: Clerk, name: str):
     file, make, remark = FILES[name]
     page = clerk.put_in(file, make())

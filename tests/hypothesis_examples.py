@@ -1,0 +1,20 @@
+"""How many examples a property is tried with: all in `make soak`, a quarter in `make test`."""
+
+from __future__ import annotations
+
+from hypothesis import settings
+
+_SOAK, _QUICK = 100, 25
+
+
+def load_profiles() -> None:
+    """Load the quick profile; ``--hypothesis-profile soak`` chooses the other one."""
+    # How long an example takes tells of the machine, not of the code.
+    settings.register_profile("soak", deadline=None, max_examples=_SOAK)
+    settings.register_profile("quick", deadline=None, max_examples=_QUICK)
+    settings.load_profile("quick")
+
+
+def scaled(in_soak: int) -> int:
+    """Return the number of examples for this run, given the number for `make soak`."""
+    return in_soak * settings().max_examples // _SOAK
