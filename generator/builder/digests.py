@@ -3,14 +3,15 @@
 from __future__ import annotations
 
 import hashlib
+import os
 import re
-from collections.abc import Iterable
+from collections.abc import Iterator
 from dataclasses import dataclass, field
 from pathlib import Path
 
 from generator.git.queries import LastCommits
 from generator.model.village import Village
-from generator.readers.find_files import VillageFiles
+from generator.readers.find_files import VillageFiles, sorted_entries
 from generator.readers.receipt_store import ReceiptStore, receipt_stat
 
 _LIBRARIES = ("mkdocs", "mkdocs-material", "jinja2", "frictionless", "pyyaml", "markupsafe")
@@ -34,9 +35,9 @@ def config_digest(root: Path) -> str:
     from importlib.metadata import version
 
     digest = hashlib.blake2b(digest_size=16)
-    _feed_tree(digest, ENGINE, (path for path in ENGINE.rglob("*") if "__pycache__" not in path.parts))
-    for name in SETUP:
-        _feed_tree(digest, root, [root / name, *(root / name).rglob("*")])
+    for base, names in ((ENGINE.parent, (ENGINE.name,)), (root, SETUP)):
+        for name in sorted(file for top in names for file in _files(base, top)):
+            digest.update(os.fsencode(name) + b"\0" + hashlib.sha256((base / name).read_bytes()).digest())
     for library in _LIBRARIES:
         digest.update(f"{library}={version(library)}\n".encode())
     return digest.hexdigest()
@@ -49,10 +50,16 @@ def engine_version() -> str:
     return version("cunwu")
 
 
-def _feed_tree(digest: hashlib.blake2b, base: Path, paths: Iterable[Path]) -> None:
-    for path in sorted(path for path in paths if path.is_file()):
-        digest.update(path.relative_to(base).as_posix().encode() + b"\0")
-        digest.update(hashlib.blake2b(path.read_bytes()).digest())
+def _files(base: Path, name: str) -> Iterator[str]:
+    """Yield the file ``name`` below ``base``, or the files in that folder, without compiled Python."""
+    path = base / name
+    if path.is_file():
+        yield name
+    for entry in sorted_entries(path) if path.is_dir() else ():
+        if entry.is_file():
+            yield f"{name}/{entry.name}"
+        elif entry.is_dir(follow_symlinks=False) and entry.name != "__pycache__":
+            yield from _files(base, f"{name}/{entry.name}")
 
 
 def village_digest(

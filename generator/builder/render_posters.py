@@ -11,7 +11,6 @@ from generator.checks.receipt_checks import read_with_receipts
 from generator.checks.registry import require_valid_checks
 from generator.config.county_config import load_config
 from generator.engine.poster_pdf import pdf_of
-from generator.git.queries import read_versions
 from generator.history.timeline import NO_TIMELINE
 from generator.messages import _
 from generator.model.finding import Finding, SetupError
@@ -20,7 +19,7 @@ from generator.model.publication_log import read_log
 from generator.model.site import File
 from generator.pages.renderer import Renderer
 from generator.pages.village.poster_page import MOST_ROWS, poster_html, poster_view, resources_for
-from generator.pages.village_data import VillageData, load_village
+from generator.pages.village_data import VillageData, load_village, read_history
 from generator.privacy.privacy_gate import PrivacyGate, finding_of
 from generator.readers.find_files import walk_county
 from generator.readers.package_reader import PackageReader
@@ -85,7 +84,7 @@ def open_posters(root: Path, village: str, as_of: date) -> Posters:
         raise SetupError(_("找不到村「{village}」").format(village=village))
     guard = PrivacyGate(config, county.townships, as_of)
     leaks = [leak for leak in guard.leaks_of_records(chosen) if leak.is_error]
-    versions = read_versions(config.settings.content, config.shown(config.settings.content))
+    versions, _timeline = read_history(chosen, config)
     records = read_with_receipts(PackageReader(config), chosen, config)
     book = load_village(records, config, as_of, (versions, NO_TIMELINE))
     renderer = Renderer(root / "site_config" / "theme")

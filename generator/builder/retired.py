@@ -23,7 +23,8 @@ from generator.builder.village_output import manifest_at, matches_manifest
 from generator.builder.write_output import FileStat, file_stat
 from generator.config.county_config import CountyConfig
 from generator.git.git_log import GitLogItem, stream_commits
-from generator.git.queries import read_head_state
+from generator.git.queries import NO_VERSIONS, LastCommits, list_uncommitted, read_head_state, short_length
+from generator.history.history_index import HistoryIndex
 from generator.history.published_corrections import read_histories
 from generator.history.timeline import VillageHistory
 from generator.model.finding import Finding
@@ -157,6 +158,17 @@ def errors_around(
 
 def stream_remembered(folder: Path, memory: Path) -> Iterator[GitLogItem]:
     return stream_commits(folder)
+
+
+def read_versions(folder: Path, shown: str) -> LastCommits:
+    state = read_head_state(folder)
+    if state is None:
+        return NO_VERSIONS
+    index = HistoryIndex(
+        stream_commits(folder), (), prefix=state.prefix, shown=shown, length=short_length(folder)
+    )
+    commits = {path: commit for name in index.folders for path, commit in index.of(name)[0].items()}
+    return LastCommits(state.head, commits, list_uncommitted(folder, shown, state.prefix, ["."]))
 
 
 def mark_of_part(part: VillageHistory) -> str:

@@ -9,6 +9,7 @@ from pathlib import Path
 
 import click
 
+from generator.builder.config_cache import load_county
 from generator.commands.arguments import resolve_item, resolve_stem, resolve_village
 from generator.commands.common_options import (
     as_of_option,
@@ -18,7 +19,7 @@ from generator.commands.common_options import (
     write_report,
 )
 from generator.commands.import_report import report_facts, report_lines
-from generator.config.county_config import CountyConfig, load_config, printable
+from generator.config.county_config import CountyConfig, printable
 from generator.git.server_user import require_owner
 from generator.importer.import_results import ImportReport
 from generator.importer.import_tables import ImportOptions
@@ -27,7 +28,7 @@ from generator.importer.table_identity import GivenIdentity
 from generator.messages import N_, _
 from generator.model.finding import Finding
 from generator.model.period import read_stem
-from generator.readers.find_files import County, walk_county
+from generator.readers.find_files import County
 from generator.readers.header_names import ColumnMapping
 from generator.readers.source_file import read_bytes
 from generator.system.atomic_write import write_atomic
@@ -93,8 +94,7 @@ def import_sheets(
 ) -> None:
     """Import ``files`` and print what became of them; exit 1 when anything is an error."""
     require_owner(root)
-    config = load_config(root)
-    county = walk_county(config)
+    config, county = load_county(root)
     identity = _given_identity(config, county, item, village, period, slug, sheet)
     options = ImportOptions(
         identity,

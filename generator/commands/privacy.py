@@ -168,8 +168,7 @@ def _as_finding(leak: Leak) -> dict[str, str]:
 def _unread_lines(leaks: Sequence[Leak]) -> Iterator[str]:
     if not leaks:
         return
-    from generator.reports.finding_text import SHOWN_ALIKE
-    from generator.reports.report_html import severity_word
+    from generator.reports.finding_text import SHOWN_ALIKE, severity_word
 
     yield f"{KINDS[UNREADABLE].message}：{KINDS[UNREADABLE].hint}"
     # Errors first: they block the commit or the publication.

@@ -1,10 +1,10 @@
-"""Questions to git: HEAD, uncommitted files, each file's last commit, and the blobs that commits added."""
+"""Questions to git: HEAD, uncommitted files, and the blobs that commits added."""
 
 from __future__ import annotations
 
 from collections.abc import Container, Iterable, Iterator, Mapping
 from dataclasses import dataclass
-from datetime import date, datetime
+from datetime import date
 from functools import partial
 from pathlib import Path
 
@@ -60,21 +60,6 @@ def known_folder_of(path: str, shown: str, known: Container[str]) -> str | None:
     return next((f for f in ("/".join(names[:2]), names[0]) if f in known), None)
 
 
-def read_versions(folder: Path, shown: str) -> LastCommits:
-    """Return the versions of the files below ``folder``, which findings name as ``shown``.
-
-    The folder may be a repository of its own or lie inside one; where there is no git, there are none.
-    """
-    head = head_commit(folder)
-    prefix = git_output(folder, "rev-parse", "--show-prefix")
-    if not head or prefix is None:
-        return NO_VERSIONS
-    place = _Place(prefix.strip("\n"), shown)
-    changed = _uncommitted(folder, place, ["."])
-    log = run_git(folder, "log", "--format=%x01%h %cI", "--name-only", "--no-renames", "-z", "--", ".")
-    return LastCommits(head, _latest(log.decode("utf-8", "surrogateescape"), place), changed)
-
-
 def short_length(folder: Path) -> int:
     """Return to how many digits git abbreviates ids in the repository around ``folder``."""
     return len(run_git(folder, "rev-parse", "--short", "HEAD").strip())
@@ -89,7 +74,7 @@ def uncommitted_paths(folder: Path, shown: str) -> list[str]:
     if not head_commit(folder):
         return []
     prefix = git_output(folder, "rev-parse", "--show-prefix") or ""
-    return sorted(_uncommitted(folder, _Place(prefix.strip("\n"), shown), ["."]))
+    return sorted(list_uncommitted(folder, shown, prefix, ["."]))
 
 
 @dataclass(frozen=True, slots=True)
@@ -133,41 +118,12 @@ def read_head_state(folder: Path) -> HeadState | None:
 
 def list_uncommitted(folder: Path, shown: str, prefix: str, below: Iterable[str]) -> frozenset[str]:
     """Return the files at ``below`` ("dong/xi"), as findings name them, whose bytes are not committed."""
-    return _uncommitted(folder, _Place(prefix, shown), below)
-
-
-def _uncommitted(folder: Path, place: _Place, below: Iterable[str]) -> frozenset[str]:
     arguments = ("status", "--porcelain", "-z", "--no-renames", "--untracked-files=all", "--", *below)
     # Where git cannot tell, nothing may pass for committed.
     status = run_git(folder, "--literal-pathspecs", *arguments).decode("utf-8", "surrogateescape")
-    return frozenset(place.name(entry[3:]) for entry in status.split("\0") if len(entry) > 3)
-
-
-@dataclass(frozen=True, slots=True)
-class _Place:
-    """Where a folder lies in its repository, and how the names of its files are shown."""
-
-    prefix: str
-    shown: str
-
-    def name(self, path: str) -> str:
-        """Return how findings name the file at ``path`` below the top of the repository."""
-        return f"{self.shown}/{path.removeprefix(self.prefix)}"
-
-
-def _latest(log: str, place: _Place) -> dict[str, LastCommit]:
-    versions: dict[str, LastCommit] = {}
-    for entry in log.split("\x01"):
-        heading, _separator, names = entry.partition("\0")
-        commit, _space, moment = heading.strip().partition(" ")
-        if not moment:
-            continue
-        version = LastCommit(commit, datetime.fromisoformat(moment).date())
-        for name in names.split("\0"):
-            path = name.strip("\n")
-            if path:
-                versions.setdefault(place.name(path), version)
-    return versions
+    return frozenset(
+        f"{shown}/{entry[3:].removeprefix(prefix)}" for entry in status.split("\0") if len(entry) > 3
+    )
 
 
 # A hook sees what is about to be committed or taken in. Where git fails nothing was looked at, which must not

@@ -9,11 +9,11 @@ from datetime import date
 from generator.checks.check_village import CheckedVillage, check_village
 from generator.checks.obligations import Obligation
 from generator.config.county_config import CountyConfig
-from generator.git.queries import LastCommits, read_versions
-from generator.history.published_corrections import read_corrections, with_log
+from generator.git.queries import LastCommits
+from generator.history.published_corrections import read_corrections, read_histories
 from generator.history.record_corrections import NO_CORRECTIONS, CorrectionHistory
 from generator.history.register_corrections import corrected_lines, with_register
-from generator.history.timeline import NO_TIMELINE, VillageHistory, read_timeline
+from generator.history.timeline import VillageHistory
 from generator.model.item import CADENCES, DisclosureItem
 from generator.model.receipt import Stored
 from generator.model.resource import Package, Resource
@@ -164,8 +164,4 @@ def load_village(
 
 def read_history(village: Village, config: CountyConfig) -> VillageHistory:
     """Return the history of one village's records, from git and the publication log."""
-    content = config.settings.content
-    shown = config.shown(content)
-    versions = read_versions(content, shown)
-    history = read_timeline(content, shown) if versions.head else NO_TIMELINE
-    return versions, with_log(history.parted([village.folder], shown), config)[village.folder]
+    return read_histories(config, [village.folder])[village.folder]

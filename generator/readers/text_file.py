@@ -7,8 +7,10 @@ import io
 from collections import Counter
 from collections.abc import Sequence
 from dataclasses import dataclass, field
+from typing import TYPE_CHECKING
 
-from generator.readers.grid import AREA_LIMIT, BLANK, Grid, text_cell
+if TYPE_CHECKING:
+    from generator.readers.grid import Grid
 
 ROW_LIMIT = 100_000
 DELIMITERS = (",", "\t", ";")
@@ -32,6 +34,9 @@ class TextProblem(Exception):
 
 def read_text_grid(content: bytes, name: str) -> tuple[str, Grid]:
     """Return the encoding and the one grid of a file of text; raises TextProblem."""
+    # A build only decodes texts, and need not load number formats.
+    from generator.readers.grid import AREA_LIMIT, BLANK, Grid, text_cell
+
     # DOS programs end a text with this mark; what follows it was never meant to be read.
     encoding, text = detect_and_decode(content.removesuffix(_DOS_END))
     delimiter = delimiter_of(text)

@@ -6,11 +6,25 @@ from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping
 from typing import Any
 
+from generator.messages import _
 from generator.model.finding import Finding
 from generator.reports.finding_json import finding_as_dict
-from generator.reports.report_html import severity_word, where_of
 
 SHOWN_ALIKE = 20
+
+
+def severity_word(finding: Mapping[str, Any]) -> str:
+    """Return the word for a finding's severity."""
+    return _("错误") if finding["severity"] == "error" else _("提醒")
+
+
+def where_of(finding: Mapping[str, Any]) -> str:
+    """Return where in its file a finding is: the sheet and cell of a clerk, else line and column."""
+    column = _("「{column}」").format(column=finding["column"]) if finding["column"] else ""
+    if finding.get("sheet") or finding.get("cell"):
+        return f"{finding['sheet']} {finding['cell']}{column}".strip()
+    line = _("第 {line} 行").format(line=finding["line"]) if finding["line"] else ""
+    return f"{line}{column}"
 
 
 def finding_line(finding: Mapping[str, Any]) -> str:

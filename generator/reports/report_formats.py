@@ -11,7 +11,8 @@ from typing import Any
 from xml.etree import ElementTree
 
 from generator.messages import _
-from generator.reports.report_html import html_report, printable_text, severity_word, where_of
+from generator.reports.finding_text import severity_word, where_of
+from generator.reports.report_html import html_report, printable_text
 
 Findings = Collection[Mapping[str, Any]]
 # A bot finds its earlier comment by this line, and updates it instead of adding another.

@@ -6,7 +6,7 @@ from collections.abc import Collection, Iterable, Mapping
 from typing import Any
 from xml.etree.ElementTree import Element, SubElement, indent, tostring
 
-from generator.messages import _
+from generator.reports.finding_text import severity_word, where_of
 from generator.system.lazy_regex import lazy_regex
 
 # Characters that XML forbids, among them the lone surrogates of file names that are not UTF-8.
@@ -78,20 +78,6 @@ def page_text(page: Element) -> str:
     """Return a finished page as HTML."""
     indent(page, "")
     return "<!doctype html>\n" + tostring(page, encoding="unicode", method="html") + "\n"
-
-
-def severity_word(finding: Mapping[str, Any]) -> str:
-    """Return the word for a finding's severity."""
-    return _("错误") if finding["severity"] == "error" else _("提醒")
-
-
-def where_of(finding: Mapping[str, Any]) -> str:
-    """Return where in its file a finding is: the sheet and cell of a clerk, else line and column."""
-    column = _("「{column}」").format(column=finding["column"]) if finding["column"] else ""
-    if finding.get("sheet") or finding.get("cell"):
-        return f"{finding['sheet']} {finding['cell']}{column}".strip()
-    line = _("第 {line} 行").format(line=finding["line"]) if finding["line"] else ""
-    return f"{line}{column}"
 
 
 def printable_text(text: str) -> str:

@@ -9,7 +9,8 @@ from pathlib import Path
 
 import pytest
 
-from generator.git.queries import NO_VERSIONS, LastCommit, read_versions
+from generator.builder.retired import read_versions
+from generator.git.queries import NO_VERSIONS, LastCommit
 
 WHO = {"GIT_AUTHOR_NAME": "甲", "GIT_AUTHOR_EMAIL": "a@example.invalid"}
 WHO |= {"GIT_COMMITTER_NAME": "甲", "GIT_COMMITTER_EMAIL": "a@example.invalid"}

@@ -6,6 +6,7 @@ from pathlib import Path
 
 import pytest
 
+from generator.builder.retired import read_versions
 from generator.diff.snapshots import renamed_between
 from generator.git.cat_file import BlobReader
 from generator.git.commit_messages import list_notes, list_ref_commits
@@ -17,7 +18,6 @@ from generator.git.queries import (
     list_messages,
     list_refs,
     list_staged,
-    read_versions,
     short_length,
     uncommitted_paths,
 )
