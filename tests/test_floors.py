@@ -189,4 +189,4 @@ def test_no_two_classes_have_the_same_name():
         node.name for name in MODULES for node in ast.walk(tree_of(name)) if isinstance(node, ast.ClassDef)
     )
 
-    assert {name for name, count in names.items() if count > 1} <= {"TextTable"}
+    assert [name for name, count in names.items() if count > 1] == []

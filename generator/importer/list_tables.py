@@ -6,7 +6,7 @@ from collections.abc import Mapping, Sequence
 
 from generator.importer.footers import is_footer
 from generator.importer.row_kinds import is_total
-from generator.importer.text_source import TextTable
+from generator.importer.text_source import DocumentTable
 from generator.importer.value_aliases import spellings_for
 from generator.model.item import DisclosureItem, Field, TableSchema
 from generator.readers.header_names import ColumnMapping, Vocabulary
@@ -15,7 +15,9 @@ from generator.readers.normalise_label import normalise_label
 _WHETHER = "是否"
 
 
-def read_list_table(item: DisclosureItem, table: TextTable) -> tuple[str, Mapping[int, dict[str, str]], int]:
+def read_list_table(
+    item: DisclosureItem, table: DocumentTable
+) -> tuple[str, Mapping[int, dict[str, str]], int]:
     """Return the list that a table fills, its records by row, and the row of the heading.
 
     The list is "" where the table fills none. Totals and footers are not records.

@@ -10,7 +10,7 @@ from generator.importer.document_fields import day_of, is_long, tidy_cell, tidy_
 from generator.importer.document_votes import DocumentReading, take_seats, take_votes
 from generator.importer.document_yaml import field_name, rows_of
 from generator.importer.list_tables import read_list_table
-from generator.importer.text_source import Block, Paragraph, TextTable
+from generator.importer.text_source import Block, DocumentTable, Paragraph
 from generator.model.item import DisclosureItem, Field
 from generator.readers.normalise_label import without_brackets
 
@@ -60,7 +60,7 @@ def recognise_document(item: DisclosureItem, blocks: Sequence[Block]) -> Recogni
     tables = {
         place: read_list_table(item, block)
         for place, block in enumerate(blocks)
-        if isinstance(block, TextTable)
+        if isinstance(block, DocumentTable)
     }
     _take_labels(reading, tables)
     _take_title(reading)

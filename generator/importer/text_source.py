@@ -26,13 +26,13 @@ class Paragraph:
 
 
 @dataclass(frozen=True, slots=True)
-class TextTable:
+class DocumentTable:
     """A table among paragraphs: its cells, row by row."""
 
     rows: tuple[tuple[str, ...], ...]
 
 
-Block = Paragraph | TextTable
+Block = Paragraph | DocumentTable
 
 
 class SourceError(Exception):
@@ -66,7 +66,7 @@ def _text_blocks(text: str) -> Iterator[Block]:
             rows.append(tuple(cell.strip() for cell in line.split("\t")))
             continue
         if rows:
-            yield TextTable(tuple(rows))
+            yield DocumentTable(tuple(rows))
             rows = []
         if line.strip():
             yield Paragraph(line.strip())
@@ -82,7 +82,7 @@ def _sheet_blocks(name: str, content: bytes) -> Iterator[Block]:
         lead = next((number for number, row in enumerate(rows) if sum(map(bool, row)) > 1), len(rows))
         yield from (Paragraph(" ".join(filter(None, row))) for row in rows[:lead] if any(row))
         if any(map(any, rows[lead:])):
-            yield TextTable(tuple(row for row in rows[lead:] if any(row)))
+            yield DocumentTable(tuple(row for row in rows[lead:] if any(row)))
 
 
 def _cell(text: str, day: object) -> str:
@@ -105,4 +105,4 @@ def _body(content: bytes) -> Iterator[Block]:
             lines = map(str.strip, block.text.split("\n"))
             yield from (Paragraph(line, block.is_numbered) for line in lines if line)
         elif rows := tuple(tuple(row) for row in block.rows if any(row)):
-            yield TextTable(rows)
+            yield DocumentTable(rows)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from generator.config.county_config import load_config
 from generator.importer.recognise_document import recognise_document
-from generator.importer.text_source import TextTable
+from generator.importer.text_source import DocumentTable
 from tests.importer.reading import ROOT
 
 
@@ -18,7 +18,7 @@ def test_seats_that_an_election_s_sheet_does_not_state_are_as_many_as_were_elect
         ("副主任", "戊某某", "200", "进入另行选举"),
     )
 
-    found = recognise_document(load_config(ROOT).catalogue.versions["election"][-1], [TextTable(rows)])
+    found = recognise_document(load_config(ROOT).catalogue.versions["election"][-1], [DocumentTable(rows)])
 
     seats = [found.fields.get(f"职数.{number}.应选", "") for number in range(3)]
     assert seats == ["1", "2", ""]
