@@ -75,3 +75,13 @@ def test_the_log_goes_on_and_site_seal_and_history_verify(work: Path):
 
     assert done.returncode == 0, done.stdout
     assert "日志 2 条" in done.stdout
+
+
+def test_the_wheel_has_the_script_where_the_released_server_hook_calls_it(installed: Path, tmp_path: Path):
+    (package,) = installed.parents[1].glob("lib/python*/site-packages/generator")
+    command = ["sh", package / "starting/files/publish.sh", "www"]
+    environment = os.environ | {"CUNWU": str(installed)}
+
+    done = subprocess.run(command, cwd=tmp_path, env=environment, capture_output=True, text=True, check=False)
+
+    assert "这里不是县的仓库" in done.stderr
