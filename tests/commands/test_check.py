@@ -26,10 +26,10 @@ def test_warnings_alone_end_with_zero(county):
     assert "错误 0 处，提醒 14 处" in done.stdout.splitlines()[-1]
 
 
-def test_an_error_ends_with_one_and_names_file_row_column_and_remedy(county):
-    plant_error(county)
+def test_an_error_ends_with_one_and_names_file_row_column_and_remedy(small):
+    plant_error(small)
 
-    done = started("check", "--root", county)
+    done = started("check", "--root", small)
 
     assert done.returncode == 1
     assert LEDGER in done.stdout
@@ -57,10 +57,10 @@ def test_json_has_every_key_of_every_finding(county):
     }
 
 
-def test_annotations_are_escaped_for_code_hosts(county):
-    plant_error(county)
+def test_annotations_are_escaped_for_code_hosts(small):
+    plant_error(small)
 
-    done = cunwu("check", "--root", county, "--format", "github")
+    done = cunwu("check", "--root", small, "--format", "github")
 
     assert f"::error file={LEDGER},line=3,title=收入 cell-type::" in done.stdout
     assert all(line.startswith("::") for line in done.stdout.splitlines())

@@ -20,7 +20,7 @@ from tests.ocr.photographs import jpeg, ledger_page, photographed, printed
 from tests.privacy.generators import mobile
 from tests.receipts import photograph
 from tests.sample import AS_OF
-from tests.webapp.clerks import EXPENSE, INCOME, OPENING, PASSPHRASE, TARGET, git, git_county, ledger
+from tests.webapp.clerks import EXPENSE, INCOME, OPENING, PASSPHRASE, TARGET, git, lean_git_county, ledger
 
 SHEET = ledger(OPENING, INCOME.replace("3000.00", "三千"), EXPENSE.replace("维修养护", "杂事"))
 PRINTED = (
@@ -45,7 +45,7 @@ def browser(browser: Browser) -> Iterator[Browser]:
 
 @pytest.fixture
 def county(tmp_path: Path) -> Path:
-    return git_county(tmp_path / "county")
+    return lean_git_county(tmp_path / "county")
 
 
 @pytest.fixture

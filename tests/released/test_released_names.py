@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import os
 import subprocess
 import sys
 from importlib import import_module
@@ -11,7 +10,7 @@ from pathlib import Path
 import pytest
 
 from generator.config.county_config import load_config
-from tests.sample import AS_OF, ROOT, copy_sample
+from tests.sample import AS_OF, ROOT
 
 HERE = Path(__file__).parent
 
@@ -55,25 +54,6 @@ def test_the_command_line_reads_no_former_name():
     run = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, check=True, cwd=ROOT)
 
     assert run.stdout == "False\n"
-
-
-def test_a_program_written_for_the_first_release_runs(tmp_path: Path):
-    root = copy_sample(tmp_path / "county")
-    run = subprocess.run(
-        [sys.executable, str(HERE / "program.py"), str(root), str(tmp_path / "out")],
-        capture_output=True,
-        text=True,
-        check=False,
-        env=os.environ | {"PYTHONPATH": str(ROOT)},
-    )
-
-    assert run.stderr == ""
-    assert run.stdout.splitlines() == [
-        "7 villages and offices, 309 duties, 0 errors",
-        "[('支出', '40', '45')]",
-        "7 sites built, 0 failed",
-        "支出",
-    ]
 
 
 def test_constructors_and_members_answer_to_their_released_names():

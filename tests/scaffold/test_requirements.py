@@ -74,7 +74,12 @@ def test_every_pipeline_installs_by_that_script_alone(path: str, calls: int):
 def install(county: Path, wheel: Path, goal: Path) -> subprocess.CompletedProcess[str]:
     """Run the county's script for the engine alone: its packages come from no network here."""
     (county / "ci/requirements.txt").write_text("", encoding="utf-8")
-    settings = {"PIP_NO_INDEX": "1", "PIP_FIND_LINKS": str(wheel.parent), "PIP_TARGET": str(goal)}
+    settings = {
+        "PIP_NO_INDEX": "1",
+        "PIP_FIND_LINKS": str(wheel.parent),
+        "PIP_TARGET": str(goal),
+        "PIP_COMPILE": "0",
+    }
     return subprocess.run(
         ["sh", "ci/install.sh", PIP],
         cwd=county,

@@ -17,7 +17,7 @@ from generator.webapp.access_control import AccessControl
 from generator.webapp.app import create_app
 from generator.webapp.app_context import AppContext
 from tests.git.repositories import copy_of
-from tests.sample import sample_with
+from tests.sample import lean_sample, sample_with
 
 NOW = datetime(2026, 11, 22, 9, 30, tzinfo=timezone(timedelta(hours=8)))
 PORT = 8765
@@ -29,6 +29,7 @@ INCOME = "002,2026-10-05,记-001,收鱼塘承包费,村集体,银行,发包收�
 EXPENSE = "003,2026-10-09,记-002,修水渠,村集体,银行,维修养护,,1200.00,614703.18,"
 TITLE = "青石村2026年10月财务收支公开表"
 TARGET = "content/qingxi/qingshi/finance/2026-10.csv"
+_ITEMS = ("finance", "subsidy", "assets", "notice", "election", "roster", "village_rules")
 
 
 def ledger(*rows: str, title: str = TITLE) -> bytes:
@@ -47,11 +48,23 @@ def git(root: Path, *arguments: str) -> str:
 
 def git_county(folder: Path) -> Path:
     """Return the sample, with the records that tests of the desk use, as a repository with one commit."""
-    return copy_of(_committed, folder)
+    return copy_of(_with_all_schemas, folder)
 
 
-def _committed(root: Path) -> None:
-    sample_with(root, "finance", "subsidy", "assets", "notice", "election", "roster", "village_rules")
+def lean_git_county(folder: Path) -> Path:
+    """Return ``git_county`` with three villages and no other items: each request looks at every schema."""
+    return copy_of(_with_few_schemas, folder)
+
+
+def _with_all_schemas(root: Path) -> None:
+    _commit(sample_with(root, *_ITEMS))
+
+
+def _with_few_schemas(root: Path) -> None:
+    _commit(lean_sample(root, *_ITEMS, villages=("qingxi", "baiyun/shiqiao")))
+
+
+def _commit(root: Path) -> None:
     ignored = "/site/\n/site-audit/\n/build/\n/content_private/\n/receipts/\n"
     (root / ".gitignore").write_text(ignored, encoding="utf-8")
     git(root, "init", "--quiet", "--initial-branch=main")

@@ -7,13 +7,13 @@ from pathlib import Path
 import pytest
 
 from tests.git.repositories import Repo
-from tests.webapp.clerks import Clerk, git_county
+from tests.webapp.clerks import Clerk, lean_git_county
 from tests.webapp.county import DeskCounty, machine
 
 
 @pytest.fixture
 def county(tmp_path: Path) -> Path:
-    return git_county(tmp_path / "county")
+    return lean_git_county(tmp_path / "county")
 
 
 @pytest.fixture

@@ -18,7 +18,7 @@ from generator.importer.document_yaml import document_text, fields_of
 from generator.model.period import read_stem
 from generator.webapp.document_view import document_view
 from tests.sample import AS_OF, ROOT
-from tests.webapp.clerks import Clerk, Page, enrolled, hand_in, reviewed, waiting, work_of
+from tests.webapp.clerks import Clerk, Page, enrolled, git_county, hand_in, reviewed, waiting, work_of
 
 NOTICE = {
     "标题": "冬季用火安全提醒",
@@ -32,6 +32,12 @@ DOCUMENTS = sorted(
     for path in (ROOT / "content").glob("*/*/*/*.yaml")
     if not path.name.endswith((".sealed.yaml", "village.yaml"))
 )
+
+
+@pytest.fixture
+def county(tmp_path: Path) -> Path:
+    """Return a county with all schemas: a document is recognised among them."""
+    return git_county(tmp_path / "county")
 
 
 def begun(clerk: Clerk, item: str, village: str = "qingshi", **more: str) -> Page:

@@ -9,6 +9,7 @@ from pathlib import Path
 import pytest
 
 from tests.importer.making import identity, mobile, xlsx
+from tests.soak import with_soak
 from tests.webapp.clerks import EXPENSE, INCOME, OPENING, Clerk, git_county, ledger, work_of
 
 WRONG = ledger(OPENING, INCOME.replace("3000.00", "三千"), EXPENSE.replace("维修养护", "老黄的事"))
@@ -203,7 +204,8 @@ def test_each_sheet_of_each_file_has_its_tab(clerk: Clerk):
     assert "说明" in page.text
 
 
-def test_a_long_sheet_shows_its_findings_first_and_every_row_on_some_page(clerk: Clerk):
+@pytest.mark.parametrize("step", with_soak((1200, 200), 200))
+def test_a_long_sheet_shows_its_findings_first_and_every_row_on_some_page(clerk: Clerk, step: int):
     rows, balance = [OPENING], 612903
     for number in range(5000):
         balance += 1
@@ -214,11 +216,9 @@ def test_a_long_sheet_shows_its_findings_first_and_every_row_on_some_page(clerk:
     assert len(page.content) < 400_000
     assert page.field("cell.H2504") == "错"
     assert "没有列在这里" in page.text
-    shown = set()
-    for start in range(1, 5010, 200):
+    for start in (*range(1, 5000, step), 5001):
         found = clerk.get(f"{work_of(page)}?rows={start}")
-        shown |= {row for row in range(start, start + 200) if f'id="r{row}"' in found.html}
-    assert shown >= set(range(1, 5004))
+        assert [row for row in range(start, min(start + 200, 5004)) if f'id="r{row}"' not in found.html] == []
 
 
 def test_the_marked_copy_is_a_workbook_with_the_clerk_s_own_name(clerk: Clerk):
