@@ -118,13 +118,13 @@ def test_a_packed_page_that_unfolds_without_an_end_is_none(monkeypatch: pytest.M
     assert gunzip(bomb[:-1], 1_000_000) is None
     assert gunzip(bomb + bomb, 2_000_000) is None
     with answering(giving(bomb, Content_Encoding="gzip")) as address:
-        assert verify._fetched(address, "", set()) == b"0" * 1_000_000
+        assert verify._fetch(address, "", set()) == b"0" * 1_000_000
         monkeypatch.setattr(verify, "LARGEST", 10_000)
-        assert verify._fetched(address, "", set()) == b""
+        assert verify._fetch(address, "", set()) == b""
 
 
 def test_a_manifest_that_names_files_elsewhere_shows_nothing_of_them(tmp_path: Path):
-    read, names, _folder = verify._source(str(tmp_path), tmp_path, set())
+    read, names, _folder = verify._open_site(str(tmp_path), tmp_path, set())
 
     assert names == []
     assert read("../../../../../../etc/passwd") is None
