@@ -100,8 +100,6 @@ class Section:
 
     def text(self, key: str, default: str | None = None) -> str:
         """Return the text at ``key``; without a default the key must be there."""
-        if default is not None and key not in self._value:
-            return default
         value = self._take(key)
         if value is None or value == "":
             if default is not None:
