@@ -20,6 +20,10 @@ VILLAGE = "qingxi/qingshi"
 PRINT_OPENS = f"""
 import datetime, os, sys
 from generator.api import open_county
+from generator.system import file_stats
+
+# The copies are seconds old, and a build stops listing at the first file too young for its stat to count.
+file_stats.RACY_NS = 0
 
 def report(event, arguments):
     if event in ("open", "os.scandir", "os.listdir"):
