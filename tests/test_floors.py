@@ -33,6 +33,7 @@ FLOOR = {
     "builder": 10,
     "webapp": 11,
     "api": 12,
+    "compat": 12,
     "commands": 12,
     "cli": 12,
 }

@@ -214,7 +214,12 @@ def titles_digest(site: Site) -> str:
 
 def summary_of(book: VillageData) -> dict[str, Any]:
     """Return what the portal and the audit board say about a village."""
-    checked_village, village = book.checked_village, book.village
+    return obligation_summary(book.checked_village, len(book.corrections.entries))
+
+
+def obligation_summary(checked_village: CheckedVillage, corrections: int) -> dict[str, Any]:
+    """Return a village's facts and how it met its obligations."""
+    village = checked_village.package.village
     counts = {state.value: 0 for state in ObligationStatus}
     for obligation in checked_village.obligations:
         counts[obligation.state.value] += 1
@@ -227,7 +232,7 @@ def summary_of(book: VillageData) -> dict[str, Any]:
             for obligation in checked_village.obligations
             if obligation.display is not None and obligation.display.is_short
         ),
-        "corrected": len(book.corrections.entries),
+        "corrected": corrections,
         "late": [
             _late_facts(obligation) for obligation in checked_village.obligations if obligation.days_late
         ],

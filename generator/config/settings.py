@@ -108,7 +108,6 @@ class Settings:
     thresholds: Mapping[str, Decimal] = field(default_factory=dict)
     private_hosts: tuple[str, ...] = ()
     receipts: Path | None = None
-    ocr_models: Path | None = None
     asking: ContactChannels = NO_ASKING
     requires_signatures: bool = False
     has_downloads: bool = False
@@ -119,6 +118,7 @@ class Settings:
     doors: tuple[str, ...] = DOORS
     items: tuple[str, ...] = ()
     demo_receipts: Path | None = None
+    ocr_models: Path | None = None
 
 
 def load_settings(root: Path, *, needs_private: bool = True) -> Settings:

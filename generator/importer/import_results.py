@@ -77,12 +77,12 @@ class ImportReport:
     """
 
     placed: list[ImportedTable] = field(default_factory=list)
-    nothing: list[EmptyPeriod] = field(default_factory=list)
     remarks: list[tuple[str, CellFinding]] = field(default_factory=list)
     skipped: list[tuple[str, SkippedCells]] = field(default_factory=list)
     forms: dict[str, str] = field(default_factory=dict)
     books: dict[str, Workbook] = field(default_factory=dict)
     confirmed: dict[Path, bytes] = field(default_factory=dict)
+    nothing: list[EmptyPeriod] = field(default_factory=list)
 
     def all_remarks(self) -> list[tuple[str, CellFinding]]:
         """Return every finding once, with the file that it is about."""

@@ -85,7 +85,7 @@ def drafts_of(
     county_index: CountyIndex,
     given: GivenIdentity,
     reporter: FindingFactory,
-    earlier: EarlierRows,
+    earlier: EarlierRows = lambda village, item, period: (),
 ) -> Iterator[ParsedTable]:
     """Yield a draft for each village and period among the records of one table."""
     places = tuple(

@@ -35,9 +35,9 @@ class RunningTotals:
     larger: dict[str, Decimal] = field(default_factory=dict)
     last: dict[str, Decimal] = field(default_factory=dict)
     carried: dict[str, Decimal] = field(default_factory=dict)
+    series: dict[str, dict[tuple[str, ...], Decimal]] = field(default_factory=dict)
     group: str = ""
     of_group: dict[str, Decimal] = field(default_factory=dict)
-    series: dict[str, dict[tuple[str, ...], Decimal]] = field(default_factory=dict)
 
     def add(self, amounts: Mapping[str, Decimal], series: tuple[str, ...], group: str = "") -> None:
         """Add the amounts of a record that belongs to the account ``series`` and to ``group``."""

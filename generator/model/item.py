@@ -155,12 +155,12 @@ class DisclosureItem:
     names_after: str = "totals"
     is_document: bool = False
     schemes: Mapping[str, str] = field(default_factory=dict)
-    called: tuple[str, ...] = ()
-    suggested: Mapping[str, Mapping[str, tuple[str, ...]]] = field(default_factory=dict)
-    reminders: tuple[Reminder, ...] = ()
     valid_from: date | None = None
     valid_to: date | None = None
     source: str = ""
+    called: tuple[str, ...] = ()
+    suggested: Mapping[str, Mapping[str, tuple[str, ...]]] = field(default_factory=dict)
+    reminders: tuple[Reminder, ...] = ()
     things: ThingRule | None = None
 
     @property

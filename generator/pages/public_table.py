@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import csv
+import dataclasses
 import io
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, replace
@@ -51,8 +52,8 @@ class Totals:
 
     rows: int
     sums: Mapping[str, Decimal]
-    standard: Mapping[str, Decimal]
-    groups: Mapping[str, Decimal]
+    standard: Mapping[str, Decimal] = dataclasses.field(default_factory=dict)
+    groups: Mapping[str, Decimal] = dataclasses.field(default_factory=dict)
 
 
 def totals_of_closed(resource: Resource) -> Totals:

@@ -200,7 +200,7 @@ def activate_release(
     book: LogFile,
     entry: LogEntry,
     terms: PublishOptions,
-    is_early: bool,
+    is_early: bool = False,
 ) -> PublishResult:
     """Sign, stamp and log ``entry``, then switch to the staged release."""
     served = current_release(staged.target)

@@ -113,12 +113,12 @@ class Grid:
     hidden_columns: frozenset[int] = frozenset()
     is_hidden: bool = False
     is_filtered: bool = False
-    struck: frozenset[tuple[int, int]] = frozenset()
-    unseen: frozenset[tuple[int, int]] = frozenset()
-    struck_by_rule: tuple[str, ...] = ()
     counts_from_1904: bool = False
     noted_rows: frozenset[int] = frozenset()
     widths: tuple[int, ...] = ()
+    struck: frozenset[tuple[int, int]] = frozenset()
+    unseen: frozenset[tuple[int, int]] = frozenset()
+    struck_by_rule: tuple[str, ...] = ()
     added: Mapping[int, tuple[str, ...]] = field(default_factory=dict)
     beyond: Mapping[tuple[int, int], str] = field(default_factory=dict)
     seen: Mapping[tuple[int, int], SeenCell] = field(default_factory=dict)
@@ -178,11 +178,11 @@ class SheetDetails:
             frozenset(self.hidden_columns),
             self.is_hidden,
             self.is_filtered,
-            frozenset(self.struck),
-            frozenset(self.unseen),
-            tuple(self.struck_by_rule),
             counts_from_1904,
             noted_rows,
+            struck=frozenset(self.struck),
+            unseen=frozenset(self.unseen),
+            struck_by_rule=tuple(self.struck_by_rule),
         )
 
 

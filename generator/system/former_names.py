@@ -5,7 +5,8 @@ A line has two cells, separated by a tab; a name that is in no line is unchanged
 
 - ``history.git``: a module, then its name today.
 - ``history.git:run_git``: a name in a module, then its place today.
-- ``checks.judgement:Judgement.duties``: a member of a class, then its place today.
+- ``checks.judgement:Judgement.duties``: a member of a class, then its place today or a function that does
+  the former method's work.
 - ``=promises``: a parameter of any function, constructor or method, then its name today.
 - ``publish.staging:stage()``: a function or constructor, then its former parameters in order. An argument for
   one that it no longer has is accepted and ignored.
@@ -34,7 +35,7 @@ class _FormerModule(ModuleType):
             raise AttributeError(name)
         table, module = _former_names(), self.__name__.removeprefix("generator.")
         _add_former_members(module)
-        successor = _resolve(table.get(f"{module}:{name}", f"{table[module]}:{name}"))
+        successor = _successor(module, name)
         parameters = table.get(f"{module}:{name}()", "").split()
         if isinstance(successor, FunctionType):
             return _accept_former_arguments(successor, parameters)
@@ -73,6 +74,11 @@ def _renamed_parameters() -> dict[str, str]:
     return {former[1:]: today for former, today in _former_names().items() if former.startswith("=")}
 
 
+def _successor(module: str, name: str) -> Any:
+    table = _former_names()
+    return _resolve(table.get(f"{module}:{name}", f"{table[module]}:{name}"))
+
+
 def _resolve(place: str) -> Any:
     module, _, name = place.partition(":")
     return getattr(import_module(f"generator.{module}"), name)
@@ -83,9 +89,11 @@ def _add_former_members(module: str) -> None:
     """Let the classes that were in ``module`` answer to the former names of their members, too."""
     for former, today in _former_names().items():
         if former.startswith(f"{module}:") and "." in former.partition(":")[2]:
-            home, _, path = today.partition(":")
-            owner, _, member = path.partition(".")
-            setattr(_resolve(f"{home}:{owner}"), former.rpartition(".")[2], property(attrgetter(member)))
+            owner, _, name = former.partition(":")[2].partition(".")
+            member = today.partition(":")[2].partition(".")[2]
+            setattr(
+                _successor(module, owner), name, property(attrgetter(member)) if member else _resolve(today)
+            )
 
 
 @cache

@@ -77,7 +77,7 @@ class SheetView:
     findings_left: int
     wider: tuple[int, ...]
     left: int
-    words: tuple[tuple[str, tuple[str, ...]], ...]
+    words: tuple[tuple[str, tuple[str, ...]], ...] = ()
 
 
 @dataclass(frozen=True, slots=True)

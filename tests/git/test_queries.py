@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from generator.builder.retired import read_versions
+from generator.compat.former_caches import read_versions
 from generator.git.queries import NO_VERSIONS, LastCommit
 
 WHO = {"GIT_AUTHOR_NAME": "甲", "GIT_AUTHOR_EMAIL": "a@example.invalid"}

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from generator.builder.retired import read_versions
+from generator.compat.former_caches import read_versions
 from generator.diff.snapshots import renamed_between
 from generator.git.cat_file import BlobReader
 from generator.git.commit_messages import list_notes, list_ref_commits

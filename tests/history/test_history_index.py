@@ -11,7 +11,7 @@ from random import Random
 
 import pytest
 
-from generator.builder.retired import read_versions
+from generator.compat.former_caches import read_versions
 from generator.git.git_log import Commit, FileChange, GitLogItem, list_commits, stream_commits
 from generator.git.queries import read_head_state
 from generator.git.trailers import NO_TRAILERS

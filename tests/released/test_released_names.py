@@ -2,12 +2,15 @@
 
 from __future__ import annotations
 
+import gzip
+import io
 import subprocess
 import sys
 from importlib import import_module
 from pathlib import Path
 
 import pytest
+from openpyxl import Workbook
 
 from generator.config.county_config import load_config
 from tests.sample import AS_OF, ROOT
@@ -73,3 +76,36 @@ def test_an_argument_that_is_no_longer_needed_is_accepted_in_its_former_place():
     assert [finding.code for finding in verify_site({}.get, each=print)] == ["site-no-manifest"]
     with pytest.raises(TypeError):
         verify_site({}.get, never_was=print)
+
+
+def test_a_workbook_is_still_read_from_its_bytes():
+    from generator.sheets.grid import percent_cell
+    from generator.sheets.xlsx_file import read_grids
+    from generator.sheets.xlsx_parts import column_index
+    from generator.sheets.xlsx_structure import read_structure
+
+    book, file = Workbook(), io.BytesIO()
+    book.active["AB1"] = 0.25
+    book.save(file)
+
+    (grid,) = read_grids(file.getvalue(), read_structure(file.getvalue()))
+
+    assert percent_cell(grid.rows[0][column_index("AB")]).text == "25%"
+
+
+def test_helpers_of_publishing_take_their_released_arguments(tmp_path: Path):
+    from generator.publish.locking import locked
+    from generator.publish.web import unpacked
+
+    with locked(tmp_path, lambda: None):
+        assert (tmp_path / ".lock").is_file()
+    assert (unpacked(gzip.compress(b"page")), unpacked(b"broken")) == (b"page", b"")
+
+
+def test_a_method_that_is_no_longer_needed_can_still_be_called():
+    from generator.pipeline.crew import LocalCrew
+
+    crew = LocalCrew(2, hand=None)
+    crew.begin([], None)
+
+    assert crew.workers == 2

@@ -17,7 +17,7 @@ _COMPARED_ROWS = 12
 
 
 def period_charts(
-    resource: Resource, table: Table | None, summary: LedgerSummary | None, closed: Totals | None
+    resource: Resource, table: Table | None, summary: LedgerSummary | None, closed: Totals | None = None
 ) -> Iterator[BarChart]:
     """Yield the charts of one resource: plan against outcome, accounts, groups.
 
