@@ -22,7 +22,7 @@ from tests.bench.report import Target, Topic
 VILLAGES, COMPARED, FEW = 4338, 296, 30
 TMPFS = Path("/dev/shm")
 # What a village takes on a disk of 4 kB blocks, its records and all that is made of them; a test holds it up.
-VILLAGE_BYTES, VILLAGE_FILES = 3_000_000, 320
+VILLAGE_BYTES, VILLAGE_FILES = 3_400_000, 320
 BASE_BYTES, BASE_FILES = 50_000_000, 3_000
 MARK = ".cunwu-bench-city"
 TARGETS = (

@@ -13,6 +13,7 @@ from generator.model.finding import SetupError
 from generator.model.village import Village
 from generator.publish.nginx_config import nginx_config
 from generator.publish.web_server import ServerOptions, redirects_by_code, require_serving, served_folder
+from tests.commands.test_serve import free_port
 from tests.sample import ROOT, copy_sample
 
 
@@ -98,6 +99,17 @@ def test_a_county_without_lists_has_no_page_that_is_kept_by_nobody():
     config = nginx_config(ServerOptions(Path("/srv/a")))
 
     assert "~^/[^/]+/()" not in config
+
+
+def test_nginx_takes_the_codes_of_a_city_without_a_warning(tmp_path: Path):
+    moved = {f"999{number // 8:06}2{number % 8:02}": f"v{number}" for number in range(5000)}
+    config = nginx_config(ServerOptions(tmp_path, listen=f"127.0.0.1:{free_port()}", moved=moved))
+    path = tmp_path / "nginx.conf"
+    path.write_text(config.replace("/run/", f"{tmp_path}/").replace("/var/log/nginx", str(tmp_path)), "utf-8")
+
+    run = subprocess.run(["/usr/sbin/nginx", "-t", "-c", path], capture_output=True, text=True, check=True)
+
+    assert "map_hash" not in run.stderr
 
 
 def test_the_part_for_a_shared_machine_fits_into_the_nginx_that_is_there(tmp_path: Path):
