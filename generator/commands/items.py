@@ -32,6 +32,7 @@ def items(root: Path, form: str) -> None:
     click.echo(_("共 {count} 项").format(count=len(facts)))
 
 
+# This module kept its 0.1 name, so no former name is mapped for it: programs pass the config as ``promises``.
 def item_facts(item: DisclosureItem, promises: CountyConfig) -> dict[str, Any]:
     """Return an item's description as plain values; ``due`` is the profile's rule, or ""."""
     rule = promises.profile.rule_for(item.name, item.cadence)

@@ -14,7 +14,7 @@ from generator.config.county_config import CountyConfig
 from generator.history import published_corrections
 from generator.history.timeline import Timeline
 from generator.importer import xlsx_details
-from generator.importer.xlsx_package import usual_parts
+from generator.importer.xlsx_package import read_workbook_parts
 from generator.model.finding import Finding
 from generator.model.publication_log import LogEntry, days_of
 from generator.model.resource import Resource
@@ -99,7 +99,4 @@ def read_grids(content: bytes, structure: xlsx_details.WorkbookStructure) -> tup
 
 
 def _xlsx_parts(content: bytes) -> Mapping[str, bytes]:
-    package = ZipMembers(content, Limits(unpacked_bytes=XML_LIMIT))
-    return usual_parts(
-        {name: package.read(name) for name in package.names if name.endswith((".xml", ".rels"))}
-    )
+    return read_workbook_parts(ZipMembers(content, Limits(unpacked_bytes=XML_LIMIT)))

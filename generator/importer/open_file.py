@@ -131,7 +131,7 @@ def _open_xls(content: bytes, file: str) -> Workbook:
 
 def _open_zip(content: bytes, file: str) -> Workbook:
     from generator.importer.xlsx_details import read_structure
-    from generator.importer.xlsx_package import usual_parts
+    from generator.importer.xlsx_package import read_workbook_parts
     from generator.privacy.extractors.xlsx_parts import MAIN
 
     package = ZipMembers(content, Limits(unpacked_bytes=XML_LIMIT))
@@ -140,7 +140,7 @@ def _open_zip(content: bytes, file: str) -> Workbook:
         if b"encryption-data" in (package.get("META-INF/manifest.xml") or b""):
             raise FindingError("sheet-password")
         return _open_ods(filter(None, map(package.get, ("styles.xml", "content.xml"))), file, names)
-    parts = usual_parts({name: package.read(name) for name in names if name.endswith((".xml", ".rels"))})
+    parts = read_workbook_parts(package)
     if MAIN not in parts:
         raise FindingError("sheet-other", what=_(kind_of_zip(names)))
     structure = read_structure(parts)

@@ -9,9 +9,16 @@ from collections.abc import Mapping
 
 from generator.privacy.extractors.xlsx_parts import MAIN, read_relations
 from generator.privacy.extractors.xml_parts import parse_xml
+from generator.privacy.extractors.zip_reader import ZipMembers
 
 # By relation type, the parts that readers open by a fixed path.
 _STANDARD_PATHS = {"styles": "xl/styles.xml", "sharedStrings": "xl/sharedStrings.xml"}
+
+
+def read_workbook_parts(package: ZipMembers) -> Mapping[str, bytes]:
+    """Return the XML parts of a workbook under their usual names; raises UnpackError."""
+    names = [name for name in package.names if name.endswith((".xml", ".rels"))]
+    return usual_parts({name: package.read(name) for name in names})
 
 
 def usual_parts(parts: Mapping[str, bytes]) -> Mapping[str, bytes]:

@@ -42,7 +42,7 @@ def nginx_config(serving: ServerOptions, is_whole: bool = True) -> str:
         "events {\n    worker_connections 8192;\n    multi_accept on;\n}\n\n"
     )
     logs = "access_log /var/log/nginx/access.log;\nerror_log /var/log/nginx/error.log;"
-    # Room for the division codes of a city. A part cannot set this: nginx allows it only before all maps.
+    # Room for the division codes of a city. A file for conf.d cannot set this: it must precede all maps.
     room = "map_hash_max_size 65536;\nmap_hash_bucket_size 128;"
     http = block("http", f"{logs}\n{room}\n{maps}\n{servers}")
     return f"# {_(MADE_BY)}\n{first}{http}"

@@ -13,7 +13,7 @@ from generator.model.finding import SetupError
 from generator.model.village import Village
 from generator.publish.nginx_config import nginx_config
 from generator.publish.web_server import ServerOptions, redirects_by_code, require_serving, served_folder
-from tests.commands.test_serve import free_port
+from tests.end_to_end.web_servers import free_port
 from tests.sample import ROOT, copy_sample
 
 
