@@ -10,7 +10,7 @@ from pypdf import PdfWriter
 from pypdf.generic import DecodedStreamObject, DictionaryObject, NameObject, TextStringObject
 
 from generator.config.county_config import load_config
-from generator.importer.attach_receipts import ReceiptTarget
+from generator.importer.receipts.attach_receipts import ReceiptTarget
 from generator.model.receipt import Receipt, receipts_text, stored_name
 from generator.readers.find_files import walk_county
 from tests.counties import changed, county_at

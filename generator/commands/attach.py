@@ -12,15 +12,15 @@ from generator.commands.arguments import resolve_item, resolve_stem, resolve_vil
 from generator.commands.common_options import as_of_option, effective_date, root_option
 from generator.config.county_config import CountyConfig, load_config
 from generator.git.server_user import require_owner
-from generator.importer.attach_receipts import (
+from generator.importer.receipts.attach_receipts import (
     AttachResult,
     ReceiptTarget,
     UploadedFile,
     attach_files,
     detach_receipt,
 )
-from generator.importer.import_target import is_outside
-from generator.importer.list_receipts import ReceiptReference, named_receipts, unused_receipts
+from generator.importer.receipts.list_receipts import ReceiptReference, named_receipts, unused_receipts
+from generator.importer.write.import_target import is_outside
 from generator.messages import N_, _
 from generator.model.item import DisclosureItem
 from generator.model.village import Village

@@ -7,7 +7,7 @@ from typing import Any
 
 from generator.importer.cell_findings import CellFinding
 from generator.importer.import_results import ImportedTable, ImportReport
-from generator.importer.table_csv import Row
+from generator.importer.write.table_csv import Row
 from generator.messages import N_, _
 from generator.reports.finding_json import finding_as_dict
 from generator.reports.finding_text import SHOWN_ALIKE, finding_lines

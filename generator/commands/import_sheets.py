@@ -24,7 +24,7 @@ from generator.git.server_user import require_owner
 from generator.importer.import_results import ImportReport
 from generator.importer.import_tables import ImportOptions
 from generator.importer.import_tables import import_tables as import_files
-from generator.importer.table_identity import GivenIdentity
+from generator.importer.recognise.table_identity import GivenIdentity
 from generator.messages import N_, _
 from generator.model.finding import Finding
 from generator.model.period import read_stem

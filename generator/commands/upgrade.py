@@ -10,7 +10,7 @@ from pathlib import Path
 import click
 
 from generator.config.county_config import load_config
-from generator.importer.shorten_records import shorten_county
+from generator.importer.write.shorten_records import shorten_county
 from generator.messages import N_, _
 from generator.scaffold.engine_lock import is_pinned
 from generator.scaffold.upgrade_files import FileAction, Upgrade, UpgradeStep, apply_upgrade, plan_upgrade

@@ -13,8 +13,8 @@ from generator.checks.check_village import CheckedVillage
 from generator.config.county_config import CountyConfig
 from generator.history import published_corrections
 from generator.history.timeline import Timeline
-from generator.importer import xlsx_details
-from generator.importer.xlsx_package import read_workbook_parts
+from generator.importer.read import xlsx_details
+from generator.importer.read.xlsx_package import read_workbook_parts
 from generator.model.finding import Finding
 from generator.model.publication_log import LogEntry, days_of
 from generator.model.resource import Resource
@@ -93,7 +93,7 @@ def read_structure(content: bytes) -> xlsx_details.WorkbookStructure:
 
 
 def read_grids(content: bytes, structure: xlsx_details.WorkbookStructure) -> tuple[Grid, ...]:
-    from generator.importer import xlsx_file
+    from generator.importer.read import xlsx_file
 
     return xlsx_file.read_grids(_xlsx_parts(content), structure)
 

@@ -6,10 +6,10 @@ from dataclasses import dataclass, field
 from pathlib import Path
 
 from generator.importer.cell_findings import HIDDEN, CellFinding, SkippedCells
-from generator.importer.import_target import NEW, SAME, TargetFile
-from generator.importer.parsed_table import ParsedTable
-from generator.importer.register_entry import DraftRegisterLine, register_line_text
-from generator.importer.table_csv import header_of
+from generator.importer.recognise.parsed_table import ParsedTable
+from generator.importer.write.import_target import NEW, SAME, TargetFile
+from generator.importer.write.register_entry import DraftRegisterLine, register_line_text
+from generator.importer.write.table_csv import header_of
 from generator.readers.grid import Workbook
 
 HELD, REPLACED = "held", "replaced"

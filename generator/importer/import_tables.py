@@ -10,23 +10,25 @@ from pathlib import Path
 
 from generator.checks.derived_cells import complete_package
 from generator.config.county_config import CountyConfig, printable
-from generator.importer.added_columns import completed
-from generator.importer.cell_edits import with_edits
 from generator.importer.cell_findings import CellFinding
-from generator.importer.import_context import ImportContext
 from generator.importer.import_results import HELD, REPLACED, EmptyPeriod, ImportedTable, ImportReport
-from generator.importer.import_target import DIFFERENT, NEW, SAME, is_outside, target_of
-from generator.importer.join_tables import joined_tables
-from generator.importer.keep_receipts import with_kept_receipts
-from generator.importer.last_balances import closings_after, closings_in, rows_in
-from generator.importer.mapping_file import confirmed_path
-from generator.importer.open_file import open_workbook
-from generator.importer.parsed_table import ParsedTable
-from generator.importer.preview_checks import check_drafts, private_remarks, public_phone_numbers
-from generator.importer.prove_reading import with_doubts
-from generator.importer.receipt_changes import ReceiptChange, with_new_receipts
-from generator.importer.recognise_tables import recognise_tables
-from generator.importer.register_entry import (
+from generator.importer.prove.preview_checks import check_drafts, private_remarks, public_phone_numbers
+from generator.importer.prove.prove_reading import with_doubts
+from generator.importer.read.cell_edits import with_edits
+from generator.importer.read.open_file import open_workbook
+from generator.importer.receipts.keep_receipts import with_kept_receipts
+from generator.importer.receipts.receipt_changes import ReceiptChange, with_new_receipts
+from generator.importer.recognise.columns.added_columns import completed
+from generator.importer.recognise.import_context import ImportContext
+from generator.importer.recognise.join_tables import joined_tables
+from generator.importer.recognise.last_balances import closings_after, closings_in, rows_in
+from generator.importer.recognise.mapping_file import confirmed_path
+from generator.importer.recognise.parsed_table import ParsedTable
+from generator.importer.recognise.recognise_tables import recognise_tables
+from generator.importer.recognise.saved_mappings import SavedMappings
+from generator.importer.recognise.table_identity import CountyIndex, GivenIdentity
+from generator.importer.write.import_target import DIFFERENT, NEW, SAME, is_outside, target_of
+from generator.importer.write.register_entry import (
     DraftRegisterLine,
     entry_for,
     open_finding,
@@ -34,9 +36,7 @@ from generator.importer.register_entry import (
     register_path,
     with_line,
 )
-from generator.importer.saved_mappings import SavedMappings
-from generator.importer.shorten_records import shorten_table
-from generator.importer.table_identity import CountyIndex, GivenIdentity
+from generator.importer.write.shorten_records import shorten_table
 from generator.model.finding import Finding, Place
 from generator.model.resource import Package
 from generator.model.village import Village

@@ -11,7 +11,7 @@ from pathlib import Path
 from generator.config.people import Person
 from generator.git.locked_keys import UnlockedKey
 from generator.git.repository import Blob, CommitAuthor, GitRefusedError, Repository
-from generator.importer.register_entry import CORRECTION, FIRST
+from generator.importer.write.register_entry import CORRECTION, FIRST
 from generator.messages import _
 from generator.submissions.privacy_check import reject_personal_data
 from generator.submissions.publication_lines import commitments_of, with_publication_lines

@@ -10,7 +10,7 @@ from datetime import date
 from pathlib import Path
 
 from generator.git.repository import GitRefusedError
-from generator.importer.register_entry import CORRECTION, FIRST, with_line
+from generator.importer.write.register_entry import CORRECTION, FIRST, with_line
 from generator.messages import _
 from generator.model.finding import Finding
 from generator.model.list_commitment import commitment_of

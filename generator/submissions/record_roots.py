@@ -11,8 +11,8 @@ from generator.config.county_config import CountyConfig, load_config
 from generator.git.remotes import is_ignored, repository_root
 from generator.git.repository import GitRefusedError, Repository
 from generator.git.run_git import has_git
-from generator.importer.import_target import is_outside
-from generator.importer.mapping_file import FOLDER as MAPPINGS
+from generator.importer.recognise.mapping_file import FOLDER as MAPPINGS
+from generator.importer.write.import_target import is_outside
 from generator.messages import _
 from generator.model.item import DisclosureItem
 from generator.privacy.require_private_root import require_private_root

@@ -8,7 +8,7 @@ from datetime import datetime
 from enum import StrEnum
 from pathlib import Path
 
-from generator.importer.table_csv import RowsDiff
+from generator.importer.write.table_csv import RowsDiff
 from generator.model.village import Village
 
 

@@ -8,7 +8,7 @@ from pathlib import Path
 
 from generator.git.commit_messages import list_notes
 from generator.git.repository import GitRefusedError
-from generator.importer.table_csv import NO_DIFFERENCE, RowsDiff, difference, parse_table_rows
+from generator.importer.write.table_csv import NO_DIFFERENCE, RowsDiff, difference, parse_table_rows
 from generator.messages import _
 from generator.submissions.record_roots import RecordRoot, RecordRoots, TableLocation
 from generator.submissions.submission import Conflict

@@ -7,7 +7,7 @@ import io
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 
-from generator.importer.register_entry import NIL
+from generator.importer.write.register_entry import NIL
 
 TABLE, LIST, TITLE, REGISTER = "表", "名单", "标题", "公开登记"
 NUMBER, PREPARED, REVIEWED, REASON, INSTEAD = "提交编号", "编制", "审核", "更正原因", "代替"

@@ -31,9 +31,11 @@ class _FormerModule(ModuleType):
     """Stands under a module's former name and hands out the contents of its successor."""
 
     def __getattr__(self, name: str) -> Any:
+        table, module = _former_names(), self.__name__.removeprefix("generator.")
+        if name == "__all__":
+            return _public_names(module)
         if name.startswith("__"):
             raise AttributeError(name)
-        table, module = _former_names(), self.__name__.removeprefix("generator.")
         _add_former_members(module)
         successor = _successor(module, name)
         parameters = table.get(f"{module}:{name}()", "").split()
@@ -77,6 +79,14 @@ def _renamed_parameters() -> dict[str, str]:
 def _successor(module: str, name: str) -> Any:
     table = _former_names()
     return _resolve(table.get(f"{module}:{name}", f"{table[module]}:{name}"))
+
+
+def _public_names(module: str) -> list[str]:
+    """Return the names that ``import *`` takes from a former module."""
+    table = _former_names()
+    moved = [former.partition(":")[2] for former in table if former.startswith(f"{module}:")]
+    names = [*vars(import_module(f"generator.{table[module]}")), *moved]
+    return [name for name in names if name.isidentifier() and not name.startswith("_")]
 
 
 def _resolve(place: str) -> Any:

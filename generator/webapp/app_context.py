@@ -13,7 +13,7 @@ from pathlib import Path
 from flask import current_app
 
 from generator.checks.registry import require_valid_checks
-from generator.importer.preview_checks import public_phone_numbers
+from generator.importer.prove.preview_checks import public_phone_numbers
 from generator.privacy.require_private_root import require_private_root
 from generator.submissions.submission_service import GitRefusedError, Submission, SubmissionService
 from generator.webapp.access_control import AccessControl

@@ -8,9 +8,9 @@ from datetime import date
 from pathlib import Path
 
 from generator.importer.import_results import REPLACED, ImportedTable
-from generator.importer.mapping_file import confirmed_path
-from generator.importer.preview_checks import StagedTable
-from generator.importer.register_entry import CORRECTION, NIL
+from generator.importer.prove.preview_checks import StagedTable
+from generator.importer.recognise.mapping_file import confirmed_path
+from generator.importer.write.register_entry import CORRECTION, NIL
 from generator.messages import _
 from generator.model.resource import Publication
 from generator.model.village import Village

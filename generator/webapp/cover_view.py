@@ -9,8 +9,8 @@ from dataclasses import dataclass
 from flask import render_template, url_for
 from werkzeug.datastructures import MultiDict
 
-from generator.importer.attach_receipts import AttachResult, UploadedFile
 from generator.importer.import_results import ImportedTable
+from generator.importer.receipts.attach_receipts import AttachResult, UploadedFile
 from generator.messages import N_, _
 from generator.messages.privacy_findings import KINDS
 from generator.ocr.reader import why_not

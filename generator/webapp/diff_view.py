@@ -9,8 +9,8 @@ from decimal import Decimal
 from generator.checks.receipt_checks import receipts_in
 from generator.diff.balance_changes import summarise_balances
 from generator.diff.text_table import ZERO, cell_number, table_of
-from generator.importer.document_yaml import fields_of, rows_of
-from generator.importer.table_csv import Row, RowsDiff, difference, parse_table_rows
+from generator.importer.documents.document_yaml import fields_of, rows_of
+from generator.importer.write.table_csv import Row, RowsDiff, difference, parse_table_rows
 from generator.messages import _, translate_term
 from generator.model.item import DisclosureItem
 from generator.model.receipt import ROLE

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from generator.importer.identify_document import identify_document
-from generator.importer.recognise_document import recognise_document
-from generator.importer.table_identity import CountyIndex
-from generator.importer.text_source import Block, Paragraph, SourceError, read_source
+from generator.importer.documents.identify_document import identify_document
+from generator.importer.documents.recognise_document import recognise_document
+from generator.importer.documents.text_source import Block, Paragraph, SourceError, read_source
+from generator.importer.recognise.table_identity import CountyIndex
 from generator.messages import _, translate_term
 from generator.model.item import DisclosureItem
 from generator.webapp.app_context import AppContext

@@ -8,8 +8,8 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 
 from generator.importer.cell_findings import CellFinding
-from generator.importer.document_fields import is_long
-from generator.importer.document_yaml import field_name, rows_of
+from generator.importer.documents.document_fields import is_long
+from generator.importer.documents.document_yaml import field_name, rows_of
 from generator.messages import _, translate_term
 from generator.model.item import DisclosureItem, Field, TableSchema
 from generator.webapp.hints import hint_of

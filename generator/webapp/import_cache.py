@@ -9,12 +9,12 @@ from dataclasses import dataclass, replace
 from datetime import date
 
 from generator.importer.cell_findings import CellFinding
-from generator.importer.check_document import DocumentDraft, check_document
+from generator.importer.documents.check_document import DocumentDraft, check_document
 from generator.importer.import_results import ImportedTable, ImportReport
 from generator.importer.import_tables import ImportOptions, import_tables
-from generator.importer.import_target import SAME
-from generator.importer.receipt_changes import ReceiptChange
-from generator.importer.table_identity import GivenIdentity
+from generator.importer.receipts.receipt_changes import ReceiptChange
+from generator.importer.recognise.table_identity import GivenIdentity
+from generator.importer.write.import_target import SAME
 from generator.model.period import read_stem
 from generator.model.village import Village
 from generator.readers.header_names import ColumnMapping

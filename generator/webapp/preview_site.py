@@ -14,7 +14,7 @@ from generator.checks.receipt_checks import check_receipts
 from generator.engine.assets import theme_files
 from generator.engine.page_renderer import PageRenderer
 from generator.engine.public_receipts import receipt_file
-from generator.importer.preview_checks import StagedTable, package_with
+from generator.importer.prove.preview_checks import StagedTable, package_with
 from generator.model.resource import Publication
 from generator.model.site import Site
 from generator.model.village import Village

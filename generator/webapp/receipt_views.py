@@ -8,8 +8,8 @@ from dataclasses import dataclass
 from generator.checks.receipt_checks import receipts_in
 from generator.config.county_config import CountyConfig
 from generator.importer.import_results import ImportedTable
-from generator.importer.receipt_changes import key_of, row_words
-from generator.importer.table_csv import parse_table_rows
+from generator.importer.receipts.receipt_changes import key_of, row_words
+from generator.importer.write.table_csv import parse_table_rows
 from generator.messages import _
 from generator.model.finding import SetupError
 from generator.model.item import TableSchema

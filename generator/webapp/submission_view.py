@@ -5,7 +5,7 @@ from __future__ import annotations
 import hashlib
 
 from generator.config.people import folders_without_permission
-from generator.importer.preview_checks import StagedTable
+from generator.importer.prove.preview_checks import StagedTable
 from generator.messages import _
 from generator.model.resource import Publication
 from generator.model.village import Village

@@ -7,8 +7,8 @@ from dataclasses import dataclass, replace
 from datetime import date
 from pathlib import Path
 
-from generator.importer.document_fields import day_of
-from generator.importer.document_yaml import fields_of
+from generator.importer.documents.document_fields import day_of
+from generator.importer.documents.document_yaml import fields_of
 from generator.model.item import DisclosureItem
 from generator.model.period import Period, read_stem
 from generator.model.village import Village

@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from generator.config.county_config import mask_digits
 from generator.importer.cell_findings import TO_CORRECT, CellFinding
 from generator.importer.import_results import HELD, REPLACED, ImportedTable
-from generator.importer.import_target import NEW, SAME
+from generator.importer.write.import_target import NEW, SAME
 from generator.messages import N_, _
 from generator.readers.grid import Grid, parse_cell_name
 from generator.webapp.diff_view import change_counts

@@ -14,7 +14,7 @@ from datetime import datetime, timedelta
 from pathlib import Path
 from typing import Any
 
-from generator.importer.receipt_changes import ReceiptChange
+from generator.importer.receipts.receipt_changes import ReceiptChange
 from generator.model.receipt import Receipt
 from generator.system.atomic_write import write_atomic
 

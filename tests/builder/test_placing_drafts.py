@@ -9,11 +9,11 @@ from pathlib import Path
 import pytest
 
 from generator.config.county_config import CountyConfig, load_config
-from generator.importer.footers import Footer
-from generator.importer.import_target import DIFFERENT, NEW, SAME, is_outside, target_of
-from generator.importer.parsed_table import ParsedTable
-from generator.importer.register_entry import entry_for, register_line_text, with_line
-from generator.importer.row_records import Record
+from generator.importer.recognise.footers import Footer
+from generator.importer.recognise.parsed_table import ParsedTable
+from generator.importer.recognise.rows.row_records import Record
+from generator.importer.write.import_target import DIFFERENT, NEW, SAME, is_outside, target_of
+from generator.importer.write.register_entry import entry_for, register_line_text, with_line
 from generator.model.period import Period
 from generator.model.resource import Publication
 from generator.readers.find_files import walk_county

@@ -8,7 +8,7 @@ import pytest
 
 from generator.builder import digests
 from generator.config.county_config import load_config
-from generator.importer.attach_receipts import ReceiptTarget, UploadedFile, attach_files
+from generator.importer.receipts.attach_receipts import ReceiptTarget, UploadedFile, attach_files
 from generator.model.finding import SetupError
 from generator.readers.find_files import walk_county
 from generator.reports.county_check import check_county

@@ -10,7 +10,7 @@ import pytest
 
 from generator.checks.derived_cells import complete_package, redundant_cells
 from generator.config.county_config import load_config
-from generator.importer.shorten_records import shorten_county
+from generator.importer.write.shorten_records import shorten_county
 from generator.model.finding import SetupError
 from generator.pages.public_table import csv_bytes
 from generator.readers.package_reader import PackageReader

@@ -8,7 +8,7 @@ import pytest
 from playwright.sync_api import Browser, ViewportSize
 
 from generator.config.county_config import load_config
-from generator.importer.attach_receipts import ReceiptTarget, UploadedFile, attach_files
+from generator.importer.receipts.attach_receipts import ReceiptTarget, UploadedFile, attach_files
 from generator.readers.find_files import walk_county
 from tests.end_to_end.browsing import DESK, PHONE
 from tests.end_to_end.conftest import build

@@ -10,7 +10,7 @@ from typing import Any
 import xlwt
 from openpyxl.comments import Comment
 
-from generator.importer.table_identity import GivenIdentity
+from generator.importer.recognise.table_identity import GivenIdentity
 from generator.readers.header_names import ColumnMapping
 from tests.importer.making import (
     ENTRIES,

@@ -7,11 +7,11 @@ from functools import cache
 from pathlib import Path
 
 from generator.config.county_config import CountyConfig, load_config
-from generator.importer.import_context import ImportContext
-from generator.importer.open_file import open_workbook
-from generator.importer.recognise_tables import RecognisedWorkbook, recognise_tables
-from generator.importer.table_csv import csv_content
-from generator.importer.table_identity import CountyIndex, GivenIdentity
+from generator.importer.read.open_file import open_workbook
+from generator.importer.recognise.import_context import ImportContext
+from generator.importer.recognise.recognise_tables import RecognisedWorkbook, recognise_tables
+from generator.importer.recognise.table_identity import CountyIndex, GivenIdentity
+from generator.importer.write.table_csv import csv_content
 from generator.model.period import Period
 from generator.readers.find_files import County, walk_county
 from generator.readers.header_names import ColumnMapping

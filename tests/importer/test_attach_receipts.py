@@ -13,7 +13,7 @@ from pathlib import Path
 import pytest
 
 from generator.config.county_config import load_config
-from generator.importer.attach_receipts import (
+from generator.importer.receipts.attach_receipts import (
     FILE_LIMIT,
     AttachResult,
     ReceiptTarget,
@@ -21,7 +21,7 @@ from generator.importer.attach_receipts import (
     attach_files,
     detach_receipt,
 )
-from generator.importer.list_receipts import named_receipts, unused_receipts
+from generator.importer.receipts.list_receipts import named_receipts, unused_receipts
 from generator.messages.receipt_findings import ATTACHING
 from generator.model.finding import SetupError
 from generator.model.receipt import Receipt, read_receipts

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from generator.importer.cell_edits import parse_cell_name, with_edits
+from generator.importer.read.cell_edits import parse_cell_name, with_edits
 from generator.readers.grid import Grid, Kind, Workbook
 from generator.readers.text_file import read_text_grid
 

@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from generator.config.county_config import load_config
-from generator.importer.recognise_document import recognise_document
-from generator.importer.text_source import DocumentTable
+from generator.importer.documents.recognise_document import recognise_document
+from generator.importer.documents.text_source import DocumentTable
 from tests.importer.reading import ROOT
 
 

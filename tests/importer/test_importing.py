@@ -11,8 +11,8 @@ import pytest
 from generator.config.county_config import load_config
 from generator.importer.import_results import ImportReport
 from generator.importer.import_tables import ImportOptions, import_tables
-from generator.importer.shorten_records import shorten_county
-from generator.importer.table_identity import GivenIdentity
+from generator.importer.recognise.table_identity import GivenIdentity
+from generator.importer.write.shorten_records import shorten_county
 from generator.model.finding import SetupError
 from generator.readers.header_names import ColumnMapping
 from tests.counties import county_at

@@ -10,8 +10,8 @@ import pytest
 from generator.config.county_config import load_config
 from generator.importer.import_results import HELD, REPLACED, ImportedTable, ImportReport
 from generator.importer.import_tables import ImportOptions, import_tables
-from generator.importer.import_target import NEW, SAME
-from generator.importer.table_identity import GivenIdentity
+from generator.importer.recognise.table_identity import GivenIdentity
+from generator.importer.write.import_target import NEW, SAME
 from generator.model.period import Period
 from generator.model.receipt import Receipt
 from tests.counties import AS_OF, county_at, written

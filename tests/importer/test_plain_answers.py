@@ -4,11 +4,11 @@ from __future__ import annotations
 
 import pytest
 
+from generator.importer.account.hidden_cells import hidden_parts
 from generator.importer.cell_findings import HIDDEN, FindingFactory
-from generator.importer.hidden_cells import hidden_parts
-from generator.importer.open_file import kind_of_text, kind_of_zip
-from generator.importer.table_csv import csv_content
-from generator.importer.value_aliases import spellings_for
+from generator.importer.read.open_file import kind_of_text, kind_of_zip
+from generator.importer.recognise.value_aliases import spellings_for
+from generator.importer.write.table_csv import csv_content
 from generator.model.item import Field, TableSchema
 from generator.readers.amounts import read_amount
 from generator.readers.grid import BLANK, Grid, formatted_cell, text_cell

@@ -10,9 +10,9 @@ import pytest
 from generator.config.county_config import load_config
 from generator.importer.import_results import REPLACED, ImportedTable, ImportReport
 from generator.importer.import_tables import ImportOptions, import_tables
-from generator.importer.import_target import SAME
-from generator.importer.receipt_changes import ReceiptChange
-from generator.importer.table_identity import GivenIdentity
+from generator.importer.receipts.receipt_changes import ReceiptChange
+from generator.importer.recognise.table_identity import GivenIdentity
+from generator.importer.write.import_target import SAME
 from generator.model.period import read_stem
 from generator.model.receipt import Receipt
 from tests.counties import AS_OF, county_at

@@ -10,7 +10,7 @@ from typing import Any
 
 import pytest
 
-from generator.importer.table_csv import csv_content, difference, parse_table_rows
+from generator.importer.write.table_csv import csv_content, difference, parse_table_rows
 from generator.model.period import read_stem
 from generator.readers.find_files import list_files
 from tests.importer.making import xlsx

@@ -7,9 +7,9 @@ from decimal import Decimal
 
 import pytest
 
-from generator.importer.footers import Footer
-from generator.importer.open_file import unscrambled
-from generator.importer.totals import RunningTotals
+from generator.importer.prove.totals import RunningTotals
+from generator.importer.read.open_file import unscrambled
+from generator.importer.recognise.footers import Footer
 from generator.model.item import Field
 from generator.readers.grid import Grid, text_cell
 

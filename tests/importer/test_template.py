@@ -12,7 +12,7 @@ import pytest
 
 from generator.importer.excel_output.example_rows import example_rows
 from generator.importer.excel_output.workbook_template import FIRST_ROW, template_bytes
-from generator.importer.table_csv import difference
+from generator.importer.write.table_csv import difference
 from generator.model.item import DisclosureItem
 from generator.model.period import Period
 from tests.importer.reading import county, read

@@ -9,8 +9,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from generator.importer.footers import Footer, read_footer
-from generator.importer.title_dates import find_dates, times_of
+from generator.importer.recognise.footers import Footer, read_footer
+from generator.importer.recognise.title_dates import find_dates, times_of
 from generator.model.item import Field
 from generator.readers.amounts import read_amount
 from generator.readers.cell_parser import CellProblem, ParseOptions, read_cell

@@ -10,7 +10,7 @@ from collections.abc import Callable
 import pytest
 
 from generator.config.yaml_document import read_yaml
-from generator.importer.open_file import open_workbook
+from generator.importer.read.open_file import open_workbook
 from generator.privacy.extractors.text_piece import DAMAGED
 from generator.privacy.extractors.xml_parts import read_xml
 from generator.privacy.extractors.zip_reader import UnpackError

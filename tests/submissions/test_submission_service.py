@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from generator.config.county_config import load_config
-from generator.importer.table_csv import RowsDiff
+from generator.importer.write.table_csv import RowsDiff
 from generator.readers.package_reader import PackageReader
 from generator.submissions.submission_service import (
     GitRefusedError,

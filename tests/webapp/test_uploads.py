@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from generator.importer.receipt_changes import ReceiptChange
+from generator.importer.receipts.receipt_changes import ReceiptChange
 from generator.model.receipt import Receipt
 from generator.webapp.uploads import (
     KEPT_DAYS,

@@ -13,8 +13,8 @@ from openpyxl import load_workbook
 
 from generator.builder.build_county import BuildPaths, run_build
 from generator.config.county_config import load_config
-from generator.importer.document_fields import tidy_fields
-from generator.importer.document_yaml import document_text, fields_of
+from generator.importer.documents.document_fields import tidy_fields
+from generator.importer.documents.document_yaml import document_text, fields_of
 from generator.model.period import read_stem
 from generator.webapp.document_view import document_view
 from tests.sample import AS_OF, ROOT

@@ -11,7 +11,7 @@ import pytest
 from PIL import Image
 
 from generator.builder.build_county import BuildPaths, run_build
-from generator.importer.attach_receipts import FILE_LIMIT, ReceiptTarget, UploadedFile, attach_files
+from generator.importer.receipts.attach_receipts import FILE_LIMIT, ReceiptTarget, UploadedFile, attach_files
 from tests.receipts import paper, photograph
 from tests.sample import AS_OF
 from tests.webapp.clerks import (

@@ -10,10 +10,10 @@ from pathlib import Path
 from flask import Blueprint, Response, flash, redirect, render_template, request, url_for
 from werkzeug.wrappers import Response as AnyResponse
 
-from generator.importer.document_fields import tidy_fields, with_fields
-from generator.importer.document_yaml import fields_of
-from generator.importer.recognise_document import recognise_document
-from generator.importer.text_source import Paragraph, SourceError, read_source
+from generator.importer.documents.document_fields import tidy_fields, with_fields
+from generator.importer.documents.document_yaml import fields_of
+from generator.importer.documents.recognise_document import recognise_document
+from generator.importer.documents.text_source import Paragraph, SourceError, read_source
 from generator.messages import _
 from generator.model.item import DisclosureItem
 from generator.model.period import Period, read_stem

@@ -7,7 +7,7 @@ from dataclasses import replace
 from flask import Blueprint, Response, request
 from werkzeug.wrappers import Response as AnyResponse
 
-from generator.importer.picture_sheet import piece_of
+from generator.importer.read.picture_sheet import piece_of
 from generator.messages import _
 from generator.readers.grid import parse_cell_name
 from generator.webapp.app_context import current_context

@@ -7,7 +7,9 @@ from collections.abc import Sequence
 from flask import Blueprint, Response, flash, redirect, render_template, request, url_for
 from werkzeug.wrappers import Response as AnyResponse
 
-from generator.importer.attach_receipts import (
+from generator.importer.import_results import ImportedTable
+from generator.importer.prove.preview_checks import public_phone_numbers
+from generator.importer.receipts.attach_receipts import (
     FILE_LIMIT,
     AttachResult,
     ReceiptTarget,
@@ -15,9 +17,7 @@ from generator.importer.attach_receipts import (
     attach_files,
     detach_receipt,
 )
-from generator.importer.import_results import ImportedTable
-from generator.importer.preview_checks import public_phone_numbers
-from generator.importer.receipt_changes import ReceiptChange
+from generator.importer.receipts.receipt_changes import ReceiptChange
 from generator.messages import _
 from generator.messages.privacy_findings import IN_PICTURE
 from generator.model.receipt import CAPTION_LIMIT, SHA256, Receipt

@@ -8,8 +8,8 @@ from dataclasses import dataclass, field, replace
 from flask import Blueprint, Response, flash, redirect, render_template, request, url_for
 from werkzeug.wrappers import Response as AnyResponse
 
-from generator.importer.document_yaml import fields_of
-from generator.importer.import_target import SAME
+from generator.importer.documents.document_yaml import fields_of
+from generator.importer.write.import_target import SAME
 from generator.messages import _
 from generator.submissions.submission_service import Conflict, GitRefusedError, Submission
 from generator.webapp.app_context import AppContext, current_context

@@ -1,0 +1,1 @@
+"""Gives every filled cell its fate: taken, understood, or left out with a reason."""

@@ -1,0 +1,1 @@
+"""Reads notices, rules, minutes and statements into the fields of their forms."""

@@ -1,0 +1,1 @@
+"""Opens a clerk's file and gives its sheets as the office program shows them."""

@@ -1,0 +1,167 @@
+"""Streams what an .xlsx holds besides values (hidden rows, merges, formats), within the cell limit."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+
+from generator.importer.read.xlsx_styles import CellStyle, Styles, is_on, read_styles
+from generator.privacy.extractors.text_piece import DAMAGED
+from generator.privacy.extractors.xlsx_parts import MAIN, read_notes, read_sheet_list
+from generator.privacy.extractors.xml_parts import parse_xml
+from generator.privacy.extractors.zip_reader import UnpackError
+from generator.readers.grid import (
+    Merge,
+    SheetDetails,
+    parse_cell_name,
+)
+from generator.readers.number_format import plain_places
+
+_HIDDEN_STATES = ("hidden", "veryHidden")
+_PLAIN = CellStyle()
+_TEXTS = ("s", "str", "inlineStr")
+_NOTES = re.compile(r"comments?[0-9]*\.xml$", re.IGNORECASE)
+_COUNTS_FROM_1904 = re.compile(rb"""\sdate1904\s*=\s*["'](?:1|true)["']""")
+
+
+@dataclass(slots=True)
+class SheetStructure(SheetDetails):
+    """The details of a sheet that calamine does not report; rows and columns count from 0.
+
+    ``formats`` has the number formats that change what a cell shows: by a unit, a scale, rounding or hiding.
+    """
+
+    uncounted: set[tuple[int, int]] = field(default_factory=set)
+    errors: dict[tuple[int, int], str] = field(default_factory=dict)
+    long_numbers: set[tuple[int, int]] = field(default_factory=set)
+    formats: dict[tuple[int, int], str] = field(default_factory=dict)
+    hides_zeros: bool = False
+
+
+@dataclass(frozen=True, slots=True)
+class WorkbookStructure:
+    """The details of a workbook that calamine does not report."""
+
+    sheets: tuple[SheetStructure, ...]
+    counts_from_1904: bool
+    noted_rows: frozenset[int]
+
+
+def read_structure(parts: Mapping[str, bytes]) -> WorkbookStructure:
+    """Return the structure of the .xlsx with these ``parts``; raises UnpackError or WorkbookTooLargeError."""
+    styles, struck_texts = read_styles(parts)
+    sheets = []
+    for listed in read_sheet_list(parts, parts[MAIN]):
+        sheet = SheetStructure(listed.name, is_hidden=listed.state in _HIDDEN_STATES)
+        if listed.part in parts and "/worksheets/" in f"/{listed.part}":
+            _SheetReader(sheet, styles, struck_texts).read(parts[listed.part])
+        sheets.append(sheet)
+    notes = (note for name in parts if _NOTES.search(name) for note in read_notes(parts[name]))
+    noted = frozenset(place[0] for cell, _text in notes if (place := parse_cell_name(cell)))
+    return WorkbookStructure(tuple(sheets), _COUNTS_FROM_1904.search(parts[MAIN]) is not None, noted)
+
+
+class _SheetReader:
+    """Streams one sheet and records only its unusual cells."""
+
+    def __init__(self, sheet: SheetStructure, styles: Styles, struck_texts: frozenset[str]) -> None:
+        self._sheet = sheet
+        self._styles = dict(enumerate(styles.cells))
+        self._struck_rules = styles.struck_rules
+        self._struck_texts = struck_texts
+        self._style = _PLAIN
+        self._is_struck = False
+        self._range = ""
+        self._row = self._column = -1
+        self._last_row = self._last_column = 0
+        self._type = self._value = ""
+        self._has_formula = self._has_value = self._in_value = False
+
+    def read(self, content: bytes) -> None:
+        """Stream the sheet in ``content``."""
+        parse_xml(content, self._start, self._end, self._text)
+
+    def _start(self, name: str, attributes: dict[str, str]) -> None:
+        if name == "c":
+            self._start_cell(attributes)
+        elif name in ("v", "t"):
+            self._has_value = self._in_value = True
+        elif name == "f":
+            self._has_formula = True
+        elif name == "row":
+            self._row = int(attributes["r"]) - 1 if "r" in attributes else self._row + 1
+            self._column = -1
+            if attributes.get("hidden") in ("1", "true") or attributes.get("ht") == "0":
+                self._sheet.hidden_rows.add(self._row)
+        elif name == "col":
+            if attributes.get("hidden") in ("1", "true") or attributes.get("width") == "0":
+                first, last = max(int(attributes["min"]) - 1, 0), min(int(attributes["max"]), 16_384)
+                self._sheet.hidden_columns.update(range(first, last))
+        elif name == "mergeCell":
+            self._sheet.merges.append(_merge(attributes["ref"]))
+        elif name == "filterColumn":
+            self._sheet.is_filtered = True
+        elif name == "strike":
+            self._is_struck |= is_on(attributes)
+        elif name == "sheetView":
+            self._sheet.hides_zeros = attributes.get("showZeros") in ("0", "false")
+        elif name == "conditionalFormatting":
+            self._range = attributes.get("sqref", "")
+        elif name == "cfRule" and attributes.get("dxfId") in self._struck_rules:
+            self._sheet.struck_by_rule.append(self._range)
+
+    def _start_cell(self, attributes: dict[str, str]) -> None:
+        place = parse_cell_name(attributes.get("r", ""))
+        self._row, self._column = place or (self._row, self._column + 1)
+        self._type = attributes.get("t", "n")
+        self._style = self._styles.get(int(attributes.get("s", "0")), _PLAIN)
+        self._is_struck = self._style.is_struck
+        self._value = ""
+        self._has_formula = self._has_value = False
+
+    def _text(self, text: str) -> None:
+        if self._in_value:
+            self._value += text
+
+    def _end(self, name: str) -> None:
+        if name in ("v", "t"):
+            self._in_value = False
+        elif name == "c" and (self._has_value or self._has_formula):
+            self._end_cell()
+
+    def _end_cell(self) -> None:
+        sheet, position = self._sheet, (self._row, self._column)
+        self._last_row = max(self._last_row, self._row)
+        self._last_column = max(self._last_column, self._column)
+        sheet.count_cells(1, self._last_row + 1, self._last_column + 1)
+        if self._has_formula and self._value == "" and self._type != "str":
+            sheet.uncounted.add(position)
+        elif self._type == "e":
+            sheet.errors[position] = self._value
+        elif self._type == "n" and len(self._value.strip("-").split(".")[0]) > 15 and "E" not in self._value:
+            sheet.long_numbers.add(position)
+        elif self._type != "b" and not self._shows_full_value():
+            sheet.formats[position] = self._style.code
+        if self._is_struck or (self._type == "s" and self._value in self._struck_texts):
+            sheet.struck.add(position)
+        if self._style.is_white or (self._type in _TEXTS and self._style.code.endswith(";;;")):
+            sheet.unseen.add(position)
+
+    def _shows_full_value(self) -> bool:
+        """Return whether the cell shows all that it holds."""
+        code = self._style.code
+        if self._type != "n":
+            return "@" not in code or code == "@"
+        places = plain_places(code)
+        # A format of several parts may have one for zero.
+        is_zero = ";" in code and not self._value.strip("-0.")
+        return places is not None and not is_zero and len(self._value.partition(".")[2]) <= places
+
+
+def _merge(reference: str) -> Merge:
+    first, _separator, last = reference.partition(":")
+    start, end = parse_cell_name(first), parse_cell_name(last or first)
+    if start is None or end is None:
+        raise UnpackError(DAMAGED)
+    return Merge(*start, *end)

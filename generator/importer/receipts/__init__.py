@@ -1,0 +1,1 @@
+"""Attaches receipts to rows, and keeps them there."""

@@ -1,0 +1,1 @@
+"""Proposes what a sheet holds: its tables, their item, village and period."""

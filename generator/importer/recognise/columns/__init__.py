@@ -1,0 +1,1 @@
+"""Proposes the field of each column of a table."""

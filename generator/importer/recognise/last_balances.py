@@ -1,0 +1,84 @@
+"""Looks up a village's closing balances and rows of earlier periods."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping, Sequence
+from decimal import Decimal
+
+from generator.checks.derived_amounts import closing_amounts
+from generator.importer.recognise.parsed_table import EarlierRows, ParsedTable
+from generator.model.item import DisclosureItem
+from generator.model.period import Period
+from generator.model.resource import Package
+from generator.model.village import Village
+
+Series = tuple[str, ...]
+# Returns each account's balance before a period, given village, ledger and period.
+Closings = Callable[[Village, DisclosureItem, Period], Mapping[Series, Decimal]]
+
+
+def series_columns(item: DisclosureItem) -> tuple[str, ...]:
+    """Return the columns by which a ledger keeps its balances apart."""
+    by = item.laws.get("running_balance", {}).get("by", ())
+    return tuple(name for name in by if isinstance(name, str))
+
+
+def closings_after(found: Sequence[tuple[str, ParsedTable]], closings: Closings) -> Closings:
+    """Return a lookup like ``closings`` that includes the tables ``found`` so far for the same period."""
+
+    def after(village: Village, item: DisclosureItem, period: Period) -> Mapping[Series, Decimal]:
+        balances = dict(closings(village, item, period))
+        balance = item.schema.name_of("balance")
+        for _file, draft in found:
+            place = (draft.village, draft.item.name, draft.period)
+            if balance is None or place != (village, item.name, period):
+                continue
+            for record in draft.records:
+                if record.cells[balance]:
+                    series = tuple(record.cells[name] for name in series_columns(item))
+                    balances[series] = Decimal(record.cells[balance])
+        return balances
+
+    return after
+
+
+def rows_in(read: Callable[[Village], Package]) -> EarlierRows:
+    """Return a lookup of an item's existing rows up to and including a period.
+
+    Ledgers and lists of persons have no such rows: only balances are carried over.
+    """
+
+    def rows(village: Village, item: DisclosureItem, period: Period) -> list[Mapping[str, str]]:
+        if item.is_private or "running_balance" in item.laws:
+            return []
+        tables = [
+            existing.table
+            for existing in read(village).of_item(item.name)
+            if existing.period.end <= period.end
+        ]
+        return [
+            {name: str(texts[row]) for name, texts in table.texts.items()}
+            for table in tables
+            for row in range(len(table))
+        ]
+
+    return rows
+
+
+def closings_in(read: Callable[[Village], Package]) -> Closings:
+    """Return a lookup of the closing balances of the latest existing period before a given one."""
+
+    def closings(village: Village, item: DisclosureItem, period: Period) -> Mapping[Series, Decimal]:
+        balances: dict[Series, Decimal] = {}
+        if not series_columns(item) or item.is_private:
+            return balances
+        earlier = [
+            existing for existing in read(village).of_item(item.name) if existing.period.end < period.start
+        ]
+        last = max((resource.period.end for resource in earlier), default=None)
+        for resource in earlier:
+            if resource.period.end == last and "running_balance" in resource.item.laws:
+                balances |= closing_amounts(resource)
+        return balances
+
+    return closings

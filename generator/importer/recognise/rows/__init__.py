@@ -1,0 +1,1 @@
+"""Proposes the kind of each row, and turns the entries into records."""

@@ -1,0 +1,241 @@
+"""Fills the cells that a sheet leaves empty from its titles, its summaries or the previous period."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass, field
+from decimal import Decimal
+
+from generator.importer.cell_findings import FindingFactory
+from generator.importer.recognise.columns.map_columns import ColumnPlan
+from generator.importer.recognise.last_balances import Series, series_columns
+from generator.importer.recognise.rows.ledger_order import put_in_order
+from generator.importer.recognise.rows.reckon_amounts import reckon_amounts
+from generator.importer.recognise.rows.row_records import Record, TableRows, opening_words
+from generator.importer.recognise.title_dates import longest_names
+from generator.messages import _
+from generator.model.item import DisclosureItem, Field
+from generator.readers.normalise_label import normalise_label
+
+Spellings = Mapping[tuple[str, str], str]
+
+
+@dataclass(frozen=True, slots=True)
+class Surroundings:
+    """The sources from which a table's empty cells can be filled.
+
+    ``texts`` are its titles and the names of its sheet and file, nearest first; ``closings`` are the previous
+    period's closing balances; ``opening`` is the balance brought forward in a title; ``earlier`` are the
+    item's existing rows.
+    """
+
+    texts: tuple[str, ...] = ()
+    closings: Mapping[Series, Decimal] = field(default_factory=dict)
+    opening: Decimal | None = None
+    earlier: Sequence[Mapping[str, str]] = ()
+
+
+def told_by_titles(column: Field, texts: Iterable[str], spellings: Spellings) -> str:
+    """Return the enum value in the first text that names any; "" for none or several."""
+    by_spelling = {normalise_label(str(word)): str(word) for word in column.constraints.get("enum", ())}
+    by_spelling |= {spelling: word for (name, spelling), word in spellings.items() if name == column.name}
+    for text in texts:
+        found = {by_spelling[name] for name in longest_names(text, by_spelling)}
+        if found:
+            return found.pop() if len(found) == 1 else ""
+    return ""
+
+
+def fill_gaps(
+    reading: TableRows,
+    plan: ColumnPlan,
+    item: DisclosureItem,
+    around: Surroundings,
+    spellings: Spellings,
+    heading: int,
+    reporter: FindingFactory,
+) -> None:
+    """Fill the empty cells that can be inferred; report each column that stays empty once."""
+    if not reading.records:
+        return
+    lacking = {column.name: column for column in plan.added.values()}
+    places = {column.name: place for place, column in reversed(plan.added.items())}
+    records = reading.records
+    if "running_balance" in item.laws:
+        put_in_order(reading, plan, item, reporter)
+    _fill_series(records, lacking, item, around, spellings, reporter, reading)
+    for column in lacking.values():
+        if column.role in ("entity", "category") and "running_balance" not in item.laws:
+            _fill_constant(records, column, around, spellings, reporter, reading)
+    _fill_categories(records, item, reporter, reading, lacking)
+    on_sheet = {column.field.name for block in plan.blocks for column in block.columns} - set(lacking)
+    reading.remarks += [
+        reporter.remark("sheet-amount-reckoned", None, places.get(name), under=name, column=name)
+        for name in reckon_amounts(records, item, on_sheet)
+    ]
+    computed = item.schema.name_of("balance") if "running_balance" in item.laws else None
+    for name in lacking:
+        if name != computed and not any(record.cells[name] for record in records):
+            facts = {"column": name}
+            reading.remarks.append(
+                reporter.remark("sheet-column-missing", heading, places[name], under=name, **facts)
+            )
+
+
+def _fill_series(
+    records: Sequence[Record],
+    lacking: Mapping[str, Field],
+    item: DisclosureItem,
+    around: Surroundings,
+    spellings: Spellings,
+    reporter: FindingFactory,
+    reading: TableRows,
+) -> None:
+    """Fill in the entity and the account, from the balance brought forward or from the titles."""
+    names = series_columns(item)
+    empty = [name for name in names if name in lacking and not any(r.cells[name] for r in records)]
+    if not empty:
+        return
+    stated = {name: {r.cells[name] for r in records} for name in names if name not in empty}
+    fitting = [
+        series
+        for series in around.closings
+        if all(stated.get(name, {word}) == {word} for name, word in zip(names, series, strict=True))
+    ]
+    if _count_openings(records, item) > 1:
+        return  # several accounts in one table: only a column can tell them apart
+    opening = _opening_amount(records, item)
+    opening = around.opening if opening is None else opening
+    exact = [series for series in fitting if opening and around.closings[series] == opening]
+    if len(exact) == 1 or (len(fitting) == 1 and opening is None):
+        found = dict(zip(names, (exact or fitting)[0], strict=True))
+        for name in empty:
+            _fill(records, name, found[name], _("上期的余额"), reporter, reading)
+        return
+    for name in empty:
+        word = told_by_titles(lacking[name], around.texts, spellings)
+        if word:
+            _fill(records, name, word, _("标题"), reporter, reading)
+
+
+def _fill_constant(
+    records: Sequence[Record],
+    column: Field,
+    around: Surroundings,
+    spellings: Spellings,
+    reporter: FindingFactory,
+    reading: TableRows,
+) -> None:
+    """Fill a missing column with one value, taken from the titles or from the earlier tables."""
+    name = column.name
+    if any(record.cells[name] for record in records):
+        return
+    before = {row.get(name, "") for row in around.earlier}
+    if word := told_by_titles(column, around.texts, spellings):
+        _fill(records, name, word, _("标题"), reporter, reading)
+    elif len(before) == 1 and (word := before.pop()):
+        _fill(records, name, word, _("上期的表"), reporter, reading)
+
+
+def _fill(
+    records: Sequence[Record],
+    name: str,
+    word: str,
+    source: str,
+    reporter: FindingFactory,
+    reading: TableRows,
+) -> None:
+    for record in records:
+        record.cells[name] = word
+    facts = {"column": name, "source": source, "value": word}
+    reading.remarks.append(
+        reporter.remark("sheet-column-filled", None, _added_place(records[0], name), under=name, **facts)
+    )
+
+
+def _added_place(record: Record, name: str) -> int | None:
+    """Return the index of the added column ``name``, or None if the sheet has that column itself."""
+    return next((place for place, added in record.added.items() if added == name), None)
+
+
+def _count_openings(records: Sequence[Record], item: DisclosureItem) -> int:
+    kind = item.schema.name_of("category")
+    return sum(bool(kind) and record.cells[kind or ""] in opening_words(item) for record in records)
+
+
+def _opening_amount(records: Sequence[Record], item: DisclosureItem) -> Decimal | None:
+    """Return the opening balance of a table, or None where the table states none."""
+    schema = item.schema
+    balance, kind = schema.name_of("balance"), schema.name_of("category")
+    income, expense = schema.name_of("income"), schema.name_of("expense")
+    if balance is None or income is None or expense is None:
+        return None
+    openings = [r for r in records if kind and r.cells[kind] in opening_words(item)]
+    first = openings[0] if openings else records[0]
+    if openings and not first.cells[balance]:
+        return _amount(first, income) or None
+    if not first.cells[balance]:
+        return None
+    return _amount(first, balance) - _amount(first, income) + _amount(first, expense)
+
+
+def _amount(record: Record, name: str) -> Decimal:
+    return Decimal(record.cells[name] or 0)
+
+
+def _fill_categories(
+    records: Sequence[Record],
+    item: DisclosureItem,
+    reporter: FindingFactory,
+    reading: TableRows,
+    lacking: Mapping[str, Field],
+) -> None:
+    """Propose a category for each income and expense that has none, by the words of its summary."""
+    schema = item.schema
+    kind, lead = schema.name_of("category"), schema.name_of("lead")
+    if not item.suggested or kind is None or lead is None:
+        return
+    unread = {r.finding.place.line for r in reading.remarks if r.finding.place.column == kind}
+    filled = 0
+    for record in records:
+        if record.cells[kind] or record.row + 1 in unread:
+            continue
+        side = _side(record, item)
+        word, is_sure = category_for(record.cells[lead], item.suggested.get(side, {}))
+        if not word:
+            continue
+        record.cells[kind] = word
+        filled += 1
+        if not is_sure:
+            place = _added_place(record, kind)
+            facts = {"column": kind, "value": word}
+            reading.remarks.append(
+                reporter.remark("sheet-category-unsure", record.row, place, under=kind, **facts)
+            )
+    if filled:
+        code = "sheet-categories" if kind in lacking else "sheet-categories-blank"
+        place = _added_place(records[0], kind)
+        reading.remarks.append(reporter.remark(code, None, place, under=kind, column=kind, count=filled))
+
+
+def _side(record: Record, item: DisclosureItem) -> str:
+    """Return on which side of the ledger a record stands, "" for both and for none."""
+    sides = [side for side in ("income", "expense") if _amount(record, item.schema.name_of(side) or "")]
+    return sides[0] if len(sides) == 1 else ""
+
+
+def category_for(summary: str, suggested: Mapping[str, Sequence[str]]) -> tuple[str, bool]:
+    """Return the category with the longest keyword in ``summary``, and whether any keyword matched.
+
+    Of equally long keywords the later wins: 村办公室电费. The fallback is the category without keywords.
+    """
+    text = normalise_label(summary)
+    found = [
+        (len(word), text.rfind(word), kind)
+        for kind, words in suggested.items()
+        for word in words
+        if word in text
+    ]
+    if found:
+        return max(found, key=lambda hit: hit[:2])[2], True
+    return next((kind for kind, words in suggested.items() if not words), ""), False

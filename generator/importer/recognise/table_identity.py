@@ -1,0 +1,215 @@
+"""Determines a table's item, village and period from the options, titles, sheet name and file name."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass
+from datetime import date
+from functools import cached_property
+
+from generator.importer.recognise.title_dates import DateMentions, find_dates, longest_names, times_of
+from generator.model.item import DisclosureItem
+from generator.model.period import Period
+from generator.model.village import Village
+from generator.readers.normalise_label import normalise_label
+
+_EXPORTED = re.compile(
+    r"(?:(?P<item>[a-z0-9-]+?)-)?(?P<period>[12]\d{3}(?:-\d{2}(?:-\d{2})?|[qh][1-4])?)(?:--?(?P<slug>[a-z0-9][a-z0-9-]*))?",
+    re.IGNORECASE,
+)
+_SOME_VILLAGE = re.compile(r"[\u4e00-\u9fff]{2,6}?(?:村|社区)(?=民?委员会|[^民务级集]|$)")
+# Layouts that show the state on one day: 截至2026年12月31日 means the period that contains the day.
+_POINT_IN_TIME_LAYOUTS = ("register", "project", "statement")
+
+
+@dataclass(frozen=True, slots=True)
+class GivenIdentity:
+    """The identity that the caller gives a sheet; empty values are read from the sheet."""
+
+    item: str = ""
+    village: Village | None = None
+    period: Period | None = None
+    slug: str = ""
+    sheet: str = ""
+
+
+@dataclass(frozen=True)
+class CountyIndex:
+    """A county's items, each with its versions, and its villages and offices."""
+
+    items: Mapping[str, tuple[DisclosureItem, ...]]
+    villages: tuple[Village, ...]
+
+    @cached_property
+    def called(self) -> dict[str, list[Village]]:
+        """Return the villages by name; several villages may share one."""
+        found: dict[str, list[Village]] = {}
+        for village in self.villages:
+            found.setdefault(normalise_label(village.name), []).append(village)
+        return found
+
+    def governing(self, name: str, period: Period) -> DisclosureItem | None:
+        """Return the version of an item that is valid for ``period``."""
+        return next((item for item in self.items[name] if item.is_valid_on(period.end)), None)
+
+
+class UnidentifiedTableError(Exception):
+    """A table cannot be identified; carries the code and facts of the finding."""
+
+    def __init__(self, code: str, **facts: object) -> None:
+        super().__init__(code)
+        self.code, self.facts = code, facts
+
+
+@dataclass(frozen=True, slots=True)
+class TableFileName:
+    """The parts of a file name that cunwu wrote: finance-2026-03.csv, 2026Q1--farmland.csv."""
+
+    item: str = ""
+    period: Period | None = None
+    slug: str = ""
+
+
+def read_file_name(stem: str, county_index: CountyIndex) -> TableFileName:
+    """Return the parts of ``stem``, all empty for a name that a clerk made up."""
+    match = _EXPORTED.fullmatch(stem)
+    if match is None:
+        return TableFileName()
+    try:
+        period = Period.parse(match["period"].upper())
+    except ValueError:
+        return TableFileName()
+    wanted = (match["item"] or "").lower()
+    item = next(
+        (name for name in county_index.items if name.replace("_", "-") == wanted.replace("_", "-")), ""
+    )
+    if wanted and not item:
+        return TableFileName()
+    return TableFileName(item, period, match["slug"] or "")
+
+
+def item_of(county_index: CountyIndex, texts: Iterable[str]) -> tuple[str, str]:
+    """Return the item and slug that titles name; raises UnidentifiedTableError."""
+    named: dict[str, set[tuple[str, str]]] = {}
+    for name, versions in county_index.items.items():
+        for version in versions:
+            named.setdefault(version.title, set()).add((name, ""))
+            for slug, scheme in version.schemes.items():
+                named.setdefault(scheme, set()).add((name, slug))
+    for text in texts:
+        found = {place for title in longest_names(text, named) for place in named[title]}
+        slugged = {place for place in found if place[1]}
+        if slugged and len({name for name, _slug in found}) == 1:
+            found = slugged
+        if len(found) == 1:
+            return next(iter(found))
+        if found:
+            titles = "、".join(county_index.items[name][-1].title for name, _slug in sorted(found))
+            raise UnidentifiedTableError("sheet-item-several", titles=titles)
+    raise UnidentifiedTableError("sheet-item-unknown")
+
+
+def village_of(county_index: CountyIndex, given: GivenIdentity, texts: Sequence[str]) -> Village:
+    """Return the given or named village; raises UnidentifiedTableError for none or a contradiction."""
+    chosen = given.village
+    for text in texts:
+        found = villages_in(county_index, text)
+        if chosen is None and len(found) > 1:
+            raise UnidentifiedTableError(
+                "sheet-village-several", names="、".join(village.name for village in found)
+            )
+        if chosen is None:
+            chosen = found[0] if found else None
+        elif _contradicts(found, chosen):
+            raise UnidentifiedTableError("sheet-village-conflict", one=chosen.name, other=found[0].name)
+    if chosen is not None:
+        return chosen
+    for text in texts:
+        unknown = _SOME_VILLAGE.search(normalise_label(text))
+        if unknown is not None:
+            raise UnidentifiedTableError("sheet-village-unknown", name=unknown[0])
+    raise UnidentifiedTableError("sheet-village-absent")
+
+
+def _contradicts(found: Sequence[Village], chosen: Village) -> bool:
+    """Return whether villages are named and none is the chosen one; offices never contradict."""
+    is_of_villages = chosen.kind in ("village", "community")
+    others = [village for village in found if village.kind in ("village", "community")]
+    return is_of_villages and bool(others) and chosen not in found
+
+
+def villages_in(county_index: CountyIndex, text: str) -> list[Village]:
+    """Return the villages that a text names, else the office; a named township decides among namesakes."""
+    names = longest_names(text, (village.name for village in county_index.villages))
+    named = [village for village in county_index.villages if village.name in names]
+    villages = [village for village in named if village.kind in ("village", "community")]
+    if not villages:
+        return named if len(named) <= 1 else [min(named, key=lambda office: office.kind == "county")]
+    townships = {office.township for office in named if office.kind == "township"}
+    in_township = [village for village in villages if village.township in townships]
+    return in_township or villages
+
+
+@dataclass(frozen=True, slots=True)
+class TableTime:
+    """The time of a table: one ``period``, or a wider ``span`` whose rows are split by their dates.
+
+    ``other`` is the period that the titles name where the item has periods of another kind.
+    """
+
+    period: Period | None
+    span: tuple[date, date] | None
+    year: int | None
+    other: Period | None = None
+
+
+def time_of(
+    item: DisclosureItem, given: GivenIdentity, titles: Sequence[DateMentions], around: Sequence[DateMentions]
+) -> TableTime:
+    """Return the given or stated time of a table; raises UnidentifiedTableError for a contradiction.
+
+    ``titles`` come from above the table, ``around`` from the names of sheet and file.
+    """
+    kind = item.period_kind
+    in_titles = times_of(titles, kind)
+    in_all = times_of([*titles, *around], kind)
+    fitting = in_titles.fitting or in_all.fitting
+    if kind is not None and not fitting and item.layout in _POINT_IN_TIME_LAYOUTS:
+        days = [span[1] for mention in titles for span in mention.spans]
+        fitting = tuple(dict.fromkeys(Period.holding(day, kind) for day in days))
+    if given.period is not None:
+        others = [period for period in fitting if kind is not None and period != given.period]
+        if others:
+            raise UnidentifiedTableError(
+                "sheet-period-conflict", one=given.period.title, other=others[0].title
+            )
+        return TableTime(given.period, None, given.period.start.year)
+    # A month or quarter without a year (4月) takes the year that the other texts name.
+    named = times_of(around, kind, year=in_all.year).fitting
+    stated = [*in_titles.fitting, *(period for period in named if kind is not None)]
+    if kind is not None and len(set(stated)) > 1:
+        raise UnidentifiedTableError("sheet-period-conflict", one=stated[0].title, other=stated[-1].title)
+    if len(fitting) == 1:
+        return TableTime(fitting[0], None, fitting[0].start.year)
+    if len(fitting) > 1:
+        raise UnidentifiedTableError("sheet-period-conflict", one=fitting[0].title, other=fitting[1].title)
+    wider = in_titles.wider or in_all.wider
+    other = next(iter(times_of([*titles, *around], None).fitting), None)
+    return TableTime(None, wider[0] if wider else None, in_all.year, other)
+
+
+def said_of(text: str, name: TableFileName | None = None) -> DateMentions:
+    """Return the period of the file ``name`` if it has one, else the dates in ``text``."""
+    if name is not None and name.period is not None:
+        return DateMentions(((name.period.start, name.period.end),))
+    return find_dates(text)
+
+
+def years_in(texts: Iterable[str]) -> list[int]:
+    """Return the years that texts name, each once."""
+    mentions = [find_dates(text) for text in texts]
+    years = [
+        year for mention in mentions for year in (*mention.years, *(span[0].year for span in mention.spans))
+    ]
+    return list(dict.fromkeys(years))

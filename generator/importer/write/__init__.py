@@ -1,0 +1,1 @@
+"""Turns proved tables into record files and lines of the register."""
