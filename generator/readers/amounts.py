@@ -11,7 +11,7 @@ from generator.readers.normalise_label import normalise_label
 
 NOTHING = ("-", "--", "---", "—", "——", "–", "/", "\\", "无", "〇", "没有")
 _AMOUNT = re.compile(
-    r"(?P<open>\()?(?P<minus>[-−])?(?:¥|RMB|人民币)?(?P<minus2>[-−])?"
+    r"(?P<open>\()?(?P<minus>[-−+])?(?:¥|RMB|人民币)?(?P<minus2>[-−+])?"
     r"(?P<whole>[0-9]{1,3}(?:,[0-9]{3})+|[0-9]+)(?P<fraction>\.[0-9]+)?"
     r"(?P<unit>[十百千万亿]{0,2})(?:元|块)?整?(?P<close>\))?"
 )
@@ -19,6 +19,9 @@ _PLAIN = re.compile(r"-?(?:0|[1-9][0-9]*)(?:\.[0-9]+)?")
 _UNITS = {"": 1, "百": 100, "千": 1_000, "万": 10_000, "十万": 100_000, "百万": 1_000_000, "亿": 10**8}
 _SPACED = re.compile(r"[0-9]\s+[0-9]")
 EXPONENT = re.compile(r"[0-9](?:\.[0-9]+)?[Ee]\+?[0-9]+")
+_WHOLE_EXPONENT = re.compile(r"[-+]?[0-9](?:\.[0-9]+)?[Ee][-+]?[0-9]{1,2}")
+# From here on a spreadsheet shows any number with an exponent, and cuts its digits to fit the cell.
+_SHOWN_CUT = 10**11
 
 
 @dataclass(frozen=True, slots=True)
@@ -38,16 +41,26 @@ def read_amount(text: str) -> Amount | None:
     """Return the amount that ``text`` states, or None when it states none."""
     if _SPACED.search(text):
         return None
-    match = _AMOUNT.fullmatch(normalise_label(text))
+    words = normalise_label(text)
+    if _WHOLE_EXPONENT.fullmatch(words):
+        return _with_exponent(words)
+    match = _AMOUNT.fullmatch(words)
     if match is None or bool(match["open"]) != bool(match["close"]) or match["unit"] not in _UNITS:
         return None
-    signs = sum(1 for name in ("open", "minus", "minus2") if match[name])
-    if signs > 1:
+    signs = [match[name] for name in ("open", "minus", "minus2") if match[name]]
+    if len(signs) > 1:
         return None
     number = Decimal(match["whole"].replace(",", "") + (match["fraction"] or ""))
     number *= _UNITS[match["unit"]]
     has_unit = match["unit"] or "元" in match[0] or "块" in match[0]
-    return Amount(-number if signs else number, f"{match['unit']}元" if has_unit else "")
+    return Amount(-number if signs and signs != ["+"] else number, f"{match['unit']}元" if has_unit else "")
+
+
+def _with_exponent(words: str) -> Amount | None:
+    """Return the amount 4.362781E+04, which has all its digits down to the fen; 4.36E+04 has lost some."""
+    number = Decimal(words)
+    is_whole = int(number.as_tuple().exponent) <= -2 and abs(number) < _SHOWN_CUT
+    return Amount(number) if is_whole or not number else None
 
 
 def is_nothing(text: str) -> bool:

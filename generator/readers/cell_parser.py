@@ -76,7 +76,7 @@ def read_cell(cell: Cell, column: Field, manner: ParseOptions, factor: Decimal |
             return CellProblem("sheet-formula-error", cell.text)
         case Kind.LOST:
             return CellProblem("sheet-number-lost")
-    if cell.kind is Kind.TEXT:
+    if cell.kind is Kind.TEXT and not (column.is_numeric and _is_signed_or_scaled(cell.text)):
         if FORMULA.match(cell.text):
             facts = {"start": cell.text[0].strip() or "Tab"}
             return CellProblem("cell-formula", facts=facts)
@@ -92,6 +92,13 @@ def read_cell(cell: Cell, column: Field, manner: ParseOptions, factor: Decimal |
     if unseen is None:
         return answer
     return CellProblem("cell-unseen", facts={"character": f"U+{ord(unseen[0]):04X}"})
+
+
+def _is_signed_or_scaled(text: str) -> bool:
+    """Return whether a text that looks like a formula or a cut number is an amount: +6000.00, 1.2345E+02."""
+    words = normalise_label(text)
+    looks_odd = words.startswith("+") or EXPONENT.fullmatch(words)
+    return bool(looks_odd) and not _LONG.search(words) and read_amount(text) is not None
 
 
 def is_lost(text: str) -> bool:

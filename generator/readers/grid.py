@@ -103,7 +103,8 @@ class Grid:
     a conditional format may strike cells out. ``noted_rows`` have a note in any sheet of the workbook.
     ``added`` are missing columns appended on the right, with their allowed words; ``beyond`` are texts typed
     into such columns. ``seen`` cells were read by OCR and not retyped since. ``widths`` holds the real length
-    of each row of a text file, and is empty for a workbook.
+    of each row of a text file, and is empty for a workbook. ``formulas`` are in A1 notation without "=";
+    in an .xls their text is "". ``red`` cells are shown in red, by their font or their number format.
     """
 
     name: str
@@ -122,6 +123,8 @@ class Grid:
     added: Mapping[int, tuple[str, ...]] = field(default_factory=dict)
     beyond: Mapping[tuple[int, int], str] = field(default_factory=dict)
     seen: Mapping[tuple[int, int], SeenCell] = field(default_factory=dict)
+    formulas: Mapping[tuple[int, int], str] = field(default_factory=dict)
+    red: frozenset[tuple[int, int]] = frozenset()
 
     @property
     def width(self) -> int:

@@ -7,7 +7,9 @@ from collections.abc import Iterable
 from dataclasses import dataclass, field, replace
 from datetime import date
 from functools import lru_cache
+from itertools import product
 
+from generator.importer.read.shared_formulas import in_a1_notation
 from generator.privacy.extractors.text_piece import DAMAGED
 from generator.privacy.extractors.xml_parts import local, parse_xml
 from generator.privacy.extractors.zip_reader import UnpackError
@@ -111,6 +113,7 @@ class _Sheet(SheetDetails):
     rows: list[list[Cell]] = field(default_factory=list)
     noted_rows: set[int] = field(default_factory=set)
     silent: list[tuple[int, int]] = field(default_factory=list)
+    formulas: dict[tuple[int, int], str] = field(default_factory=dict)
 
 
 def read_ods_grids(parts: Iterable[bytes]) -> tuple[Grid, ...]:
@@ -235,6 +238,9 @@ class _OdsReader:
             self._shows_numbers |= any(self._texts)
             sheet.silent += [] if any(self._texts) else [(row, column)]
         self._row += [BLANK] * (column - len(self._row)) + [cell] * repeat
+        if formula := attributes.get("formula"):
+            places = product(range(row, row + self._row_repeat), range(column, self._column))
+            sheet.formulas |= dict.fromkeys(places, in_a1_notation(formula))
         default = self._row_style or (self._columns[column] if column < len(self._columns) else "")
         style = attributes.get("style-name", default)
         if self._is_struck or self._styles.is_struck(style):
@@ -273,7 +279,8 @@ class _OdsReader:
             if number is not None:
                 sheet.rows[row][column] = shown_cell(number, ShownNumber("", "", ""))
         rows = [[*row, *[BLANK] * (width - len(row))] for row in sheet.rows]
-        return sheet.grid(rows, noted, counts_from_1904=self._counts_from_1904)
+        grid = sheet.grid(rows, noted, counts_from_1904=self._counts_from_1904)
+        return replace(grid, formulas=sheet.formulas)
 
 
 def _cell_of(attributes: dict[str, str], text: str) -> Cell:

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import struct
+from collections.abc import Iterator
 from typing import Any
 
 import xlrd
@@ -29,6 +31,8 @@ from generator.readers.grid import (
 # The indexes of white in the palette.
 _WHITE = (1, 9)
 _SECONDS = 24 * 60 * 60
+# The numbers of the records that begin a part, end it and hold a formula.
+_BEGIN, _END, _FORMULA = 0x0809, 0x000A, 0x0006
 
 
 def read_old_grids(content: bytes) -> tuple[Grid, ...]:
@@ -76,7 +80,22 @@ def _grid(book: Any, index: int) -> Grid:
         unseen=frozenset(unseen),
         counts_from_1904=book.datemode == 1,
         noted_rows=frozenset(row for row, _column in sheet.cell_note_map),
+        formulas=dict.fromkeys(_formula_places(book, index), ""),
     )
+
+
+def _formula_places(book: Any, index: int) -> Iterator[tuple[int, int]]:
+    """Yield row and column of each formula of a sheet; xlrd itself keeps only their results."""
+    stream, position, depth = book.mem, book._sh_abs_posn[index], 0
+    while position + 8 <= len(stream):
+        record, length, row, column = struct.unpack_from("<4H", stream, position)
+        # A chart is a part within its sheet.
+        depth += (record == _BEGIN) - (record == _END)
+        if not depth:
+            return
+        if record == _FORMULA:
+            yield row, column
+        position += 4 + length
 
 
 def _cell(cell: Any, book: Any) -> Cell:

@@ -6,6 +6,7 @@ import re
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 
+from generator.importer.read.shared_formulas import SheetFormulas
 from generator.importer.read.xlsx_styles import CellStyle, Styles, is_on, read_styles
 from generator.privacy.extractors.text_piece import DAMAGED
 from generator.privacy.extractors.xlsx_parts import MAIN, read_notes, read_sheet_list
@@ -37,6 +38,7 @@ class SheetStructure(SheetDetails):
     long_numbers: set[tuple[int, int]] = field(default_factory=set)
     formats: dict[tuple[int, int], str] = field(default_factory=dict)
     hides_zeros: bool = False
+    formulas: SheetFormulas = field(default_factory=SheetFormulas)
 
 
 @dataclass(frozen=True, slots=True)
@@ -76,7 +78,9 @@ class _SheetReader:
         self._row = self._column = -1
         self._last_row = self._last_column = 0
         self._type = self._value = ""
-        self._has_formula = self._has_value = self._in_value = False
+        self._has_formula = self._has_value = self._in_value = self._in_formula = False
+        self._formula = ""
+        self._group: str | None = None
 
     def read(self, content: bytes) -> None:
         """Stream the sheet in ``content``."""
@@ -88,7 +92,8 @@ class _SheetReader:
         elif name in ("v", "t"):
             self._has_value = self._in_value = True
         elif name == "f":
-            self._has_formula = True
+            self._has_formula = self._in_formula = True
+            self._formula, self._group = "", attributes.get("si")
         elif name == "row":
             self._row = int(attributes["r"]) - 1 if "r" in attributes else self._row + 1
             self._column = -1
@@ -123,10 +128,14 @@ class _SheetReader:
     def _text(self, text: str) -> None:
         if self._in_value:
             self._value += text
+        elif self._in_formula:
+            self._formula += text
 
     def _end(self, name: str) -> None:
         if name in ("v", "t"):
             self._in_value = False
+        elif name == "f":
+            self._in_formula = False
         elif name == "c" and (self._has_value or self._has_formula):
             self._end_cell()
 
@@ -135,6 +144,8 @@ class _SheetReader:
         self._last_row = max(self._last_row, self._row)
         self._last_column = max(self._last_column, self._column)
         sheet.count_cells(1, self._last_row + 1, self._last_column + 1)
+        if self._has_formula:
+            sheet.formulas.add(position, self._formula, self._group)
         if self._has_formula and self._value == "" and self._type != "str":
             sheet.uncounted.add(position)
         elif self._type == "e":

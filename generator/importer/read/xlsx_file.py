@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import io
 from collections.abc import Mapping
+from dataclasses import replace
 from datetime import date, datetime, time, timedelta
 from typing import Any
 
@@ -66,7 +67,8 @@ def _grid(values: list[list[Any]], sheet: SheetStructure, structure: WorkbookStr
         rows[line][column] = formatted_cell(rows[line][column], code)
     if sheet.hides_zeros:
         rows = [[unseen_zero(cell) for cell in row] for row in rows]
-    return sheet.grid(rows, structure.noted_rows, counts_from_1904=structure.counts_from_1904)
+    grid = sheet.grid(rows, structure.noted_rows, counts_from_1904=structure.counts_from_1904)
+    return replace(grid, formulas=sheet.formulas)
 
 
 def _cell(value: Any) -> Cell:
