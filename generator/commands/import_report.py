@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from typing import Any
 
+from generator.commands.following_report import following_facts, following_lines
 from generator.importer.cell_findings import CellFinding
 from generator.importer.import_results import ImportedTable, ImportReport
 from generator.importer.write.table_csv import Row
@@ -57,6 +58,7 @@ def report_facts(report: ImportReport) -> dict[str, Any]:
             }
             for empty in report.nothing
         ],
+        **following_facts(report),
     }
 
 
@@ -85,6 +87,7 @@ def _table_facts(imported: ImportedTable) -> dict[str, Any]:
         "added": len(changes.added),
         "removed": len(changes.removed),
         "changed": len(changes.changed),
+        "followed": len(changes.followed),
         "register": imported.register,
         "registered": imported.is_registered,
     }
@@ -112,6 +115,7 @@ def report_lines(report: ImportReport, *, is_dry: bool) -> Iterator[str]:
             yield from _difference_lines(imported)
         if imported.is_registered:
             yield "  " + _("公开登记簿：{line}").format(line=imported.register)
+    yield from following_lines(report, is_dry=is_dry)
     for empty in report.nothing:
         title = f"{empty.draft.village.name} {empty.draft.item.title} {empty.draft.period.title}"
         yield _("{title}：{text}").format(title=title, text=_("本期无"))
@@ -182,5 +186,7 @@ def _difference_lines(imported: ImportedTable) -> Iterator[str]:
             yield "  ~ " + "，".join(f"{name} {old}→{new}" for name, old, new in pairs if old != new)
     if len(changes.changed) > _SHOWN_ROWS:
         yield "  " + _("{sign} 还有 {count} 行").format(sign="~", count=len(changes.changed) - _SHOWN_ROWS)
+    if changes.followed:
+        yield "  " + _("另有 {count} 行只是结余或合计跟着变").format(count=len(changes.followed))
     if changes.is_reordered:
         yield "  " + _("各行相同，先后不同")

@@ -73,7 +73,8 @@ class ImportReport:
 
     ``nothing`` lists the periods that a sheet declares 本期无. ``forms`` gives each file's format: xlsx, xls
     or the encoding of a text. ``books`` are the uploaded sheets without the clerk's edits, plus the columns
-    that they lack; ``confirmed`` are the mapping files that change.
+    that they lack; ``confirmed`` are the mapping files that change. ``following`` are existing tables whose
+    balances follow from the imported ones; their drafts have no records.
     """
 
     placed: list[ImportedTable] = field(default_factory=list)
@@ -83,6 +84,7 @@ class ImportReport:
     books: dict[str, Workbook] = field(default_factory=dict)
     confirmed: dict[Path, bytes] = field(default_factory=dict)
     nothing: list[EmptyPeriod] = field(default_factory=list)
+    following: list[ImportedTable] = field(default_factory=list)
 
     def all_remarks(self) -> list[tuple[str, CellFinding]]:
         """Return every finding once, with the file that it is about."""

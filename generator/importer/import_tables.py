@@ -27,7 +27,9 @@ from generator.importer.recognise.parsed_table import ParsedTable
 from generator.importer.recognise.recognise_tables import recognise_tables
 from generator.importer.recognise.saved_mappings import SavedMappings
 from generator.importer.recognise.table_identity import CountyIndex, GivenIdentity
+from generator.importer.write.follow_corrections import follow_corrections
 from generator.importer.write.import_target import DIFFERENT, NEW, SAME, is_outside, target_of
+from generator.importer.write.keep_numbers import with_kept_numbers
 from generator.importer.write.register_entry import (
     DraftRegisterLine,
     entry_for,
@@ -136,6 +138,7 @@ def import_tables(
     records = [record for draft in drafts for record in draft.records]
     report.books = {file: completed(book, added, records) for file, book in report.books.items()}
     _check(report, county, config, as_of, hides, read_package)
+    follow_corrections(report, read_package, config, as_of, replaces=options.replaces)
     report.confirmed = _confirmed_files(report, config, mappings)
     if options.writes:
         _write(report, config)
@@ -161,7 +164,7 @@ def _renamed_accounts(config: CountyConfig) -> dict[str, str]:
 def _add_table(
     file: str, draft: ParsedTable, config: CountyConfig, options: ImportOptions, report: ImportReport
 ) -> None:
-    draft, kept_findings = with_kept_receipts(draft, config)
+    draft, kept_findings = with_kept_receipts(with_kept_numbers(draft, config), config)
     draft, new_findings = with_new_receipts(draft, options.receipts, config)
     target = target_of(draft, config)
     if target is None:
@@ -280,7 +283,7 @@ def _register(table: ImportedTable, entry: DraftRegisterLine, config: CountyConf
 
 
 def _write(report: ImportReport, config: CountyConfig) -> None:
-    sound = [table for table in report.placed if table.is_sound]
+    sound = [table for table in (*report.placed, *report.following) if table.is_sound]
     for table in sound:
         if table.state != SAME:
             write_atomic(table.target.path, table.target.content)

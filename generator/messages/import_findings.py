@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from generator.messages.correction_findings import CONSEQUENCES
 from generator.messages.heading_findings import HEADINGS
 from generator.messages.picture_findings import PICTURES
 from generator.messages.translate import N_, Wording
@@ -215,6 +216,7 @@ SHEETS: dict[str, Wording] = {
         N_("{path} 已经有了，内容不同：多 {added} 行，少 {removed} 行，改 {changed} 行，没有写"),
         N_("请核对下面列出的不同；确实要换的，加 --replace，并在公开登记簿写明「更正」"),
     ),
+    **CONSEQUENCES,
     "sheet-receipts-gone": Wording(
         N_("原来附了票据的一行（{key}）这张表里没有了，它的票据就不再公开"),
         N_("请核对是否漏了这一行；确实删去的，不用管；改了编号的，用 cunwu attach 附到新的一行"),

@@ -80,7 +80,9 @@ def table_changes(location: TablePath, before: bytes | None, after: bytes) -> Ta
             columns,
             listed,
         )
-    found = describe_diff(location.title, location.shown, location.item, difference(schema, old, new))
+    found = describe_diff(
+        location.title, location.shown, location.item, difference(schema, old, new, location.item)
+    )
     return replace(found, totals=totals)
 
 
@@ -134,7 +136,7 @@ def _document_changes(location: TablePath, before: bytes | None, after: bytes) -
             [tuple(row.get(name, "") for name in names) for row in rows_of(fields, part)]
             for fields in (old, new)
         ]
-        diff = difference(schema, *tables)
+        diff = difference(schema, tables[0], tables[1])
         listed = _rows(replace(item, schema=schema), diff)
         kind = _WHOLE if is_new else ""
         rows += [
@@ -162,6 +164,7 @@ def change_counts(diff: RowsDiff) -> list[str]:
         _("改 {count} 行"): diff.changed,
         _("加 {count} 行"): diff.added,
         _("少 {count} 行"): diff.removed,
+        _("{count} 行的结余或合计跟着变"): diff.followed,
     }
     return [text.format(count=len(rows)) for text, rows in texts.items() if rows]
 

@@ -52,7 +52,7 @@ def target_of(draft: ParsedTable, config: CountyConfig) -> TargetFile | None:
     if existing is None:
         return TargetFile(path, shown, content, NEW)
     before = parse_table_rows(existing, draft.item.schema)
-    changes = difference(draft.item.schema, before or [], draft.rows)
+    changes = difference(draft.item.schema, before or [], draft.rows, draft.item)
     if before is not None and not changes:
         return TargetFile(path, shown, content, SAME)
     return TargetFile(path, shown, content, DIFFERENT, changes)

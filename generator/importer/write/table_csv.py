@@ -7,24 +7,29 @@ import io
 from collections.abc import Container, Sequence
 from dataclasses import dataclass, replace
 
-from generator.diff.table_diff import compare_tables
-from generator.diff.text_table import CompareProblem, table_of
-from generator.model.item import TableSchema
+from generator.diff.manual_changes import MONEY_ROLES, entered_of
+from generator.diff.table_diff import TableDiff, compare_tables
+from generator.diff.text_table import CompareProblem, TextTable, table_of
+from generator.model.item import DisclosureItem, TableSchema
 
 Row = tuple[str, ...]
 
 
 @dataclass(frozen=True, slots=True)
 class RowsDiff:
-    """The difference of two versions: added and removed rows, changed pairs, or only a new order."""
+    """The difference of two versions: added and removed rows, changed pairs, or only a new order.
+
+    In the pairs that ``followed`` only a balance or a total differs, as a result of other rows.
+    """
 
     added: tuple[Row, ...] = ()
     removed: tuple[Row, ...] = ()
     changed: tuple[tuple[Row, Row], ...] = ()
     is_reordered: bool = False
+    followed: tuple[tuple[Row, Row], ...] = ()
 
     def __bool__(self) -> bool:
-        return bool(self.added or self.removed or self.changed or self.is_reordered)
+        return bool(self.added or self.removed or self.changed or self.followed or self.is_reordered)
 
 
 NO_DIFFERENCE = RowsDiff()
@@ -78,10 +83,13 @@ def header_of(content: bytes) -> Row:
         return ()
 
 
-def difference(schema: TableSchema, before: Sequence[Row], after: Sequence[Row]) -> RowsDiff:
+def difference(
+    schema: TableSchema, before: Sequence[Row], after: Sequence[Row], item: DisclosureItem | None = None
+) -> RowsDiff:
     """Return the difference of two versions; 8 equals 8.00, and a new order of rows is a change.
 
-    If a key occurs twice, whole rows are compared: pairing them by key would be a guess.
+    If a key occurs twice, whole rows are compared: pairing them by key would be a guess. The checks of
+    ``item`` say which cells merely follow.
     """
     names = [column.name for column in schema.fields]
     old, new = table_of(names, before), table_of(names, after)
@@ -89,9 +97,27 @@ def difference(schema: TableSchema, before: Sequence[Row], after: Sequence[Row])
     if isinstance(found, CompareProblem):
         found = compare_tables(old, new, schema, key=())
     assert not isinstance(found, CompareProblem), "a schema names each column once"
+    followed = _followed_lines(found, old, new, item) if item is not None and found.changed else set()
     changes = RowsDiff(
         added=tuple(row.cells for row in found.added),
         removed=tuple(row.cells for row in found.removed),
-        changed=tuple((row.before.cells, row.after.cells) for row in found.changed),
+        changed=tuple(
+            (row.before.cells, row.after.cells) for row in found.changed if row.after.line not in followed
+        ),
+        followed=tuple(
+            (row.before.cells, row.after.cells) for row in found.changed if row.after.line in followed
+        ),
     )
     return replace(changes, is_reordered=found.is_reordered and not changes)
+
+
+def _followed_lines(found: TableDiff, old: TextTable, new: TextTable, item: DisclosureItem) -> set[int]:
+    """Return the lines of the rows that differ only as a result of others; a new opening is a change."""
+    entered = entered_of(found, old, new, item.schema, item)
+    told = {row.after.line for row in entered.changed}
+    if "running_balance" in item.laws:
+        flows = [place for place, column in enumerate(item.schema.fields) if column.role in MONEY_ROLES]
+        told |= {row.after.line for row in found.changed if not any(row.after.cells[at] for at in flows)}
+    if not told and not entered:
+        told = {found.changed[0].after.line}
+    return {row.after.line for row in found.changed} - told

@@ -1,0 +1,158 @@
+"""Computes anew the balances and sums that a village's tables take from tables that have changed."""
+
+from __future__ import annotations
+
+from collections.abc import Container, Iterator, Mapping, Sequence
+from dataclasses import replace
+from decimal import Decimal
+from itertools import groupby
+
+from generator.checks.check_context import rows_where
+from generator.checks.continuity import reaches
+from generator.checks.derived_amounts import Key, Others, closing_amounts, derivable_columns, derive_amounts
+from generator.checks.obligations import nil_lines
+from generator.importer.write.edit_csv import read_rows, written_rows
+from generator.model.period import Period, read_stem
+from generator.model.resource import Package, Resource
+from generator.readers.amounts import written
+
+# A cell by column and row.
+Spot = tuple[str, int]
+Figures = Mapping[Spot, Decimal]
+
+
+def carried_contents(
+    before: Package, after: Package, movable: Container[str], changed_items: Container[str]
+) -> dict[str, bytes]:
+    """Return by path the new bytes of each ``movable`` table that has to follow from ``before`` to ``after``.
+
+    A figure follows only if it agreed with its source before. In ``changed_items`` it also follows a source
+    that is new: the month that is handed in late.
+    """
+    sources = {resource.path: _derived(resource, *known) for resource, known in _Chain(before).unchanged()}
+    contents = {}
+    chain = _Chain(after)
+    for resource, known in chain.in_order():
+        figures = _derived(resource, *known)
+        if resource.path in movable:
+            is_changed_item = resource.item.name in changed_items
+            moved = _moved(resource, sources.get(resource.path, {}), known, follows_new=is_changed_item)
+            content = _rewritten(resource, moved, figures)
+            if content is not None:
+                contents[resource.path] = content
+            resource = _with_figures(resource, moved)  # noqa: PLW2901 - the next period opens with these
+        chain.close(resource, known)
+    return contents
+
+
+# What a table is computed from: the closings before it, and the tables of other items.
+Known = tuple[Mapping[Key, Decimal], Others]
+
+
+class _Chain:
+    """Walks a village's tables so that each comes after those from which it is computed."""
+
+    def __init__(self, package: Package) -> None:
+        self._package = package
+        self._closed: dict[tuple[str, str], tuple[Period, Mapping[Key, Decimal]]] = {}
+        self._others: dict[str, list[Resource]] = {}
+
+    def in_order(self) -> Iterator[tuple[Resource, Known]]:
+        """Yield each readable table; the caller closes it before asking for the next."""
+        tables = [r for r in self._package.resources if not r.is_held_back and not r.is_forgotten]
+        tables.sort(key=lambda table: "cross_total" in table.item.laws)
+        for name, group in groupby(tables, key=lambda table: table.item.name):
+            nil = frozenset(read_stem(line.stem) for line in nil_lines(self._package, name))
+            for table in group:
+                last = self._closed.get((name, table.slug))
+                opened = last[1] if last and reaches(last[0], table.period, nil, table.slug) else {}
+                yield table, (opened, self._others)
+
+    def unchanged(self) -> Iterator[tuple[Resource, Known]]:
+        """Yield each readable table, and close it as it is."""
+        for table, known in self.in_order():
+            yield table, known
+            self.close(table, known)
+
+    def close(self, table: Resource, known: Known) -> None:
+        """Keep a table's figures for the tables after it."""
+        figures = _derived(table, *known)
+        table = _with_figures(table, {spot: n for spot, n in figures.items() if _stated(table, spot) is None})
+        self._others.setdefault(table.item.name, []).append(table)
+        if _has_derived_cells(table):
+            self._closed[table.item.name, table.slug] = (table.period, {**known[0], **closing_amounts(table)})
+
+
+def _has_derived_cells(table: Resource) -> bool:
+    return not table.item.is_document and not table.item.is_private and bool(derivable_columns(table.item))
+
+
+def _derived(table: Resource, opened: Mapping[Key, Decimal], others: Others) -> Figures:
+    amounts = derive_amounts(table, opened, others) if _has_derived_cells(table) else {}
+    return {spot: amount for spot, amount in amounts.items() if amount is not None}
+
+
+def _stated(table: Resource, spot: Spot) -> Decimal | None:
+    amount: Decimal | None = table.table.column(spot[0])[spot[1]]
+    return amount
+
+
+def _with_figures(table: Resource, figures: Mapping[Spot, Decimal | None]) -> Resource:
+    if not figures:
+        return table
+    columns = {name: list(table.table.column(name)) for name in {name for name, _row in figures}}
+    for (name, row), amount in figures.items():
+        columns[name][row] = amount
+    return replace(table, table=replace(table.table, values={**table.table.values, **columns}))
+
+
+def _moved(table: Resource, was: Figures, known: Known, *, follows_new: bool) -> Figures:
+    """Return the figures of a table once it has followed; nothing if their sources say what they said."""
+    now = _derived(table, *known)
+    if now == was:
+        return {}
+    # A cell that was left empty is written out when its source is gone.
+    fixed = {spot: amount for spot, amount in was.items() if spot not in now and _stated(table, spot) is None}
+    following = [
+        spot for spot in now if (_stated(table, spot) in (None, was[spot]) if spot in was else follows_new)
+    ]
+    fixed |= _shifted_closings(table, now, following)
+    figures = _derived(_with_figures(table, {**dict.fromkeys(following), **fixed}), *known)
+    return {**{spot: figures[spot] for spot in following if spot in figures}, **fixed}
+
+
+def _shifted_closings(table: Resource, now: Figures, following: Sequence[Spot]) -> dict[Spot, Decimal]:
+    """Return the closings of a statement that no ledger gives: each moves as far as its opening."""
+    options = table.item.laws.get("period_balance", {})
+    if "kind" not in options:
+        return {}
+    keys, name = table.table.keys((*options.get("by", ()), options["label"])), options["amount"]
+    openings, closings = (
+        {keys[row]: (name, row) for row in rows_where(table.table, {options["kind"]: [options[side]]})}
+        for side in ("opening", "closing")
+    )
+    shifted = {}
+    for key, spot in closings.items():
+        if spot not in now and openings.get(key) in following:
+            opening, closing = _stated(table, openings[key]), _stated(table, spot)
+            if opening is not None and closing is not None:
+                shifted[spot] = closing + now[openings[key]] - opening
+    return shifted
+
+
+def _rewritten(table: Resource, figures: Figures, derivable: Container[Spot]) -> bytes | None:
+    """Return a table's bytes with ``figures``, or None when no cell changes; empty cells stay empty."""
+    schema = table.item.schema
+    cells = {
+        spot: written(Decimal(amount), schema.field_named(spot[0])) or f"{amount:f}"
+        for spot, amount in figures.items()
+        if (spot not in derivable if _stated(table, spot) is None else _stated(table, spot) != amount)
+    }
+    rows = read_rows(table.committed, schema) if cells and table.committed else None
+    if rows is None:
+        return None
+    lines = (
+        [cells.get((name, index), cell) for name, cell in zip(rows.header, row, strict=True)]
+        for index, row in enumerate(rows.rows)
+    )
+    return written_rows(rows, [rows.header, *lines])
