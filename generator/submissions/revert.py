@@ -14,6 +14,7 @@ from generator.submissions.approve import Approval, ApprovalSignature, require_s
 from generator.submissions.privacy_check import reason_of, reject_personal_data, validate_role
 from generator.submissions.publication_lines import without_lines
 from generator.submissions.record_roots import RecordRoot, RecordRoots
+from generator.submissions.revert_balances import RevertRequest, following_files
 from generator.submissions.reviewers import Reviewers, require_saved
 from generator.submissions.submission import Submission, SubmissionStatus
 from generator.submissions.submission_contents import (
@@ -63,7 +64,15 @@ class Revert:
         return find_submission(self._record_roots.main_repository, self._contents_store, number).submission
 
     def undo(
-        self, number: str, role: str, reason: str, moment: datetime, reviewer: str = "", passphrase: str = ""
+        self,
+        number: str,
+        role: str,
+        reason: str,
+        moment: datetime,
+        reviewer: str = "",
+        passphrase: str = "",
+        *,
+        is_confirmed: bool = False,
     ) -> Submission:
         """Revert an approved submission with a reviewer's signature, or withdraw a waiting one.
 
@@ -77,7 +86,7 @@ class Revert:
             trailers = {WITHDRAWN: reason_text}
             self._archive(record, "withdrawn", _("撤回"), trailers, author, None)
         elif record.submission.state is SubmissionStatus.LANDED:
-            self._revert_signed(record, author, reason_text, reviewer, passphrase)
+            self._revert_signed(record, author, reason_text, reviewer, passphrase, is_confirmed=is_confirmed)
         else:
             raise GitRefusedError(_("这份提交已经退回或撤回过了"))
         return find_submission(main_repository, self._contents_store, number).submission
@@ -113,7 +122,14 @@ class Revert:
                 raise GitRefusedError(_("没有办成，另一个程序正在写这个仓库，请稍后再试"))
 
     def _revert_signed(
-        self, record: SubmissionRecord, author: CommitAuthor, reason_text: str, reviewer: str, passphrase: str
+        self,
+        record: SubmissionRecord,
+        author: CommitAuthor,
+        reason_text: str,
+        reviewer: str,
+        passphrase: str,
+        *,
+        is_confirmed: bool,
     ) -> None:
         if not reviewer:
             raise GitRefusedError(_("撤回已公开的内容，要有审核人签字。请选审核人，并由本人输入口令。"))
@@ -122,10 +138,17 @@ class Revert:
         )
         require_second_person(author.role, person)
         with self._reviewers.opened(reviewer, passphrase, author.moment) as key:
-            self._revert(record, author, reason_text, ApprovalSignature(person, key, author.moment))
+            signature = ApprovalSignature(person, key, author.moment)
+            self._revert(record, author, reason_text, signature, is_confirmed=is_confirmed)
 
     def _revert(
-        self, record: SubmissionRecord, author: CommitAuthor, reason_text: str, signature: ApprovalSignature
+        self,
+        record: SubmissionRecord,
+        author: CommitAuthor,
+        reason_text: str,
+        signature: ApprovalSignature,
+        *,
+        is_confirmed: bool,
     ) -> None:
         number, message, person = record.number, record.slip, signature.person
         # The message names the roles that requested and signed the revert, not those of the approval.
@@ -145,8 +168,16 @@ class Revert:
             for record_root in reversed(self._record_roots.all())
             if record_root.repository is not None
         ]
+        restored = {root.folder / name: text for root, _tip, files in plans for name, text in files.items()}
+        request = RevertRequest(author.role, person.role, author.moment.date(), is_confirmed)
+        following = following_files(self._record_roots, message.paths, restored, request)
         for record_root, _tip, files in plans:
             assert record_root.repository is not None
+            files.update(
+                (record_root.name(path), content)
+                for path, content in following.items()
+                if self._record_roots.of(path).folder == record_root.folder
+            )
             require_saved(record_root.repository, files)
         for record_root, tip, files in plans:
             is_main_repository = record_root.folder == self._record_roots.main_repository.top

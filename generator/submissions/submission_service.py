@@ -128,11 +128,24 @@ class SubmissionService:
             return self._revert.reject(name, reviewer, passphrase, reason, moment)
 
     def undo(
-        self, name: str, role: str, reason: str, moment: datetime, reviewer: str = "", passphrase: str = ""
+        self,
+        name: str,
+        role: str,
+        reason: str,
+        moment: datetime,
+        reviewer: str = "",
+        passphrase: str = "",
+        *,
+        is_confirmed: bool = False,
     ) -> Submission:
-        """Revert an approved submission with a reviewer's signature, or withdraw a waiting one."""
+        """Revert an approved submission with a reviewer's signature, or withdraw a waiting one.
+
+        A revert that changes other tables too is refused, with what would change, until it ``is_confirmed``.
+        """
         with self._locked():
-            return self._revert.undo(name, role, reason, moment, reviewer, passphrase)
+            return self._revert.undo(
+                name, role, reason, moment, reviewer, passphrase, is_confirmed=is_confirmed
+            )
 
     def add_posting(
         self, name: str, posting: Posting, reviewer: str, passphrase: str, moment: datetime

@@ -43,7 +43,8 @@ def register_of(placed: ImportedTable, form: Mapping[str, str]) -> dict[str, str
         if column in cells and (column == "编制" or not cells[column]):
             cells[column] = form.get(name, "") or cells[column]
     if needs_reason(placed) and "说明" in cells:
-        cells["说明"] = form.get("reason", "")
+        # A table that only follows another says so itself.
+        cells["说明"] = cells["说明"] or form.get("reason", "")
     return {column: cell for column, cell in cells.items() if cell and column not in _REVIEWER}
 
 
@@ -83,7 +84,7 @@ def build_submission(imported: ImportedUpload, form: Mapping[str, str]) -> NewSu
             seen=imported.upload.seen.get(imported_table.target.shown, ""),
             register=register_of(imported_table, form),
         )
-        for imported_table in imported.tables
+        for imported_table in (*imported.tables, *imported.following)
     )
     return NewSubmission(
         tables, form.get("role", ""), form.get("reason", ""), beside=dict(imported.report.confirmed)
@@ -93,7 +94,7 @@ def build_submission(imported: ImportedUpload, form: Mapping[str, str]) -> NewSu
 def changes_of(imported: ImportedUpload, form: Mapping[str, str]) -> tuple[DraftChange, ...]:
     """Return, for each village of an upload, the tables and register lines to preview."""
     grouped: dict[str, tuple[Village, list[StagedTable], list[Publication]]] = {}
-    for imported_table in imported.tables:
+    for imported_table in (*imported.tables, *imported.following):
         draft, target = imported_table.draft, imported_table.target
         _village, tables, lines = grouped.setdefault(draft.village.slug, (draft.village, [], []))
         tables.append(StagedTable(draft.item, draft.period, draft.slug, target.shown, target.content))

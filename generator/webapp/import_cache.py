@@ -27,6 +27,8 @@ _CacheKey = tuple[str, int, tuple[ReceiptChange, ...], int, date]
 # Findings that the desk handles itself: its form gives the register line, approval writes the list
 # commitment, and the page shows what is replaced.
 IGNORED_CODES = frozenset({"sheet-register-open", "seal-missing", "seal-stale", "sheet-differs"})
+# Findings about other tables than those of the upload: they stand above all its sheets.
+FOLLOWING_CODES = frozenset({"sheet-later-follows", "sheet-other-wrong"})
 
 
 @dataclass(frozen=True, slots=True)
@@ -43,7 +45,7 @@ class ImportedUpload:
         return [
             (file, remark)
             for file, remark in self.report.all_remarks()
-            if remark.finding.code not in IGNORED_CODES
+            if remark.finding.code not in IGNORED_CODES and remark.finding.code not in FOLLOWING_CODES
         ]
 
     @property
@@ -54,6 +56,17 @@ class ImportedUpload:
             table
             for table in self.report.placed
             if table.is_sound and table.state != SAME and table.target.shown not in given_up
+        ]
+
+    @property
+    def following(self) -> list[ImportedTable]:
+        """Return the existing tables that follow from those that can be submitted, and go with them."""
+        causes = {(table.draft.village, sheet) for table in self.tables for sheet in table.sheets}
+        return [
+            table
+            for table in self.report.following
+            if table.target.shown not in self.upload.given_up
+            and any((table.draft.village, sheet) in causes for sheet in table.sheets)
         ]
 
     @property
@@ -122,7 +135,7 @@ class ImportCache:
 
     def _with_seen(self, upload: Upload, report: ImportReport) -> Upload:
         """Return the upload with the digest that each target file had when it was first seen."""
-        digests = {table.target.shown: _digest(table) for table in report.placed}
+        digests = {table.target.shown: _digest(table) for table in (*report.placed, *report.following)}
         new = {shown: digest for shown, digest in digests.items() if shown not in upload.seen}
         if not new:
             return upload

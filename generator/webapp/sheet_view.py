@@ -30,7 +30,7 @@ class CellView:
     """One cell: ``state`` is error, warning or ""; ``typed`` is the initial value of its input.
 
     ``was`` is the text before the clerk's edit, None without an edit. ``choices`` are its
-    column's enum values.
+    column's enum values. ``followed`` is the former text of a formula that has followed an edit.
     """
 
     name: str
@@ -43,6 +43,7 @@ class CellView:
     is_personal: bool
     is_number: bool
     choices: tuple[str, ...] = ()
+    followed: str | None = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -98,8 +99,10 @@ def view_sheet(
     left_out: Mapping[int, str],
     wanted: Viewport,
     hides: Callable[[str], bool],
+    recalculated: Grid | None = None,
 ) -> SheetView:
-    """Return the view of the uploaded ``grid`` with the clerk's edits applied."""
+    """Return the view of the uploaded ``grid`` with the clerk's edits, and its formulas ``recalculated``."""
+    uploaded, grid = grid, recalculated or grid
     height, width = _extent(grid)
     by_cell, by_row = _by_place(remarks)
     personal = _personal_columns(remarks)
@@ -125,6 +128,7 @@ def view_sheet(
             text = HIDDEN if is_hidden and edits[name] else edits[name]
             typed, was = "" if is_hidden else edits[name], before
         state = _worst(cell_findings)
+        saved = uploaded.rows[row][column]
         return CellView(
             name=name,
             text=text,
@@ -136,6 +140,7 @@ def view_sheet(
             is_personal=text == HIDDEN,
             is_number=cell.kind is Kind.NUMBER,
             choices=choices.get(column, ()) if row in records else (),
+            followed=None if saved is cell or is_hidden or hides(saved.text) else _text(saved),
         )
 
     rows, last = [], -1

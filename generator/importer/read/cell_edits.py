@@ -5,19 +5,32 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import replace
 
-from generator.readers.grid import Grid, Workbook, parse_cell_name, text_cell
+from generator.importer.read.recalculate import following_cells
+from generator.readers.grid import Cell, Grid, Workbook, parse_cell_name, text_cell
 
 
 def with_edits(book: Workbook, edits: Mapping[tuple[str, str], str]) -> Workbook:
     """Return ``book`` with the texts in ``edits``, by sheet and cell.
 
-    Edits right of a sheet are kept for the columns added there; edits below a sheet are ignored.
+    Edits right of a sheet are kept for the columns added there; edits below a sheet are ignored. The
+    formulas that read an edited cell follow.
     """
     grids = []
-    for grid in book.grids:
+    for grid in with_following(book, edits).grids:
         sheet_edits = {cell: text for (sheet, cell), text in edits.items() if sheet == grid.name}
         grids.append(_edit_grid(grid, sheet_edits) if sheet_edits else grid)
     return replace(book, grids=tuple(grids))
+
+
+def with_following(book: Workbook, edits: Mapping[tuple[str, str], str]) -> Workbook:
+    """Return ``book`` with the results that its formulas have after ``edits``, but without the edits."""
+    typed = {
+        (sheet, *place): text for (sheet, cell), text in edits.items() if (place := parse_cell_name(cell))
+    }
+    by_sheet: dict[str, dict[tuple[int, int], Cell]] = {}
+    for (sheet, row, column), cell in following_cells(book, typed).items() if typed else ():
+        by_sheet.setdefault(sheet, {})[row, column] = cell
+    return replace(book, grids=tuple(grid.with_cells(by_sheet.get(grid.name, {})) for grid in book.grids))
 
 
 def _edit_grid(grid: Grid, edits: Mapping[str, str]) -> Grid:

@@ -2,12 +2,11 @@
 
 from __future__ import annotations
 
-import struct
-from collections.abc import Iterator
 from typing import Any
 
 import xlrd
 
+from generator.importer.read.xls_formulas import formula_texts
 from generator.privacy.extractors.text_piece import DAMAGED
 from generator.privacy.extractors.xls_text import open_xls
 from generator.privacy.extractors.zip_reader import UnpackError
@@ -31,8 +30,7 @@ from generator.readers.grid import (
 # The indexes of white in the palette.
 _WHITE = (1, 9)
 _SECONDS = 24 * 60 * 60
-# The numbers of the records that begin a part, end it and hold a formula.
-_BEGIN, _END, _FORMULA = 0x0809, 0x000A, 0x0006
+_EXCEL_97 = 80
 
 
 def read_old_grids(content: bytes) -> tuple[Grid, ...]:
@@ -80,22 +78,21 @@ def _grid(book: Any, index: int) -> Grid:
         unseen=frozenset(unseen),
         counts_from_1904=book.datemode == 1,
         noted_rows=frozenset(row for row, _column in sheet.cell_note_map),
-        formulas=dict.fromkeys(_formula_places(book, index), ""),
+        formulas=_formulas(book, index),
     )
 
 
-def _formula_places(book: Any, index: int) -> Iterator[tuple[int, int]]:
-    """Yield row and column of each formula of a sheet; xlrd itself keeps only their results."""
-    stream, position, depth = book.mem, book._sh_abs_posn[index], 0
-    while position + 8 <= len(stream):
-        record, length, row, column = struct.unpack_from("<4H", stream, position)
-        # A chart is a part within its sheet.
-        depth += (record == _BEGIN) - (record == _END)
-        if not depth:
-            return
-        if record == _FORMULA:
-            yield row, column
-        position += 4 + length
+def _formulas(book: Any, index: int) -> dict[tuple[int, int], str]:
+    """Return the formulas of a sheet; xlrd itself keeps only their results."""
+    names = book.sheet_names()
+    own = {place: names[sheet] for place, sheet in enumerate(book._all_sheets_map) if sheet >= 0}
+    sheets = [
+        own.get(first, "") if source == book._supbook_locals_inx and first == last else ""
+        for source, first, last in book._externsheet_info
+    ]
+    return formula_texts(
+        book.mem, book._sh_abs_posn[index], sheets if book.biff_version >= _EXCEL_97 else None
+    )
 
 
 def _cell(cell: Any, book: Any) -> Cell:

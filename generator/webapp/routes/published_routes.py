@@ -12,6 +12,7 @@ from werkzeug.exceptions import NotFound
 from werkzeug.wrappers import Response as AnyResponse
 
 from generator.messages import _
+from generator.submissions.revert_balances import UnconfirmedRevertError
 from generator.submissions.submission_service import (
     GitRefusedError,
     Posting,
@@ -45,7 +46,7 @@ def show() -> str:
     return _page()
 
 
-def _page(problem: str = "", at: str = "") -> str:
+def _page(problem: str = "", at: str = "", *, asks_following: bool = False) -> str:
     """Return the page, with ``problem`` and the posted values at the submission ``at``."""
     desk = current_context()
     submissions = [(submission_slug(entry.name), entry) for entry in desk.office.submissions()]
@@ -73,6 +74,7 @@ def _page(problem: str = "", at: str = "") -> str:
         unpublished=desk.office.unpublished(),
         problem=problem,
         at=at,
+        asks_following=asks_following,
         said=request.form,
     )
 
@@ -88,7 +90,8 @@ def undo(name: str) -> AnyResponse:
             raise BadFormError(_("撤回要写是谁撤回的、为什么。撤回也会留下记录。"))
         is_public = submission.state is SubmissionStatus.LANDED
         signature = signature_in(request.form) if is_public else ("", "")
-        desk.office.undo(submission.name, role, reason, desk.clock(), *signature)
+        is_confirmed = bool(request.form.get("following"))
+        desk.office.undo(submission.name, role, reason, desk.clock(), *signature, is_confirmed=is_confirmed)
     except (BadFormError, GitRefusedError) as problem:
         return _refused(problem, name)
     flash(_("已撤回：{titles}。原来的内容都还在记录里。").format(titles="、".join(submission.titles)))
@@ -97,7 +100,8 @@ def undo(name: str) -> AnyResponse:
 
 def _refused(problem: Exception, name: str) -> AnyResponse:
     status = 422 if isinstance(problem, BadFormError) else 409
-    return Response(_page(str(problem), name), status, mimetype="text/html")
+    page = _page(str(problem), name, asks_following=isinstance(problem, UnconfirmedRevertError))
+    return Response(page, status, mimetype="text/html")
 
 
 @done.post("/done/<name>/posting")

@@ -12,6 +12,7 @@ from generator.submissions.submission_service import GitRefusedError, Reviewer, 
 from generator.webapp.app_context import AppContext, current_context
 from generator.webapp.choices import Choice, ChoiceGroup
 from generator.webapp.county_cache import CountySnapshot
+from generator.webapp.following_view import review_notices
 from generator.webapp.form_input import PASSPHRASE_LIMIT, BadFormError, signature_in, text_field
 from generator.webapp.submission_view import (
     changes_in,
@@ -61,11 +62,13 @@ def _page(name: str, problem: str = "") -> str:
     desk = current_context()
     submission = submission_named(desk, name)
     folders = folders_of(desk, submission)
+    is_waiting = submission.state in (SubmissionStatus.WAITING, SubmissionStatus.STALE)
     return render_template(
         "review_one.html.j2",
         name=name,
         submission=submission,
-        is_waiting=submission.state in (SubmissionStatus.WAITING, SubmissionStatus.STALE),
+        is_waiting=is_waiting,
+        notices=review_notices(desk, submission) if is_waiting else [],
         changes_found=changes_in(desk, submission),
         pictures=new_receipts_of(desk, submission),
         reviewers=reviewers_for(desk, submission),
@@ -117,6 +120,10 @@ def _approve_or_reject(name: str) -> AnyResponse:
         desk.office.reject(submission.name, reviewer, passphrase, reason, desk.clock())
         flash(_("已退回：{titles}。").format(titles="、".join(submission.titles)))
         return redirect(url_for("review.show"))
+    if submission.state is SubmissionStatus.WAITING and any(
+        notice.is_barred for notice in review_notices(desk, submission)
+    ):
+        raise GitRefusedError(_("没有通过：这一份和前后各期接不上，见上面的说明。请退回。"))
     answer = desk.office.sign_off(submission.name, reviewer, passphrase, desk.clock())
     if isinstance(answer, Submission):
         return _show_approved(answer)

@@ -9,11 +9,13 @@ from flask import Blueprint, Response, redirect, render_template, request, url_f
 from werkzeug.wrappers import Response as AnyResponse
 
 from generator.importer.excel_output.annotated_workbook import marked_copy
+from generator.importer.read.cell_edits import with_following
 from generator.messages import _
 from generator.readers.grid import Grid, parse_cell_name
 from generator.webapp.app_context import current_context
 from generator.webapp.choices import item_choices, village_choices
 from generator.webapp.edit_conflicts import Form, apply_edit, sheet_url
+from generator.webapp.following_view import upload_notices
 from generator.webapp.form_input import CELL_LIMIT, BadFormError, parse_table_hints, text_field
 from generator.webapp.receipt_views import tables_with
 from generator.webapp.routes.document_routes import document_page
@@ -58,7 +60,8 @@ def show(key: str) -> str:
         }
         viewport = Viewport(_number("rows"), _number("left"), request.args.get("cell", ""), _number("row"))
         edits = {cell: text for (f, s, cell), text in upload.mends.items() if (f, s) == (tab.file, tab.sheet)}
-        view = view_sheet(tab.grid, edits, tab.remarks, tables, left_out, viewport, desk.hides(snapshot))
+        now = _grid(upload, tab.file, tab.sheet)
+        view = view_sheet(tab.grid, edits, tab.remarks, tables, left_out, viewport, desk.hides(snapshot), now)
     return render_template(
         "sheet.html.j2",
         work=upload,
@@ -68,6 +71,7 @@ def show(key: str) -> str:
         tables=recognised_tables(imported),
         findings=findings_of(imported, tab, _number("findings")),
         errors=imported.errors,
+        notices=upload_notices(imported),
         has_doubts=any(remark.finding.code.startswith("picture-") for _file, remark in imported.remarks),
         questions=imported.questions,
         slips=imported.slips,
@@ -99,6 +103,8 @@ def mend(key: str) -> AnyResponse:
 def _grid(upload: Upload, file: str, name: str) -> Grid:
     desk = current_context()
     book = desk.read(upload).report.books.get(file)
+    edits = {(sheet, cell): text for (edited, sheet, cell), text in upload.mends.items() if edited == file}
+    book = with_following(book, edits) if book else None
     grid = next((entry for entry in book.grids if entry.name == name), None) if book else None
     if grid is None:
         raise BadFormError(_("没有这个工作表。请回到首页，从单子里进入。"))

@@ -15,6 +15,7 @@ from generator.submissions.submission_service import Conflict, GitRefusedError, 
 from generator.webapp.app_context import AppContext, current_context
 from generator.webapp.build_submission import build_submissions, needs_reason, open_columns
 from generator.webapp.edit_conflicts import Form, apply_edit
+from generator.webapp.following_view import upload_notices
 from generator.webapp.form_input import BadFormError, parse_submission_form
 from generator.webapp.import_cache import ImportedUpload
 from generator.webapp.receipt_views import tables_with
@@ -41,6 +42,7 @@ def _form(
     if not form.get("role"):
         form["role"] = next((entry.role for entry in desk.handed_in()[0]), "")
     paths = {table.target.shown: None for table in imported.tables}
+    following = [table.target.shown for table in imported.following]
     return render_template(
         "submit.html.j2",
         work=imported.upload,
@@ -50,7 +52,9 @@ def _form(
             for view, table in zip(recognised_tables(imported), imported.report.placed, strict=True)
             if table.target.shown in paths
         ],
-        pages=previewed_pages(desk, list(paths)),
+        pages=previewed_pages(desk, [*paths, *following]),
+        following=[title for title, _address in previewed_pages(desk, following)[: len(following)]],
+        notices=upload_notices(imported),
         base=work_base(imported.upload.key),
         has_receipts=bool(tables_with(imported)),
         others=len(imported.report.placed) - len(imported.tables),
