@@ -22,7 +22,6 @@ from generator.importer.recognise.columns.added_columns import completed
 from generator.importer.recognise.import_context import ImportContext
 from generator.importer.recognise.join_tables import joined_tables
 from generator.importer.recognise.last_balances import closings_after, closings_in, rows_in
-from generator.importer.recognise.mapping_file import confirmed_path
 from generator.importer.recognise.parsed_table import ParsedTable
 from generator.importer.recognise.recognise_tables import recognise_tables
 from generator.importer.recognise.saved_mappings import SavedMappings
@@ -102,6 +101,8 @@ def import_tables(
         hides,
         closings_in(packages),
         rows_in(packages),
+        mappings.answers.of,
+        mappings.usual,
     )
     report = ImportReport()
     parsed: list[tuple[str, ParsedTable]] = []
@@ -304,9 +305,11 @@ def _write(report: ImportReport, config: CountyConfig) -> None:
 def _confirmed_files(
     report: ImportReport, config: CountyConfig, mappings: SavedMappings
 ) -> dict[Path, bytes]:
-    files = {}
+    files: dict[Path, bytes] = {}
     for village, tables in _sound_by_village(report).items():
-        text = mappings.file_with_new(village, {table.draft.item.name for table in tables})
-        if text is not None:
-            files[confirmed_path(config.root, village.folder)] = text.encode()
+        changed, is_lost = mappings.files_with_new(village, {table.draft.item.name for table in tables})
+        files |= changed
+        if is_lost:
+            finding = Finding.of("sheet-answers-forgotten", Place(tables[0].file))
+            report.remarks.append((tables[0].file, CellFinding(finding)))
     return files

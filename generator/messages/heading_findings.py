@@ -65,7 +65,9 @@ HEADINGS: dict[str, Wording] = {
         N_("有 {count} 行没有写「{column}」，按摘要填了"), N_("请核对；以后可以在表里写全"), "warning"
     ),
     "sheet-category-unsure": Wording(
-        N_("从摘要看不出是哪一类，先填了「{value}」"), N_("请核对；有更合适的，在「{column}」里选"), "warning"
+        N_("从摘要看不出是哪一类，先填了「{value}」"),
+        N_("请核对；用 --map {column}:这一行的摘要=哪一类 写明，会记住，下月不再问"),
+        "warning",
     ),
     "sheet-balance-reckoned": Wording(
         N_("表里没有写的「{column}」，从上期余额起逐笔算出来了"), N_("请与存折、现金核对"), "warning"

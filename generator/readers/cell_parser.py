@@ -263,7 +263,8 @@ def _read_enum(text: str, column: Field, options: ParseOptions) -> Answer:
     if column.role == "category":
         # 慰问费 is not an allowed category, but can mean only one.
         meant = {word for part, word in options.suggested.items() if part in words}
-        if len(meant) == 1:
+        # 工资 alone does not say whose: the cell stays empty, and the summary is asked.
+        if len(meant := meant - {""} or meant) == 1:
             return meant.pop()
     if column.role == "entity":
         # 青石村股份经济合作社 is the village's collective.

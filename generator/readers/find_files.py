@@ -16,6 +16,8 @@ from generator.readers.village_file import neighbour_findings, read_township, re
 
 COUNTY = "_county"
 TOWNSHIP = "_township"
+# What a village's clerk answered while importing; it lies in the private root and is no record.
+ANSWERS = "answers.yaml"
 RESERVED_SLUGS = frozenset(
     {
         *("about-qr", "assets", "corrections", "county", "dictionary", "downloads", "households"),
@@ -176,7 +178,7 @@ def list_files(village: Village, config: CountyConfig) -> VillageFiles:
                 publications = SourceFile(entry.path, config.shown(Path(entry.path)), "", entry.name, False)
             elif entry.name == "village.yaml" and not is_private:
                 village_file = SourceFile(entry.path, config.shown(Path(entry.path)), "", entry.name, False)
-            else:
+            elif entry.name != ANSWERS or not is_private:
                 findings.append(_unexpected(entry.path, config))
     seals = tuple(file for file in files if file.is_seal)
     kept = tuple(file for file in files if not file.is_seal)

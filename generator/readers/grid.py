@@ -105,6 +105,7 @@ class Grid:
     into such columns. ``seen`` cells were read by OCR and not retyped since. ``widths`` holds the real length
     of each row of a text file, and is empty for a workbook. ``formulas`` are in A1 notation without "=";
     in an .xls their text is "". ``red`` cells are shown in red, by their font or their number format.
+    ``typed`` cells were changed at the desk.
     """
 
     name: str
@@ -125,6 +126,7 @@ class Grid:
     seen: Mapping[tuple[int, int], SeenCell] = field(default_factory=dict)
     formulas: Mapping[tuple[int, int], str] = field(default_factory=dict)
     red: frozenset[tuple[int, int]] = frozenset()
+    typed: frozenset[tuple[int, int]] = frozenset()
 
     @property
     def width(self) -> int:

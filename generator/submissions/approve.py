@@ -139,6 +139,12 @@ class Approval:
             plan = plans[table.record_root.folder]
             if table.record_root.repository is None and not table.sheet.is_nil:
                 plan.files[table.name] = table.ours
+        # The clerk's answers lie in the private root, even where all her tables are public.
+        for private in map(self._record_roots.of, self._record_roots.bases()[1:]):
+            plan = plans.get(private.folder) or self._plan(private, record, tips)
+            plan.files |= self._contents_store.kept_answers(record.number, private, tables)
+            if plan.files or plan.theirs:
+                plans[private.folder] = plan
         day = signature.moment.date()
         generated: dict[Path, bytes] = {}
         generated |= with_publication_lines(

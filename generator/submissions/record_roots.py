@@ -16,6 +16,7 @@ from generator.importer.write.import_target import is_outside
 from generator.messages import _
 from generator.model.item import DisclosureItem
 from generator.privacy.require_private_root import require_private_root
+from generator.readers.find_files import ANSWERS
 from generator.readers.record_path import parse_record_path
 
 _SUFFIXES = (".csv", ".yaml")
@@ -132,7 +133,13 @@ class RecordRoots:
         raise GitRefusedError(_("「{path}」不是本县公开内容的位置，没有收下").format(path=shown))
 
     def is_mapping(self, path: Path) -> bool:
-        """Return whether ``path`` is a mapping file, which stores the confirmed layouts of sheets."""
+        """Return whether ``path`` is a mapping file, which stores the confirmed layouts of sheets.
+
+        A village's answers in the private root count as one.
+        """
+        for private in self.bases()[1:]:
+            if path.name == ANSWERS and path.is_relative_to(private):
+                return len(path.relative_to(private).parts) in (2, 3) and not is_outside(path, private)
         base = self.root / MAPPINGS
         return path.suffix == ".yaml" and path.is_relative_to(base) and not is_outside(path, base)
 

@@ -10,6 +10,7 @@ from generator.git.commit_messages import list_notes
 from generator.git.repository import GitRefusedError
 from generator.importer.write.table_csv import NO_DIFFERENCE, RowsDiff, difference, parse_table_rows
 from generator.messages import _
+from generator.readers.find_files import ANSWERS
 from generator.submissions.record_roots import RecordRoot, RecordRoots, TableLocation
 from generator.submissions.submission import Conflict
 from generator.submissions.submission_message import SubmissionMessage, SubmittedTableEntry
@@ -143,6 +144,19 @@ class SubmissionContents:
             names += [f"{tip}^1:{name}", f"{tip}:{name}", f"HEAD:{name}"]
         read = repository.read(names)
         yield from zip(read[::3], read[1::3], read[2::3], strict=True)
+
+    def kept_answers(
+        self, number: str, private: RecordRoot, tables: Iterable[SubmittedVersions]
+    ) -> dict[str, bytes]:
+        """Return the answers stored with a submission for a root without git, unless others came first."""
+        folder = self.folder_of(number)
+        names = {f"{table.spot.folder}/{ANSWERS}" for table in tables if private.repository is None}
+        kept = {name: _bytes(folder / "new" / name) for name in names}
+        return {
+            name: content
+            for name, content in kept.items()
+            if content and _bytes(folder / "old" / name) == _bytes(private.folder / name)
+        }
 
     def folder_of(self, number: str) -> Path:
         """Return the folder that stores a submission's lists for a root without git."""

@@ -10,6 +10,7 @@ from datetime import date, datetime
 from pathlib import Path
 
 from generator.git.repository import GitRefusedError
+from generator.readers.find_files import ANSWERS
 from generator.submissions.approve import Approval
 from generator.submissions.posting import Posting, Postings
 from generator.submissions.record_roots import RecordRoots
@@ -196,6 +197,7 @@ def delete_expired_copies(record_roots: RecordRoots, shelf: SubmissionContents, 
         return
     for folder in sorted(copies.iterdir()):
         names = [path.relative_to(folder / "new") for path in (folder / "new").rglob("*") if path.is_file()]
+        names = [name for name in names if name.name != ANSWERS]
         if any((record_root.folder / name).exists() for record_root in unversioned for name in names):
             continue
         try:

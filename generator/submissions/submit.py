@@ -135,7 +135,8 @@ def _submit(
     text = format_message(message_subject(_("待审核"), entries), entries, trailers, replaced)
     mappings = _mapping_files(record_roots, new_submission.beside)
     files = {new.entry.path: new.table.content for new in incoming}
-    reject_personal_data(record_roots, files | mappings, text, author.moment.date())
+    files |= {record_roots.shown(path): content for path, content in mappings.items()}
+    reject_personal_data(record_roots, files, text, author.moment.date())
     return _create_branches(record_roots, contents_store, incoming, mappings, text, author)
 
 
@@ -240,13 +241,13 @@ def _sha(content: bytes | None) -> str:
     return "" if content is None else hashlib.sha256(content).hexdigest()
 
 
-def _mapping_files(record_roots: RecordRoots, files: Mapping[Path, bytes]) -> dict[str, bytes]:
+def _mapping_files(record_roots: RecordRoots, files: Mapping[Path, bytes]) -> dict[Path, bytes]:
     mappings = {}
     for given, content in files.items():
         path = record_roots.real(given)
         if not record_roots.is_mapping(path):
             raise GitRefusedError(_("「{path}」不能随表提交").format(path=path.name))
-        mappings[record_roots.shown(path)] = content
+        mappings[path] = content
     return mappings
 
 
@@ -254,7 +255,7 @@ def _create_branches(
     record_roots: RecordRoots,
     contents_store: SubmissionContents,
     incoming: Sequence[_IncomingTable],
-    mappings: Mapping[str, bytes],
+    mappings: Mapping[Path, bytes],
     text: str,
     author: CommitAuthor,
 ) -> str:
@@ -264,9 +265,9 @@ def _create_branches(
     for new in incoming:
         if not new.entry.is_nil:
             files.setdefault(new.record_root.folder, {})[new.name] = new.table.content
-    for shown, content in mappings.items():
-        record_root = record_roots.of(record_roots.root / shown)
-        files.setdefault(record_root.folder, {})[record_root.name(record_roots.root / shown)] = content
+    for path, content in mappings.items():
+        record_root = record_roots.of(path)
+        files.setdefault(record_root.folder, {})[record_root.name(path)] = content
     commit = _commit(main_repository, files.get(main_repository.top, {}), text, author)
     first = incoming[0].table
     number = f"{BRANCH}{first.village.slug}-{first.item}-{author.moment:%Y-%m-%d}-{commit[:7]}"
@@ -277,6 +278,10 @@ def _create_branches(
             for new in incoming:
                 if new.record_root.folder == record_root.folder:
                     contents_store.keep(number, new.name, new.on_disk, new.table.content)
+            for path, content in mappings.items():
+                if record_roots.of(path).folder == record_root.folder:
+                    on_disk = path.read_bytes() if path.is_file() else None
+                    contents_store.keep(number, record_root.name(path), on_disk, content)
             continue
         root_commit = _commit(record_root.repository, files[record_root.folder], text, author)
         _create_branch(record_root.repository, number, root_commit)

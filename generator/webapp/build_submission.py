@@ -10,6 +10,7 @@ from pathlib import Path
 from generator.importer.import_results import REPLACED, ImportedTable
 from generator.importer.prove.preview_checks import StagedTable
 from generator.importer.recognise.mapping_file import confirmed_path
+from generator.importer.recognise.saved_answers import answers_path
 from generator.importer.write.register_entry import CORRECTION, NIL
 from generator.messages import _
 from generator.model.resource import Publication
@@ -69,7 +70,8 @@ def build_submissions(imported: ImportedUpload, form: Mapping[str, str]) -> list
 
 
 def _is_mapping_file(path: Path, folder: str, imported: ImportedUpload) -> bool:
-    return path == confirmed_path(imported.snapshot.config.root, folder)
+    config = imported.snapshot.config
+    return path in (confirmed_path(config.root, folder), answers_path(config, folder))
 
 
 def build_submission(imported: ImportedUpload, form: Mapping[str, str]) -> NewSubmission:

@@ -25,6 +25,7 @@ _HINTS: Mapping[str, str] = {
     "sheet-by-dates": N_("请核对；整张表是一期的，在「这张表是」里写期间"),
     "sheet-header-absent": N_("请核对表头的叫法；这一项的列名是：{rest}"),
     "sheet-heading-unknown": N_("请在「对上列名」里选它是哪一列，或选不收；会记住，下月不用再选"),
+    "sheet-category-unsure": N_("请在这一格里改，或在「对上列名」里确认；会记住，下月不再问"),
     "sheet-heading-twice": N_("请在「对上列名」里选各是哪一列"),
     "sheet-column-missing": N_("请在「对上列名」里选哪个表头就是它；全表都一样的，在那里填一次"),
     "sheet-table-above": N_(

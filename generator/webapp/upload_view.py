@@ -210,6 +210,11 @@ def mapping_view(
     for remark in tab.remarks:
         if remark.finding.code == "cell-enum" and (text := _text_at(imported, tab, remark.cell)):
             spellings.setdefault((remark.finding.place.column or "", text), "")
+    unsure = {r.finding.place.line for r in tab.remarks if r.finding.code == "sheet-category-unsure"}
+    for draft in (table.draft for table in placed):
+        kind, lead = (draft.item.schema.name_of(role) or "" for role in ("category", "lead"))
+        asked = (r for r in draft.records if r.row + 1 in unsure and r.sheet == tab.sheet)
+        spellings |= {(kind, record.cells[lead]): "" for record in asked if lead}
     spellings |= upload.values
     if not (headings or names or spellings):
         return None

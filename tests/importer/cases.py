@@ -1066,7 +1066,7 @@ BAD_CELLS = (
         file="表.csv",
     ),
     bad("an at sign", lambda: xlsx(changed(PLAIN, 3, 3, "@SUM(A1)")), "D4:cell-formula"),
-    bad("a plus sign", lambda: xlsx(changed(PLAIN, 3, 7, "+234.5")), "H4:cell-formula"),
+    bad("a plus sign", lambda: xlsx(changed(PLAIN, 3, 7, "+234.5+1")), "H4:cell-formula"),
     bad("words for an amount", lambda: xlsx(changed(PLAIN, 3, 7, "贰佰叁拾肆元伍角")), "H4:sheet-amount"),
     bad(
         "thousands marks in the wrong place",

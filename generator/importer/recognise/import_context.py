@@ -8,6 +8,7 @@ from decimal import Decimal
 from pathlib import PurePath
 
 from generator.importer.cell_findings import FindingFactory
+from generator.importer.recognise.saved_answers import ItemAnswers
 from generator.importer.recognise.table_identity import (
     CountyIndex,
     GivenIdentity,
@@ -25,7 +26,7 @@ class ImportContext:
     """The county's index, confirmed mappings, former account names and the test for personal data.
 
     ``closings`` returns a village's closing balances of the previous period, ``earlier`` the existing rows of
-    an item up to a period.
+    an item up to a period. ``answers`` are a clerk's on wordings, ``usual`` those on whole columns.
     """
 
     directory: CountyIndex
@@ -38,6 +39,8 @@ class ImportContext:
     earlier: Callable[[Village, DisclosureItem, Period], Sequence[Mapping[str, str]]] = (
         lambda _village, _item, _period: ()
     )
+    answers: Callable[[Village | None, str], ItemAnswers] = lambda _village, _item: ItemAnswers()
+    usual: Callable[[Village | None, str], Mapping[str, str]] = lambda _village, _item: {}
 
 
 @dataclass(frozen=True, slots=True)

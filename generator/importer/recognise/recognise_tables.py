@@ -20,6 +20,7 @@ from generator.importer.recognise.parsed_table import NoDraftError, ParsedTable,
 from generator.importer.recognise.passed_sheets import reason_to_pass, row_of_nothing
 from generator.importer.recognise.recognise_item import TITLE_ROWS, likely_items, recognise_item
 from generator.importer.recognise.rows.ditto_marks import without_ditto_marks
+from generator.importer.recognise.rows.fill_categories import CategorySources
 from generator.importer.recognise.rows.fill_gaps import Surroundings, fill_gaps, told_by_titles
 from generator.importer.recognise.rows.sheet_reader import read_sheet_table
 from generator.importer.recognise.rows.short_days import with_whole_days
@@ -266,7 +267,9 @@ def _recognise_table(
         earlier = sheet.context.earlier(village, item, period)
     heading = table.heading.row + table.heading.depth - 1
     opening = opening_in(titles)
-    surroundings = Surroundings(nearby_texts, closings, opening, earlier)
+    sources = CategorySources(filled, table, sheet.context.answers(village, item.name))
+    usual = sheet.context.usual(village, item.name)
+    surroundings = Surroundings(nearby_texts, closings, opening, earlier, sources, usual, confirmed.constants)
     fill_gaps(reading, plan, item, surroundings, options.spellings, heading, reporter)
     origin = TableContext(item, village, time, slug, heading, opening)
     try:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
+from generator.importer.recognise.rows.category_words import PAY_WORDS, telling_words
 from generator.model.item import DisclosureItem, TableSchema
 from generator.readers.header_names import ColumnMapping
 from generator.readers.normalise_label import normalise_label
@@ -94,13 +95,17 @@ _SPELLINGS: Mapping[str, tuple[str, ...]] = {
 
 
 def suggested_words(item: DisclosureItem) -> dict[str, str]:
-    """Return the category of each keyword that belongs to only one, across income and expense."""
+    """Return the category of each keyword that belongs to only one, across income and expense.
+
+    A word such as 工资 has the category "": the summary must tell whose pay it is.
+    """
     found: dict[str, set[str]] = {}
     for kinds in item.suggested.values():
         for kind, words in kinds.items():
-            for word in words:
+            for word in telling_words(kind, words):
                 found.setdefault(word, set()).add(kind)
-    return {word: kinds.pop() for word, kinds in found.items() if len(kinds) == 1}
+    general = dict.fromkeys(PAY_WORDS if found else (), "")
+    return general | {word: kinds.pop() for word, kinds in found.items() if len(kinds) == 1}
 
 
 def spellings_for(

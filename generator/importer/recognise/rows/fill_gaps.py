@@ -2,22 +2,27 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Container, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from decimal import Decimal
 
 from generator.importer.cell_findings import FindingFactory
 from generator.importer.recognise.columns.map_columns import ColumnPlan
 from generator.importer.recognise.last_balances import Series, series_columns
+from generator.importer.recognise.rows.category_words import category_of_the_rest, told_category
+from generator.importer.recognise.rows.fill_categories import CategorySources, fill_categories
 from generator.importer.recognise.rows.ledger_order import put_in_order
 from generator.importer.recognise.rows.reckon_amounts import reckon_amounts
 from generator.importer.recognise.rows.row_records import Record, TableRows, opening_words
 from generator.importer.recognise.title_dates import longest_names
 from generator.messages import _
 from generator.model.item import DisclosureItem, Field
+from generator.readers.cell_parser import ParseOptions, read_cell
+from generator.readers.grid import text_cell
 from generator.readers.normalise_label import normalise_label
 
 Spellings = Mapping[tuple[str, str], str]
+_TITLES = "标题:"
 
 
 @dataclass(frozen=True, slots=True)
@@ -26,13 +31,17 @@ class Surroundings:
 
     ``texts`` are its titles and the names of its sheet and file, nearest first; ``closings`` are the previous
     period's closing balances; ``opening`` is the balance brought forward in a title; ``earlier`` are the
-    item's existing rows.
+    item's existing rows. ``usual`` is what the clerk said of whole columns of earlier sheets, and
+    ``given`` are the columns that she has answered for this one.
     """
 
     texts: tuple[str, ...] = ()
     closings: Mapping[Series, Decimal] = field(default_factory=dict)
     opening: Decimal | None = None
     earlier: Sequence[Mapping[str, str]] = ()
+    sources: CategorySources = field(default_factory=CategorySources)
+    usual: Mapping[str, str] = field(default_factory=dict)
+    given: Container[str] = ()
 
 
 def told_by_titles(column: Field, texts: Iterable[str], spellings: Spellings) -> str:
@@ -63,11 +72,14 @@ def fill_gaps(
     records = reading.records
     if "running_balance" in item.laws:
         put_in_order(reading, plan, item, reporter)
+    if not _opens_as_one_closed(records, item, around):
+        _fill_usual(reading, lacking, around, spellings, reporter)
     _fill_series(records, lacking, item, around, spellings, reporter, reading)
+    _fill_usual(reading, lacking, around, spellings, reporter)
     for column in lacking.values():
         if column.role in ("entity", "category") and "running_balance" not in item.laws:
             _fill_constant(records, column, around, spellings, reporter, reading)
-    _fill_categories(records, item, reporter, reading, lacking)
+    fill_categories(reading, plan.blocks, item, around.sources, spellings, reporter)
     on_sheet = {column.field.name for block in plan.blocks for column in block.columns} - set(lacking)
     reading.remarks += [
         reporter.remark("sheet-amount-reckoned", None, places.get(name), under=name, column=name)
@@ -80,6 +92,36 @@ def fill_gaps(
             reading.remarks.append(
                 reporter.remark("sheet-column-missing", heading, places[name], under=name, **facts)
             )
+
+
+def _opens_as_one_closed(records: Sequence[Record], item: DisclosureItem, around: Surroundings) -> bool:
+    """Return whether the opening balance is the closing balance of exactly one account."""
+    opening = _opening_amount(records, item) or around.opening
+    return bool(opening) and sum(closing == opening for closing in around.closings.values()) == 1
+
+
+def _fill_usual(
+    reading: TableRows,
+    lacking: Mapping[str, Field],
+    around: Surroundings,
+    spellings: Spellings,
+    reporter: FindingFactory,
+) -> None:
+    """Fill the columns that the clerk answered for earlier sheets, unless this one's titles tell more."""
+    answers = around.sources.answers
+    for name, column in lacking.items():
+        titled, topic = told_by_titles(column, around.texts, spellings), f"{_TITLES}{name}"
+        stated = {record.cells[name] for record in reading.records}
+        if titled and len(stated) == 1 and name in around.given and stated.isdisjoint(("", titled)):
+            # A title may name the committee that posts the collective's ledger, and will again.
+            answers.learn(topic, titled, *stated)
+        if name not in around.usual or "" not in stated:
+            continue
+        usual = read_cell(text_cell(around.usual[name]), column, ParseOptions(spellings=spellings))
+        word = titled if titled and answers.answer(topic, titled) != usual else usual
+        if isinstance(word, str):
+            empty = [record for record in reading.records if not record.cells[name]]
+            _fill(empty, name, word, _("标题") if word == titled else _("上次的回答"), reporter, reading)
 
 
 def _fill_series(
@@ -183,59 +225,7 @@ def _amount(record: Record, name: str) -> Decimal:
     return Decimal(record.cells[name] or 0)
 
 
-def _fill_categories(
-    records: Sequence[Record],
-    item: DisclosureItem,
-    reporter: FindingFactory,
-    reading: TableRows,
-    lacking: Mapping[str, Field],
-) -> None:
-    """Propose a category for each income and expense that has none, by the words of its summary."""
-    schema = item.schema
-    kind, lead = schema.name_of("category"), schema.name_of("lead")
-    if not item.suggested or kind is None or lead is None:
-        return
-    unread = {r.finding.place.line for r in reading.remarks if r.finding.place.column == kind}
-    filled = 0
-    for record in records:
-        if record.cells[kind] or record.row + 1 in unread:
-            continue
-        side = _side(record, item)
-        word, is_sure = category_for(record.cells[lead], item.suggested.get(side, {}))
-        if not word:
-            continue
-        record.cells[kind] = word
-        filled += 1
-        if not is_sure:
-            place = _added_place(record, kind)
-            facts = {"column": kind, "value": word}
-            reading.remarks.append(
-                reporter.remark("sheet-category-unsure", record.row, place, under=kind, **facts)
-            )
-    if filled:
-        code = "sheet-categories" if kind in lacking else "sheet-categories-blank"
-        place = _added_place(records[0], kind)
-        reading.remarks.append(reporter.remark(code, None, place, under=kind, column=kind, count=filled))
-
-
-def _side(record: Record, item: DisclosureItem) -> str:
-    """Return on which side of the ledger a record stands, "" for both and for none."""
-    sides = [side for side in ("income", "expense") if _amount(record, item.schema.name_of(side) or "")]
-    return sides[0] if len(sides) == 1 else ""
-
-
 def category_for(summary: str, suggested: Mapping[str, Sequence[str]]) -> tuple[str, bool]:
-    """Return the category with the longest keyword in ``summary``, and whether any keyword matched.
-
-    Of equally long keywords the later wins: 村办公室电费. The fallback is the category without keywords.
-    """
-    text = normalise_label(summary)
-    found = [
-        (len(word), text.rfind(word), kind)
-        for kind, words in suggested.items()
-        for word in words
-        if word in text
-    ]
-    if found:
-        return max(found, key=lambda hit: hit[:2])[2], True
-    return next((kind for kind, words in suggested.items() if not words), ""), False
+    """Return the category that ``summary`` tells and True, or the category without keywords and False."""
+    told = told_category(summary, suggested)
+    return told or category_of_the_rest(suggested), bool(told)
