@@ -51,6 +51,7 @@ def _edit_grid(grid: Grid, edits: Mapping[str, str]) -> Grid:
         # A clerk who fills a missing cell of a short CSV line has checked that line: count it as complete.
         if widths and column >= widths[row]:
             widths[row] = grid.width
-    typed = set(map(parse_cell_name, edits))
+    typed = frozenset(place for name in edits if (place := parse_cell_name(name)) and place[0] < len(rows))
     seen = {place: cell for place, cell in grid.seen.items() if place not in typed}
+    grid = replace(grid, typed=typed, red=grid.red - typed)
     return replace(grid, rows=rows, widths=tuple(widths), beyond=beyond, seen=seen)
