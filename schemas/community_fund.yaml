@@ -2,7 +2,7 @@ name: community_fund
 title: 社区基金
 description: 社区基金每一笔捐入和资助：从哪里来、用在哪里、还剩多少
 fields:
-  - {name: 序号, type: string, example: "001", constraints: {required: true, unique: true, pattern: "[0-9]{3,4}"}}
+  - {name: 序号, type: string, example: "001", constraints: {required: true, unique: true, pattern: "[0-9]{3,6}"}}
   - {name: 日期, type: date, example: "2026-03-05", role: date, constraints: {required: true}}
   - {name: 基金, type: string, example: 河心微基金, role: series, constraints: {required: true, maxLength: 40}}
   - {name: 摘要, type: string, example: 沿街商户年捐, role: lead, aliases: [事由, 用途], constraints: {required: true, maxLength: 60}}

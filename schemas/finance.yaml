@@ -2,7 +2,7 @@ name: finance
 title: 财务收支
 description: 逐笔列出的现金和银行存款收支明细，按核算主体和账户分别结余
 fields:
-  - {name: 序号, type: string, example: "001", constraints: {required: true, unique: true, pattern: "[0-9]{3,4}"}}
+  - {name: 序号, type: string, example: "001", constraints: {required: true, unique: true, pattern: "[0-9]{3,6}"}}
   - {name: 日期, type: date, example: "2026-09-03", role: date, aliases: [日, 记录日期, 记账时间, 记账日期, 时间, 发生日期, 发生时间, 业务日期, 入账日期, 入账时间, 交易日期, 交易时间, 收支日期, 收支时间, 支付日期, 年月日], constraints: {required: true}}
   - {name: 凭证号, type: string, example: 记-001, role: voucher, aliases: [凭证编号, 字号, 凭证字号, 凭证, 记账凭证号, 凭单号, 凭证号码, 凭证号数, 凭证种类及号数, 凭证种类和号数]}
   - {name: 摘要, type: string, example: 收二组鱼塘承包费, role: lead, aliases: [事由, 开支项目, 用途, 收支事由, 支出事由, 收入事由, 开支事由, 收入项目, 支出项目, 收支项目, 收入来源, 来源, 收入内容, 支出内容, 开支内容, 收支内容, 款项用途, 业务内容, 内容, 项目, 事项, 收支摘要, 业务摘要, 交易摘要, 摘要说明, 项目名称, 经济业务内容, 开支项目及事由, 事由及说明, 事由说明, 收支说明, 款项内容, 交易说明, 用途说明, 支出用途, 收支项目及摘要, 附言, 交易附言], constraints: {required: true, maxLength: 60}}

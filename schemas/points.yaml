@@ -2,7 +2,7 @@ name: points
 title: 积分制
 description: 各户参加村里公共事务得到的积分和兑换，按户号登记，逐户结余
 fields:
-  - {name: 编号, type: string, example: J-0001, constraints: {required: true, unique: true, pattern: "J-[0-9]{4}"}}
+  - {name: 编号, type: string, example: J-0001, constraints: {required: true, unique: true, pattern: "J-[0-9]{4,6}"}}
   - {name: 日期, type: date, example: "2026-03-08", role: date, constraints: {required: true}}
   - {name: 户号, type: string, example: QS-2-014, role: series, aliases: [家庭编号], constraints: {required: true, pattern: "[A-Z]{2}-[0-9]-[0-9]{3}"}}
   - {name: 项目, type: string, example: 义务劳动, role: category, constraints: {required: true, enum: [期初, 上年结转, 环境卫生, 义务劳动, 互帮互助, 移风易俗, 建言献策, 扣分, 兑换]}}

@@ -2,7 +2,7 @@ name: seal_log
 title: 用印登记
 description: 公章每次用在哪里，谁批准、谁保管；申请人不列
 fields:
-  - {name: 编号, type: string, example: "001", constraints: {required: true, unique: true, pattern: "[0-9]{3,4}"}}
+  - {name: 编号, type: string, example: "001", constraints: {required: true, unique: true, pattern: "[0-9]{3,6}"}}
   - {name: 用印日, type: date, example: "2026-07-08", role: date, aliases: [用印时间, 日期], constraints: {required: true}}
   - {name: 用印内容, type: string, example: 三组蓄水池清淤租泵协议, role: lead, constraints: {required: true, maxLength: 60}}
   - {name: 名录事项, type: string, example: 集体合同和招租协议, role: category, constraints: {maxLength: 40}}

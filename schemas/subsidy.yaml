@@ -2,7 +2,7 @@ name: subsidy
 title: 补贴发放
 description: 按户或按人发放的补贴：数量、标准和金额
 fields:
-  - {name: 编号, type: string, example: "001", constraints: {required: true, unique: true, pattern: "[0-9]{3,4}"}}
+  - {name: 编号, type: string, example: "001", constraints: {required: true, unique: true, pattern: "[0-9]{3,6}"}}
   - {name: 组, type: string, example: 一组, role: group, aliases: [组别, 村民小组, 社, 小组, 所在组, 所属组, 组名, 村组, 队, 生产队, 组(社), 村小组]}
   - {name: 户主, type: string, example: 田某甲, role: person, aliases: [户主姓名, 姓名, 农户姓名, 农户, 领取人, 补贴对象, 享受人, 受益人, 领款人姓名, 户名, 农户名称, 承包方代表, 老人姓名, 发放对象, 对象姓名], constraints: {required: true, maxLength: 20}}
   - {name: 数量, type: number, step: "0.01", example: "5.20", role: quantity, aliases: [补贴面积, "面积(亩)", 面积, 确权面积, 种植面积, 承包面积, 实际补贴面积, 核定面积, 申报面积, 实种面积, 播种面积, 耕地面积, 面积亩数, 亩数, 月数, 人数, 发放月数, 补贴数量, 补贴人数], constraints: {minimum: "0"}}

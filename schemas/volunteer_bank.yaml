@@ -2,7 +2,7 @@ name: volunteer_bank
 title: 爱心银行
 description: 志愿者存入和支取的服务时长，按志愿者代号逐人结余，每笔两人核实
 fields:
-  - {name: 编号, type: string, example: A-0001, constraints: {required: true, unique: true, pattern: "A-[0-9]{4}"}}
+  - {name: 编号, type: string, example: A-0001, constraints: {required: true, unique: true, pattern: "A-[0-9]{4,6}"}}
   - {name: 日期, type: date, example: "2026-03-05", role: date, constraints: {required: true}}
   - {name: 志愿者, type: string, example: V012, role: series, constraints: {required: true, pattern: "V[0-9]{3}"}}
   - {name: 服务, type: string, example: 陪同就医, role: category, constraints: {required: true, enum: [期初, 上年结转, 陪同就医, 送餐, 打扫, 理发, 辅导作业, 代办, 被服务]}}

@@ -19,6 +19,7 @@ from generator.commands.common_options import (
     write_report,
 )
 from generator.commands.import_report import report_facts, report_lines
+from generator.commands.import_sources import distinct_names, files_in
 from generator.config.county_config import CountyConfig, printable
 from generator.git.server_user import require_owner
 from generator.importer.import_results import ImportReport
@@ -102,13 +103,13 @@ def import_sheets(
         has_compared=has_compared,
         replaces=replaces,
         writes=not dry_run,
+        keeps_folders=True,
     )
-    for path in files:
-        if not path.is_file():
-            raise click.UsageError(_("找不到 {path}").format(path=path))
+    files = files_in(files)
+    names = distinct_names(files)
     if mark is not None:
         require_outside(mark, config)
-    sources = ((path.name, read_bytes(str(path), path.name)) for path in files)
+    sources = ((names[path], read_bytes(str(path), names[path])) for path in files)
     report = import_files(sources, config, options, effective_date(as_of, config.settings.as_of), county)
     write_report(_render_report(report, form, is_dry=dry_run), output)
     if mark is not None:
@@ -186,8 +187,8 @@ def write_annotated(files: Sequence[Path], report: ImportReport, folder: Path) -
     from generator.importer.excel_output.annotated_workbook import marked_copy
 
     remarks = report.all_remarks()
-    for path in files:
-        name = printable(path.name)
+    for path, distinct in distinct_names(files).items():
+        name = printable(distinct)
         file_findings = [remark for file, remark in remarks if file == name]
         content = read_bytes(str(path), path.name)
         if not file_findings or isinstance(content, Finding):

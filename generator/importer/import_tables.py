@@ -37,6 +37,7 @@ from generator.importer.write.register_entry import (
     register_path,
     with_line,
 )
+from generator.importer.write.row_limit import with_row_limit
 from generator.importer.write.shorten_records import shorten_table
 from generator.model.finding import Finding, Place
 from generator.model.resource import Package
@@ -69,6 +70,7 @@ class ImportOptions:
     replaces: bool = False
     writes: bool = True
     has_compared: bool = False
+    keeps_folders: bool = False  # in the names of files, where they tell namesakes apart
 
 
 def import_tables(
@@ -108,7 +110,7 @@ def import_tables(
     parsed: list[tuple[str, ParsedTable]] = []
     pictures: dict[tuple[str, str], Grid] = {}
     for name, content in sources:
-        file = printable(name.replace("\\", "/").rpartition("/")[2])
+        file = printable(name if options.keeps_folders else name.replace("\\", "/").rpartition("/")[2])
         if isinstance(content, Finding):
             report.remarks.append((file, CellFinding(content)))
             continue
@@ -165,6 +167,7 @@ def _renamed_accounts(config: CountyConfig) -> dict[str, str]:
 def _add_table(
     file: str, draft: ParsedTable, config: CountyConfig, options: ImportOptions, report: ImportReport
 ) -> None:
+    draft = with_row_limit(draft, file)
     draft, kept_findings = with_kept_receipts(with_kept_numbers(draft, config), config)
     draft, new_findings = with_new_receipts(draft, options.receipts, config)
     target = target_of(draft, config)

@@ -1,4 +1,4 @@
-"""Wordings of findings about what an imported table does to the tables that are there already."""
+"""Wordings of findings about how an imported table fits among those that the county has already."""
 
 from __future__ import annotations
 
@@ -17,6 +17,10 @@ CONSEQUENCES: dict[str, Wording] = {
     "sheet-later-wrong": Wording(
         N_("换上这张表，已有的「{title}」就不对了，结余跟着改也不行：{problem}"),
         N_("请先核对这张表；那一期也记错了的，把两期改好的表一起放进来"),
+    ),
+    "sheet-too-many-rows": Wording(
+        N_("这张表有 {rows} 行，本县的「{column}」最多编到 {limit}，没有写"),
+        N_("请管理员运行 cunwu upgrade，或把 {source} 里这一列的位数放宽；也可以分成几份，各写一个份名"),
     ),
     "sheet-other-wrong": Wording(
         N_("换上这张表，已有的「{title}」就对不上了：{problem}"),

@@ -237,7 +237,10 @@ def _path_findings(
 ) -> Iterator[Finding]:
     place = Place(file.shown)
     suffix = suffix_of(item)
-    if ending != suffix:
+    if ending != suffix and ending.lower().replace("yml", "yaml") == suffix:
+        name = f"{mask_digits(file.name).rpartition('.')[0]}.{suffix}"
+        yield Finding.of("file-suffix", place, suffix=suffix, name=name)
+    elif ending != suffix:
         yield Finding.of("file-type", place, item=item.title, suffix=suffix)
     if village.kind not in item.applies_to:
         yield Finding.of("item-not-applicable", place, item=item.title, village=village.name)

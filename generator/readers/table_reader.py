@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Mapping, Sequence
+from datetime import date
 from decimal import Decimal
 from typing import Any
 
@@ -13,6 +14,7 @@ from generator.model.item import Field, TableSchema
 from generator.model.table import Table
 from generator.readers.column_parsers import CELL_LIMIT, ColumnParser, number_form
 from generator.readers.damaged_text import FORMULA, UNSEEN, damage_of
+from generator.readers.date_parser import read_day
 from generator.readers.frictionless_adapter import FrictionlessValidator
 from generator.readers.quoting import is_heading, is_long_number, quoted, quoted_heading
 
@@ -30,6 +32,7 @@ _CONSTRAINT_CODES = {
 _EXAMPLES = {"number": "1234.50", "integer": "12", "date": "2026-03-05", "boolean": "true"}
 # An amount whose only fault can be its number of places.
 _PLAIN = re.compile(r"-?(?:0|[1-9][0-9]{0,14})(?:\.[0-9]{1,8})?")
+_STOPS = "。.．，,；; "
 _CHARACTER_NAMES = {"\t": N_("制表符"), "\r": N_("回车符")}
 
 
@@ -130,6 +133,10 @@ class TableReader:
 
     def _finding(self, constraint: str, field: Field, text: str, place: Place) -> Finding:
         constraints = field.constraints
+        day = _day_meant(text) if constraint == "type" and field.type == "date" else None
+        if day is not None and (value := self._shown(field, text)) != HIDDEN:
+            example = _("：{day}，用短横，后面不加标点").format(day=day.isoformat())
+            return Finding.of("cell-type", place, value=value, expected=_("规定写法的日期"), example=example)
         return Finding.of(
             _CONSTRAINT_CODES.get(constraint, "cell-type"),
             place,
@@ -190,6 +197,14 @@ def _forbidden_text(text: str, place: Place) -> Iterator[Finding]:
     unseen = UNSEEN.search(text)
     if unseen is not None:
         yield Finding.of("cell-unseen", place, character=f"U+{ord(unseen[0]):04X}")
+
+
+def _day_meant(text: str) -> date | None:
+    """Return the date that a text states in another form than the records', such as 2026/3/5。"""
+    try:
+        return read_day(text.rstrip(_STOPS), None)
+    except ValueError:
+        return None
 
 
 def _repeats(table: Table, names: tuple[str, ...]) -> bool:

@@ -12,6 +12,7 @@ from generator.checks.continuity import reaches
 from generator.checks.derived_amounts import Key, Others, closing_amounts, derivable_columns, derive_amounts
 from generator.checks.obligations import nil_lines
 from generator.importer.write.edit_csv import read_rows, written_rows
+from generator.importer.write.summary_rows import with_missing_rows
 from generator.model.period import Period, read_stem
 from generator.model.resource import Package, Resource
 from generator.readers.amounts import written
@@ -29,19 +30,20 @@ def carried_contents(
     A figure follows only if it agreed with its source before. In ``changed_items`` it also follows a source
     that is new: the month that is handed in late.
     """
-    sources = {resource.path: _derived(resource, *known) for resource, known in _Chain(before).unchanged()}
+    sources = {table.path: known for table, known in _Chain(before).unchanged()}
     contents = {}
     chain = _Chain(after)
-    for resource, known in chain.in_order():
-        figures = _derived(resource, *known)
-        if resource.path in movable:
-            is_changed_item = resource.item.name in changed_items
-            moved = _moved(resource, sources.get(resource.path, {}), known, follows_new=is_changed_item)
-            content = _rewritten(resource, moved, figures)
-            if content is not None:
-                contents[resource.path] = content
-            resource = _with_figures(resource, moved)  # noqa: PLW2901 - the next period opens with these
-        chain.close(resource, known)
+    for table, known in chain.in_order():
+        if table.path not in movable:
+            chain.close(table, known)
+            continue
+        former = sources[table.path]
+        whole = with_missing_rows(table, former[1], known[1])
+        moved = _moved(whole, _derived(whole, *former), known, follows_new=table.item.name in changed_items)
+        content = _rewritten(whole, moved, _derived(whole, *known))
+        if content is not None:
+            contents[table.path] = content
+        chain.close(_with_figures(whole, moved), known)
     return contents
 
 

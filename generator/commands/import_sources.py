@@ -1,0 +1,68 @@
+"""The files that an import is given: those in a folder, and a name for each that tells it from the rest."""
+
+from __future__ import annotations
+
+import os
+from collections import Counter
+from collections.abc import Iterator, Sequence
+from pathlib import Path
+
+import click
+
+from generator.config.county_config import mask_digits, printable
+from generator.messages import _
+
+# Photographs and PDFs beside the books are mostly receipts, so they are read only when they are named.
+_TAKEN = frozenset({".xlsx", ".xlsm", ".xls", ".et", ".ods", ".csv", ".tsv", ".txt", ".fods", ".docx"})
+# Hidden files, and those that an office program keeps beside an open one.
+_UNSEEN = (".", "~$")
+_SHOWN_NAMES = 5
+
+
+def files_in(paths: Sequence[Path]) -> tuple[Path, ...]:
+    """Return the files that ``paths`` name or hold at any depth; raises UsageError where there are none."""
+    files: list[Path] = []
+    for path in paths:
+        if path.is_dir():
+            files += _taken_from(path)
+        elif path.is_file():
+            files.append(path)
+        else:
+            raise click.UsageError(_("找不到 {path}").format(path=path))
+    return tuple(files)
+
+
+def _taken_from(folder: Path) -> list[Path]:
+    found = sorted(_walk(folder))
+    taken = [path for path in found if path.suffix.lower() in _TAKEN]
+    if not taken:
+        raise click.UsageError(
+            _("{path} 是文件夹，里面没有表格；照片和 PDF 请写出文件名").format(path=folder)
+        )
+    others = [mask_digits(printable(path.name)) for path in found if path.suffix.lower() not in _TAKEN]
+    if others:
+        text = _("{path} 里有 {count} 个文件不是表格，没有读（{names}）；要读的，请写出文件名")
+        names = "、".join(others[:_SHOWN_NAMES]) + ("…" if len(others) > _SHOWN_NAMES else "")
+        click.echo(text.format(path=printable(str(folder)), count=len(others), names=names), err=True)
+    return taken
+
+
+def _walk(folder: Path) -> Iterator[Path]:
+    for parent, folders, names in os.walk(folder):
+        folders[:] = [name for name in folders if not name.startswith(_UNSEEN)]
+        paths = (Path(parent, name) for name in names if not name.startswith(_UNSEEN))
+        yield from (path for path in paths if path.is_file())
+
+
+def distinct_names(files: Sequence[Path]) -> dict[Path, str]:
+    """Return each file's name, with as many of its folders as tell it from its namesakes."""
+    parts = {path: (path.parent.resolve() / path.name).parts for path in files}
+    names: dict[Path, str] = {}
+    depth = 0
+    while len(names) < len(parts):
+        depth += 1
+        counts = Counter(whole[-depth:] for whole in set(parts.values()))
+        for path, whole in parts.items():
+            if path not in names and counts[whole[-depth:]] == 1:
+                names[path] = Path(*whole[-depth:]).as_posix()
+    return names

@@ -1,0 +1,27 @@
+"""Tells once that a table has more rows than the county's schema has running numbers for."""
+
+from __future__ import annotations
+
+import re
+from dataclasses import replace
+
+from generator.importer.cell_findings import CellFinding
+from generator.importer.recognise.parsed_table import ParsedTable
+from generator.model.finding import Finding, Place
+from generator.readers.header_names import is_serial
+
+_NUMBERS_END = re.compile(r"\[0-9\]\{(?:[0-9]+,)?([0-9])\}$")
+
+
+def with_row_limit(draft: ParsedTable, file: str) -> ParsedTable:
+    """Return ``draft`` with one error in place of one for each row whose number is too long."""
+    schema = draft.item.schema
+    for column in schema.fields:
+        digits = _NUMBERS_END.search(str(column.constraints.get("pattern", "")))
+        is_counter = schema.primary_key == (column.name,) and is_serial(column)
+        if digits and is_counter and len(draft.records) > (limit := 10 ** int(digits[1]) - 1):
+            facts = {"rows": len(draft.records), "limit": limit, "column": column.name}
+            finding = Finding.of("sheet-too-many-rows", Place(file), source=draft.item.source, **facts)
+            others = (remark for remark in draft.remarks if remark.finding.place.column != column.name)
+            return replace(draft, remarks=(*others, CellFinding(finding, draft.sheet)))
+    return draft
