@@ -37,7 +37,7 @@ RECORDS: dict[str, Wording] = {
         N_("请另存为 .{suffix} 文件，只改名字是不行的"),
     ),
     "file-suffix": Wording(
-        N_("文件名应以小写的 .{suffix} 结尾，这个文件没有读"), N_("内容不用动，请改名为 {name}")
+        N_("文件名应以小写的 .{suffix} 结尾，这个文件没有读"), N_("请改名为 {name}，内容不用动")
     ),
     "file-unexpected": Wording(
         N_("不知道这个文件属于哪一项，没有读它"), N_("请移走，或放进对应项目的文件夹"), "warning"

@@ -1,0 +1,120 @@
+"""At the desk, later months follow a correction and its revert, and everybody is told beforehand."""
+
+from __future__ import annotations
+
+import re
+from pathlib import Path
+
+from tests.importer.making import repacked, xlsx
+from tests.webapp.clerks import (
+    EXPENSE,
+    HEADING,
+    INCOME,
+    OPENING,
+    PASSPHRASE,
+    TITLE,
+    Clerk,
+    Page,
+    enrolled,
+    hand_in,
+    ledger,
+    reviewed,
+    waiting,
+    work_of,
+)
+
+NOVEMBER = "content/qingxi/qingshi/finance/2026-11.csv"
+CORRECTED = ledger(OPENING, INCOME, EXPENSE.replace("1200.00,614703.18", "1110.00,614793.18"))
+
+
+def november(opening: str = "614703.18") -> bytes:
+    row = f"001,2026-11-01,,上月结转,村集体,银行,上月结转,,,{opening},"
+    return ledger(row, title=TITLE.replace("10月", "11月"))
+
+
+def submit(clerk: Clerk, content: bytes, **form: str) -> str:
+    """Hand a sheet in, and return the address at which it is reviewed."""
+    return hand_in(clerk, clerk.put_in("账.csv", content), **form).onward
+
+
+def publish(clerk: Clerk, content: bytes, **form: str) -> str:
+    address = submit(clerk, content, **form)
+    assert reviewed(clerk, address).status == 302
+    return address
+
+
+def revert(clerk: Clerk, address: str, **form: str) -> Page:
+    signed = {"reviewer": clerk.desk.office.reviewers()[0].name, "passphrase": PASSPHRASE}
+    sent = {"role": "报账员", "reason": "改错了", **signed, **form}
+    return clerk.post(f"{address.replace('review', 'done')}/undo", sent)
+
+
+def last_line(county: Path) -> str:
+    return (county / "content/qingxi/qingshi/publications.csv").read_text("utf-8").splitlines()[-1]
+
+
+def test_the_next_month_goes_with_a_correction_and_clerk_and_reviewer_are_told(clerk, county):
+    enrolled(clerk)
+    publish(clerk, ledger())
+    publish(clerk, november())
+
+    page = clerk.put_in("账.csv", CORRECTED)
+
+    assert "期初 614,703.18 → 614,793.18" in page.text
+    assert "期初 614,703.18 → 614,793.18" in clerk.get(f"{work_of(page)}/submit").text
+    hand_in(clerk, page, reason="金额抄错")
+    assert "「2026年11月 财务收支」：随2026年10月财务收支改动" in clerk.get(waiting(clerk)).text
+    reviewed(clerk, waiting(clerk))
+    assert "614793.18" in (county / NOVEMBER).read_text("utf-8")
+    assert last_line(county).startswith("财务收支,2026-11,2,更正,报账员,村务监督委员会,")
+
+
+def test_a_correction_that_was_overtaken_by_the_next_month_is_not_approved(clerk, county):
+    enrolled(clerk)
+    publish(clerk, ledger())
+    correction = submit(clerk, CORRECTED, reason="金额抄错")
+    publish(clerk, november())
+
+    refused = reviewed(clerk, correction)
+
+    assert refused.status == 409
+    assert "「2026年11月 财务收支」会接不上" in refused.text
+
+
+def test_a_revert_says_which_month_follows_and_then_carries_it(clerk, county):
+    enrolled(clerk)
+    publish(clerk, ledger())
+    correction = publish(clerk, CORRECTED, reason="金额抄错")
+    publish(clerk, november("614793.18"))
+
+    asked = revert(clerk, correction)
+
+    assert "期初 614,793.18 → 614,703.18" in asked.text
+    assert asked.has_field("following")
+    assert "614793.18" in (county / NOVEMBER).read_text("utf-8")
+    assert revert(clerk, correction, following="1").status == 302
+    assert "614703.18" in (county / NOVEMBER).read_text("utf-8")
+    assert last_line(county).startswith("财务收支,2026-11,2,更正,")
+
+
+def test_one_edit_of_the_opening_mends_the_balances_that_are_formulas(clerk):
+    rows = [
+        [TITLE],
+        HEADING.split(","),
+        [1, "2026-10-01", None, "上月结转", "村集体", "银行", "上月结转", None, None, 612000],
+        [2, "2026-10-05", None, "收鱼塘承包费", "村集体", "银行", "发包收入", 3000, None, 615000],
+        [3, "2026-10-09", None, "修水渠", "村集体", "银行", "维修养护", None, 1200, 613800],
+    ]
+
+    def with_formulas(_name: str, sheet: bytes) -> bytes:
+        for row in (4, 5):
+            formula = f"<f>J{row - 1}+H{row}-I{row}</f>".encode()
+            sheet = re.sub(f'(<c r="J{row}"[^>]*>)'.encode(), rb"\1" + formula, sheet)
+        return sheet
+
+    content = repacked(xlsx(rows, sheet="账"), with_formulas)
+
+    page = clerk.mend(clerk.put_in("账.xlsx", content), {"J3": "612903.18"}, file="账.xlsx")
+
+    assert "614703.18 按公式重算，原来：613800" in page.text
+    assert clerk.get(f"{work_of(page)}/submit").has_field("role")
