@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 
 from generator.messages import N_
 from generator.model.finding import Finding, Place
@@ -77,6 +77,11 @@ class FindingFactory:
         if self.hides_all or is_long_number(text) or self.hides(text):
             return HIDDEN
         return quoted(text)
+
+    def village(self, text: str) -> str:
+        """Return a village's name as a finding may quote it, also from a list of persons."""
+        is_place = text.strip().endswith(("村", "社区", "委会", "委员会"))
+        return (replace(self, hides_all=False) if is_place else self).shown(text)
 
     def heading(self, text: str, schema: TableSchema) -> str:
         """Return a heading as a finding may quote it; in a list of persons it may be a person's name."""

@@ -170,8 +170,10 @@ SHEETS: dict[str, Wording] = {
         N_("要公开的，请把格式改成「常规」；不要的，请删去这个数"),
     ),
     "sheet-rounded": Wording(
-        N_("「{column}」有 {count} 格显示时去掉了尾数（从这一格起），按存着的数读了"),
-        N_("请核对：打印的和公开的会差一点；由公式算出的，请用 ROUND 取舍"),
+        N_(
+            "「{column}」有 {count} 格显示时去掉了尾数（从这一格起）：存着的数比最小单位还细的按显示的读了，其余按存着的读了"
+        ),
+        N_("请与打印的表核对；由公式算出的，请用 ROUND 取舍"),
         "warning",
     ),
     "sheet-struck-rows": Wording(

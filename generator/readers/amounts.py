@@ -63,6 +63,13 @@ def _with_exponent(words: str) -> Amount | None:
     return Amount(number) if is_whole or not number else None
 
 
+def is_cut_short(text: str) -> bool:
+    """Return whether a text is an amount such as 4.36E+04, whose last digits may be lost."""
+    words = normalise_label(text)
+    is_amount = _WHOLE_EXPONENT.fullmatch(words) and abs(Decimal(words)) < _SHOWN_CUT
+    return bool(is_amount) and _with_exponent(words) is None
+
+
 def is_nothing(text: str) -> bool:
     """Return whether a text stands for no amount at all."""
     return normalise_label(text) in NOTHING

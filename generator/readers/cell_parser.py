@@ -10,7 +10,15 @@ from decimal import Decimal
 
 from generator.messages import _
 from generator.model.item import Field
-from generator.readers.amounts import EXPONENT, is_money, is_nothing, is_plain_decimal, read_amount, written
+from generator.readers.amounts import (
+    EXPONENT,
+    is_cut_short,
+    is_money,
+    is_nothing,
+    is_plain_decimal,
+    read_amount,
+    written,
+)
 from generator.readers.damaged_text import FORMULA, UNSEEN, damage_of, holds_numbers
 from generator.readers.date_parser import YearMissingError, day_of_serial, read_day, read_month
 from generator.readers.grid import Cell, Kind
@@ -28,6 +36,8 @@ _DAY_LIKE = lazy_regex(r"[12][0-9]{3}-[01][0-9]")
 _DIGITS = lazy_regex(r"[0-9][0-9.,]*")
 _SPREAD = lazy_regex(r"(?<=[\u3400-\u9fff\uf900-\ufaff])\s+(?=[\u3400-\u9fff\uf900-\ufaff])")
 _YEAR = lazy_regex(r"[12][0-9]{3}年")
+# A spreadsheet that takes 2024.10 for a number shows 2024.1.
+_FIRST_OR_TENTH = lazy_regex(r"[12][0-9]{3}\.1")
 # An integer column whose minimum is at least this holds years.
 _FIRST_YEAR = 1900
 _ONE = Decimal(1)
@@ -80,6 +90,8 @@ def read_cell(cell: Cell, column: Field, manner: ParseOptions, factor: Decimal |
         if FORMULA.match(cell.text):
             facts = {"start": cell.text[0].strip() or "Tab"}
             return CellProblem("cell-formula", facts=facts)
+        if column.is_numeric and is_cut_short(cell.text):
+            return CellProblem("sheet-exponent", cell.text)
         if is_lost(cell.text):
             return CellProblem("sheet-number-lost")
         damage = damage_of(cell.text.strip(), column)
@@ -140,10 +152,24 @@ def _read_number(cell: Cell, column: Field, options: ParseOptions, factor: Decim
     if options.keeps_plain and scale == 1 and is_plain_decimal(cell.text.strip()):
         return cell.text.strip()
     answer = written(number * scale, column)
+    if answer is None and cell.is_rounded:
+        answer = _as_shown(cell, number * scale, scale, column)
     if answer is None:
         step = _ONE if column.type == "integer" else column.step
         return CellProblem("sheet-decimals", cell.text, {"step": step})
     return answer
+
+
+def _as_shown(cell: Cell, number: Decimal, scale: Decimal, column: Field) -> str | None:
+    """Return a number that is finer than its column as the cell shows it, if that is to the column's step.
+
+    面积×标准 is 607.0035 and shown as 607.00, which is what was posted and paid.
+    """
+    step = _ONE if column.type == "integer" else column.step
+    shown = read_amount(cell.text)
+    if step is None or shown is None or abs(shown.number * scale - number) * 2 > step:
+        return None
+    return written(shown.number * scale, column)
 
 
 def _year_in(cell: Cell, column: Field) -> str:
@@ -222,6 +248,8 @@ def _read_text(cell: Cell, column: Field, options: ParseOptions, factor: Decimal
     pattern = str(column.constraints.get("pattern", ""))
     if pattern and not re.fullmatch(pattern, text):
         text = _fitted(cell, text, column, pattern)
+        if cell.kind is Kind.NUMBER and _FIRST_OR_TENTH.fullmatch(cell.text) and text != cell.text:
+            return CellProblem("sheet-month-unsure", cell.text, {"year": cell.text[:4]})
     is_right = re.fullmatch(pattern, text) if pattern else _holds_dates(column)
     if cell.kind is Kind.DAY and not is_right:
         return CellProblem("sheet-turned-date", cell.text)

@@ -11,6 +11,8 @@ from generator.readers.damaged_text import without_unseen
 from generator.readers.normalise_label import normalise_label
 from generator.system.lazy_regex import lazy_regex
 
+# What a clerk's hand puts behind a date, as behind a sentence.
+STOPS = ".。"
 _FULL = lazy_regex(r"([12][0-9]{3})(?:年([0-9]{1,2})月([0-9]{1,2})[日号]?|([./-])([0-9]{1,2})\4([0-9]{1,2}))")
 _PACKED = lazy_regex(r"([12][0-9]{3})([01][0-9])([0-3][0-9])")
 _WITHOUT_YEAR = lazy_regex(r"([0-9]{1,2})月([0-9]{1,2})[日号]")
@@ -70,7 +72,7 @@ def read_day(text: str, year: int | None) -> date:
 
 def _without_time(text: str) -> str:
     """Return the date of a text in digits, without weekday and time."""
-    text = without_unseen(unicodedata.normalize("NFKC", text)).strip()
+    text = without_unseen(unicodedata.normalize("NFKC", text)).strip().rstrip(STOPS)
     packed = _PACKED_TIME.fullmatch(text)
     if packed is not None:
         return packed[1]
@@ -108,7 +110,7 @@ def day_of_serial(number: Decimal, *, counts_from_1904: bool) -> date:
 
 def read_month(text: str) -> str | None:
     """Return 2026-03 for the ways of writing a month of a year, or None."""
-    match = _MONTH.fullmatch(normalise_label(text))
+    match = _MONTH.fullmatch(normalise_label(text).rstrip(STOPS))
     if match is None:
         return None
     month = int(match[2] or match[3])

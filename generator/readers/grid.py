@@ -9,6 +9,7 @@ from datetime import date
 from decimal import Decimal
 from enum import StrEnum
 
+from generator.readers.look_alikes import without_look_alikes
 from generator.readers.number_format import ShownNumber, hides_year, shown_number, shown_text
 
 # A spreadsheet keeps 15 digits and loses the rest.
@@ -207,7 +208,7 @@ class Workbook:
 
 def text_cell(text: str) -> Cell:
     """Return the cell that holds ``text``; spaces alone are nothing."""
-    return Cell(Kind.TEXT, text) if text.strip() else BLANK
+    return Cell(Kind.TEXT, without_look_alikes(text)) if text.strip() else BLANK
 
 
 def number_cell(value: float | int) -> Cell:

@@ -74,6 +74,21 @@ def shown_number(number: Decimal, code: str) -> ShownNumber:
     return shown
 
 
+def shows_red(number: Decimal, code: str) -> bool:
+    """Return whether the format ``code`` shows ``number`` in red."""
+    sections = _sections(code)
+    section = _section_for(number, sections)[0] if any(part.is_red for part in sections) else None
+    return section is not None and section.is_red
+
+
+def is_red_colour(colour: str) -> bool:
+    """Return whether a colour that ends in RRGGBB is one that a reader calls red."""
+    if not re.fullmatch("[0-9A-Fa-f]{6}", colour[-6:]):
+        return False
+    red, green, blue = bytes.fromhex(colour[-6:])
+    return red >= 0x99 and max(green, blue) <= 0x55
+
+
 def shown_in(text: str, number: Decimal) -> ShownNumber:
     """Split ``text``, the display of ``number`` in a file that stores both."""
     match = _SHOWN.fullmatch(text.strip()) or _SHOWN_IN_CHINESE.fullmatch(text.strip())
@@ -188,7 +203,7 @@ def _section_for(number: Decimal, sections: Sequence[_Section]) -> tuple[_Sectio
     """Return the section that shows ``number``, and whether a minus is put before it."""
     if any(section.condition for section in sections):
         for section in sections[:3]:
-            if section.condition is None or _holds(number, *section.condition):
+            if section.condition is None or holds_condition(number, *section.condition):
                 return section, True
         return None, False
     parts = [s for s in sections[:3] if not any(kind == "text" for kind, _text in s.tokens)]
@@ -201,7 +216,8 @@ def _section_for(number: Decimal, sections: Sequence[_Section]) -> tuple[_Sectio
     return parts[0], True
 
 
-def _holds(number: Decimal, sign: str, limit: Decimal) -> bool:
+def holds_condition(number: Decimal, sign: str, limit: Decimal) -> bool:
+    """Return whether ``number`` meets the condition of a part of a format."""
     return {
         "<": number < limit,
         ">": number > limit,

@@ -36,7 +36,7 @@ def test_an_old_workbook_tells_where_each_sheet_has_formulas():
 
     grids = open_workbook(content.getvalue(), "a.xls")[0].grids
 
-    assert [grid.formulas for grid in grids] == [{(0, 1): ""}, {(1, 1): ""}]
+    assert [grid.formulas for grid in grids] == [{(0, 1): "A1*2"}, {(1, 1): "A1*2"}]
 
 
 def test_a_formula_that_was_filled_down_moves_its_free_references():
@@ -59,7 +59,7 @@ def test_a_formula_of_libreoffice_is_told_in_a1_notation():
         ("+¥12.5", "12.50"),
         ("4.362781E+04", "43627.81"),
         ("-1.2050E+02", "-120.50"),
-        ("4.36E+04", "sheet-number-lost"),
+        ("4.36E+04", "sheet-exponent"),
         ("5.1012319900101123E+17", "sheet-number-lost"),
         ("+6000+20", "cell-formula"),
         ("+-6000", "cell-formula"),

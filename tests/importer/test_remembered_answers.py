@@ -118,11 +118,19 @@ def test_the_counter_account_decides_or_narrows_the_choice(row, category, is_sur
     assert (column(report), UNSURE not in told(report)) == ([category], is_sure)
 
 
-@pytest.mark.parametrize("amounts", [[None, "三百多"], [100, 100], [None, None], [None, 0]])
-def test_a_wrong_amount_is_not_reported_as_a_missing_category(amounts):
+@pytest.mark.parametrize(
+    ("amounts", "code"),
+    [
+        ([None, "三百多"], "sheet-amount"),
+        ([100, 100], "sheet-amount-both"),
+        ([None, None], "sheet-amount-absent"),
+        ([None, 0], "sheet-amount-absent"),
+    ],
+)
+def test_a_wrong_amount_is_not_reported_as_a_missing_category(amounts, code):
     report = sample(["付电费", *amounts])
 
-    assert report.has_errors
+    assert code in told(report)
     assert not [remark for _file, remark in report.all_remarks() if remark.finding.place.column == "类别"]
 
 

@@ -53,7 +53,7 @@ UNCLEAR = [
     (5, "(0.00)", "sheet-shown-otherwise"),
     (-5, "0.00;0.00", "sheet-shown-otherwise"),
     (5, ";;;", "sheet-number-unseen"),
-    (234.567, "0.00", "sheet-decimals"),
+    (234.567, "0.000", "sheet-decimals"),
 ]
 # In a column of text stands what is shown.
 TEXTS = [

@@ -9,6 +9,7 @@ from datetime import date
 from functools import lru_cache
 from itertools import product
 
+from generator.importer.read.ods_colours import OdsColours
 from generator.importer.read.shared_formulas import in_a1_notation
 from generator.privacy.extractors.text_piece import DAMAGED
 from generator.privacy.extractors.xml_parts import local, parse_xml
@@ -114,6 +115,7 @@ class _Sheet(SheetDetails):
     noted_rows: set[int] = field(default_factory=set)
     silent: list[tuple[int, int]] = field(default_factory=list)
     formulas: dict[tuple[int, int], str] = field(default_factory=dict)
+    red: set[tuple[int, int]] = field(default_factory=set)
 
 
 def read_ods_grids(parts: Iterable[bytes]) -> tuple[Grid, ...]:
@@ -137,7 +139,7 @@ class _OdsReader:
     """Streams a document: styles first, then sheet by sheet, row by row."""
 
     def __init__(self) -> None:
-        self._styles = OdsStyles()
+        self._styles, self._colours = OdsStyles(), OdsColours()
         self._sheets: list[_Sheet] = []
         self._counts_from_1904 = self._shows_numbers = False
         self._column = self._blank_rows = self._row_repeat = self._embedded_depth = 0
@@ -184,7 +186,9 @@ class _OdsReader:
         elif name == "null-date":
             self._counts_from_1904 = attributes.get("date-value", "").startswith("1904")
         else:
-            self._styles.start(name, attributes)
+            self._colours.start(name, attributes)
+            if not self._colours.is_in_number_style:
+                self._styles.start(name, attributes)
 
     def _mark_filtered(self) -> None:
         for sheet in self._sheets:
@@ -233,6 +237,11 @@ class _OdsReader:
         cell = BLANK if is_covered else _cell_of(attributes, "\n".join(self._texts))
         if cell is BLANK:
             return
+        default = self._row_style or (self._columns[column] if column < len(self._columns) else "")
+        style = attributes.get("style-name", default)
+        is_red = self._colours.is_red(style, cell.number or cell.stored)
+        if is_red and (cell.stored or 0) < 0 and cell.text[:1].isdigit():
+            cell = _cell_of(attributes, f"-{cell.text}")  # red ink stands for the minus
         sheet.count_cells(repeat * self._row_repeat, row + self._row_repeat, self._column)
         if cell.number is not None:
             self._shows_numbers |= any(self._texts)
@@ -241,8 +250,8 @@ class _OdsReader:
         if formula := attributes.get("formula"):
             places = product(range(row, row + self._row_repeat), range(column, self._column))
             sheet.formulas |= dict.fromkeys(places, in_a1_notation(formula))
-        default = self._row_style or (self._columns[column] if column < len(self._columns) else "")
-        style = attributes.get("style-name", default)
+        if is_red:
+            sheet.red.update(product(range(row, row + self._row_repeat), range(column, self._column)))
         if self._is_struck or self._styles.is_struck(style):
             sheet.struck.update((row, column + index) for index in range(repeat))
         if self._styles.is_unseen(style):
@@ -280,7 +289,7 @@ class _OdsReader:
                 sheet.rows[row][column] = shown_cell(number, ShownNumber("", "", ""))
         rows = [[*row, *[BLANK] * (width - len(row))] for row in sheet.rows]
         grid = sheet.grid(rows, noted, counts_from_1904=self._counts_from_1904)
-        return replace(grid, formulas=sheet.formulas)
+        return replace(grid, formulas=sheet.formulas, red=frozenset(sheet.red))
 
 
 def _cell_of(attributes: dict[str, str], text: str) -> Cell:

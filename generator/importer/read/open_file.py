@@ -7,7 +7,9 @@ from dataclasses import replace
 from pathlib import PurePath
 
 from generator.importer.cell_findings import CellFinding
+from generator.importer.read.cell_pictures import without_cell_pictures
 from generator.importer.read.picture_sheet import FORM, is_picture, read_picture_grids
+from generator.importer.read.stale_formulas import without_stale_results
 from generator.messages import N_, _
 from generator.model.finding import Finding, FindingError, Place
 from generator.privacy.extractors.text_piece import DAMAGED, ENCRYPTED, TOO_LARGE, Limits
@@ -104,8 +106,9 @@ def open_workbook(content: bytes, file: str) -> tuple[Workbook, list[CellFinding
     except TextProblem as problem:
         finding = Finding.of(problem.code, Place(file, problem.line), **problem.facts)
         return book, [CellFinding(finding, cell=str(problem.line or ""))]
+    book, notes = without_cell_pictures(book)
     repaired = unscrambled(book.grids)
-    notes = [CellFinding(finding) for finding in _file_warnings(book, place)]
+    notes += [CellFinding(finding) for finding in _file_warnings(book, place)]
     if repaired is None:
         return book, notes
     return replace(book, grids=repaired), [*notes, CellFinding(Finding.of("sheet-unscrambled", place))]
@@ -124,7 +127,7 @@ def _open_xls(content: bytes, file: str) -> Workbook:
         raise FindingError("sheet-et" if _suffix(file) == ".et" else "sheet-damaged")
     from generator.importer.read.xls_file import read_old_grids
 
-    grids = read_old_grids(content)
+    grids = without_stale_results(read_old_grids(content))
     has_macros = "_VBA_PROJECT".encode("utf-16-le") in content
     return _require_sheets(Workbook(file, "xls", grids, has_macros))
 
@@ -162,7 +165,7 @@ def _is_ods(package: ZipMembers) -> bool:
 def _open_ods(parts: Iterable[bytes], file: str, names: Iterable[str] = ()) -> Workbook:
     from generator.importer.read.ods_file import read_ods_grids
 
-    grids = read_ods_grids(parts)
+    grids = without_stale_results(read_ods_grids(parts))
     has_macros = any(name.startswith("Basic/") for name in names)
     has_pictures = any(name.startswith("Pictures/") for name in names)
     return _require_sheets(Workbook(file, "ods", grids, has_macros, has_pictures))

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from decimal import Decimal
+from math import isfinite
 from typing import Any
 
 import xlrd
@@ -26,6 +28,7 @@ from generator.readers.grid import (
     time_cell,
     unseen_zero,
 )
+from generator.readers.number_format import is_red_colour, shows_red
 
 # The indexes of white in the palette.
 _WHITE = (1, 9)
@@ -49,7 +52,7 @@ def _grid(book: Any, index: int) -> Grid:
     if sheet.nrows * sheet.ncols > CELL_LIMIT:
         raise WorkbookTooLargeError(sheet.name, CELL_LIMIT)
     rows = [[BLANK] * sheet.ncols for _row in range(sheet.nrows)]
-    struck, unseen = set(), set()
+    struck, unseen, red = set(), set(), set()
     for row in range(sheet.nrows):
         for column, cell in enumerate(sheet.row(row)):
             rows[row][column] = _cell(cell, book)
@@ -61,6 +64,8 @@ def _grid(book: Any, index: int) -> Grid:
                 struck.add((row, column))
             if book.font_list[style.font_index].colour_index in _WHITE and not style.background.fill_pattern:
                 unseen.add((row, column))
+            if _is_red(cell, book):
+                red.add((row, column))
     if not sheet.show_zero_values:
         rows = [[unseen_zero(cell) for cell in row] for row in rows]
     merges = tuple(Merge(top, left, bottom - 1, right - 1) for top, bottom, left, right in sheet.merged_cells)
@@ -79,6 +84,7 @@ def _grid(book: Any, index: int) -> Grid:
         counts_from_1904=book.datemode == 1,
         noted_rows=frozenset(row for row, _column in sheet.cell_note_map),
         formulas=_formulas(book, index),
+        red=frozenset(red),
     )
 
 
@@ -119,6 +125,14 @@ def _cell(cell: Any, book: Any) -> Cell:
         case xlrd.XL_CELL_ERROR:
             return Cell(Kind.ERROR, xlrd.error_text_from_code.get(cell.value, "#"))
     return BLANK
+
+
+def _is_red(cell: Any, book: Any) -> bool:
+    colour = book.colour_map.get(book.font_list[book.xf_list[cell.xf_index].font_index].colour_index)
+    if colour and is_red_colour(bytes(colour).hex()):
+        return True
+    is_number = cell.ctype == xlrd.XL_CELL_NUMBER and isfinite(cell.value)
+    return is_number and shows_red(Decimal(cell.value), _format_of(cell, book))
 
 
 def _format_of(cell: Any, book: Any) -> str:

@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Mapping
 from dataclasses import dataclass, field
+from decimal import Decimal
 
 from generator.importer.read.shared_formulas import SheetFormulas
 from generator.importer.read.xlsx_styles import CellStyle, Styles, is_on, read_styles
@@ -17,13 +18,15 @@ from generator.readers.grid import (
     SheetDetails,
     parse_cell_name,
 )
-from generator.readers.number_format import plain_places
+from generator.readers.number_format import plain_places, shows_red
 
 _HIDDEN_STATES = ("hidden", "veryHidden")
 _PLAIN = CellStyle()
 _TEXTS = ("s", "str", "inlineStr")
+_NUMBER = re.compile(r"-?[0-9]+(?:\.[0-9]+)?")
 _NOTES = re.compile(r"comments?[0-9]*\.xml$", re.IGNORECASE)
 _COUNTS_FROM_1904 = re.compile(rb"""\sdate1904\s*=\s*["'](?:1|true)["']""")
+_AWAITS_COMPUTING = re.compile(rb"""\s(?:fullCalcOnLoad|calcMode)\s*=\s*["'](?:1|true|manual)["']""")
 
 
 @dataclass(slots=True)
@@ -39,6 +42,7 @@ class SheetStructure(SheetDetails):
     formats: dict[tuple[int, int], str] = field(default_factory=dict)
     hides_zeros: bool = False
     formulas: SheetFormulas = field(default_factory=SheetFormulas)
+    red: set[tuple[int, int]] = field(default_factory=set)
 
 
 @dataclass(frozen=True, slots=True)
@@ -48,6 +52,7 @@ class WorkbookStructure:
     sheets: tuple[SheetStructure, ...]
     counts_from_1904: bool
     noted_rows: frozenset[int]
+    awaits_computing: bool = False
 
 
 def read_structure(parts: Mapping[str, bytes]) -> WorkbookStructure:
@@ -61,7 +66,8 @@ def read_structure(parts: Mapping[str, bytes]) -> WorkbookStructure:
         sheets.append(sheet)
     notes = (note for name in parts if _NOTES.search(name) for note in read_notes(parts[name]))
     noted = frozenset(place[0] for cell, _text in notes if (place := parse_cell_name(cell)))
-    return WorkbookStructure(tuple(sheets), _COUNTS_FROM_1904.search(parts[MAIN]) is not None, noted)
+    is_1904, is_waiting = (bool(mark.search(parts[MAIN])) for mark in (_COUNTS_FROM_1904, _AWAITS_COMPUTING))
+    return WorkbookStructure(tuple(sheets), is_1904, noted, is_waiting)
 
 
 class _SheetReader:
@@ -158,6 +164,12 @@ class _SheetReader:
             sheet.struck.add(position)
         if self._style.is_white or (self._type in _TEXTS and self._style.code.endswith(";;;")):
             sheet.unseen.add(position)
+        if self._style.is_red or ("[" in self._style.code and self._is_red_by_format()):
+            sheet.red.add(position)
+
+    def _is_red_by_format(self) -> bool:
+        is_number = self._type == "n" and _NUMBER.fullmatch(self._value)
+        return bool(is_number) and shows_red(Decimal(self._value), self._style.code)
 
     def _shows_full_value(self) -> bool:
         """Return whether the cell shows all that it holds."""
@@ -167,7 +179,10 @@ class _SheetReader:
         places = plain_places(code)
         # A format of several parts may have one for zero.
         is_zero = ";" in code and not self._value.strip("-0.")
-        return places is not None and not is_zero and len(self._value.partition(".")[2]) <= places
+        decimals = len(self._value.partition(".")[2])
+        # 2024.10 is a month and 3.10 the number of a plot: the zero that the format adds is part of them.
+        adds_zero = decimals == 1 and places == 2
+        return places is not None and not is_zero and not adds_zero and decimals <= places
 
 
 def _merge(reference: str) -> Merge:

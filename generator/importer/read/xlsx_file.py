@@ -10,6 +10,7 @@ from typing import Any
 
 from python_calamine import CalamineError, CalamineWorkbook
 
+from generator.importer.read.stale_formulas import without_stale_results
 from generator.importer.read.xlsx_details import SheetStructure, WorkbookStructure
 from generator.importer.read.xlsx_package import packed
 from generator.privacy.extractors.text_piece import DAMAGED
@@ -42,7 +43,8 @@ def read_grids(parts: Mapping[str, bytes], structure: WorkbookStructure) -> tupl
         raise UnpackError(DAMAGED) from error
     if len(tables) != len(structure.sheets):
         raise UnpackError(DAMAGED)
-    return tuple(_grid(rows, sheet, structure) for rows, sheet in zip(tables, structure.sheets, strict=True))
+    grids = tuple(_grid(rows, sheet, structure) for rows, sheet in zip(tables, structure.sheets, strict=True))
+    return without_stale_results(grids, awaits_computing=structure.awaits_computing)
 
 
 def _values(book: CalamineWorkbook, index: int) -> list[list[Any]]:
@@ -68,7 +70,7 @@ def _grid(values: list[list[Any]], sheet: SheetStructure, structure: WorkbookStr
     if sheet.hides_zeros:
         rows = [[unseen_zero(cell) for cell in row] for row in rows]
     grid = sheet.grid(rows, structure.noted_rows, counts_from_1904=structure.counts_from_1904)
-    return replace(grid, formulas=sheet.formulas)
+    return replace(grid, formulas=sheet.formulas, red=frozenset(sheet.red))
 
 
 def _cell(value: Any) -> Cell:

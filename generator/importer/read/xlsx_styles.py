@@ -1,4 +1,4 @@
-"""Reads the cell styles of an .xlsx: number formats, strikethrough and white text."""
+"""Reads the cell styles of an .xlsx: number formats, strikethrough, white and red text."""
 
 from __future__ import annotations
 
@@ -7,6 +7,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 
 from generator.privacy.extractors.xml_parts import parse_xml
+from generator.readers.number_format import is_red_colour
 
 # Built-in formats, which a workbook names by number alone. Calamine knows the date formats, so only those
 # without a year are listed: Chinese versions show them as 3月5日.
@@ -34,6 +35,7 @@ class CellStyle:
     code: str = "General"
     is_struck: bool = False
     is_white: bool = False
+    is_red: bool = False
 
 
 class Styles:
@@ -43,6 +45,7 @@ class Styles:
         self._codes = dict(_BUILT_IN)
         self._struck: list[bool] = []
         self._white: list[bool] = []
+        self._red: list[bool] = []
         self._filled: list[bool] = []
         self._path: list[str] = []
         self.cells: list[CellStyle] = []
@@ -62,6 +65,7 @@ class Styles:
         elif path[-2:] == ["fonts", "font"]:
             self._struck.append(False)
             self._white.append(False)
+            self._red.append(False)
         elif path[-2:] == ["fills", "fill"]:
             self._filled.append(False)
         elif name == "strike" and is_on(attributes) and "dxf" in path:
@@ -69,6 +73,7 @@ class Styles:
         elif path[-3:-1] == ["fonts", "font"]:
             self._struck[-1] |= name == "strike" and is_on(attributes)
             self._white[-1] |= name == "color" and _is_white(attributes)
+            self._red[-1] |= name == "color" and _is_red(attributes)
         elif name == "fgColor" and path[-4:-2] == ["fills", "fill"]:
             self._filled[-1] = not _is_white(attributes)
 
@@ -82,6 +87,7 @@ class Styles:
             self._codes.get(attributes.get("numFmtId", "0"), "General"),
             _flag_at(self._struck, font),
             _flag_at(self._white, font) and not _flag_at(self._filled, fill),
+            _flag_at(self._red, font),
         )
 
 
@@ -119,6 +125,10 @@ def _is_white(color: dict[str, str]) -> bool:
     if _WHITE.fullmatch(color.get("rgb", "")) or color.get("indexed") in ("1", "9"):
         return True
     return color.get("theme") == "0" and not float(color.get("tint", "0"))
+
+
+def _is_red(color: dict[str, str]) -> bool:
+    return is_red_colour(color.get("rgb", "")) or color.get("indexed") in ("2", "10")
 
 
 def _flag_at(flags: list[bool], number: str) -> bool:

@@ -173,7 +173,7 @@ def _village(
     found: list[Village] = [*county_index.called.get(name, ()), *county_index.called.get(f"{name}村", ())]
     if len(found) != 1:
         code = "sheet-village-unknown" if name else "sheet-village-absent"
-        remarks.append(reporter.remark(code, record.row, column, name=reporter.shown(record.village)))
+        remarks.append(reporter.remark(code, record.row, column, name=reporter.village(record.village)))
         return None
     if found[0].kind not in origin.item.applies_to:
         facts = {"village": found[0].name, "item": origin.item.title}

@@ -22,6 +22,7 @@ from generator.importer.recognise.recognise_item import TITLE_ROWS, likely_items
 from generator.importer.recognise.rows.ditto_marks import without_ditto_marks
 from generator.importer.recognise.rows.fill_categories import CategorySources
 from generator.importer.recognise.rows.fill_gaps import Surroundings, fill_gaps, told_by_titles
+from generator.importer.recognise.rows.red_figures import meant_figures
 from generator.importer.recognise.rows.sheet_reader import read_sheet_table
 from generator.importer.recognise.rows.short_days import with_whole_days
 from generator.importer.recognise.split_tables import SheetTable, cut_tables, is_export, row_texts
@@ -259,6 +260,8 @@ def _recognise_table(
     filled = without_ditto_marks(filled, table.rows, plan.blocks)
     if span is not None:
         filled = with_whole_days(filled, table.rows, plan.blocks, span)
+    filled, of_signs = meant_figures(filled, table.rows, plan.blocks, reporter)
+    plan.remarks += of_signs
     reading = read_sheet_table(filled, table, plan, item, options, constants, reporter)
     closings: Mapping[tuple[str, ...], Decimal] = {}
     earlier: Sequence[Mapping[str, str]] = ()

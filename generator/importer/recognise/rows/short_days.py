@@ -8,7 +8,7 @@ from datetime import date
 
 from generator.importer.recognise.columns.header_rows import TableBlock
 from generator.model.period import Period
-from generator.readers.date_parser import read_day
+from generator.readers.date_parser import STOPS, read_day
 from generator.readers.grid import Cell, Grid, Kind, day_cell
 from generator.readers.normalise_label import normalise_label
 
@@ -37,7 +37,7 @@ def _candidate_days(cell: Cell, span: tuple[date, date]) -> Iterator[date]:
     if cell.day is not None:
         yield cell.day
         return
-    text = normalise_label(cell.text)
+    text = normalise_label(cell.text).rstrip(STOPS)
     if cell.kind not in (Kind.TEXT, Kind.NUMBER) or not text:
         return
     parts = _MONTH_AND_DAY.fullmatch(text)

@@ -1,0 +1,205 @@
+"""What a cell shows is what is read: red ink, rounded products, months as numbers, results of formulas."""
+
+from __future__ import annotations
+
+import re
+from typing import Any
+
+import pytest
+import xlwt
+from openpyxl.styles import Font
+
+from tests.importer.making import repacked, text, xls, xlsx, zipped
+from tests.importer.making_ods import MIME, ods_document
+from tests.importer.reading import Read, read
+
+TITLE = ["石桥村村集体2026年10月银行存款日记账"]
+HEADING = ["日期", "摘要", "收入", "支出", "余额"]
+SUBSIDY = [
+    ["石桥村2026年第四季度耕地地力保护补贴公示表"],
+    ["组别", "姓名", "补贴面积（亩）", "补贴标准", "金额"],
+]
+WELFARE = [["石桥村2026年10月农村低保对象公示"], ["组", "户主姓名", "保障人数", "金额", "起始年月"]]
+SIGNS = ("sheet-red-negative", "sheet-red-figure", "sheet-reversal-positive")
+ODS_STYLES = """<office:automatic-styles xmlns:number="urn:oasis:names:tc:opendocument:xmlns:datastyle:1.0">
+<style:style style:name="font" style:family="table-cell">
+<style:text-properties fo:color="#c9211e"/></style:style>
+<number:number-style style:name="N1P0"><number:number/></number:number-style>
+<number:number-style style:name="N1"><style:text-properties fo:color="#ff0000"/>
+<style:map style:condition="value()&gt;=0" style:apply-style-name="N1P0"/></number:number-style>
+<style:style style:name="minus" style:family="table-cell" style:data-style-name="N1"/>"""
+
+
+def values(found: Read, name: str) -> list[str]:
+    return [record.cells[name] for record in found.understanding.drafts[0].records]
+
+
+def signs(found: Read) -> list[str]:
+    return [remark for remark in found.remarks if remark.endswith(SIGNS)]
+
+
+def ledger(summary: str, balances: tuple[Any, Any] = (None, None)) -> list[list[Any]]:
+    return [
+        TITLE,
+        HEADING,
+        ["2026-10-20", "付水泥款", None, 1600, balances[0]],
+        ["2026-10-21", summary, None, 200, balances[1]],
+    ]
+
+
+def styled(rows: list[list[Any]], *cells: str, **style: Any) -> bytes:
+    def after(book: Any) -> None:
+        for cell in cells:
+            for name, value in style.items():
+                setattr(book.active[cell], name, value)
+
+    return xlsx(rows, after=after)
+
+
+def red(rows: list[list[Any]], *cells: str) -> bytes:
+    return styled(rows, *cells, font=Font(color="FFFF0000"))
+
+
+def old_red(rows: list[list[Any]], style: Any) -> bytes:
+    rows = [*rows[:3], rows[3][:3]]
+    return xls(rows, after=lambda book: book.get_sheet(0).write(3, 3, 200, style))
+
+
+def open_red(rows: list[list[Any]], marks: dict[int, str]) -> bytes:
+    content = ods_document(rows, marks=marks).replace(b"<office:automatic-styles>", ODS_STYLES.encode())
+    return zipped({"mimetype": MIME, "content.xml": content})
+
+
+@pytest.mark.parametrize(
+    "book",
+    [
+        lambda rows: red(rows, "D4"),
+        lambda rows: styled(rows, "D4", number_format="[Red]0.00"),
+        lambda rows: old_red(rows, xlwt.easyxf("font: colour red")),
+        lambda rows: old_red(rows, xlwt.easyxf(num_format_str="[Red]0.00")),
+        lambda rows: open_red(rows, {3: "font"}),
+    ],
+    ids=["xlsx font", "xlsx format", "xls font", "xls format", "ods font"],
+)
+def test_a_red_figure_with_words_of_reversal_is_negative(book):
+    found = read(book(ledger("红字冲销多记水泥款")))
+
+    assert (values(found, "支出"), signs(found)) == (["1600.00", "-200.00"], ["D4:sheet-red-negative"])
+
+
+def test_a_negative_number_that_libreoffice_shows_red_without_its_minus_is_negative():
+    rows = ledger("冲销")
+    rows[3][3] = (-200, "200.00")
+
+    found = read(open_red(rows, {2: "minus", 3: "minus"}))
+
+    assert (values(found, "支出"), signs(found)) == (["1600.00", "-200.00"], [])
+
+
+@pytest.mark.parametrize(
+    ("rows", "cells", "amount", "told"),
+    [
+        (ledger("付砂石款"), ["D4"], "200.00", ["D4:sheet-red-figure"]),
+        (ledger("付退耕还林苗木款"), ["D4"], "200.00", ["D4:sheet-red-figure"]),
+        (ledger("付砂石款"), ["D3", "D4"], "200.00", []),
+        (ledger("冲销多记水泥款"), [], "200.00", ["D4:sheet-reversal-positive"]),
+        (ledger("冲销多记水泥款"), ["D3", "D4"], "200.00", ["D4:sheet-reversal-positive"]),
+        (ledger("付冲洗照片费"), [], "200.00", []),
+        (ledger("退还押金", (5000, 4800)), ["D4"], "200.00", []),
+        (ledger("水泥款", (5000, 5200)), ["D4"], "-200.00", ["D4:sheet-red-negative"]),
+        ([*ledger("水泥款"), ["合计", None, None, 1400]], ["D4"], "-200.00", ["D4:sheet-red-negative"]),
+        ([*ledger("水泥款"), ["合计", None, None, 1800]], ["D4", "D5"], "200.00", []),
+    ],
+)
+def test_the_sheets_arithmetic_settles_red_ink_or_the_doubt_is_told(rows, cells, amount, told):
+    found = read(red(rows, *cells))
+
+    assert (values(found, "支出")[-1], signs(found)) == (amount, told)
+
+
+def with_results(content: bytes, result: bytes, *, is_marked: bool) -> bytes:
+    def change(_name: str, part: bytes) -> bytes:
+        part = re.sub(rb"</f><v ?/>|</f><v></v>", b"</f><v>" + result + b"</v>", part)
+        return part if is_marked else part.replace(b'fullCalcOnLoad="1"', b"")
+
+    return repacked(content, change)
+
+
+@pytest.mark.parametrize(
+    ("formula", "result", "is_marked", "is_refused"),
+    [
+        ("=C3*D3", b"0", True, True),
+        ("=C3*D3", b"0", False, True),
+        ("=PRODUCT(C3:D3)", b"0", True, True),
+        ("=C3*D3", b"550", True, True),
+        ("=C3*D3", b"605", True, False),
+        ("=C3*D3-605", b"0", True, False),
+    ],
+)
+def test_a_result_that_was_never_computed_is_not_believed(formula, result, is_marked, is_refused):
+    content = xlsx([*SUBSIDY, ["一组", "田某甲", 5.5, 110, formula]])
+
+    found = read(with_results(content, result, is_marked=is_marked))
+
+    assert ("E3:sheet-formula-uncounted" in found.remarks) == is_refused
+
+
+def test_a_product_finer_than_a_fen_is_read_as_shown():
+    rows = [*SUBSIDY, ["一组", "田某甲", 5.55, 109.37, 607.0035], ["二组", "李某丙", 3.3, 109.37, 360.921]]
+
+    found = read(styled(rows, "E3", "E4", number_format="0.00"))
+
+    assert values(found, "金额") == ["607.00", "360.92"]
+    assert found.tables
+
+
+def test_a_product_that_is_shown_in_whole_yuan_is_asked():
+    found = read(styled([*SUBSIDY, ["二组", "李某丙", 3.3, 109.37, 360.921]], "E3", number_format="0"))
+
+    assert "E3:sheet-decimals" in found.remarks
+
+
+def test_october_keeps_the_zero_that_its_cell_shows():
+    found = read(styled([*WELFARE, ["一组", "田某甲", 2, 820, 2024.1]], "E3", number_format="0.00"))
+
+    assert values(found, "起始年月") == ["2024-10"]
+
+
+def test_a_number_that_may_be_january_or_october_is_asked():
+    assert "E3:sheet-month-unsure" in read(xlsx([*WELFARE, ["一组", "田某甲", 2, 820, 2024.1]])).remarks
+
+
+def test_radicals_from_a_pdf_become_the_characters_that_they_look_like():
+    found = read(xlsx([*SUBSIDY, ["\u2f00组", "\u2ee2某\u2f04", 3, 110, 330]]))
+
+    assert "一组,马某乙" in found.lines(0)[0]
+
+
+@pytest.mark.parametrize("book", [xlsx, text])
+def test_a_picture_in_a_cell_is_left_out_and_told(book):
+    rows = [TITLE, [*HEADING[:4], "备注"], ["2026-10-20", "付水泥款", None, 1600, '=DISPIMG("ID_0A1B",1)']]
+
+    found = read(book(rows))
+
+    assert (values(found, "备注"), bool(found.tables)) == ([""], True)
+    assert "E3:sheet-cell-picture" in found.remarks
+
+
+@pytest.mark.parametrize("day", ["2026.10.20.", "2026年10月20日。", "10.20."])
+def test_a_full_stop_behind_a_date_is_passed_over(day):
+    assert values(read(xlsx([TITLE, HEADING, [day, "付水泥款", None, 1600]])), "日期") == ["2026-10-20"]
+
+
+@pytest.mark.parametrize(("name", "is_quoted"), [("石乔村", True), ("田某乙", False)])
+def test_an_unknown_village_is_named_even_in_a_list_of_persons(name, is_quoted):
+    title = ["2026年第四季度耕地地力保护补贴公示表"]
+    rows = [
+        title,
+        ["村", *SUBSIDY[1]],
+        *([village, "一组", "田某甲", 3, 110, 330] for village in ("石桥村", name)),
+    ]
+
+    remarks = read(xlsx(rows)).understanding.drafts[0].remarks
+
+    (message,) = [r.finding.message for r in remarks if r.finding.code == "sheet-village-unknown"]
+    assert (name in message) == is_quoted
