@@ -5,7 +5,7 @@ fields:
   - {name: 项目号, type: string, example: "2026-02", constraints: {required: true, unique: true}}
   - {name: 主体, type: string, example: 村集体, role: entity, description: 是谁的：村委会的，还是村集体经济组织的, constraints: {required: true, enum: [村委会, 村集体, 组级集体, 居委会]}}
   - {name: 项目, type: string, example: 三组道路硬化, role: lead, aliases: [项目名称, 工程项目, 工程名称], constraints: {required: true, maxLength: 60}}
-  - {name: 预算, type: number, unit: 元, step: "0.01", example: "132000.00", aliases: [总投资, 投资额, 投资金额, 工程造价, 预算金额, 项目投资, 预算(元)], constraints: {required: true, minimum: "0"}}
+  - {name: 预算, type: number, unit: 元, step: "0.01", example: "132000.00", aliases: [总投资, 投资, 投资额, 投资金额, 工程造价, 预算金额, 项目投资, 预算(元)], constraints: {required: true, minimum: "0"}}
   - {name: 资金来源, type: string, example: 一事一议财政奖补和村集体, aliases: [经费来源, 投资来源], constraints: {maxLength: 60}}
   - {name: 决议, type: string, example: 2026-03-28 村民代表会议, aliases: [会议决议], constraints: {maxLength: 60}}
   - {name: 开标日, type: date, example: "2026-06-03", description: 经过招标比选的，写招标比选登记的开标日}

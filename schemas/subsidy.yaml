@@ -4,11 +4,11 @@ description: 按户或按人发放的补贴：数量、标准和金额
 fields:
   - {name: 编号, type: string, example: "001", constraints: {required: true, unique: true, pattern: "[0-9]{3,6}"}}
   - {name: 组, type: string, example: 一组, role: group, aliases: [组别, 村民小组, 社, 小组, 所在组, 所属组, 组名, 村组, 队, 生产队, 组(社), 村小组]}
-  - {name: 户主, type: string, example: 田某甲, role: person, aliases: [户主姓名, 姓名, 农户姓名, 农户, 领取人, 补贴对象, 享受人, 受益人, 领款人姓名, 户名, 农户名称, 承包方代表, 老人姓名, 发放对象, 对象姓名], constraints: {required: true, maxLength: 20}}
-  - {name: 数量, type: number, step: "0.01", example: "5.20", role: quantity, aliases: [补贴面积, "面积(亩)", 面积, 确权面积, 种植面积, 承包面积, 实际补贴面积, 核定面积, 申报面积, 实种面积, 播种面积, 耕地面积, 面积亩数, 亩数, 月数, 人数, 发放月数, 补贴数量, 补贴人数], constraints: {minimum: "0"}}
+  - {name: 户主, type: string, example: 田某甲, role: person, aliases: [户主姓名, 姓名, 农户姓名, 农户, 领取人, 补贴对象, 享受人, 受益人, 领款人姓名, 户名, 农户名称, 承包方代表, 老人姓名, 发放对象, 对象姓名, 购机者姓名, 购机者], constraints: {required: true, maxLength: 20}}
+  - {name: 数量, type: number, step: "0.01", example: "5.20", role: quantity, aliases: [补贴面积, "面积(亩)", 面积, 确权面积, 种植面积, 承包面积, 实际补贴面积, 核定面积, 申报面积, 实种面积, 播种面积, 耕地面积, 面积亩数, 亩数, 月数, 人数, 发放月数, 补贴数量, 补贴人数, 计补面积, 购买数量], constraints: {minimum: "0"}}
   - {name: 单位, type: string, example: 亩, role: measure, constraints: {enum: [亩, 人, 户, 月, 次, 台, 头, 株, 袋, 份, 个]}}
-  - {name: 标准, type: number, unit: 元, step: "0.01", example: "110.00", role: standard, aliases: [补贴标准, 补助标准, 发放标准, 每亩标准, 月标准, 单价, 标准金额, 每亩补贴, 人均标准], constraints: {minimum: "0"}}
-  - {name: 金额, type: number, unit: 元, step: "0.01", example: "572.00", role: amount, aliases: ["金额(元)", 补贴金额, 发放金额, 实发金额, 补助金额, 应发金额, 实发, 合计金额, 补贴资金, 补贴额, 发放数, 发放额, 申请金额, 金额合计], constraints: {required: true, minimum: "0"}}
+  - {name: 标准, type: number, unit: 元, step: "0.01", example: "110.00", role: standard, aliases: [补贴标准, 补助标准, 发放标准, 每亩标准, 月标准, 单价, 标准金额, 每亩补贴, 人均标准, 单台补贴额], constraints: {minimum: "0"}}
+  - {name: 金额, type: number, unit: 元, step: "0.01", example: "572.00", role: amount, aliases: ["金额(元)", 补贴金额, 发放金额, 实发金额, 补助金额, 应发金额, 实发, 合计金额, 补贴资金, 补贴额, 发放数, 发放额, 申请金额, 金额合计, 总补贴额], constraints: {required: true, minimum: "0"}}
   - {name: 备注, type: string, constraints: {maxLength: 60}}
 primaryKey: [编号]
 disclosure:
@@ -23,7 +23,7 @@ disclosure:
   schemes: {farmland: 耕地地力保护补贴, elderly: 高龄津贴}
   reminders:
     - {until: display, say: "核对{title}名单"}
-  called: [补贴花名册, 补助名单, 补助公示, 补贴公示, 补贴名单, 补贴明细, 补贴表, 补贴资金, 补贴清册, 种粮补贴, 粮食直补, 地力补贴, 农资补贴, 农机补贴, 良种补贴, 生态补偿, 公益林补偿, 退耕还林, 高龄补贴, 老年补贴, 发放花名册, 发放名单, 发放清册]
+  called: [补贴花名册, 补助名单, 补助公示, 补贴公示, 补贴名单, 补贴明细, 补贴表, 补贴资金, 补贴清册, 种粮补贴, 粮食直补, 地力补贴, 农资补贴, 农机补贴, 购置补贴, 岗位补贴, 良种补贴, 生态补偿, 公益林补偿, 退耕还林, 高龄补贴, 老年补贴, 发放花名册, 发放名单, 发放清册]
   laws:
     product: {of: [数量, 标准], is: 金额}
     repeated: {rules: [{columns: [组, 户主], where: {单位: [户]}}]}

@@ -15,7 +15,8 @@ HEADINGS: dict[str, Wording] = {
         ),
     ),
     "sheet-heading-twice": Wording(
-        N_("有两列都像是「{column}」：{headings}"), N_("请用 --map 表头=列名 写明各是哪一列")
+        N_("有两列都像是「{column}」：{headings}"),
+        N_("请用 --map 表头={column} 写明要哪一列；会记住，下月不用再写"),
     ),
     "sheet-accounts-mixed": Wording(
         N_("「{account}」和另一个账户并排写在一张表里"),

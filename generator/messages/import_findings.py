@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from generator.messages.cell_meaning_findings import CELL_MEANINGS
+from generator.messages.column_findings import COLUMN_CONTENTS
 from generator.messages.correction_findings import CONSEQUENCES
 from generator.messages.heading_findings import HEADINGS
 from generator.messages.picture_findings import PICTURES
@@ -111,6 +112,7 @@ SHEETS: dict[str, Wording] = {
     ),
     "sheet-date-outside": Wording(N_("日期不在标题所说的 {first} 至 {last} 之内"), N_("请核对日期和标题")),
     **HEADINGS,
+    **COLUMN_CONTENTS,
     # Rows
     "sheet-cell-outside": Wording(
         N_("这一列没有表头，但下面 {count} 行有内容"), N_("请补上表头，或删去这些内容")

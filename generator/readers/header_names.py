@@ -54,6 +54,8 @@ _LEDGER = {
     ),
 }
 _CODE = lazy_regex(r"(?=[A-Z]|[0-9]{4}-)([A-Z]{1,2}-?)?([12][0-9]{3}-)?([0-9]{2,4})")
+_TOTALS = ("合计", "小计", "总计", "共计", "总额", "总数")
+_DEBIT = re.compile("[借贷]方?(?:金额|发生额)?(?:/?元)?")
 _SIGNED = ("收支金额", "收/支金额", "收支数额", "收支")
 _SIDE_HEADINGS = (
     "收支类型",
@@ -70,6 +72,7 @@ _SIDE_HEADINGS = (
     "借贷标识",
     "借贷方向",
     "借贷",
+    "借/贷",
     "收支标志",
 )
 _DIGITS = lazy_regex(r"\[0-9\]\{([0-9]+)(?:,[0-9]+)?\}")
@@ -144,7 +147,8 @@ class Vocabulary:
             return found
         if upper and normalise_label(lower) in _AMOUNT:
             return self._field_called(upper)
-        return None
+        found = self._field_called(upper) if upper and without_brackets(lower)[0] in _TOTALS else None
+        return found if found is not None and found.is_numeric else None
 
     def days_of(self, label: str) -> list[Field]:
         """Return the columns of dates that a heading names together: 承包期限 is of 开始日 and 到期日."""
@@ -157,6 +161,22 @@ class Vocabulary:
         return any(
             self._confirmed.get(normalise_label(label)) == "" for label in (upper + lower, lower or upper)
         )
+
+    def is_confirmed(self, upper: str, lower: str) -> bool:
+        """Return whether the clerk has said what the column with this heading is."""
+        return any(normalise_label(label) in self._confirmed for label in (upper + lower, lower))
+
+    def side_in_brackets(self, label: str) -> Field | None:
+        """Return the side of a heading that says it beside 借 or 贷, in whoever's sense: 借方金额（支出）."""
+        words, remarks = without_brackets(label)
+        parts = [
+            part for text in (words, *remarks) for part in text.split("/") if not _NEUTRAL.fullmatch(part)
+        ]
+        rest = [part for part in parts if not _DEBIT.fullmatch(part)]
+        if not self.sides or len(parts) != 2 or len(rest) != 1:
+            return None
+        found = self._names.get(rest[0]) or self._in_ledger(rest[0])
+        return found if found in self.sides.values() else None
 
     def personal_kind(self, upper: str, lower: str) -> str:
         """Return the kind of personal data in a column so headed, or ""."""
@@ -202,6 +222,8 @@ class Vocabulary:
         if whole in self._confirmed:
             name = self._confirmed[whole]
             return next((column for column in self.schema.fields if column.name == name), None)
+        if ("借" in whole or "贷" in whole) and (side := self.side_in_brackets(label)):
+            return side
         whole = plain_heading(label)
         stripped, remarks = without_brackets(whole)
         meant = self._names.get(stripped)

@@ -22,7 +22,12 @@ from generator.webapp.county_cache import CountySnapshot, FileStats, village_sta
 from generator.webapp.uploads import TableHints, Upload, UploadStore
 
 _CACHE_SIZE = 6
-_QUESTIONS = ("sheet-column-missing", "sheet-heading-unknown", "sheet-heading-twice")
+# Findings that are answered by saying which column a heading is.
+HEADING_QUESTIONS = (
+    *("sheet-heading-unknown", "sheet-heading-twice", "sheet-column-matters"),
+    *("sheet-side-unknown", "sheet-debit-unknown"),
+)
+_QUESTIONS = ("sheet-column-missing", *HEADING_QUESTIONS)
 _CacheKey = tuple[str, int, tuple[ReceiptChange, ...], int, date]
 # Findings that the desk handles itself: its form gives the register line, approval writes the list
 # commitment, and the page shows what is replaced.

@@ -6,14 +6,15 @@ from collections.abc import Callable, Container, Sequence
 from dataclasses import dataclass
 
 from generator.config.county_config import mask_digits
-from generator.importer.cell_findings import TO_CORRECT, CellFinding
+from generator.importer.cell_findings import HIDDEN, TO_CORRECT, CellFinding
 from generator.importer.import_results import HELD, REPLACED, ImportedTable
 from generator.importer.write.import_target import NEW, SAME
 from generator.messages import N_, _
 from generator.readers.grid import Grid, parse_cell_name
+from generator.readers.normalise_label import normalise_label
 from generator.webapp.diff_view import change_counts
 from generator.webapp.hints import hint_of
-from generator.webapp.import_cache import ImportedUpload
+from generator.webapp.import_cache import HEADING_QUESTIONS, ImportedUpload
 from generator.webapp.sheet_view import allowed_words
 from generator.webapp.uploads import TableHints
 
@@ -199,9 +200,10 @@ def mapping_view(
     if tab.grid is None:
         return None
     upload = imported.upload
-    unknown = ("sheet-heading-unknown", "sheet-heading-twice")
-    cells = [remark.cell for remark in tab.remarks if remark.finding.code in unknown]
-    headings = {text: upload.columns.get(text) for cell in cells if (text := _text_at(imported, tab, cell))}
+    questions = [remark for remark in tab.remarks if remark.finding.code in HEADING_QUESTIONS]
+    states = [remark for remark in tab.remarks if remark.finding.code == "sheet-state"]
+    texts = (_heading_in(imported, tab, remark) for remark in (*questions, *states))
+    headings = {text: upload.columns.get(text) for text in texts if text}
     headings |= {text: name for text, name in upload.columns.items() if _has_heading(tab.grid, text)}
     missing = [r.finding.place.column or "" for r in tab.remarks if r.finding.code == "sheet-column-missing"]
     names = [*missing, *(name for name in upload.constants if name not in missing)]
@@ -235,7 +237,7 @@ def mapping_view(
             for (name, text), word in spellings.items()
             if name in fields and not hides(text)
         ),
-        is_asked=bool(cells or missing),
+        is_asked=bool(questions or missing),
     )
 
 
@@ -243,6 +245,13 @@ def _all_columns(imported: ImportedUpload, tab: Tab) -> tuple[str, ...]:
     item = imported.upload.said_of(tab.file, tab.sheet).item
     versions = imported.snapshot.config.catalogue.versions.get(item, ())
     return tuple(column.name for column in versions[-1].schema.fields) if versions else ()
+
+
+def _heading_in(imported: ImportedUpload, tab: Tab, remark: CellFinding) -> str:
+    """Return the heading that a finding asks about; one of several rows is more than its cell's text."""
+    text = _text_at(imported, tab, remark.cell)
+    heading = str(remark.finding.facts.get("heading", HIDDEN))
+    return text if heading in (HIDDEN, normalise_label(text)) else heading
 
 
 def _text_at(imported: ImportedUpload, tab: Tab, cell: str) -> str:
@@ -255,4 +264,6 @@ def _text_at(imported: ImportedUpload, tab: Tab, cell: str) -> str:
 
 
 def _has_heading(grid: Grid, text: str) -> bool:
-    return any(cell.text.strip() == text for row in grid.rows[:20] for cell in row)
+    cells = (cell for row in grid.rows[:20] for cell in row if not cell.is_blank)
+    # The text of a heading of several rows ends with that of its lowest cell.
+    return any(normalise_label(text).endswith(normalise_label(cell.text)) for cell in cells)

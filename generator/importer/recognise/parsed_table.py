@@ -169,8 +169,8 @@ def _village(
     column = plan.blocks[record.block].village_column
     if column is None:
         return origin.village
-    name = normalise_label(record.village).removesuffix("民委员会").removesuffix("委会")
-    found: list[Village] = [*county_index.called.get(name, ()), *county_index.called.get(f"{name}村", ())]
+    name = normalise_label(record.village)
+    found = county_index.villages_called(name)
     if len(found) != 1:
         code = "sheet-village-unknown" if name else "sheet-village-absent"
         remarks.append(reporter.remark(code, record.row, column, name=reporter.village(record.village)))

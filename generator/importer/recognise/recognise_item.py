@@ -38,6 +38,9 @@ def recognise_item(
             return fitting[0][2], ""
         if by_headings := _by_headings(county_index, fitting):
             return by_headings
+        # The name of the form is enough to ask about its headings.
+        if len(named) == 1 and error.code == "sheet-item-unknown":
+            return named[0], ""
         raise error
 
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from decimal import Decimal
 from typing import Any
 
@@ -11,9 +11,11 @@ from generator.importer.account.hidden_cells import hidden_parts
 from generator.importer.cell_findings import CellFinding, FindingFactory, SkippedCells
 from generator.importer.read.open_file import holds_anything
 from generator.importer.recognise.columns.added_columns import widened
+from generator.importer.recognise.columns.digit_columns import with_joined_digits
 from generator.importer.recognise.columns.header_rows import find_headings
 from generator.importer.recognise.columns.map_columns import ColumnPlan, plan_table
 from generator.importer.recognise.columns.mixed_tables import mixed_columns
+from generator.importer.recognise.columns.table_setting import setting_of
 from generator.importer.recognise.import_context import ImportContext, SheetContext
 from generator.importer.recognise.join_tables import opening_in
 from generator.importer.recognise.parsed_table import NoDraftError, ParsedTable, TableContext, drafts_of
@@ -77,7 +79,7 @@ def recognise_tables(book: Workbook, given: GivenIdentity, context: ImportContex
                 result.remarks.append(reporter.remark("sheet-hidden"))
             continue
         result.remarks.extend(hidden_parts(grid, reporter))
-        _recognise_sheet(grid, SheetContext(book.file, given, context, reporter), result)
+        _recognise_sheet(with_joined_digits(grid), SheetContext(book.file, given, context, reporter), result)
     return result
 
 
@@ -230,7 +232,9 @@ def _recognise_table(
     vocabulary = Vocabulary(item.schema, confirmed.columns, of_persons=item.is_private)
     reporter = FindingFactory(sheet.file, grid.name, sheet.context.hides, hides_all=item.is_private)
     nearby_texts = (*titles, grid.name, sheet.stem)
-    plan = plan_table(grid, table, vocabulary, confirmed, reporter, (grid.name, sheet.stem))
+    setting = setting_of(sheet.context, item, village, time, titles)
+    plan = plan_table(grid, table, vocabulary, confirmed, reporter, (grid.name, sheet.stem), setting)
+    table = replace(table, rows=[row for row in table.rows if row not in plan.passed])
     if village is None and not all(block.village_column is not None for block in plan.blocks):
         assert village_error is not None
         raise village_error
@@ -255,7 +259,7 @@ def _recognise_table(
         for place in [place for place, column in plan.added.items() if column.name == name][:1]
     ]
     constants = {**confirmed.constants, **account}
-    filled = widened(grid, plan.added)
+    filled = widened(grid.with_cells(plan.cells), plan.added)
     span = (time.period.start, time.period.end) if time.period else time.span
     filled = without_ditto_marks(filled, table.rows, plan.blocks)
     if span is not None:

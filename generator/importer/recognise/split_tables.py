@@ -16,6 +16,10 @@ from generator.readers.normalise_label import normalise_label
 from generator.readers.units import stated_factor
 
 _TITLE_CELLS = 3
+_PAGE_LABEL = re.compile(
+    r"[-—(,/]*(?:(?:页[码次]:?)?[第共][0-9一二三四五六七八九十]+页|页[码次]:?[0-9]+(?:/[0-9]+)?|[0-9]+/[0-9]+页?$"
+    r"|(?:续[上前]?[表页]|接[上前][表页]|(?<=\()续)[0-9一二三四五六七八九十]*|Page[0-9]+(?:of[0-9]+)?|^[-—][0-9]+[-—]$)[-—)]*"
+)
 _SAVED_DAY = re.compile(r"[12][0-9]{3}/[0-9]{1,2}/[0-9]{1,2}")
 
 
@@ -49,7 +53,8 @@ def cut_tables(
         is_same_form = bool(tables) and heading.texts == tables[-1].heading.texts
         if is_same_form and not says_new(tables[-1].titles, titles):
             # A row that repeats no earlier title is an ordinary row, however short.
-            repeated = [row for row in rows if set(row_texts(grid, row)) <= set(tables[-1].titles)]
+            known = {"", *map(_without_page, tables[-1].titles)}
+            repeated = [row for row in rows if set(map(_without_page, row_texts(grid, row))) <= known]
             tables[-1].repeated.extend([*repeated, *heading_rows])
             tables[-1].rows.extend(row for row in range(first, heading.row) if row not in repeated)
         else:
@@ -57,6 +62,11 @@ def cut_tables(
         body = heading.row + heading.depth
     tables[-1].rows.extend(range(body, len(grid.rows)))
     return tables
+
+
+def _without_page(text: str) -> str:
+    """Return a text without what says which page it stands on: 第2页 共3页, （续表）."""
+    return _PAGE_LABEL.sub("", normalise_label(text))
 
 
 def row_texts(grid: Grid, row: int) -> list[str]:
@@ -94,7 +104,7 @@ def _first_title_row(grid: Grid, body: int, heading: Heading) -> int:
 
 def _is_title(row: Sequence[Cell], max_texts: int) -> bool:
     filled = [cell for cell in row if not cell.is_blank]
-    texts = {cell.text for cell in filled}
+    texts = {cell.text for cell in filled if _without_page(cell.text)}
     if any(cell.kind is not Kind.TEXT for cell in filled) or len(texts) > max_texts:
         return False
     if len(texts) > 1 and not any(map(_describes_table, texts)):

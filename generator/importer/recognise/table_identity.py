@@ -19,6 +19,9 @@ _EXPORTED = re.compile(
     re.IGNORECASE,
 )
 _SOME_VILLAGE = re.compile(r"[\u4e00-\u9fff]{2,6}?(?:村|社区)(?=民?委员会|[^民务级集]|$)")
+_IN_VILLAGE = re.compile(
+    r"(.{2,}?(?:村|社区))(?:村?民?委员?会|居民?委员?会|[-/,、]?.{1,8}[组社队屯](?<!合作社)(?:[0-9]+号)?)?"
+)
 # Layouts that show the state on one day: 截至2026年12月31日 means the period that contains the day.
 _POINT_IN_TIME_LAYOUTS = ("register", "project", "statement")
 
@@ -48,6 +51,27 @@ class CountyIndex:
         for village in self.villages:
             found.setdefault(normalise_label(village.name), []).append(village)
         return found
+
+    def villages_called(self, text: str) -> list[Village]:
+        """Return the villages that a cell may name: 石桥, 石桥村委会, 白云镇石桥村一组."""
+        words = normalise_label(text)
+        plain = words.removesuffix("民委员会").removesuffix("委会")
+        if found := [*self.called.get(plain, ()), *self.called.get(f"{plain}村", ())]:
+            return found
+        match = _IN_VILLAGE.fullmatch(words)
+        place = match[1] if match else ""
+        for start in range(len(place)):
+            if (start == 0 or place[start - 1] in "县区市镇乡道") and (
+                found := self.called.get(place[start:], [])
+            ):
+                if len(found) == 1:
+                    return found
+                return [village for village in villages_in(self, place) if village in found]
+        return []
+
+    def is_like_village(self, text: str) -> bool:
+        """Return whether a text is shaped like the name of a village, with or without a group."""
+        return _IN_VILLAGE.fullmatch(normalise_label(text)) is not None
 
     def governing(self, name: str, period: Period) -> DisclosureItem | None:
         """Return the version of an item that is valid for ``period``."""

@@ -2,15 +2,78 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
+from decimal import Decimal
+from functools import cached_property
 
 from generator.importer.recognise.columns.header_rows import HeadingLabel, MappedColumn
 from generator.importer.recognise.footers import is_footer
-from generator.importer.recognise.rows.row_kinds import RowKind, role_of, total_word
-from generator.readers.amounts import read_amount
-from generator.readers.grid import Grid, text_cell
+from generator.importer.recognise.rows.row_kinds import RowKind, closing_word, role_of, total_word
+from generator.readers.amounts import is_nothing, read_amount
+from generator.readers.grid import Cell, Grid, text_cell
 from generator.readers.header_names import Vocabulary
 from generator.readers.normalise_label import normalise_label
+from generator.readers.units import measure_in, money_factor, unit_of_heading
+
+# The figures of a column by row; a row without one counts as zero.
+Figures = Mapping[int, Decimal]
+
+
+class ColumnCells:
+    """What the columns of a block hold in the rows that look like entries; each is read once, on demand."""
+
+    def __init__(self, grid: Grid, rows: Sequence[int], first: int, last: int) -> None:
+        self._grid, self._rows, self._first, self._last = grid, rows, first, last
+        self._texts: dict[int, dict[int, str]] = {}
+        self._figures: dict[int, Figures] = {}
+
+    @cached_property
+    def entries(self) -> list[int]:
+        """Return the rows that are no totals, captions or footers by their words."""
+        rows = ((row, self._grid.rows[row][self._first : self._last + 1]) for row in self._rows)
+        return [
+            row
+            for row, cells in rows
+            if role_of(cells, len(cells), ()) is RowKind.RECORD and not closing_word(cells)
+        ]
+
+    def texts(self, label: HeadingLabel) -> Mapping[int, str]:
+        """Return the normalised text of each filled cell, by row; a merged cell stands in all its rows."""
+        place = label.column
+        if place not in self._texts:
+            tops = {
+                row: merge.top
+                for merge in self._grid.merges
+                if merge.left == place
+                for row in range(merge.top, merge.bottom + 1)
+            }
+            found = ((row, self._grid.rows[tops.get(row, row)][place].text) for row in self.entries)
+            self._texts[place] = {
+                row: normalise_label(text) for row, text in found if text.strip() and not is_nothing(text)
+            }
+        return self._texts[place]
+
+    def figures(self, label: HeadingLabel) -> Figures:
+        """Return the figures of a column, money in 元; {} where most of its cells are something else."""
+        if label.column not in self._figures:
+            unit = unit_of_heading(label.lower) or unit_of_heading(label.upper)
+            factor = money_factor(unit) or Decimal(1)
+            texts = self.texts(label)
+            read = ((row, figure_in(self._grid.rows[row][label.column], factor)) for row in texts)
+            found = {row: figure for row, figure in read if figure is not None}
+            self._figures[label.column] = found if 2 * len(found) >= len(texts) else {}
+        return self._figures[label.column]
+
+
+def figure_in(cell: Cell, factor: Decimal = Decimal(1)) -> Decimal | None:
+    """Return the number in a cell, times ``factor`` unless it has a unit of its own; None for no number."""
+    if cell.number is not None:
+        return cell.number * factor
+    text = normalise_label(cell.exact or cell.text)
+    amount = read_amount(text.removesuffix(measure_in(text)).removeprefix("+"))
+    if amount is None:
+        return None
+    return amount.number if amount.has_unit else amount.number * factor
 
 
 def has_both_signs(

@@ -1,12 +1,14 @@
-"""Finds the headings of a sheet, one or two rows deep, and splits tables that stand side by side."""
+"""Finds the headings of a sheet, up to four rows deep, and splits tables that stand side by side."""
 
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from decimal import Decimal
 
+from generator.importer.recognise.columns.column_numbers import numbers_columns
 from generator.model.item import Field
+from generator.readers.amounts import read_amount
 from generator.readers.grid import Grid, Kind
 from generator.readers.header_names import SERIAL, VILLAGE, Vocabulary, side_in
 from generator.readers.normalise_label import normalise_label, without_brackets
@@ -19,11 +21,15 @@ _SEARCHED_ROWS = 60
 
 @dataclass(frozen=True, slots=True)
 class HeadingLabel:
-    """The heading of one column: its ``upper`` row ("" for a heading of one row) and its ``lower``."""
+    """The heading of one column: its ``lower`` text, and the ``upper`` ones joined ("" for none).
+
+    The lower text stands ``down`` rows below the first row of the heading.
+    """
 
     column: int
     upper: str
     lower: str
+    down: int = 0
 
     @property
     def text(self) -> str:
@@ -115,24 +121,64 @@ def best_heading(
             # With 承包期限 over 起 and 止, two rows may score less than one, yet the second row is no record.
             if score > best_score or (score >= best_score - 1 > 0 and _is_deeper(grid, heading, best)):
                 best, best_score = heading, score
+    for depth in (3, 4):
+        for row in range(min(len(grid.rows), within)):
+            heading = heading_at(grid, row, depth) if _is_tall(grid, row, depth) else None
+            score = _score(heading, vocabulary)
+            is_around = best is not None and row <= best.row < best.row + best.depth <= row + depth
+            if score > best_score or (is_around and score >= max(best_score - bool(grid.merges), 1)):
+                best, best_score = heading, score
     return (best, best_score) if best_score >= _LEAST_MATCHES else (None, 0)
 
 
 def find_headings(grid: Grid, vocabulary: Vocabulary) -> list[Heading]:
     """Return the best heading among the first rows, then every later heading that resembles it."""
     best, best_score = best_heading(grid, vocabulary)
+    best = best or _unknown_heading(grid, vocabulary)
     if best is None:
         return []
-    found = [best]
-    row = best.row + best.depth
+    found = [_with_numbers(grid, best)]
+    row = best.row + found[0].depth
     while row < len(grid.rows):
         repeated = _repeated_heading(grid, row, best, best_score, vocabulary)
         if repeated is not None:
-            found.append(repeated)
-            row += repeated.depth
+            found.append(_with_numbers(grid, repeated))
+            row += found[-1].depth
         else:
             row += 1
     return found
+
+
+def _unknown_heading(grid: Grid, vocabulary: Vocabulary) -> Heading | None:
+    """Return a row of words above a row with figures, of which one is known: enough to ask about the rest."""
+    least = _LEAST_MATCHES + bool(vocabulary.sides)
+    for row in range(min(len(grid.rows) - 1, _SEARCHED_ROWS)):
+        heading = heading_at(grid, row, 1)
+        if heading is None or len(set(heading.texts)) < least or any(map(read_amount, heading.texts)):
+            continue
+        is_known = any(is_serial_heading(own) or vocabulary.field_of("", own.lower) for own in heading.labels)
+        if is_known and any(read_amount(cell.text) for cell in grid.rows[row + 1]):
+            return heading
+    return None
+
+
+def _with_numbers(grid: Grid, heading: Heading) -> Heading:
+    """Return ``heading`` with the row below it, if that only numbers the columns."""
+    below = heading.row + heading.depth
+    is_numbered = below < len(grid.rows) and numbers_columns(grid.rows[below], len(heading.labels))
+    return replace(heading, depth=heading.depth + 1) if is_numbered else heading
+
+
+def _is_tall(grid: Grid, row: int, depth: int) -> bool:
+    """Return whether rows are built as one heading: some column's one text stands for all of them."""
+    rows = grid.rows[row : row + depth]
+    if len(rows) < depth or any(sum(not cell.is_blank for cell in cells) < 2 for cells in rows):
+        return False
+    if any(read_amount(cell.text) is not None for cells in rows[1:] for cell in cells):
+        return False
+    if any(merge.top < merge.bottom for merge in grid.merges):
+        return any(merge.top == row and merge.bottom >= row + depth - 1 for merge in grid.merges)
+    return any(not top.is_blank and all(c.is_blank for c in rest) for top, *rest in zip(*rows, strict=True))
 
 
 def _is_deeper(grid: Grid, heading: Heading | None, best: Heading | None) -> bool:
@@ -146,20 +192,14 @@ def heading_at(grid: Grid, row: int, depth: int) -> Heading | None:
     """Return the candidate heading that starts at ``row``, or None where the rows cannot be one."""
     if row + depth > len(grid.rows):
         return None
-    spread = spread_texts(grid, row) if depth > 1 else {}
+    # The upper rows may hold a year as a number; any other number or date marks a data row.
+    if any(cell.kind not in (Kind.TEXT, Kind.BLANK) for cell in grid.rows[row + depth - 1]):
+        return None
     labels = []
-    for column in range(grid.width):
-        cells = [grid.rows[row + offset][column] for offset in range(depth)]
-        # The upper row may hold a year as a number; any other number or date marks a data row.
-        if cells[-1].kind not in (Kind.TEXT, Kind.BLANK):
-            return None
-        if depth == 1:
-            upper, lower = "", cells[0].text
-        else:
-            upper = spread.get((row, column), cells[0].text)
-            lower = cells[1].text
-        if upper or lower:
-            labels.append(HeadingLabel(column, upper if lower else "", lower or upper))
+    for column, texts in enumerate(zip(*_tiers(grid, row, depth), strict=True)):
+        filled = [down for down, text in enumerate(texts) if text]
+        if filled:
+            labels.append(HeadingLabel(column, "".join(texts[: filled[-1]]), texts[filled[-1]], filled[-1]))
     if depth > 1 and not any(label.upper for label in labels):
         return None
     # A cell merged across columns, with no labels below it, is one heading and not several.
@@ -171,6 +211,22 @@ def heading_at(grid: Grid, row: int, depth: int) -> Heading | None:
         if not is_duplicate:
             distinct.append(label)
     return Heading(row, depth, tuple(distinct)) if distinct else None
+
+
+def _tiers(grid: Grid, row: int, depth: int) -> list[list[str]]:
+    """Return the texts of a heading's rows, an upper text repeated over all the columns that it spans."""
+    tiers = [[cell.text for cell in cells] for cells in grid.rows[row : row + depth]]
+    for down, texts in enumerate(tiers[:-1]):
+        for (_row, column), text in spread_texts(grid, row + down).items():
+            texts[column] = text
+        # A text file keeps no merges: a text spans the next columns that have only lower texts.
+        for column in range(1, grid.width) if not grid.merges else ():
+            pair = (column - 1, column)
+            is_above_both = all(any(lower[place] for lower in tiers[down + 1 :]) for place in pair)
+            is_below_same = all(upper[column] == upper[column - 1] for upper in tiers[:down])
+            if not texts[column] and is_above_both and is_below_same:
+                texts[column] = texts[column - 1]
+    return tiers
 
 
 def _is_inside_merge(grid: Grid, row: int, column: int) -> bool:
@@ -202,6 +258,8 @@ def _score(heading: Heading | None, vocabulary: Vocabulary) -> int:
 def _repeated_heading(
     grid: Grid, row: int, first: Heading, best_score: int, vocabulary: Vocabulary
 ) -> Heading | None:
+    if first.depth > 2 and not _is_tall(grid, row, first.depth):
+        return None
     heading = heading_at(grid, row, first.depth)
     if heading is None:
         return None

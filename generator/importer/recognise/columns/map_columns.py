@@ -4,60 +4,41 @@ from __future__ import annotations
 
 import re
 from collections.abc import Sequence
-from dataclasses import dataclass, field, replace
+from dataclasses import replace
 from itertools import pairwise
 
-from generator.importer.cell_findings import CellFinding, FindingFactory, SkippedCells
-from generator.importer.recognise.columns.amount_sides import amount_sides, amounts_of_both
-from generator.importer.recognise.columns.column_contents import (
-    has_both_signs,
-    has_content,
-    holds_figures_alone,
-    is_foot_row,
-    take_turns,
-)
+from generator.importer.cell_findings import FindingFactory
+from generator.importer.recognise.columns.column_contents import has_content, holds_figures_alone, is_foot_row
+from generator.importer.recognise.columns.column_plan import BlockDraft, ColumnPlan, TableSetting
+from generator.importer.recognise.columns.dropped_columns import judge_dropped, village_column
+from generator.importer.recognise.columns.guessed_columns import take_guesses
 from generator.importer.recognise.columns.header_rows import (
-    BY_CAPTION,
-    BY_SIGN,
     HeadingLabel,
     MappedColumn,
     SplitDate,
     TableBlock,
     is_serial_heading,
     is_village,
-    same_field_twice,
-    split_blocks,
 )
+from generator.importer.recognise.columns.payment_states import report_states
+from generator.importer.recognise.columns.rival_columns import settle_rivals
+from generator.importer.recognise.columns.side_by_side import blocks_of
+from generator.importer.recognise.columns.single_amount import place_amount
 from generator.importer.recognise.columns.terms import FIRST, LAST, WORDS
-from generator.importer.recognise.columns.unplaced_headings import unplaced_heading
-from generator.importer.recognise.rows.row_kinds import caption_side
+from generator.importer.recognise.columns.voucher_lists import reduce_vouchers
 from generator.importer.recognise.split_tables import SheetTable
 from generator.messages import N_, _
-from generator.model.item import Field
-from generator.readers.grid import Grid, column_name
-from generator.readers.header_names import ColumnMapping, Vocabulary, is_serial, side_marked
-from generator.readers.normalise_label import normalise_label
-from generator.readers.units import MEASURES, money_factor, unit_counted, unit_of_heading
+from generator.readers.grid import Grid, text_cell
+from generator.readers.header_names import ColumnMapping, Vocabulary, is_serial
+from generator.readers.normalise_label import normalise_label, without_brackets
+from generator.readers.units import unit_counted, unit_of_heading
+
+__all__ = ["ColumnPlan", "plan_table"]
 
 _YEAR = re.compile(r"([12]\d{3})年?")
-
-
-@dataclass(slots=True)
-class ColumnPlan:
-    """The blocks of a table with their mapped columns, and the findings of the mapping.
-
-    ``stated`` holds values that a heading gives all rows: 面积（亩） states the unit. ``added`` are the
-    columns that the sheet lacks, by their index right of the sheet.
-    """
-
-    blocks: list[TableBlock] = field(default_factory=list)
-    remarks: list[CellFinding] = field(default_factory=list)
-    skipped: list[SkippedCells] = field(default_factory=list)
-    serial: Field | None = None
-    numbered: Field | None = None
-    stated: dict[str, str] = field(default_factory=dict)
-    added: dict[int, Field] = field(default_factory=dict)
-    around: tuple[str, ...] = ()
+_VOUCHER_KIND = re.compile("(?:记账)?(?:凭证|凭单)?(?:字|种类|类别|类型|字别)")
+_VOUCHER_NUMBER = re.compile("(?:记账)?(?:凭证|凭单)?(?:号[数码]?|编号)")
+_KIND_OF_VOUCHER = re.compile("[记收付转现银]{1,2}字?|(?:记账|收款|付款|转账)(?:凭证)?")
 
 
 def plan_table(
@@ -67,172 +48,135 @@ def plan_table(
     confirmed: ColumnMapping,
     reporter: FindingFactory,
     around: Sequence[str] = (),
+    setting: TableSetting | None = None,
 ) -> ColumnPlan:
     """Return how to read ``table`` into the schema of ``vocabulary``; ``around`` names sheet and file."""
     plan = ColumnPlan(serial=vocabulary.serial_field, around=tuple(around))
-    for first, last, labels in split_blocks(table.heading, vocabulary, grid.width):
-        plan.blocks.append(_plan_block(grid, table, vocabulary, reporter, plan, (first, last, labels)))
+    for bounds in blocks_of(table.heading, vocabulary, grid.width):
+        draft = BlockDraft(grid, table, vocabulary, reporter, plan, setting or TableSetting(), *bounds)
+        plan.blocks.append(_plan_block(draft))
     _add_columns(grid, vocabulary, confirmed, plan)
     return plan
 
 
-def _plan_block(
-    grid: Grid,
-    table: SheetTable,
-    vocabulary: Vocabulary,
-    reporter: FindingFactory,
-    plan: ColumnPlan,
-    bounds: tuple[int, int, list[HeadingLabel]],
-) -> TableBlock:
-    first, last, labels = bounds
-    columns: list[MappedColumn] = []
-    unknown: list[HeadingLabel] = []
-    village_column: int | None = None
+def _plan_block(draft: BlockDraft) -> TableBlock:
+    """Let the headings propose, and then the cells decide."""
+    vocabulary, labels = draft.vocabulary, draft.labels
     split_date = _month_and_day(labels, vocabulary)
-    side_column = next(
-        (
-            label.column
-            for label in labels
-            if vocabulary.tells_side(label.text)
-            and any(side_marked(grid.rows[row][label.column].text) for row in table.rows)
-        ),
-        None,
-    )
-    above = [text for row in reversed(table.title_rows) for text in _texts(grid, row, first, last)]
-    side_of_amount = {}
-    if side_column is None:
-        side_of_amount = amount_sides(labels, vocabulary, [*above, *reversed(table.titles), *plan.around])
-    if not side_of_amount:
-        has_signs = has_both_signs(grid, table.rows, labels, vocabulary)
-        if side_column is None:
-            has_captions = any(caption_side(grid.rows[row]) for row in table.rows)
-            side_column = BY_CAPTION if has_captions else BY_SIGN if has_signs else None
-        side_of_amount = amounts_of_both(labels, vocabulary, has_sides=side_column is not None)
-    mixed = next(iter(side_of_amount), None) if "both" in side_of_amount.values() else None
+    villages = None
     for label in labels:
-        if label.column == side_column and mixed is not None:
-            continue
         if split_date is not None and label.column in (split_date.month, split_date.day):
+            draft.supplied.add(split_date.field.name)
+        elif _place_by_heading(draft, label):
             continue
-        field_ = vocabulary.field_of(label.upper, label.lower)
-        letters = column_name(label.column)
-        if vocabulary.is_left_out(label.upper, label.lower):
-            plan.skipped.append(SkippedCells(reporter.sheet, None, letters, _("记住的对应：这一列不收")))
-        elif kind := vocabulary.personal_kind(label.upper, label.lower):
-            plan.skipped.append(SkippedCells(reporter.sheet, None, letters, _("个人信息，没有读入")))
-            facts = {"kind": _(_PERSONAL[kind])}
-            plan.remarks.append(reporter.remark("sheet-personal-column", None, label.column, **facts))
-        elif field_ is not None and (days := vocabulary.days_of(label.text)):
-            parts = [(days[0], FIRST), (days[1], LAST), *([] if field_ in days else [(field_, WORDS)])]
-            columns += [
-                MappedColumn(label.column, label.text, candidate, None, part) for candidate, part in parts
-            ]
-        elif field_ is not None:
-            columns.append(_column(label, field_, table, reporter, plan))
-            if field_.role == "quantity":
-                plan.stated |= _measure(label, vocabulary)
-        elif side_of_amount.get(label.column):
-            columns.append(
-                _column(
-                    label,
-                    vocabulary.sides[side_of_amount[label.column].replace("both", "income")],
-                    table,
-                    reporter,
-                    plan,
-                )
-            )
         elif is_village(label):
-            village_column = label.column
-        elif is_serial_heading(label) and holds_figures_alone(grid, table.rows, label.column):
-            plan.skipped.append(SkippedCells(reporter.sheet, None, letters, _("只是行次，本项没有这一列")))
-        elif not has_content(grid, table.rows, label.column):
-            plan.skipped.append(SkippedCells(reporter.sheet, None, letters, _("有表头，没有内容")))
-        elif vocabulary.is_unshown(label.upper, label.lower):
-            plan.skipped.append(
-                SkippedCells(reporter.sheet, None, letters, _("经手、审批、票据等，网页上没有这一列"))
-            )
+            villages = label.column
         else:
-            unknown.append(label)
-    unshared = {column.field.name for column in columns if not column.shared}
-    columns = [column for column in columns if not column.shared or column.field.name not in unshared]
-    unknown = _take_likely(unknown, columns, table, vocabulary, reporter, plan)
-    for label in unknown:
-        mapped = {column.field.name for column in columns}
-        plan.remarks.append(unplaced_heading(grid, label, table, vocabulary, reporter, mapped))
-    for name, duplicates in same_field_twice(columns).items():
-        if duplicates[0].field.role == "lead" and take_turns(grid, table.rows, duplicates):
-            continue
-        if not duplicates[0].field.is_numeric:
-            # The field's own name wins (摘要 over 项目), else the first heading (交易日期, 入账日期).
-            taken = next((candidate for candidate in duplicates if candidate.heading == name), duplicates[0])
-            for other in duplicates:
-                if other is taken:
-                    continue
-                columns.remove(other)
-                heading = reporter.heading(other.heading, vocabulary.schema)
-                remark = reporter.remark(
-                    "sheet-heading-left", table.heading.row, other.index, heading=heading
-                )
-                plan.remarks.append(remark)
-            continue
-        headings = "、".join(
-            f"{column_name(column.index)} {reporter.heading(column.heading, vocabulary.schema)}"
-            for column in duplicates
-        )
-        facts = {"column": name, "headings": headings}
-        plan.remarks.append(
-            reporter.remark("sheet-heading-twice", table.heading.row, duplicates[1].index, **facts)
-        )
-    _report_unheaded(grid, table, (first, last), {label.column for label in labels}, reporter, plan)
+            draft.unplaced.append(label)
+    unshared = {column.field.name for column in draft.columns if not column.shared}
+    draft.columns = [c for c in draft.columns if not c.shared or c.field.name not in unshared]
+    split_date = _with_year(draft, split_date)
+    _join_voucher_number(draft)
+    sides = None
+    if vocabulary.sides:
+        sides = reduce_vouchers(draft)
+        sides = place_amount(draft) if sides is None else sides
+    if sides is not None:
+        draft.supplied |= {column.name for column in vocabulary.sides.values()}
+    _leave_idle(draft)
+    settle_rivals(draft)
+    take_guesses(draft)
+    villages = village_column(draft) if villages is None else villages
+    judge_dropped(draft)
+    _finish(draft)
     serials = tuple(label.column for label in labels if is_serial_heading(label))
-    sides = None if mixed is None else BY_SIGN if side_column is None else side_column
-    return TableBlock(first, last, tuple(columns), village_column, split_date, serials, sides)
+    columns = tuple(sorted(draft.columns, key=lambda column: column.index))
+    return TableBlock(draft.first, draft.last, columns, villages, split_date, serials, sides)
 
 
-def _take_likely(
-    unknown: Sequence[HeadingLabel],
-    columns: list[MappedColumn],
-    table: SheetTable,
-    vocabulary: Vocabulary,
-    reporter: FindingFactory,
-    plan: ColumnPlan,
-) -> list[HeadingLabel]:
-    """Map and report each heading that contains the name of one unmapped field; return the others."""
-    free = {column.name for column in vocabulary.schema.fields} - {column.field.name for column in columns}
-    likely = {label.column: vocabulary.likely(label.text, free) for label in unknown}
-    unmatched = []
-    for label in unknown:
-        column = likely[label.column]
-        if column is None or sum(other is column for other in likely.values()) > 1:
-            unmatched.append(label)
+def _place_by_heading(draft: BlockDraft, label: HeadingLabel) -> bool:
+    """Map a column or leave it out, if its heading says enough; return whether it does."""
+    vocabulary = draft.vocabulary
+    column = vocabulary.field_of(label.upper, label.lower)
+    if vocabulary.is_left_out(label.upper, label.lower):
+        draft.leave(label, _("记住的对应：这一列不收"))
+    elif kind := vocabulary.personal_kind(label.upper, label.lower):
+        draft.leave(label, _("个人信息，没有读入"))
+        remark = draft.reporter.remark("sheet-personal-column", None, label.column, kind=_(_PERSONAL[kind]))
+        draft.plan.remarks.append(remark)
+    elif column is None:
+        return False
+    elif days := vocabulary.days_of(label.text):
+        parts = [(days[0], FIRST), (days[1], LAST), *([] if column in days else [(column, WORDS)])]
+        draft.columns += [MappedColumn(label.column, label.text, own, None, part) for own, part in parts]
+    else:
+        # 借方金额（支出） says its side, and leaves no doubt about whose 借 it is.
+        draft.take(label, column, column.name if vocabulary.side_in_brackets(label.text) else "")
+    return True
+
+
+def _leave_idle(draft: BlockDraft) -> None:
+    for label in list(draft.unplaced):
+        if is_serial_heading(label) and holds_figures_alone(draft.grid, draft.table.rows, label.column):
+            draft.leave(label, _("只是行次，本项没有这一列"))
+        elif not has_content(draft.grid, draft.table.rows, label.column):
+            draft.leave(label, _("有表头，没有内容"))
+
+
+def _finish(draft: BlockDraft) -> None:
+    """Report what can be said only of the columns as they are finally placed."""
+    vocabulary = draft.vocabulary
+    by_place = {label.column: label for label in draft.labels}
+    for column in draft.columns:
+        label = by_place[column.index]
+        if not column.shared:
+            draft.compare_unit(label, column.field)
+        if column.field.role == "quantity":
+            draft.plan.stated |= _measure(label, vocabulary)
+        is_remark = column.field.type == "string" and not column.field.role and not is_serial(column.field)
+        if is_remark and draft.is_of_payments and not vocabulary.is_confirmed(label.upper, label.lower):
+            report_states(draft, label)
+    # The answer was given for an earlier sheet, perhaps, and these rows are new.
+    for label in draft.labels:
+        if vocabulary.is_left_out(label.upper, label.lower):
+            report_states(draft, label, "sheet-state-passed")
+    bounds = (draft.first, draft.last)
+    _report_unheaded(draft.grid, draft.table, bounds, set(by_place), draft.reporter, draft.plan)
+
+
+def _join_voucher_number(draft: BlockDraft) -> None:
+    """Read 记 under 字 and 1 under 号 as the voucher's number 记-1."""
+    name = draft.vocabulary.schema.name_of("voucher")
+    mapped = draft.in_role("voucher")
+    for kind, number in pairwise(draft.labels) if name else ():
+        words = [without_brackets(label.lower)[0] for label in (kind, number)]
+        if not (_VOUCHER_KIND.fullmatch(words[0]) and _VOUCHER_NUMBER.fullmatch(words[1])):
             continue
-        columns.append(_column(label, column, table, reporter, plan))
-        heading = reporter.heading(label.text, vocabulary.schema)
-        row = table.heading.row + table.heading.depth - 1
-        facts = {"heading": heading, "column": column.name}
-        remark = reporter.remark("sheet-heading-likely", row, label.column, under=column.name, **facts)
-        plan.remarks.append(remark)
-    return unmatched
+        kinds, numbers = draft.cells.texts(kind), draft.cells.texts(number)
+        is_free = number == mapped or (mapped is None and number in draft.unplaced)
+        if not is_free or draft.vocabulary.is_confirmed(kind.upper, kind.lower):
+            continue
+        if not all(map(_KIND_OF_VOUCHER.fullmatch, kinds.values())):
+            continue
+        draft.take(number, draft.vocabulary.schema.field_named(str(name)))
+        # Under a heading of its own, a number needs its kind only where there are several.
+        if number == mapped and not number.upper and len(set(kinds.values())) < 2:
+            draft.leave(kind, _("经手、审批、票据等，网页上没有这一列"))
+            continue
+        draft.leave(kind, _("和右边的号合成了凭证号"))
+        for row in kinds.keys() & numbers.keys():
+            if numbers[row].isdigit():
+                draft.plan.cells[row, number.column] = text_cell(f"{kinds[row]}-{numbers[row]}")
 
 
-def _texts(grid: Grid, row: int, first: int, last: int) -> list[str]:
-    return [cell.text for cell in grid.rows[row][first : last + 1] if not cell.is_blank]
-
-
-def _column(
-    label: HeadingLabel, field_: Field, table: SheetTable, reporter: FindingFactory, plan: ColumnPlan
-) -> MappedColumn:
-    unit = unit_of_heading(label.lower) or unit_of_heading(label.upper)
-    factor = money_factor(unit) if unit else None
-    is_money = field_.unit == "元"
-    is_other = unit in MEASURES and bool(field_.unit) and normalise_label(field_.unit) != unit
-    if label.text.removeprefix("每").startswith("月") and field_.name.startswith("年"):
-        unit, is_other = _("每月"), True
-    if (factor is not None and not is_money and field_.unit) or is_other:
-        facts = {"heading": label.text, "unit": unit, "column": field_.name, "expected": field_.unit}
-        row = table.heading.row + table.heading.depth - 1
-        plan.remarks.append(reporter.remark("sheet-unit", row, label.column, under=field_.name, **facts))
-    return MappedColumn(label.column, label.text, field_, factor if is_money else None)
+def _with_year(draft: BlockDraft, split_date: SplitDate | None) -> SplitDate | None:
+    """Return a date of 月 and 日 with the year that a column 年 gives all its rows."""
+    for label in list(draft.unplaced) if split_date is not None else ():
+        years = set(draft.cells.texts(label).values()) if normalise_label(label.lower) == "年" else set()
+        if split_date is not None and len(years) == 1 and (match := _YEAR.fullmatch(years.pop())):
+            draft.leave(label, _("和月、日合成了日期"))
+            return replace(split_date, year=int(match[1]))
+    return split_date
 
 
 def _measure(label: HeadingLabel, vocabulary: Vocabulary) -> dict[str, str]:

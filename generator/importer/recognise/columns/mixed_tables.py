@@ -6,6 +6,7 @@ import re
 from collections.abc import Sequence
 
 from generator.importer.cell_findings import CellFinding, FindingFactory
+from generator.importer.recognise.columns.category_sums import category_sums
 from generator.importer.recognise.columns.header_rows import Heading, HeadingLabel, heading_at
 from generator.importer.recognise.recognise_item import TITLE_ROWS
 from generator.readers.amounts import read_amount
@@ -14,6 +15,7 @@ from generator.readers.header_names import Vocabulary
 from generator.readers.normalise_label import without_brackets
 
 _SUBSIDY = re.compile("..+(?:补贴|津贴|补助|直补)(?:资?金|款|金额)?")
+_TOTAL = re.compile("[合小总共]计")
 _MONEY = ("income", "expense", "balance")
 
 
@@ -21,7 +23,7 @@ def mixed_columns(
     grid: Grid, headings: Sequence[Heading], vocabulary: Vocabulary, reporter: FindingFactory
 ) -> list[CellFinding]:
     """Return a finding at each heading of an account or a subsidy that shares its table with another."""
-    remarks = []
+    remarks = category_sums(grid, headings, vocabulary, reporter)
     for heading in headings:
         for account, label in _accounts(grid, heading, vocabulary).items():
             remarks.append(
@@ -73,6 +75,8 @@ def _subsidies(grid: Grid, heading: Heading | None, vocabulary: Vocabulary) -> l
         and _has_amounts(grid, heading, label)
         and not vocabulary.is_left_out(label.upper, label.lower)
     ]
+    if any(_TOTAL.fullmatch(without_brackets(label.lower)[0]) for label in heading.labels):
+        return []  # parts of one sum, if the rows bear that out
     return found if len(found) > 1 and "person" in roles and "amount" not in roles else []
 
 

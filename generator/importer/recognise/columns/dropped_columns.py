@@ -1,0 +1,221 @@
+"""Judges each column that has no field by what it holds: it is understood, asked about, or harmless."""
+
+from __future__ import annotations
+
+import re
+
+from generator.importer.recognise.columns.bank_exports import is_bank_export
+from generator.importer.recognise.columns.column_plan import BlockDraft
+from generator.importer.recognise.columns.column_sums import are_equal, is_product, sums_to
+from generator.importer.recognise.columns.header_rows import HeadingLabel
+from generator.importer.recognise.columns.heading_hints import (
+    ADDED,
+    DEDUCTED,
+    OTHER_TIME,
+    PAID,
+    is_money_column,
+)
+from generator.importer.recognise.columns.payment_states import report_states
+from generator.importer.recognise.columns.unplaced_headings import may_be_missing
+from generator.importer.recognise.columns.voucher_lists import account_named
+from generator.importer.recognise.title_dates import find_dates
+from generator.messages import _
+from generator.readers.grid import text_cell
+from generator.readers.units import MEASURES, measure_in, money_factor
+
+# Columns that name the other party, whose village or account is not the row's.
+_OF_OTHERS = re.compile("对方|对手|往来|[收付缴交]款|承[包租建]|债|施工|供|来源|捐|原|籍|娘家|迁|开户")
+_KINDS = ("village", "community")
+_CURRENCY = re.compile("美元|港[币元]|欧元|日元|英镑|USD|HKD|EUR|JPY|GBP")
+_MONTH = re.compile(r"(?:([12][0-9]{3})[-./年]?)?(0?[1-9]|1[0-2])(月份?)?")
+
+
+def village_column(draft: BlockDraft) -> int | None:
+    """Return the column by which rows belong to other villages than the table's own, or None."""
+    directory = draft.setting.directory
+    group = draft.in_role("group")
+    for label in (*draft.unplaced, *([group] if group else [])) if directory else ():
+        assert directory is not None
+        if _OF_OTHERS.search(label.text) or draft.vocabulary.is_unshown(label.upper, label.lower):
+            continue
+        texts = set(draft.cells.texts(label).values())
+        # A column of the county or the township names offices, which keep no such table.
+        named = [[v for v in directory.villages_called(text) if v.kind in _KINDS] for text in texts]
+        strangers = [text for text, found in zip(texts, named, strict=True) if not found]
+        if not any(named) or not all(map(directory.is_like_village, strangers)):
+            if any(found and draft.setting.village not in found for found in named) and draft.is_of_payments:
+                draft.ask("sheet-column-matters", label, holds=_("别的村的村名"))
+            continue
+        if strangers or any(draft.setting.village not in found for found in named):
+            if label in draft.unplaced:
+                draft.release(label)
+            return label.column
+        if label in draft.unplaced:
+            draft.leave(label, _("各行都是本村"))
+    return None
+
+
+def judge_dropped(draft: BlockDraft) -> None:
+    """Give every column that is still unplaced its fate."""
+    for judge in (_holds_units, _holds_values):
+        for label in list(draft.unplaced):
+            judge(draft, label)
+    for label in list(draft.unplaced):
+        vocabulary = draft.vocabulary
+        is_unshown = vocabulary.is_unshown(label.upper, label.lower)
+        if report_states(draft, label):
+            draft.leave(label, _("状态，网页上没有这一列"))
+        elif vocabulary.sides and _is_breakdown(draft, label):
+            draft.leave(label, _("逐行核对过，是收入或支出的分项"))
+        elif not is_unshown and may_be_missing(draft, label):
+            names = "、".join(column.name for column in vocabulary.schema.fields)
+            draft.ask("sheet-heading-unknown", label, columns=names)
+        elif holds := _what_matters(draft, label):
+            draft.ask("sheet-column-matters", label, holds=holds)
+        elif is_unshown:
+            draft.leave(label, _("经手、审批、票据等，网页上没有这一列"))
+        else:
+            draft.leave(label, _("网页上没有这一列"))
+            draft.say("sheet-heading-left", label)
+
+
+def _holds_units(draft: BlockDraft, label: HeadingLabel) -> None:
+    """Write a row's unit of money beside its amounts; report a unit that no field counts in."""
+    texts = draft.cells.texts(label)
+    units = set(texts.values())
+    figured = [column for column in draft.columns if column.field.is_numeric and column.field.unit]
+    money = [column for column in figured if column.field.unit == "元"]
+    if money and (foreign := next((unit for unit in sorted(units) if _CURRENCY.fullmatch(unit)), "")):
+        draft.ask("sheet-unit", label, unit=foreign, column=money[0].field.name, expected="元")
+    elif money and units and all(money_factor(unit) for unit in units):
+        draft.leave(label, _("各行金额的单位"))
+        for row, unit in texts.items():
+            for column in money:
+                cell = draft.grid.rows[row][column.index]
+                text = cell.text.strip() if cell.number is None else f"{cell.number:f}"
+                if column.factor is None and text[-1:].isdigit():
+                    draft.plan.cells[row, column.index] = text_cell(text + unit)
+    elif units and all(measure_in(f"1{unit}") in MEASURES for unit in units):
+        # Only the figure beside the unit is counted in it.
+        for column in figured:
+            other = sorted(units - {column.field.unit})
+            if other and column not in money and abs(column.index - label.column) == 1:
+                draft.ask(
+                    "sheet-unit", label, unit=other[0], column=column.field.name, expected=column.field.unit
+                )
+                return
+
+
+def _holds_values(draft: BlockDraft, label: HeadingLabel) -> None:
+    """Map a column whose cells are all values of a field that has no column."""
+    texts = set(draft.cells.texts(label).values())
+    if not texts or _OF_OTHERS.search(label.text) or _is_of_bank(draft):
+        return
+    fitting = []
+    for column in draft.vocabulary.schema.fields:
+        allowed = column.constraints.get("enum", ())
+        if not allowed or draft.labels_of(column.name) or column.name in draft.plan.stated:
+            continue
+        if column.role == "account":
+            fits = all(map(account_named, texts)) and not _is_one_account(draft, texts)
+        elif column.role == "entity":
+            fits = all(text in allowed or (column.name, text) in draft.setting.spellings for text in texts)
+            fits = fits and len(texts) > 1
+        else:
+            # 是 and 否 answer any question, and a ledger's 科目 is not yet a category.
+            fits = texts <= set(allowed) - {"是", "否"} and "科目" not in label.text
+        if fits:
+            fitting.append(column)
+    if len(fitting) == 1:
+        column = fitting[0]
+        draft.take(label, column)
+        draft.say("sheet-heading-likely", label, column.name, column=column.name)
+        for row, text in draft.cells.texts(label).items() if column.role == "account" else ():
+            draft.plan.cells[row, label.column] = text_cell(account_named(text))
+
+
+def _is_of_bank(draft: BlockDraft) -> bool:
+    return bool(draft.vocabulary.sides) and is_bank_export(
+        [*(own.text for own in draft.labels), *draft.above]
+    )
+
+
+def _is_one_account(draft: BlockDraft, texts: set[str]) -> bool:
+    """Return whether a title names the account, and the column names another one or the same throughout."""
+    named = {account for account in ("现金", "银行") if any(account in text for text in draft.above)}
+    return len(named) == 1 and len(set(map(account_named, texts))) == 1
+
+
+def _what_matters(draft: BlockDraft, label: HeadingLabel) -> str:
+    """Return what a column holds that may change the meaning of the table's figures, or ""."""
+    if draft.is_of_payments and _has_other_months(draft, label):
+        return _("不在本期的月份")
+    if draft.vocabulary.sides and not _OF_OTHERS.search(label.text) and not _is_of_bank(draft):
+        accounts = {account_named(text) for text in draft.cells.texts(label).values()}
+        if accounts == {"现金", "银行"} and draft.in_role("account") is None:
+            return _("现金和银行两个账户")
+    if (draft.is_of_payments or draft.vocabulary.sides) and _is_unexplained_money(draft, label):
+        return _("金额，和别的列算不到一起")
+    return ""
+
+
+def _has_other_months(draft: BlockDraft, label: HeadingLabel) -> bool:
+    """Return whether a column puts some rows into the table's period and others outside it."""
+    if draft.setting.span is None or re.search("出生|起|始|止|享受|纳入|申请|批|购|数$", label.text):
+        return False
+    first, last = ((day.year, day.month) for day in draft.setting.span)
+    inside = set()
+    for text in set(draft.cells.texts(label).values()):
+        match = _MONTH.fullmatch(text)
+        spans = find_dates(text if "年" in text else f"{first[0]}年{text}").spans if "季" in text else ()
+        if match and (match[1] or match[3] or "月" in label.text):
+            inside.add(first <= (int(match[1] or first[0]), int(match[2])) <= last)
+        elif spans:
+            inside.add(first <= (spans[0][0].year, spans[0][0].month) <= last)
+        else:
+            return False
+    return len(inside) > 1
+
+
+def _is_unexplained_money(draft: BlockDraft, label: HeadingLabel) -> bool:
+    cells, vocabulary = draft.cells, draft.vocabulary
+    money = [own for role in ("amount", "income", "expense") if (own := draft.in_role(role))]
+    if not money or not cells.figures(label) or OTHER_TIME.search(label.text):
+        return False
+    amounts = {row: figure for own in money for row, figure in cells.figures(own).items() if figure}
+    if vocabulary.is_unshown(label.upper, label.lower) or not is_money_column(label, cells, amounts):
+        return False
+    if are_equal(cells.figures(label), amounts):
+        return False
+    if vocabulary.sides:
+        # A running balance would break if the column were part of the entries.
+        return draft.in_role("balance") is None
+    amount = money[0]
+    if PAID.search(amount.lower) or any(r.finding.code == "sheet-heading-twice" for r in draft.plan.remarks):
+        return False
+    is_change = any(words.search(label.lower) for words in (DEDUCTED, ADDED, PAID))
+    if vocabulary.is_confirmed(amount.upper, amount.lower):
+        return is_change and label.column > amount.column
+    factors = [cells.figures(own) for own in (draft.in_role("quantity"), draft.in_role("standard")) if own]
+    if len(factors) == 2 and is_product(amounts, factors):
+        return is_change or label.column > amount.column
+    # A rate under another name makes the amount with some count.
+    counts = [cells.figures(own) for own in draft.labels if own not in (label, amount)]
+    return is_change or not any(is_product(amounts, [cells.figures(label), count]) for count in counts)
+
+
+def _is_breakdown(draft: BlockDraft, label: HeadingLabel) -> bool:
+    """Return whether a column is one of the parts that add up to a ledger's income or expense."""
+    money = [own for role in ("income", "expense") if (own := draft.in_role(role))]
+    if len(money) < 2 or not draft.cells.figures(label):
+        return False
+    parts = [
+        own
+        for own in draft.labels
+        if own not in money and not draft.vocabulary.field_of(own.upper, own.lower)
+    ]
+    return any(
+        label in signs and min(signs.values()) > 0
+        for own in money
+        for signs in sums_to(own, parts, draft.cells)
+    )

@@ -1,0 +1,40 @@
+"""What the words of a heading propose about its figures; the cells decide whether it holds."""
+
+from __future__ import annotations
+
+from decimal import Decimal
+
+from generator.importer.recognise.columns.column_contents import ColumnCells, Figures
+from generator.importer.recognise.columns.header_rows import HeadingLabel
+from generator.system.lazy_regex import lazy_regex
+
+PAID = lazy_regex("实发|实付|实领|实得|实补|实拨|实兑|实际(?:发|付|支付|领|兑|到|拨)|到手|到[账帐]|打卡|净发")
+DUE = lazy_regex("应发|应付|应补|应领|应得|应兑|应拨|申请|申报|核定|计划")
+DEDUCTED = lazy_regex("扣|抵|减|退|追回|代缴|代收|欠|未发|未付|个税|罚")
+ADDED = lazy_regex("补发|加发|增发|追加|另")
+TOTAL = lazy_regex("合计|总|小计|共计")
+OTHER_TIME = lazy_regex("上年|去年|上期|上季|上月|往年|累计|全年|年初")
+_MONEY = lazy_regex("元|金额|数额|额$|款|费|资金|工资|补贴$|补助$|津贴$|应发|实发|补发|价|利息|税|外币")
+_NO_MONEY = lazy_regex(
+    "面积|亩|数量|[人户月天次台头株张份笔]数|人口|年龄|年份|年度|月份|日期|时间|[号码]$|比例|%|工日|积分"
+)
+_LONGEST_AMOUNT = 10**7
+
+
+def is_money_column(label: HeadingLabel, cells: ColumnCells, amounts: Figures) -> bool:
+    """Return whether a column holds money, by its heading or else by figures of the size of ``amounts``."""
+    figures = cells.figures(label)
+    if not any(figures.values()) or ("元" not in label.lower and _NO_MONEY.search(label.lower)):
+        return False
+    if _MONEY.search(label.text) or DEDUCTED.search(label.text) or PAID.search(label.text):
+        return True
+    values = list(figures.values())
+    is_counting = len(values) > 1 and values == [values[0] + step for step in range(len(values))]
+    if is_counting or any(value >= _LONGEST_AMOUNT for value in values):
+        return False
+    alike = [
+        row
+        for row, figure in figures.items()
+        if figure and abs(amounts.get(row, Decimal(0))) <= 20 * abs(figure)
+    ]
+    return 2 * len(alike) >= sum(1 for value in values if value)

@@ -1,0 +1,67 @@
+"""Reports the rows of which a column that no page shows says that the money was not paid."""
+
+from __future__ import annotations
+
+import re
+from collections import Counter
+from collections.abc import Mapping
+
+from generator.importer.recognise.columns.column_plan import BlockDraft
+from generator.importer.recognise.columns.header_rows import HeadingLabel
+from generator.readers.quoting import quoted_heading, typed
+
+_PAYING = "(?:发放|支付|打款|打卡|到[账帐]|领取|兑付|交易|入账|付款|转账|汇款|代发|拨付|结算|审核|处理)"
+_FAILED = re.compile(
+    rf"(?:已经?|银行|被|暂)?(?:{_PAYING}?(?:失败|不成功|未成功|异常|未通过|不通过)|作废|退[回汇票]|停发|缓发|暂[停缓]{_PAYING}?"
+    rf"|取消(?:资格|发放)?|撤销|冲正|驳回|[未待不](?:予?{_PAYING}|[发付领]))(?=$|[,(:;。])"
+)
+_DONE = re.compile(
+    rf"(?:已经?)?{_PAYING}?(?:成功|完成|完毕|正常|通过|是|√|✓|有效)|已(?:{_PAYING}|[发付领审]|[记过复][账核])"
+)
+_OF_STATE = re.compile(
+    rf"(?:状态|结果)$|{_PAYING}(?:情况|标[志识记]|进度|与?否)|是否已?(?:{_PAYING}|成功|有效)"
+)
+# Under these a mark or any word at all says that something is wrong.
+_OF_FAILURE = re.compile("作废|冲正|抹账|(?:失败|退回|未发放?|停发)原因")
+_OF_PERSONS = re.compile("婚姻|就业|健康|身体|参保|政治|户|居住|在校")
+_NO = ("否", "×", "✗", "N", "未")
+_LONGEST_STATE = 6
+
+
+def report_states(draft: BlockDraft, label: HeadingLabel, code: str = "sheet-state") -> bool:
+    """Report each entry whose state contradicts its payment; return whether there is one."""
+    if not draft.is_of_payments and not draft.vocabulary.sides:
+        return False
+    texts = draft.cells.texts(label)
+    states = {text: match[0] for text in set(texts.values()) if (match := _FAILED.match(text))}
+    if _OF_FAILURE.search(label.text):
+        states = {text: text for text in texts.values() if text not in (*_NO, "0", "正常")} | states
+    elif _OF_STATE.search(label.text) and not _OF_PERSONS.search(label.text):
+        states = {text: text for text in _unusual(texts)} | states
+    found = {row: states[text] for row, text in texts.items() if text in states}
+    if not found:
+        return False
+    money = [own for role in ("amount", "income", "expense") if (own := draft.in_role(role))]
+    rows = [
+        r for r in found if r not in draft.plan.passed and any(draft.cells.figures(m).get(r) for m in money)
+    ]
+    # Above states stands no person's name.
+    heading = draft.heading(label) if draft.reporter.hides(label.text) else quoted_heading(label.text)
+    for row in rows:
+        facts = {"heading": heading, "typed": typed(heading), "state": _quoted(draft, found[row])}
+        draft.plan.remarks.append(draft.reporter.remark(code, row, label.column, under=None, **facts))
+    return bool(rows)
+
+
+def _unusual(texts: Mapping[int, str]) -> list[str]:
+    """Return the states that say no, or differ from that of most rows without saying that all is well."""
+    counts = Counter(texts.values())
+    others = [text for text, _count in counts.most_common() if not _DONE.fullmatch(text)]
+    has_usual = len(others) == len(counts) and bool(others) and others[0] not in _NO
+    return others[1:] if has_usual else others
+
+
+def _quoted(draft: BlockDraft, state: str) -> str:
+    """Return a state as a finding may quote it: a longer text may say who fetched the money, or why not."""
+    is_plain = len(state) <= _LONGEST_STATE and (_FAILED.match(state) or "代" not in state)
+    return state if is_plain and not draft.reporter.hides(state) else draft.reporter.shown(state)

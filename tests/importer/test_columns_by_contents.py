@@ -1,0 +1,247 @@
+"""A heading proposes what a column is; its cells and their arithmetic decide, or the clerk is asked once."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+import pytest
+
+from generator.importer.import_results import ImportReport
+from generator.readers.header_names import ColumnMapping
+from tests.importer.making import text, xlsx
+from tests.importer.test_clerks_sheets import errors, put, told
+
+LIST = "石桥村2026年第四季度高龄津贴发放花名册"
+LAND = "石桥村2026年第四季度耕地地力保护补贴公示表"
+ASSETS = "石桥村股份经济合作社2026年固定资产台账"
+
+
+def rows_of(sheet: str) -> list[list[str | None]]:
+    """Return the rows of a sheet written as "a,b;c,d"."""
+    return [[cell or None for cell in line.split(",")] for line in sheet.split(";")]
+
+
+def imported(title: str, sheet: str, merges: Sequence[str] = (), **answers: str) -> ImportReport:
+    content = xlsx([[title], *rows_of(sheet)], merges=merges)
+    return put(("表.xlsx", content), confirmed=ColumnMapping(answers))
+
+
+def column(report: ImportReport, name: str) -> list[str]:
+    return [record.cells[name] for placed in report.placed for record in placed.draft.records]
+
+
+def stops(report: ImportReport) -> list[str]:
+    return [error for error in errors(report) if ":seal-" not in error]
+
+
+@pytest.mark.parametrize(
+    "sheet",
+    [
+        "姓名,应发金额,扣款,实发金额;田某甲,600,50,550;李某乙,330,,330",
+        "姓名,实发金额,扣款,应发金额;田某甲,550,50,600;李某乙,330,,330",
+        "姓名,金额,代缴医保,本次兑现;田某甲,600,50,550;李某乙,400,70,330",
+        "姓名,补贴金额,补发,合计;田某甲,500,50,550;李某乙,330,0,330",
+        "姓名,应发金额,补发,扣回,实发;田某甲,500,80,30,550;李某乙,340,,10,330",
+        "姓名,应发金额,实发金额;田某甲,550,550;李某乙,330,330",
+        "姓名,基础补贴,高龄补贴,合计;田某甲,500,50,550;李某乙,300,30,330",
+        "姓名,补贴金额,中央资金,省级资金;田某甲,550,500,50;李某乙,330,300,30",
+        "姓名,面积,标准,应发金额,扣款,实发金额;田某甲,6,100,600,50,550;李某乙,3.3,100,330,,330",
+        "姓名,家庭人口,金额;田某甲,4,550;李某乙,2,330",
+        "姓名,上季金额,金额;田某甲,400,550;李某乙,200,330",
+        "姓名,高龄津贴金额;田某甲,550;李某乙,330",
+        "姓名,每月津贴,月数,金额;田某甲,275,2,550;李某乙,110,3,330",
+    ],
+)
+def test_the_amount_of_a_list_is_what_its_arithmetic_says_was_paid(sheet: str):
+    report = imported(LIST, sheet)
+
+    assert stops(report) == []
+    assert column(report, "金额") == ["550.00", "330.00"]
+
+
+@pytest.mark.parametrize(
+    ("sheet", "asked"),
+    [
+        ("姓名,应发金额,发放金额;田某甲,600,550;李某乙,330,330", "C2:sheet-heading-twice"),
+        ("姓名,应发金额,扣款,实发金额;田某甲,600,40,550;李某乙,330,,330", "D2:sheet-heading-twice"),
+        ("姓名,金额,扣款;田某甲,600,50;李某乙,330,", "C2:sheet-column-matters"),
+        ("姓名,金额,这回给的;田某甲,600,550;李某乙,330,330", "C2:sheet-column-matters"),
+        ("姓名,金额,月份;田某甲,600,10月;李某乙,330,7月", "C2:sheet-column-matters"),
+        ("姓名,撂荒面积,金额;田某甲,1,550;李某乙,2,330", "B2:sheet-heading-unknown"),
+    ],
+)
+def test_figures_that_no_arithmetic_explains_make_one_question(sheet: str, asked: str):
+    assert stops(imported(LIST, sheet)) == [asked]
+
+
+@pytest.mark.parametrize("answer", [{"发放金额": "金额"}, {"应发金额": ""}])
+def test_either_answer_settles_two_columns_of_one_field(answer: dict[str, str]):
+    report = imported(LIST, "姓名,应发金额,发放金额;田某甲,600,550;李某乙,330,330", (), **answer)
+
+    assert (stops(report), column(report, "金额")) == ([], ["550.00", "330.00"])
+
+
+def test_a_deduction_is_never_guessed_to_be_the_amount():
+    report = imported(LIST, "姓名,组别,扣款金额;田某甲,一组,50")
+
+    assert "C2:sheet-heading-unknown" in stops(report)
+    assert column(report, "金额") == [""]
+
+
+@pytest.mark.parametrize(
+    "sheet",
+    [
+        "户主,确权面积,扣除面积,计补面积,补贴金额;田某甲,6,0.5,5.5,605;李某乙,4,1,3,330",
+        "户主,确权面积,核实亩数,补贴金额;田某甲,6,5.5,605;李某乙,4,3,330",
+        "户主,补贴面积,承包面积,标准,补贴金额;田某甲,5.5,6,110,605;李某乙,3,4,110,330",
+    ],
+)
+def test_the_area_of_a_list_is_the_one_that_was_paid_for(sheet: str):
+    report = imported(LAND, sheet)
+
+    assert (stops(report), column(report, "数量")) == ([], ["5.5", "3"])
+
+
+def test_two_areas_of_a_single_row_are_asked_about():
+    assert stops(imported(LAND, "户主,确权面积,补贴面积,金额;田某甲,6,5.5,605")) == ["C2:sheet-heading-twice"]
+
+
+def test_a_plain_value_prevails_over_a_spelling_but_not_over_another_value():
+    heading = "名称,原值,使用状况,使用方式"
+
+    assert column(imported(ASSETS, f"{heading};烘干房,9000,正常使用,出租"), "使用状况") == ["出租"]
+    assert stops(imported(ASSETS, f"{heading};烘干房,9000,闲置,出租")) == ["D2:sheet-heading-twice"]
+
+
+def test_a_column_of_a_fields_values_is_that_field_whatever_its_heading():
+    report = imported(ASSETS, "名称,原值,眼下;烘干房,9000,出租;仓库,800,闲置")
+
+    assert column(report, "使用状况") == ["出租", "闲置"]
+
+
+def test_a_column_of_units_counts_for_the_amounts_of_its_row():
+    report = imported(ASSETS, "名称,原值,币值;烘干房,18.5,万元;电脑,4200,元")
+
+    assert column(report, "原值") == ["185000.00", "4200.00"]
+
+
+@pytest.mark.parametrize("heading", ["所在村", "所在村（居）", "哪里的", "村组"])
+@pytest.mark.parametrize("suffix", ["", "一组"])
+def test_names_of_villages_send_each_row_to_its_village(heading: str, suffix: str):
+    report = imported(LIST, f"{heading},姓名,金额;石桥村{suffix},田某甲,550;青石村{suffix},李某乙,330")
+
+    assert stops(report) == []
+    assert [(p.draft.village.slug, len(p.draft.records)) for p in report.placed] == [
+        ("shiqiao", 1),
+        ("qingshi", 1),
+    ]
+
+
+def test_a_village_that_the_county_lacks_is_reported_at_its_row():
+    report = imported(LIST, "所在村,姓名,金额;石桥村,田某甲,550;无名村,李某乙,330")
+
+    assert stops(report) == ["A4:sheet-village-unknown"]
+
+
+@pytest.mark.parametrize(
+    ("heading", "usual", "state"),
+    [
+        ("发放状态", "已发放", "发放失败"),
+        ("银行回执", "", "退回"),
+        ("处理结果", "办结", "挂起"),
+        ("是否到账", "是", "否"),
+        ("备注", "", "未发"),
+    ],
+)
+def test_a_state_that_contradicts_payment_stops_at_its_row_and_is_quoted(
+    heading: str, usual: str, state: str
+):
+    report = imported(LIST, f"姓名,金额,{heading};田某甲,150,{usual};李某乙,150,{state};王某丙,150,{usual}")
+
+    assert stops(report) == ["C4:sheet-state"]
+    assert any(f"「{state}」" in remark.finding.message for _file, remark in report.all_remarks())
+
+
+def test_a_state_that_the_clerk_leaves_out_is_still_told():
+    report = imported(LIST, "姓名,金额,发放状态;田某甲,150,已发放;李某乙,150,发放失败", 发放状态="")
+
+    assert stops(report) == []
+    assert "sheet-state-passed" in told(report)
+
+
+def test_harmless_columns_stop_nothing_and_each_is_listed_with_its_reason():
+    report = imported(LIST, "姓名,是否党员,金额,发放状态,签字;田某甲,是,150,已发放,田;李某乙,否,150,成功,李")
+
+    assert stops(report) == []
+    assert sorted(skipped.column for _file, skipped in report.skipped if skipped.column) == ["B", "D", "E"]
+
+
+@pytest.mark.parametrize(
+    "numbers", ["甲,乙,1,2,3", "栏次,,(1),(2),(3)=(1)×(2)", "1,2,3,4,5", "-1,-2,-3,-4,-5"]
+)
+def test_a_row_of_column_numbers_belongs_to_the_heading(numbers: str):
+    report = imported(LAND, f"组别,户主,面积,标准,金额;{numbers};一组,田某甲,5,110,550")
+
+    assert (stops(report), column(report, "户主")) == ([], ["田某甲"])
+
+
+@pytest.mark.parametrize(
+    "label", ["第2页", "续表", "（续上页）", "第 2 页/共 2 页", f"{LIST}（续）", "单位：元,,第2页"]
+)
+def test_a_page_label_between_repeated_headings_is_no_row(label: str):
+    page = "序号,姓名,金额"
+    report = imported(LIST, f"单位：元,,第1页;{page};1,田某甲,550;{label};{page};2,李某乙,330")
+
+    assert (stops(report), column(report, "金额")) == ([], ["550.00", "330.00"])
+
+
+@pytest.mark.parametrize("is_merged", [True, False])
+def test_a_heading_of_three_rows_is_read_with_or_without_its_merges(is_merged: bool):
+    title = ["石桥村股份经济合作社2026年资源性资产清查登记明细表"]
+    rows = rows_of(
+        "编号,资产名称,总面积(亩),未承包到户,,,已承包到户,备注;,,,面积(亩),出租经营,,面积(亩),;"
+        ",,,,面积(亩),年租金(元),,;1,耕地,820,20,15,9000,800,;2,林地,400,100,,,300,"
+    )
+    merges = ["A2:A4", "B2:B4", "C2:C4", "D2:F2", "D3:D4", "E3:F3", "G3:G4", "H2:H4"]
+    file = ("表.xlsx", xlsx([title, *rows], merges=merges)) if is_merged else ("表.csv", text([title, *rows]))
+
+    report = put(file)
+
+    assert (stops(report), column(report, "面积")) == ([], ["820", "400"])
+
+
+def test_the_total_below_a_heading_of_several_parts_is_that_field():
+    sheet = "项目名称,投资（万元）,,,完成情况;,合计,财政补助,村民自筹,;人饮管网改造,32.5,30,2.5,已完工"
+    report = imported("石桥村村集体2026年衔接资金项目公示", sheet, ["A2:A3", "B2:D2", "E2:E3"])
+
+    assert (stops(report), column(report, "预算")) == ([], ["325000.00"])
+
+
+def test_the_national_list_of_farm_machines_goes_in():
+    report = imported(
+        "石桥村2026年第四季度农机购置补贴公示",
+        "县,所在乡(镇),所在村组,购机者姓名,购买数量(台),单台销售价格(元),单台补贴额(元),总补贴额(元),状态;"
+        "示范县,白云镇,石桥村一组,田某甲,2,2600,600,1200,已结算",
+    )
+
+    assert (stops(report), column(report, "金额"), column(report, "单位")) == ([], ["1200.00"], ["台"])
+
+
+def test_a_form_that_its_title_names_is_asked_about_its_unknown_headings():
+    sheet = "序号,养殖户,存栏,这次给;1,田某甲,5,550"
+    title = "石桥村2026年第四季度能繁母猪补贴公示"
+
+    assert "B2:sheet-heading-unknown" in stops(imported(title, sheet))
+    assert column(imported(title, sheet, 养殖户="户主", 这次给="金额"), "金额") == ["550.00"]
+
+
+def test_two_lists_side_by_side_are_split_although_their_headings_differ():
+    report = imported(LIST, "序号,姓名,金额,编号,户主,补贴金额;1,田某甲,550,2,李某乙,330")
+
+    assert (stops(report), column(report, "金额")) == ([], ["550.00", "330.00"])
+
+
+def test_a_second_name_and_amount_in_one_list_make_no_second_list():
+    report = imported(LIST, "序号,姓名,应发金额,领取人,实发金额;1,田某甲,550,田某丁,550")
+
+    assert column(report, "金额") == ["550.00"]
