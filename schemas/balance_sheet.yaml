@@ -62,7 +62,7 @@ disclosure:
         - {stated: 年初所有者权益合计, part: 所有者权益, of: 年初数}
         - {stated: 年末所有者权益合计, part: 所有者权益, of: 年末数}
         - {stated: 年末货币资金, part: 资产, of: 年末数, where: {项目: [货币资金, 现金及银行存款, 库存现金, 银行存款]}}
-        - {stated: 年末应收款, part: 资产, of: 年末数, where: {项目: [应收款]}}
+        - {stated: 年末应收款, part: 资产, of: 年末数, where: {项目: [应收款, 应收款项]}}
         - {stated: 年末固定资产净值, part: 资产, of: 年末数, where: {项目: [固定资产净值]}}
         - {stated: 年末未分配收益, part: 所有者权益, of: 年末数, where: {项目: [未分配收益]}}
     in_period: {rules: [{dates: [截止日]}]}

@@ -21,6 +21,7 @@ fields:
   - {name: 延期批准, type: string, role: extended, constraints: {maxLength: 60}}
   - {name: 事由, type: string, example: 一名委员辞职, role: reason, constraints: {maxLength: 200}}
   - {name: 主持, type: string, example: 村民选举委员会}
+  - {name: 说明, type: string, role: text, constraints: {maxLength: 2000}}
 parts:
   投票:
     title: 投票情况

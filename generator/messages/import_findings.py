@@ -5,6 +5,7 @@ from __future__ import annotations
 from generator.messages.cell_meaning_findings import CELL_MEANINGS
 from generator.messages.column_findings import COLUMN_CONTENTS
 from generator.messages.correction_findings import CONSEQUENCES
+from generator.messages.document_findings import DOCUMENTS
 from generator.messages.heading_findings import HEADINGS
 from generator.messages.picture_findings import PICTURES
 from generator.messages.translate import N_, Wording
@@ -44,6 +45,7 @@ SHEETS: dict[str, Wording] = {
         N_("图片里的数字读不出来；请把内容录入表格再导入"),
     ),
     **PICTURES,
+    **DOCUMENTS,
     **CELL_MEANINGS,
     "sheets-too-many": Wording(
         N_("有 {count} 个工作表，超过 {limit} 个，没有读"), N_("请把要导入的工作表另存为一个文件")

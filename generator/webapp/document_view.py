@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from generator.importer.cell_findings import CellFinding
 from generator.importer.documents.document_fields import is_long
@@ -47,6 +47,7 @@ class ListView:
     filled: int
     says: tuple[str, ...]
     is_open: bool
+    is_needed: bool = False
 
 
 @dataclass(frozen=True, slots=True)
@@ -73,8 +74,17 @@ def document_view(
         _field(field, field.name, fields.get(field.name, ""), by_field, translate_term(field.name))
         for field in item.schema.fields
     )
+    # A list whose sum the form must state cannot be left empty.
+    needed = {
+        rule["part"]
+        for rule in item.laws.get("part_totals", {}).get("rules", ())
+        if item.schema.field_named(rule["stated"]).is_required
+    }
     lists = tuple(
-        _list(part, schema, fields, by_field, _MORE_ROWS if part == more else _BLANK_ROWS)
+        replace(
+            _list(part, schema, fields, by_field, _MORE_ROWS if part == more else _BLANK_ROWS),
+            is_needed=part in needed,
+        )
         for part, schema in item.parts.items()
     )
     cells = [*head, *(cell for list_view in lists for row in list_view.rows for cell in row)]

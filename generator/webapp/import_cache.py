@@ -19,6 +19,7 @@ from generator.model.period import read_stem
 from generator.model.village import Village
 from generator.readers.header_names import ColumnMapping
 from generator.webapp.county_cache import CountySnapshot, FileStats, village_stats
+from generator.webapp.source_account import account_of
 from generator.webapp.uploads import TableHints, Upload, UploadStore
 
 _CACHE_SIZE = 6
@@ -112,7 +113,14 @@ class ImportCache:
 
     def read(self, upload: Upload, snapshot: CountySnapshot, day: date) -> ImportedUpload:
         """Return the import result of an upload, and record the digests of its new target files."""
-        key = (upload.key, upload.version, upload.receipts, snapshot.stamp, day)
+        # The text of a document may be replaced within one version.
+        key = (
+            "/".join((upload.key, *upload.files.values())),
+            upload.version,
+            upload.receipts,
+            snapshot.stamp,
+            day,
+        )
         with self._lock:
             cached = self._cache.get(key)
             if cached is not None and all(
@@ -132,6 +140,8 @@ class ImportCache:
     def _report(self, upload: Upload, snapshot: CountySnapshot, day: date) -> ImportReport:
         if upload.document is not None:
             draft = document_draft(upload, snapshot)
+            if draft is not None:
+                draft = replace(draft, lines=account_of(self._uploads, upload, draft.item).lines)
             return check_document(draft, snapshot.config, day, snapshot.county) if draft else ImportReport()
         contents = self._uploads.contents(upload)
         return import_tables(

@@ -8,6 +8,7 @@ from datetime import date
 from pathlib import Path
 
 from generator.importer.documents.document_fields import day_of
+from generator.importer.documents.document_period import filed_period, is_interim
 from generator.importer.documents.document_yaml import fields_of
 from generator.model.item import DisclosureItem
 from generator.model.period import Period, read_stem
@@ -92,6 +93,9 @@ def place_for(
     day, hints = day_of(item, upload.document or {}), upload.says
     if item.period_kind is not None or day is None:
         return hints
+    if is_interim(item):
+        period = filed_period(item, upload.document or {}, read_stem(hints.period)[0])
+        return replace(hints, period=period.text) if period else hints
     if item.cadence == "standing":
         return replace(hints, period=str(day.year))
     if upload.seen.get(snapshot.config.shown(file_of(hints, snapshot))) or hints.period == day.isoformat():

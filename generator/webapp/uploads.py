@@ -42,7 +42,8 @@ class Upload:
     when it was first seen; ``given_up`` are targets not to submit; ``receipts`` are attached to
     rows; ``form`` holds the submission form. ``version`` grows by one with every change.
     ``document`` has the fields of a document, None for an upload of sheets. ``has_compared``
-    confirms that the clerk has compared the OCR result with the pictures.
+    confirms that the clerk has compared the OCR result with the pictures. ``left_out`` are the
+    numbers of the lines of a document's text that she does not publish.
     """
 
     key: str
@@ -61,6 +62,7 @@ class Upload:
     form: Mapping[str, str] = field(default_factory=dict)
     document: Mapping[str, str] | None = None
     has_compared: bool = False
+    left_out: tuple[int, ...] = ()
 
     def said_of(self, file: str, sheet: str) -> TableHints:
         """Return a sheet's hints; its own override those for the whole upload."""
@@ -167,7 +169,7 @@ class UploadStore:
             current = self.load(key)
             stored = f"{secrets.token_hex(4)}.bin"
             (self._folder / key / stored).write_bytes(content)
-            self._write(replace(current, files={name: stored}))
+            self._write(replace(current, files={name: stored}, sheets={}, left_out=()))
             for earlier in current.files.values():
                 (self._folder / key / earlier).unlink(missing_ok=True)
 
@@ -242,6 +244,7 @@ def _to_json(upload: Upload) -> dict[str, Any]:
         "form": dict(upload.form),
         "document": None if upload.document is None else dict(upload.document),
         "compared": upload.has_compared,
+        "left_out": list(upload.left_out),
     }
 
 
@@ -282,4 +285,5 @@ def _from_json(key: str, facts: dict[str, Any]) -> Upload:
         form=facts["form"],
         document=facts.get("document"),
         has_compared=facts.get("compared", False),
+        left_out=tuple(facts.get("left_out", ())),
     )

@@ -120,7 +120,7 @@ def test_every_document_item_is_offered_with_a_field_for_each_column(clerk: Cler
     documents = [
         found[-1] for found in load_config(ROOT).catalogue.versions.values() if found[-1].is_document
     ]
-    assert len(documents) == 26
+    assert len(documents) == 28
     for item in documents:
         assert f'<option value="{item.name}">{item.title}</option>' in home
         view = document_view(item, {}, ())

@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
 
 from generator.checks.check_village import check_village
 from generator.config.county_config import CountyConfig
-from generator.importer.cell_findings import CellFinding
+from generator.importer.cell_findings import HIDDEN, CellFinding
+from generator.importer.documents.document_account import OPEN, SourceLine
 from generator.importer.documents.document_yaml import DocumentText, document_text, fields_of
 from generator.importer.import_results import HELD, REPLACED, ImportedTable, ImportReport
 from generator.importer.prove.preview_checks import (
@@ -20,7 +21,8 @@ from generator.importer.prove.preview_checks import (
 from generator.importer.recognise.parsed_table import ParsedTable
 from generator.importer.write.import_target import DIFFERENT, NEW, SAME, TargetFile, is_outside
 from generator.importer.write.register_entry import entry_for
-from generator.model.finding import Place
+from generator.messages import _
+from generator.model.finding import Finding, Place
 from generator.model.item import DisclosureItem
 from generator.model.period import Period
 from generator.model.village import Village
@@ -30,17 +32,22 @@ from generator.privacy.extractors.extract import read_file
 from generator.privacy.leak_scanner import LeakScanner
 from generator.readers.find_files import County
 from generator.readers.package_reader import PackageReader
+from generator.readers.quoting import quoted
 
 
 @dataclass(frozen=True, slots=True)
 class DocumentDraft:
-    """A document that is being filled in; ``fields`` are keyed by their names in the form."""
+    """A document that is being filled in; ``fields`` are keyed by their names in the form.
+
+    ``lines`` are the account of the text that it is filled from.
+    """
 
     village: Village
     item: DisclosureItem
     period: Period
     slug: str
     fields: Mapping[str, str]
+    lines: tuple[SourceLine, ...] = ()
 
 
 def check_document(draft: DocumentDraft, config: CountyConfig, as_of: date, county: County) -> ImportReport:
@@ -49,11 +56,13 @@ def check_document(draft: DocumentDraft, config: CountyConfig, as_of: date, coun
     table = ParsedTable("", draft.item, draft.village, draft.period, draft.slug, (), ())
     target = _target(table, document, config)
     offices = public_phone_numbers(draft.village, county.townships, config)
+    leaks = list(_leak_findings(draft.item, document, target, offices, config, as_of))
     remarks = [
-        *_leak_findings(draft.item, document, target, offices, config, as_of),
+        *_line_findings(draft.lines, target, offices),
+        *leaks,
         *_check_findings(table, document, target, config, as_of),
     ]
-    imported = ImportedTable("", table, target, target.state, remarks)
+    imported = ImportedTable("", table, target, target.state, remarks, {(0, leak.cell) for leak in leaks})
     if any(remark.finding.is_error for remark in remarks):
         # The build would hold back a document with an error, so it must not be submitted.
         imported.state = HELD
@@ -69,6 +78,23 @@ def check_document(draft: DocumentDraft, config: CountyConfig, as_of: date, coun
             hides=lambda text: bool(detect(text, offices=offices)),
         )
     return ImportReport(placed=[imported])
+
+
+def _line_findings(
+    lines: Sequence[SourceLine], target: TargetFile, offices: frozenset[str]
+) -> Iterator[CellFinding]:
+    for line in lines:
+        if line.fate != OPEN:
+            continue
+        if line.why and line.is_text:
+            why = _(HIDDEN) if detect(line.why, offices=offices) else line.why
+            finding = Finding.of("document-line-doubt", Place(target.shown), number=line.number, why=why)
+        else:
+            # A row of a table that we do not know may be a person's.
+            is_hidden = line.is_row or detect(line.text, offices=offices)
+            text = (_("表格的一行") if line.is_row else _(HIDDEN)) if is_hidden else quoted(line.text)
+            finding = Finding.of("document-line-open", Place(target.shown), number=line.number, text=text)
+        yield CellFinding(finding)
 
 
 def _target(table: ParsedTable, document: DocumentText, config: CountyConfig) -> TargetFile:

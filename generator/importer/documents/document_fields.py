@@ -38,12 +38,16 @@ def tidy_fields(item: DisclosureItem, typed: Mapping[str, str]) -> dict[str, str
 
 
 def with_fields(item: DisclosureItem, typed: Mapping[str, str], found: Mapping[str, str]) -> dict[str, str]:
-    """Return the ``typed`` fields with gaps filled from ``found``; new rows are appended."""
+    """Return the ``typed`` fields with gaps filled from ``found``; new rows and text are appended."""
     fields = {**{field.name: found.get(field.name, "") for field in item.schema.fields}, **typed}
+    for column in item.schema.fields:
+        old, new = typed.get(column.name, ""), found.get(column.name, "")
+        if column.role == "text" and old and new not in old:
+            fields[column.name] = f"{old}\n{new}"
     for part in item.parts:
         typed_rows = rows_of(typed, part)
-        new = [row for row in rows_of(found, part) if row not in typed_rows]
-        for number, row in enumerate(new, start=len(typed_rows)):
+        added = [row for row in rows_of(found, part) if row not in typed_rows]
+        for number, row in enumerate(added, start=len(typed_rows)):
             fields |= {field_name(part, number, name): text for name, text in row.items()}
     return {name: text for name, text in fields.items() if text}
 

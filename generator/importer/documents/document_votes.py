@@ -3,81 +3,102 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass, field
+from collections.abc import Iterable, Mapping, Sequence
 
 from generator.importer.documents.document_fields import day_of, tidy_fields
+from generator.importer.documents.document_reading import DocumentReading
 from generator.importer.documents.document_yaml import field_name, rows_of
-from generator.importer.documents.text_source import Block, Paragraph
+from generator.importer.documents.text_blocks import Paragraph
 from generator.messages import _
-from generator.model.item import DisclosureItem, TableSchema
+from generator.model.item import TableSchema
+from generator.readers.numerals import read_sum
 
 # A text must state at least this many counts to fill a list of votes.
 _LEAST_COUNTS = 2
-
-
-@dataclass(slots=True)
-class DocumentReading:
-    """The fields read so far; ``went`` lists, by block index, the fields that each block filled."""
-
-    item: DisclosureItem
-    blocks: Sequence[Block]
-    fields: dict[str, str] = field(default_factory=dict)
-    went: dict[int, list[str]] = field(default_factory=dict)
-    rows: dict[tuple[int, int], list[str]] = field(default_factory=dict)
-    remarks: list[str] = field(default_factory=list)
-
-    def put(self, place: int, name: str, text: str) -> bool:
-        """Fill a field from block ``place`` unless it has a value; return whether it was filled."""
-        if not text.strip() or self.fields.get(name):
-            return False
-        self.fields[name] = text
-        self.went.setdefault(place, []).append(name)
-        return True
-
-    def open_lines(self) -> Iterator[tuple[int, Paragraph]]:
-        """Yield the paragraphs that have filled no field yet."""
-        for place, block in enumerate(self.blocks):
-            if isinstance(block, Paragraph) and place not in self.went:
-                yield place, block
+# How minutes and reports word a count, by the role of its column.
+_WORDS = {
+    "yes": ("赞成",),
+    "no": ("不同意", "不赞成"),
+    "members": ("应出席", "应参加", "应参会"),
+    "present": ("实际到会", "实际出席", "实际参加", "实出席", "实参加", "到会", "出席"),
+    "registered": ("应到选民", "登记的选民", "共有选民"),
+    "voted": ("实到选民",),
+}
+# Only these words may stand between a name and its count: 同意由张某等3人办理 is no vote.
+_BETWEEN = "(?:的|[村居选]民|代表|党员|成员|会议?|人员|副?主任|委员|选?票|[人户总数共计有为是、]){0,8}"
+_COUNT = r"[0-9]{1,3}(?:[,，\s][0-9]{3})+|[0-9]+|[零一二两三四五六七八九十百千]+"
+_BARE = r"(?:[0-9]{1,3}(?:,[0-9]{3})+|[0-9]+)(?![0-9%]|[.,，\s][0-9])"
+# What may be left of a line whose counts were taken, without anything being lost.
+_FILLING = re.compile(r"(?:参[加会]|出席|到会|表决|投票)(?:人员|人数|情况|结果)|其中|[\W_]")
 
 
 def take_votes(reading: DocumentReading) -> None:
     """Take 应到 42 人、实到 38 人、同意 36 票 into a row of the list that has most of these columns."""
     texts = {n: block.text for n, block in enumerate(reading.blocks) if isinstance(block, Paragraph)}
-    counted = {part: _counts(schema, texts) for part, schema in reading.item.parts.items()}
+    # A list of one row for each person or group has no counts of the whole.
+    counted = {
+        part: _counts(schema, texts)
+        for part, schema in reading.item.parts.items()
+        if not rows_of(reading.fields, part) and not schema.name_of("nominated")
+    }
     part = max(counted, key=lambda candidate: len(counted[candidate]), default="")
     if not part or len(counted[part]) < _LEAST_COUNTS:
         return
-    schema, counts = reading.item.parts[part], counted[part]
-    cells = {name: count for name, (_place, count) in counts.items()}
-    for place, _count in counts.values():
-        reading.went.setdefault(place, []).append(part)
+    schema, cells = reading.item.parts[part], {}
+    rests: dict[int, str] = {}
+    for name, hits in counted[part].items():
+        for place, words, count in hits:
+            cells[name] = count
+            reading.note(place, part, count)
+            rests[place] = rests.get(place, texts[place]).replace(words, "", 1)
+    for place, rest in rests.items():
+        if not _FILLING.sub("", rest):
+            reading.went.setdefault(place, []).append(part)
     day = day_of(reading.item, tidy_fields(reading.item, reading.fields))
     cells |= {schema.name_of("date") or "": day.isoformat()} if day else {}
     for column in schema.fields:
-        words = [str(word) for word in column.constraints.get("enum", ())]
+        choices = [str(word) for word in column.constraints.get("enum", ())]
         if column.role == "round" and column.is_required:
-            cells[column.name] = words[0]
+            cells[column.name] = choices[0]
         elif column.role == "body":
-            named = {word for word in words for text in texts.values() if word in text}
-            named = {word for word in named if not any(word != other and word in other for other in named)}
+            # The lines of the counts know best who voted, then the title.
+            nearest = ([texts[place] for place in rests], list(texts.values())[:1], texts.values())
+            named = next(filter(None, (_named(choices, lines) for lines in nearest)), set())
             cells |= {column.name: named.pop()} if len(named) == 1 else {}
     reading.fields |= {field_name(part, 0, name): text for name, text in cells.items() if name}
 
 
-def _counts(schema: TableSchema, texts: Mapping[int, str]) -> dict[str, tuple[int, str]]:
-    """Return block index and count for each integer column that the texts state exactly once."""
-    found = {}
-    for column in schema.fields:
-        column_names = "|".join(map(re.escape, (column.name, *column.aliases)))
-        count = re.compile(
-            rf"(?<![不未无])(?:{column_names})(?:人数|票数|数)?\s*(?:[:：]\s*([0-9]+)|([0-9]+)\s*[人票张])"
-        )
-        hits = [(n, match[1] or match[2]) for n, text in texts.items() for match in count.finditer(text)]
-        if column.type == "integer" and len(hits) == 1:
-            found[column.name] = hits[0]
-    return found
+def _named(words: Sequence[str], texts: Iterable[str]) -> set[str]:
+    joined = "\n".join(texts).replace("民代表大会", "民代表会议").replace("民大会", "民会议")
+    return set(re.findall("|".join(map(re.escape, sorted(words, key=len, reverse=True))), joined))
+
+
+def _counts(schema: TableSchema, texts: Mapping[int, str]) -> dict[str, list[tuple[int, str, str]]]:
+    """Return block, words and count of each mention, for the integer columns that have one count."""
+    columns = {
+        word: column.name
+        for column in schema.fields
+        if column.type == "integer"
+        for word in (column.name, *column.aliases, *_WORDS.get(column.role or "", ()))
+    }
+    if not columns:
+        return {}
+    names = "|".join(map(re.escape, sorted(columns, key=len, reverse=True)))
+    # One pattern, so that a number belongs to one name: 36票同意2票反对.
+    mention = re.compile(
+        rf"(?<![不未无])(?P<name>{names}){_BETWEEN}\s*"
+        rf"(?:[:：｜]?\s*(?P<count>{_COUNT})\s*[人名位票张户]|[:：｜]\s*(?P<bare>{_BARE}))"
+        rf"|(?:(?<![0-9.])(?P<ahead>{_COUNT})\s*[人票]|无人?|没有人?)(?P<behind>{names})(?!的)"
+    )
+    found: dict[str, list[tuple[int, str, str]]] = {}
+    for place, text in texts.items():
+        for match in mention.finditer(text):
+            count = re.sub(r"[,，\s]", "", match["count"] or match["bare"] or match["ahead"] or "0")
+            number = count if count.isascii() else read_sum(f"{count}元")
+            if number is not None:
+                hit = (place, match[0], str(number).partition(".")[0])
+                found.setdefault(columns[match["name"] or match["behind"]], []).append(hit)
+    return {name: hits for name, hits in found.items() if len({hit[2] for hit in hits}) == 1}
 
 
 def take_seats(reading: DocumentReading) -> None:
@@ -103,9 +124,10 @@ def take_seats(reading: DocumentReading) -> None:
     words = "|".join(map(re.escape, sorted({post for _round, post in posts}, key=len, reverse=True)))
     stated: dict[str, set[str]] = {}
     for place, block in enumerate(reading.blocks):
-        for match in re.finditer(rf"({words})\s*[:：]?\s*([0-9]+)\s*[名人]", getattr(block, "text", "")):
+        text = block.text if isinstance(block, Paragraph) else ""
+        for match in re.finditer(rf"({words})\s*[:：]?\s*([0-9]+)\s*[名人]", text):
             stated.setdefault(match[1], set()).add(match[2])
-            reading.went.setdefault(place, []).append(seats[0])
+            reading.note(place, seats[0], match[2])
     elected = _elected(candidates[1], rows_of(reading.fields, candidates[0]))
     inferred = [post for _round, post in posts if post not in stated and post in elected]
     if inferred:

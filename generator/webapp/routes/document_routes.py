@@ -8,11 +8,16 @@ from http import HTTPStatus
 from pathlib import Path
 
 from flask import Blueprint, Response, flash, redirect, render_template, request, url_for
+from werkzeug.datastructures import MultiDict
 from werkzeug.wrappers import Response as AnyResponse
 
+from generator.importer.documents.document_account import OPEN, with_lines
 from generator.importer.documents.document_fields import tidy_fields, with_fields
+from generator.importer.documents.document_period import filed_period, is_interim, with_closing_day
 from generator.importer.documents.document_yaml import fields_of
+from generator.importer.documents.identify_document import item_for_period, period_named
 from generator.importer.documents.recognise_document import recognise_document
+from generator.importer.documents.statements.read_statement import INTERIM
 from generator.importer.documents.text_source import Paragraph, SourceError, read_source
 from generator.messages import _
 from generator.model.item import DisclosureItem
@@ -21,11 +26,12 @@ from generator.model.village import Village
 from generator.submissions.submission_service import SubmissionStatus
 from generator.webapp.app_context import AppContext, current_context
 from generator.webapp.choices import document_choices, village_choices
-from generator.webapp.document_source import PASTED, blocks_of, identified, source_view
+from generator.webapp.document_source import PASTED, blocks_of, identified, index_of, source_view
 from generator.webapp.document_view import document_view
 from generator.webapp.edit_conflicts import Form, apply_edit
 from generator.webapp.form_input import BadFormError, text_field, uploads_of
 from generator.webapp.import_cache import ImportedUpload
+from generator.webapp.source_account import account_of
 from generator.webapp.table_location import (
     document_items,
     file_of,
@@ -49,18 +55,24 @@ def document_page(desk: AppContext, imported: ImportedUpload) -> str:
         return _identity_page(desk, upload)
     item = _item(desk, hints)
     village = snapshot.county.village_named(hints.village)
-    remarks = [remark for _file, remark in imported.remarks] if fields else []
+    source = source_view(desk, upload, item)
+    is_begun = bool(fields or source)
+    # Open lines have a card of their own.
+    remarks = [
+        r for _file, r in imported.remarks if is_begun and not r.finding.code.startswith("document-line")
+    ]
     return render_template(
         "document.html.j2",
         work=upload,
         item=item,
         village=village,
         view=document_view(item, fields, remarks, request.args.get("more", "")),
-        is_begun=bool(fields),
+        is_begun=is_begun,
+        has_errors=bool(imported.errors),
         placed=imported.report.placed[0] if imported.report.placed else None,
         published=[] if fields else published_documents(item, hints.village, snapshot),
         periods=_periods(desk, item, hints),
-        source=source_view(desk, upload, item),
+        source=source,
     )
 
 
@@ -110,27 +122,63 @@ def begin() -> AnyResponse:
     return redirect(url_for("sheet.show", key=upload.key))
 
 
-def begin_document(desk: AppContext, files: Sequence[tuple[str, bytes]], hints: TableHints) -> Upload:
-    """Begin a document, filled from the text in ``files`` if its item and village are known."""
+def begin_document(
+    desk: AppContext, files: Sequence[tuple[str, bytes]], hints: TableHints, sheet: str = ""
+) -> Upload:
+    """Begin a document, filled from the text in ``files`` or one ``sheet``, if item and village are known."""
     upload = desk.uploads.begin(files, hints, desk.clock(), {})
+    if sheet:
+        upload = desk.uploads.save(replace(upload, sheets={(name, sheet): hints for name in upload.files}))
     return desk.uploads.save(_filled_from_source(desk, upload)) if hints.village and hints.item else upload
 
 
-def begin_from_text(desk: AppContext, name: str, content: bytes, hints: TableHints) -> Upload:
+def begin_from_text(
+    desk: AppContext, name: str, content: bytes, hints: TableHints, sheet: str = ""
+) -> Upload:
     """Begin a document from a text; its page asks for an item or village that the text does not name."""
     try:
-        return begin_document(desk, [(name, content)], identified(name, content, hints, desk.snapshot()))
+        return begin_document(
+            desk, [(name, content)], identified(name, content, hints, desk.snapshot(), sheet), sheet
+        )
     except SourceError as problem:
         raise BadFormError(str(problem)) from None
 
 
 def _filled_from_source(desk: AppContext, upload: Upload) -> Upload:
     snapshot = desk.snapshot()
-    item = next(candidate for candidate in document_items(snapshot) if candidate.name == upload.says.item)
-    text = blocks_of(desk, upload)[1]
-    fields = recognise_document(item, text).fields if text else {}
-    begun = replace(upload, says=first_place(item, upload.says.village, desk.day(snapshot)), document=fields)
+    file, text = blocks_of(desk, upload)
+    stated = period_named(file, text)
+    name = item_for_period(upload.says.item, stated, index_of(snapshot))
+    item = next(candidate for candidate in document_items(snapshot) if candidate.name == name)
+    fields = with_closing_day(item, recognise_document(item, text).fields, stated) if text else {}
+    hints = _with_stated(first_place(item, upload.says.village, desk.day(snapshot)), item, fields, stated)
+    begun = replace(upload, says=hints, document=fields, left_out=())
     return replace(begun, says=place_for(begun, item, snapshot, _is_taken_test(desk)))
+
+
+def _with_stated(
+    hints: TableHints, item: DisclosureItem, fields: Mapping[str, str], stated: Period | None
+) -> TableHints:
+    """Return where a statement is filed that names its period."""
+    is_statement = item.name in INTERIM or is_interim(item)
+    period = filed_period(item, fields, stated) if is_statement and stated else None
+    return replace(hints, period=period.text) if period else hints
+
+
+def _with_choices(desk: AppContext, upload: Upload, item: DisclosureItem, form: Form) -> Upload:
+    """Return the upload with the ticked lines of its text kept or left out, as the pressed button says."""
+    act = form.get("act", "")
+    if act == "ask-again":
+        return replace(upload, left_out=())
+    if act not in ("keep-lines", "leave-lines"):
+        return upload
+    ticked, lines = MultiDict(form).getlist("line"), account_of(desk.uploads, upload, item).lines
+    numbers = [
+        line.number for line in lines if line.fate == OPEN and ("all" in ticked or str(line.number) in ticked)
+    ]
+    if act == "keep-lines":
+        return replace(upload, document=with_lines(item, upload.document or {}, lines, numbers))
+    return replace(upload, left_out=(*upload.left_out, *numbers))
 
 
 @document.post("/works/<key>/what")
@@ -213,9 +261,10 @@ def save(key: str) -> AnyResponse:
             hints = replace(hints, period=period)
         fields = tidy_fields(item, typed)
         if has_text:
-            found = recognise_document(item, blocks_of(desk, desk.uploads.load(key))[1]).fields
-            fields = tidy_fields(item, with_fields(item, fields, found))
-        changed = replace(upload, says=hints, document=fields)
+            found = recognise_document(item, blocks_of(desk, desk.uploads.load(key))[1])
+            hints = hints if fields else _with_stated(hints, item, found.fields, found.period)
+            fields = tidy_fields(item, with_fields(item, fields, found.fields))
+        changed = _with_choices(desk, replace(upload, says=hints, document=fields), item, form)
         return replace(changed, says=place_for(changed, item, snapshot, _is_taken_test(desk)))
 
     if request.form.get("act") == "keep":

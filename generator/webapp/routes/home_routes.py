@@ -8,8 +8,10 @@ from urllib.parse import quote
 from flask import Blueprint, Response, flash, redirect, render_template, request, url_for
 from werkzeug.wrappers import Response as AnyResponse
 
+from generator.importer.documents.identify_document import statement_sheets
 from generator.importer.excel_output.document_template import document_template_bytes
 from generator.importer.excel_output.workbook_template import template_bytes
+from generator.importer.read.open_file import holds_anything
 from generator.messages import _
 from generator.model.item import DisclosureItem
 from generator.model.period import read_stem
@@ -17,7 +19,7 @@ from generator.ocr.reader import use_models, why_not
 from generator.pages.portal.guide_page import guide_url
 from generator.pages.qr_code import qr_svg
 from generator.submissions.submission_service import Submission, SubmissionStatus
-from generator.webapp.app_context import current_context
+from generator.webapp.app_context import AppContext, current_context
 from generator.webapp.choices import document_choices, item_choices, table_items, village_choices
 from generator.webapp.county_cache import CountySnapshot
 from generator.webapp.document_source import is_text
@@ -26,7 +28,7 @@ from generator.webapp.import_cache import ImportedUpload
 from generator.webapp.routes.document_routes import begin_from_text
 from generator.webapp.submission_view import submission_slug
 from generator.webapp.table_location import document_items
-from generator.webapp.uploads import KEPT_DAYS, Upload
+from generator.webapp.uploads import KEPT_DAYS, TableHints, Upload
 
 home = Blueprint("home", __name__)
 _LATEST = 8
@@ -96,19 +98,37 @@ def begin() -> AnyResponse:
     desk = current_context()
     hints = parse_table_hints(request.form, desk.snapshot())
     files = uploads_of(request.files.getlist("files"))
-    texts = [file for file in files if is_text(*file)]
+    texts = [file for file in files if is_text(*file, desk.snapshot(), hints.item)]
     sheets = [file for file in files if file not in texts]
     uploads = [begin_from_text(desk, *text, hints) for text in texts]
     if sheets:
-        upload = desk.uploads.begin(sheets, hints, desk.clock())
-        uploads.insert(0, upload)
-        if len(sheets) == 1 and _is_of_document(desk.read(upload)):
-            # An election's result is a sheet, and fills a form all the same.
-            uploads[0] = begin_from_text(desk, *sheets[0], hints)
-            desk.uploads.drop(upload.key)
+        uploads = [*_begin_sheets(desk, sheets, hints), *uploads]
     if len(uploads) > 1:
         flash(_("放进来的分成了 {count} 份，另外的在首页「没交完的」里。").format(count=len(uploads)))
     return redirect(url_for("sheet.show", key=uploads[0].key))
+
+
+def _begin_sheets(desk: AppContext, files: Sequence[tuple[str, bytes]], hints: TableHints) -> list[Upload]:
+    """Begin the upload of tables, and a document for each statement among their sheets."""
+    upload = desk.uploads.begin(files, hints, desk.clock())
+    imported = desk.read(upload)
+    report, contents = imported.report, desk.uploads.contents(upload)
+    taken = {place for table in report.placed for place in table.sheets}
+    documents, rest = [], []
+    for name, content in contents:
+        book = report.books.get(name)
+        sheets = [sheet for sheet in (statement_sheets(book) if book else ()) if (name, sheet) not in taken]
+        documents += [begin_from_text(desk, name, content, hints, sheet) for sheet in sheets]
+        grids = [grid for grid in (book.grids if book else ()) if holds_anything(grid) and not grid.is_hidden]
+        if not sheets or len(sheets) < len(grids):
+            rest.append((name, content))
+    if not documents and len(files) == 1 and _is_of_document(imported):
+        # An election's result is a sheet, and fills a form all the same.
+        documents, rest = [begin_from_text(desk, *files[0], hints)], []
+    if len(rest) == len(files):
+        return [upload, *documents]
+    desk.uploads.drop(upload.key)
+    return [desk.uploads.begin(rest, hints, desk.clock()), *documents] if rest else documents
 
 
 def _is_of_document(imported: ImportedUpload) -> bool:

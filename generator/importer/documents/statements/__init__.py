@@ -1,0 +1,1 @@
+"""Reads the balance sheet and the income statement that the accounting rules prescribe."""

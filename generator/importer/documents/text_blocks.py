@@ -1,0 +1,54 @@
+"""What a text consists of: paragraphs, tables, and places that hold nothing to read."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+
+
+@dataclass(frozen=True, slots=True)
+class Paragraph:
+    """One paragraph. Where Word numbers it (``is_numbered``, at ``level``), its text begins with ``label``.
+
+    A row of a table that is read as a line of text has its ``cells``.
+    """
+
+    text: str
+    is_numbered: bool = False
+    label: str = ""
+    level: int = 0
+    cells: tuple[str, ...] = ()
+
+
+@dataclass(frozen=True, slots=True)
+class DocumentTable:
+    """A table among paragraphs: its cells, row by row; a cell merged downwards stands in each of its rows.
+
+    ``merges`` are top, left, bottom and right of such blocks in a Word file. In a workbook, ``name`` is the
+    sheet's, and ``exact`` has all digits of the numbers that are shown rounded, by row and column.
+    """
+
+    rows: tuple[tuple[str, ...], ...]
+    name: str = ""
+    merges: tuple[tuple[int, int, int, int], ...] = ()
+    exact: Mapping[tuple[int, int], str] = field(default_factory=dict, hash=False)
+
+
+@dataclass(frozen=True, slots=True)
+class Omission:
+    """Something in the file that is not read, such as struck-out words; ``what`` never quotes it.
+
+    It ``may_matter`` where a reader sees it as part of the text, like a picture between two paragraphs.
+    """
+
+    what: str
+    may_matter: bool = False
+
+
+Block = Paragraph | DocumentTable | Omission
+
+
+def row_text(cells: Sequence[str]) -> str:
+    """Return a row of a table as one line; an empty cell keeps its place, so that columns stay apart."""
+    last = max((number for number, text in enumerate(cells) if text), default=-1)
+    return " ｜ ".join(cells[: last + 1]).strip()

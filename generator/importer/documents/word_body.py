@@ -1,0 +1,207 @@
+"""Reads a Word file as Word shows it with all changes accepted."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import dataclass, field
+from xml.etree.ElementTree import Element
+
+from generator.importer.documents.text_blocks import Block, DocumentTable, Omission, Paragraph
+from generator.importer.documents.word_numbering import (
+    WordNumbering,
+    WordStyles,
+    setting_of,
+    whole_setting,
+    word_tree,
+)
+from generator.messages import N_, _
+from generator.privacy.extractors.zip_reader import ZipMembers
+
+BODY = "word/document.xml"
+_OFF = (None, "0", "false", "off")
+_WIDEST = 63  # Word allows no more columns.
+_RAISED = str.maketrans("0123456789", "⁰¹²³⁴⁵⁶⁷⁸⁹")
+_MARKS = {"tab": " ", "ptab": " ", "br": "\n", "cr": "\n", "noBreakHyphen": "-"}
+# Ticks and boxes of the Wingdings fonts, which Word stores by their codes.
+_SYMBOLS = {"F0FC": "√", "F0FB": "×", "F0FE": "☑", "F052": "☑", "0052": "☑", "F0A8": "□", "00A3": "□"}
+_STRUCK, _HIDDEN, _DELETED = N_("划掉的字"), N_("隐藏的字"), N_("修订时删去的字")
+
+
+@dataclass(slots=True)
+class _Shown:
+    """The text of a paragraph so far, and what follows it: text boxes, footnotes and omissions."""
+
+    text: str = ""
+    behind: list[Block] = field(default_factory=list)
+
+    def omit(self, what: str, *, may_matter: bool = False) -> None:
+        omission = Omission(_(what), may_matter)
+        if omission not in self.behind:
+            self.behind.append(omission)
+
+
+def read_word_body(package: ZipMembers) -> tuple[Block, ...]:
+    """Return the blocks of a Word file in reading order; raises UnpackError."""
+    reader = _WordReader(package)
+    blocks = [*reader.blocks(word_tree(package.read(BODY))), *reader.notes]
+    margins = (name for name in package.names if name.startswith(("word/header", "word/footer")))
+    if any(any(word_tree(package.read(name)).itertext()) for name in margins if name.endswith(".xml")):
+        blocks.append(Omission(_("页眉、页脚")))
+    return tuple(blocks)
+
+
+def _children(element: Element, tags: tuple[str, ...]) -> Iterator[Element]:
+    """Yield the nearest elements with one of ``tags``; what is stored twice for older programs, once."""
+    for child in element[:1] if element.tag == "AlternateContent" else element:
+        if child.tag in tags:
+            yield child
+        elif not child.tag.endswith("Pr") and child.tag != "rt":
+            yield from _children(child, tags)
+
+
+class _WordReader:
+    """Reads the blocks of one file; ``notes`` collects its footnotes in the order of their marks."""
+
+    def __init__(self, package: ZipMembers) -> None:
+        self._styles = WordStyles(word_tree(package.get("word/styles.xml")))
+        self._numbering = WordNumbering(word_tree(package.get("word/numbering.xml")), self._styles)
+        self._unread_notes = {
+            (f"{kind}Reference", note.get("id")): note
+            for kind in ("footnote", "endnote")
+            for note in word_tree(package.get(f"word/{kind}s.xml"))
+        }
+        self.notes: list[Paragraph] = []
+
+    def blocks(self, parent: Element) -> Iterator[Block]:
+        shown = _Shown()
+        for element in _children(parent, ("p", "tbl", "altChunk")):
+            if element.tag != "p":
+                yield from _lines(shown, None)
+                shown = _Shown()
+                is_table = element.tag == "tbl"
+                yield from self._table(element) if is_table else [Omission(_("插入的文件"), True)]
+                continue
+            style = setting_of(element, "pPr/pStyle")
+            self._read_runs(element, style, shown)
+            mark = element.find("pPr/rPr")
+            is_gone = any(setting_of(mark, tag) is not None for tag in ("del", "moveFrom"))
+            is_hidden = (setting_of(mark, "vanish") not in _OFF) and not shown.text.strip()
+            # A paragraph whose mark is gone runs on into the next one, and takes no number.
+            if not is_gone and not is_hidden:
+                yield from _lines(shown, self._numbering.count(element))
+                shown = _Shown()
+        yield from _lines(shown, None)
+
+    def _read_runs(self, parent: Element, style: str | None, shown: _Shown) -> None:
+        for run in _children(parent, ("r", "del", "moveFrom", "oMath")):
+            if run.tag == "oMath":
+                shown.omit(N_("公式"), may_matter=True)
+            elif run.tag != "r":
+                shown.omit(_DELETED)
+            elif unseen := self._why_unseen(run, style):
+                if "".join(run.itertext()).strip():
+                    shown.omit(unseen)
+            else:
+                self._read_run(run, shown)
+
+    def _why_unseen(self, run: Element, style: str | None) -> str:
+        for tag, why in (("vanish", _HIDDEN), ("strike", _STRUCK), ("dstrike", _STRUCK)):
+            settings = (
+                setting_of(run, f"rPr/{tag}"),
+                self._styles.setting(setting_of(run, "rPr/rStyle"), f"rPr/{tag}"),
+                self._styles.setting(style, f"rPr/{tag}"),
+            )
+            if next((setting for setting in settings if setting is not None), None) not in _OFF:
+                return why
+        return ""
+
+    def _read_run(self, run: Element, shown: _Shown) -> None:
+        is_raised = setting_of(run, "rPr/vertAlign") == "superscript"
+        tags = ("t", "sym", "drawing", "pict", "object", "footnoteReference", "endnoteReference", *_MARKS)
+        for child in _children(run, tags):
+            if child.tag == "t":
+                shown.text += (child.text or "").translate(_RAISED if is_raised else {})
+            elif child.tag == "sym":
+                shown.text += _SYMBOLS.get(child.get("char", "").upper(), "□")
+            elif child.tag in _MARKS:
+                shown.text += _MARKS[child.tag]
+            elif child.tag.endswith("Reference"):
+                shown.text += self._note(child)
+            else:
+                self._read_drawing(child, shown)
+
+    def _note(self, reference: Element) -> str:
+        """Keep a footnote for the end of the text, and return its mark."""
+        note = self._unread_notes.pop((reference.tag, reference.get("id")), None)
+        if note is None:
+            return ""
+        text = " ".join(_texts(list(self.blocks(note))))
+        mark = f"[{len(self.notes) + 1}]"
+        self.notes.append(Paragraph(f"{mark} {text}"))
+        return mark
+
+    def _read_drawing(self, drawing: Element, shown: _Shown) -> None:
+        for box in _children(drawing, ("txbxContent",)):
+            shown.behind += self.blocks(box)
+        if drawing.tag == "object":
+            shown.omit(N_("插入的文件"), may_matter=True)
+        elif any(element.tag in ("blip", "imagedata", "chart", "relIds") for element in drawing.iter()):
+            shown.omit(N_("图片"), may_matter=True)
+
+    def _table(self, table: Element) -> Iterator[Block]:
+        rows: list[list[str]] = []
+        merges: list[list[int]] = []
+        above: dict[int, list[int]] = {}
+        shown = _Shown()
+        for row in _children(table, ("tr",)):
+            if setting_of(row, "trPr/del") is not None:
+                shown.omit(_DELETED)
+                continue
+            cells = [""] * min(whole_setting(setting_of(row, "trPr/gridBefore"), 0), _WIDEST)
+            for cell in _children(row, ("tc",)):
+                left, span = len(cells), whole_setting(setting_of(cell, "tcPr/gridSpan"), 1)
+                span = max(1, min(span, _WIDEST - left))
+                if setting_of(cell, "tcPr/vMerge") in ("", "continue") and left in above:
+                    above[left][2] = len(rows)
+                    text = rows[above[left][0]][left]
+                else:
+                    above[left] = [len(rows), left, len(rows), left + span - 1]
+                    merges.append(above[left])
+                    text = self._cell_text(cell, shown)
+                cells += [text, *[""] * (span - 1)]
+            rows.append(cells)
+        width = min(max(map(len, rows), default=0), _WIDEST * 2)
+        if any(map(any, rows)):
+            yield DocumentTable(
+                tuple((*row, *[""] * (width - len(row))) for row in rows),
+                merges=tuple((a, b, c, d) for a, b, c, d in merges if (a, b) != (c, d)),
+            )
+        yield from shown.behind
+
+    def _cell_text(self, cell: Element, shown: _Shown) -> str:
+        blocks = list(self.blocks(cell))
+        for block in blocks:
+            if isinstance(block, Omission) and block not in shown.behind:
+                shown.behind.append(block)
+        return " ".join(_texts(blocks))
+
+
+def _texts(blocks: list[Block]) -> Iterator[str]:
+    for block in blocks:
+        if isinstance(block, Paragraph):
+            yield block.text
+        elif isinstance(block, DocumentTable):
+            yield from (text for row in block.rows for text in row if text)
+
+
+def _lines(shown: _Shown, number: tuple[str, int] | None) -> Iterator[Block]:
+    """Yield each line of a paragraph, the first with its number; then what follows the paragraph."""
+    lines = [line.strip() for line in shown.text.split("\n") if line.strip()]
+    # An empty paragraph that has a number is the 序号 of a table's row.
+    if number is not None and number[0] and (lines or not shown.behind):
+        label, level = number
+        first = lines.pop(0) if lines else ""
+        gap = "" if label.endswith(("、", "）")) else " "
+        yield Paragraph(f"{label}{gap}{first}".strip(), True, label, level)
+    yield from map(Paragraph, lines)
+    yield from shown.behind

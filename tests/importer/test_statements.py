@@ -1,0 +1,94 @@
+"""The statements of the accounting rules are read by their headings, and proved by their sums."""
+
+from __future__ import annotations
+
+import pytest
+
+from generator.importer.documents.document_yaml import rows_of
+from generator.importer.documents.identify_document import identify_document
+from generator.importer.documents.recognise_document import RecognisedDocument, recognise_document
+from generator.importer.documents.text_source import read_source
+from tests.importer.test_word_documents import index, open_texts
+
+BALANCE = """资产负债表
+编制单位：青石村股份经济合作社,,2026年9月30日,,单位：元
+资产,行次,期末余额,年初余额,负债和所有者权益,行次,期末余额,年初余额
+流动资产：,,,,流动负债：,,,
+货币资金,1,140,100,应付款项,20,20,30
+存货,2,,,流动负债合计,21,20,30
+流动资产合计,3,140,100,负债合计,22,20,30
+固定资产原值,4,300,300,资本,23,200,200
+减：累计折旧,5,60,45,未分配收益,24,160,125
+固定资产净值,6,240,255,所有者权益合计,25,360,325
+资产总计,7,380,355,负债和所有者权益总计,26,380,355
+单位负责人：甲某,,会计：乙某
+"""
+INCOME = """收益及收益分配表
+编制单位：青石村股份经济合作社,2026年度,,单位：元
+项目,行次,上年金额,本年金额
+一、经营收入,1,700,900
+减：管理费用,2,110,120
+其中：运转支出,3,50,60
+二、经营收益,4,590,780
+三、收益总额,5,590,780
+四、净收益,6,590,780
+五、可分配收益,7,590,780
+减：向成员分配,8,90,80
+六、年末未分配收益,9,500,700
+"""
+
+
+def read(text: str) -> tuple[str, RecognisedDocument]:
+    blocks = read_source("表.csv", text.encode())
+    item = identify_document("表.csv", blocks, index())[0]
+    return item, recognise_document(index().items[item][-1], blocks)
+
+
+def test_both_sides_of_a_quarter_s_balance_sheet_fill_its_lists():
+    item, found = read(BALANCE)
+
+    assert (item, found.period and found.period.text, open_texts(found)) == ("interim_balance", "2026Q3", [])
+    assert [list(row.values()) for part in ("资产", "负债") for row in rows_of(found.fields, part)] == [
+        ["货币资金", "100.00", "140.00"],
+        ["固定资产净值", "255.00", "240.00"],
+        ["应付款项", "30.00", "20.00"],
+    ]
+
+
+def test_a_year_s_balance_sheet_in_ten_thousands_is_stored_in_yuan():
+    item, found = read(BALANCE.replace("9月30日", "12月31日").replace("单位：元", "单位：万元"))
+
+    assert (item, found.fields["年末资产总计"]) == ("balance_sheet", "3800000.00")
+
+
+def test_the_year_s_column_is_taken_and_never_the_line_numbers_or_last_year_s():
+    item, found = read(INCOME)
+
+    names = ("经营收入", "投资收益", "管理费用", "成员分配", "年末未分配收益")
+    assert [found.fields[name] for name in names] == ["900.00", "0.00", "120.00", "80.00", "700.00"]
+    assert (item, open_texts(found)) == ("distribution", [])
+
+
+def test_a_quarter_s_income_keeps_both_columns():
+    item, found = read(INCOME.replace("2026年度", "2026年第三季度").replace("上年金额", "本季数"))
+
+    assert (item, found.fields["本期净收益"], found.fields["本年累计净收益"]) == (
+        "interim_income",
+        "590.00",
+        "780.00",
+    )
+
+
+@pytest.mark.parametrize(
+    ("text", "why"),
+    [
+        (BALANCE.replace("3,140,100", "3,141,100"), "「流动资产合计」写的是 141.00，按各行算是 140.00"),
+        (BALANCE.replace("5,60,45", "5,60,46"), "「固定资产净值」写的是 255.00，按各行算是 254.00"),
+        (BALANCE.replace("26,380", "26,381"), "「负债和所有者权益总计」写的是 381.00，按各行算是 380.00"),
+        (BALANCE.replace("存货,2,,", "存货,2,约五十,"), "有一格读不出是哪一项、多少钱"),
+        (INCOME.replace("110,120", "110,121"), "「经营收益」写的是 780.00，按各行算是 779.00"),
+        (INCOME.replace("三、", "别的收入,,,5\n三、"), "「别的收入」不是这张报表的项目"),
+    ],
+)
+def test_a_sum_that_does_not_hold_or_a_figure_without_a_place_leaves_its_row_open(text: str, why: str):
+    assert [line.why for line in read(text)[1].lines if line.fate == "open"] == [why]

@@ -1,0 +1,66 @@
+"""The desk hands in a document only when every line of its text has a fate."""
+
+from __future__ import annotations
+
+from io import BytesIO
+from pathlib import Path
+
+import pytest
+from openpyxl import Workbook
+
+from tests.importer.test_statements import BALANCE, INCOME
+from tests.importer.word_files import table, word_file
+from tests.webapp.clerks import Clerk, git_county, hand_in, work_of
+from tests.webapp.test_web_documents import begun, filled, shown_fields
+
+NOTICE = word_file(
+    "值班通知", "值班如下：", table("姓名|日子", "甲某|周一"), "青石村村民委员会", "2026年11月5日"
+)
+
+
+@pytest.fixture
+def county(tmp_path: Path) -> Path:
+    """Return a county with all schemas: a document is recognised among them."""
+    return git_county(tmp_path / "county")
+
+
+def test_a_line_without_a_fate_stops_the_submission(clerk: Clerk):
+    page = clerk.put_in("通知.docx", NOTICE)
+
+    assert "原文有 2 段还没有着落" in page.text
+    assert "都填好了" not in page.text
+    assert "没有可以提交的" in clerk.get(f"{work_of(page)}/submit").text
+
+
+@pytest.mark.parametrize(
+    ("act", "text"), [("leave-lines", "值班如下："), ("keep-lines", "值班如下：\n姓名 ｜ 日子\n甲某 ｜ 周一")]
+)
+def test_the_clerk_keeps_or_leaves_out_the_open_lines(clerk: Clerk, act: str, text: str):
+    page = clerk.put_in("通知.docx", NOTICE)
+
+    page = filled(clerk, page, shown_fields(page), act=act, line=["3", "4"])
+
+    assert (shown_fields(page)["正文"], "都填好了" in page.text) == (text, True)
+
+
+def test_a_text_that_is_pasted_into_a_filled_form_is_not_lost(clerk: Clerk):
+    page = filled(clerk, begun(clerk, "notice"), {"正文": "明天停水。"}, pasted="请备水。")
+
+    assert shown_fields(page)["正文"] == "明天停水。\n请备水。"
+
+
+def test_each_statement_of_a_workbook_is_handed_in_for_its_quarter(clerk: Clerk):
+    book, buffer = Workbook(), BytesIO()
+    for name, text in (("甲", BALANCE), ("乙", INCOME.replace("2026年度", "2026年第三季度"))):
+        sheet = book.create_sheet(name)
+        for line in text.splitlines():
+            sheet.append(line.split(","))
+    book.save(buffer)
+
+    clerk.put_in("报表.xlsx", buffer.getvalue())
+    for upload in list(clerk.desk.uploads.listed(clerk.desk.clock())):
+        hand_in(clerk, clerk.get(f"/works/{upload.key}"))
+
+    assert {path for one in clerk.desk.office.submissions() for path in one.paths} == {
+        f"content/qingxi/qingshi/{item}/2026Q3.yaml" for item in ("interim_balance", "interim_income")
+    }
