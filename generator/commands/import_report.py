@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from typing import Any
 
+from generator.commands.document_report import document_facts, document_lines
 from generator.commands.following_report import following_facts, following_lines
 from generator.importer.cell_findings import CellFinding
 from generator.importer.import_results import ImportedTable, ImportReport
@@ -59,6 +60,7 @@ def report_facts(report: ImportReport) -> dict[str, Any]:
             for empty in report.nothing
         ],
         **following_facts(report),
+        "documents": [document_facts(document) for document in report.documents],
     }
 
 
@@ -115,6 +117,7 @@ def report_lines(report: ImportReport, *, is_dry: bool) -> Iterator[str]:
             yield from _difference_lines(imported)
         if imported.is_registered:
             yield "  " + _("公开登记簿：{line}").format(line=imported.register)
+    yield from document_lines(report.documents, is_dry=is_dry)
     yield from following_lines(report, is_dry=is_dry)
     for empty in report.nothing:
         title = f"{empty.draft.village.name} {empty.draft.item.title} {empty.draft.period.title}"

@@ -20,11 +20,12 @@ from generator.commands.common_options import (
 )
 from generator.commands.import_report import report_facts, report_lines
 from generator.commands.import_sources import distinct_names, files_in
+from generator.commands.line_options import keep_option, leave_out_option
 from generator.config.county_config import CountyConfig, printable
 from generator.git.server_user import require_owner
+from generator.importer.documents.import_documents import DocumentImport, LineChoices, import_documents
 from generator.importer.import_results import ImportReport
 from generator.importer.import_tables import ImportOptions
-from generator.importer.import_tables import import_tables as import_files
 from generator.importer.recognise.table_identity import GivenIdentity
 from generator.messages import N_, _
 from generator.model.finding import Finding
@@ -56,8 +57,10 @@ from generator.system.atomic_write import write_atomic
     "constants",
     multiple=True,
     metavar=N_("列名=内容"),
-    help=N_("表里没有的列，全表都填这个内容。会记住"),
+    help=N_("表里没有的列，全表都填这个内容，会记住；文书里是填一格，例如 表决.1.应到=35"),
 )
+@leave_out_option
+@keep_option
 @click.option("--looked-at", "has_compared", is_flag=True, help=N_("照片里的表，我已逐个对照过照片"))
 @click.option("--replace", "replaces", is_flag=True, help=N_("已有的内容不同时，换成这一份"))
 @click.option("--dry-run", is_flag=True, help=N_("只说会写什么，不写"))
@@ -92,6 +95,8 @@ def import_sheets(
     mark: Path | None,
     form: str,
     output: Path | None,
+    left_out: frozenset[int] = frozenset(),
+    kept: frozenset[int] = frozenset(),
 ) -> None:
     """Import ``files`` and print what became of them; exit 1 when anything is an error."""
     require_owner(root)
@@ -110,7 +115,12 @@ def import_sheets(
     if mark is not None:
         require_outside(mark, config)
     sources = ((names[path], read_bytes(str(path), names[path])) for path in files)
-    report = import_files(sources, config, options, effective_date(as_of, config.settings.as_of), county)
+    if (left_out or kept) and len(files) > 1:
+        raise click.UsageError(_("--leave-out 和 --keep 的段号只对一个文件，请一次导入一个"))
+    day = effective_date(as_of, config.settings.as_of)
+    report = import_documents(
+        sources, DocumentImport(config, county, options, day, LineChoices(left_out, kept))
+    )
     write_report(_render_report(report, form, is_dry=dry_run), output)
     if mark is not None:
         for written in write_annotated(files, report, mark):

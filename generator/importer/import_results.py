@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from dataclasses import dataclass, field
 from pathlib import Path
 
 from generator.importer.cell_findings import HIDDEN, CellFinding, SkippedCells
+from generator.importer.documents.document_account import SourceLine
 from generator.importer.recognise.parsed_table import ParsedTable
 from generator.importer.write.import_target import NEW, SAME, TargetFile
 from generator.importer.write.register_entry import DraftRegisterLine, register_line_text
@@ -52,6 +54,15 @@ class ImportedTable:
         ]
 
 
+@dataclass(frozen=True, slots=True)
+class ImportedDocument:
+    """A document with its fields and the account of its text; ``table`` has its file, state and findings."""
+
+    table: ImportedTable
+    fields: Mapping[str, str]
+    lines: tuple[SourceLine, ...]
+
+
 @dataclass(slots=True)
 class EmptyPeriod:
     """A period of which a sheet says 本期无: its line of publications.csv, and whether that is written."""
@@ -85,6 +96,7 @@ class ImportReport:
     confirmed: dict[Path, bytes] = field(default_factory=dict)
     nothing: list[EmptyPeriod] = field(default_factory=list)
     following: list[ImportedTable] = field(default_factory=list)
+    documents: list[ImportedDocument] = field(default_factory=list)
 
     def all_remarks(self) -> list[tuple[str, CellFinding]]:
         """Return every finding once, with the file that it is about."""

@@ -26,6 +26,7 @@ _FLAT_DOCUMENT = b'office:mimetype="application/vnd.oasis.opendocument.spreadshe
 _FORMS = {
     "ods": (".ods", ".ots", ".fods"),
     "xlsx": (".xlsx", ".xlsm", ".et", ".xltx"),
+    "docx": (".docx", ".docm", ".wps"),
     "xls": (".xls", ".et", ".xlt"),
     FORM: (".jpg", ".jpeg", ".png", ".webp", ".gif", ".pdf"),
 }
@@ -143,6 +144,11 @@ def _open_zip(content: bytes, file: str) -> Workbook:
         if b"encryption-data" in (package.get("META-INF/manifest.xml") or b""):
             raise FindingError("sheet-password")
         return _open_ods(filter(None, map(package.get, ("styles.xml", "content.xml"))), file, names)
+    if "word/document.xml" in package:
+        from generator.importer.read.word_file import read_word_book
+
+        if book := read_word_book(package, file):
+            return book
     parts = read_workbook_parts(package)
     if MAIN not in parts:
         raise FindingError("sheet-other", what=_(kind_of_zip(names)))
