@@ -67,6 +67,8 @@ def test_the_amount_of_a_list_is_what_its_arithmetic_says_was_paid(sheet: str):
         ("姓名,金额,扣款;田某甲,600,50;李某乙,330,", "C2:sheet-column-matters"),
         ("姓名,金额,这回给的;田某甲,600,550;李某乙,330,330", "C2:sheet-column-matters"),
         ("姓名,金额,月份;田某甲,600,10月;李某乙,330,7月", "C2:sheet-column-matters"),
+        ("姓名,确权面积,扣除面积,金额;田某甲,6,0.5,605;李某乙,4,1,330", "C2:sheet-column-matters"),
+        ("姓名,家庭住址,金额;田某甲,石桥村一组,550;李某乙,青石村二组,330", "B2:sheet-column-matters"),
         ("姓名,撂荒面积,金额;田某甲,1,550;李某乙,2,330", "B2:sheet-heading-unknown"),
     ],
 )
@@ -79,6 +81,18 @@ def test_either_answer_settles_two_columns_of_one_field(answer: dict[str, str]):
     report = imported(LIST, "姓名,应发金额,发放金额;田某甲,600,550;李某乙,330,330", (), **answer)
 
     assert (stops(report), column(report, "金额")) == ([], ["550.00", "330.00"])
+
+
+def test_parts_of_unknown_meaning_right_of_the_amount_are_asked_about():
+    sheet = "姓名,金额,暂留,给付;田某甲,600,50,550;李某乙,330,,330"
+    answered = imported(LIST, sheet, 给付="金额")
+
+    assert "D2:sheet-column-matters" in stops(imported(LIST, sheet))
+    assert (stops(answered), column(answered, "金额")) == ([], ["550.00", "330.00"])
+
+
+def test_one_years_depreciation_is_not_guessed_to_be_all_of_it():
+    assert column(imported(ASSETS, "名称,数量,原值,本年折旧;电脑,2,8000,800"), "累计折旧") == [""]
 
 
 def test_a_deduction_is_never_guessed_to_be_the_amount():
@@ -125,7 +139,7 @@ def test_a_column_of_units_counts_for_the_amounts_of_its_row():
     assert column(report, "原值") == ["185000.00", "4200.00"]
 
 
-@pytest.mark.parametrize("heading", ["所在村", "所在村（居）", "哪里的", "村组"])
+@pytest.mark.parametrize("heading", ["所在村", "所在村（居）", "哪里的", "村组", "单位"])
 @pytest.mark.parametrize("suffix", ["", "一组"])
 def test_names_of_villages_send_each_row_to_its_village(heading: str, suffix: str):
     report = imported(LIST, f"{heading},姓名,金额;石桥村{suffix},田某甲,550;青石村{suffix},李某乙,330")
@@ -149,6 +163,7 @@ def test_a_village_that_the_county_lacks_is_reported_at_its_row():
         ("发放状态", "已发放", "发放失败"),
         ("银行回执", "", "退回"),
         ("处理结果", "办结", "挂起"),
+        ("发放状态", "已发放", ""),
         ("是否到账", "是", "否"),
         ("备注", "", "未发"),
     ],
@@ -159,7 +174,7 @@ def test_a_state_that_contradicts_payment_stops_at_its_row_and_is_quoted(
     report = imported(LIST, f"姓名,金额,{heading};田某甲,150,{usual};李某乙,150,{state};王某丙,150,{usual}")
 
     assert stops(report) == ["C4:sheet-state"]
-    assert any(f"「{state}」" in remark.finding.message for _file, remark in report.all_remarks())
+    assert any(f"「{state or '（空）'}」" in remark.finding.message for _file, remark in report.all_remarks())
 
 
 def test_a_state_that_the_clerk_leaves_out_is_still_told():

@@ -30,6 +30,9 @@ def sides(report: ImportReport) -> list[tuple[str, str]]:
         f"日期,用途,金额,余额;2026-10-01,上月结转,,130396.47;{IN},6000,136396.47;{OUT},1600,134796.47",
         f"日期,摘要,金额,余额;{IN},-6000,136396.47;{OUT},1600,134796.47",
         f"记账日期,摘要,借方金额（支出）,贷方金额（收入）;{IN},,6000;{OUT},1600,",
+        f"日期,摘要,金额,方向,余额;{IN},6000,借,136396.47;{OUT},1600,借,134796.47",
+        f"日期,摘要,动了多少,余额;{IN},6000,136396.47;{OUT},1600,134796.47",
+        f"日期,收入项目,金额,支出项目,金额;{IN},6000,,;2026-10-20,,,付水泥款,1600",
         f"记账日期,摘要,支出(借),收入(贷);{IN},,6000;{OUT},1600,",
         f"日期,收入项目,金额,时间,开支内容,数额;{IN},6000,{OUT},1600",
         "收入项目,金额,日期,支出项目,金额,时间;堰塘承包费,6000,2026-10-09,付水泥款,1600,2026-10-20",
@@ -86,6 +89,18 @@ def test_fees_beside_entries_without_a_balance_are_asked_about():
     report = imported(BOOK, f"日期,摘要,收入,支出,手续费;{IN},6000,,;{OUT},,1600,5")
 
     assert stops(report) == ["E2:sheet-heading-unknown"]
+
+
+def test_an_income_and_an_expense_under_one_date_are_not_made_one_record():
+    report = imported(BOOK, f"日期,收入项目,收入金额,支出项目,支出金额;{IN},6000,付水泥款,1600")
+
+    assert "3:sheet-two-entries" in stops(report)
+
+
+def test_another_village_that_pays_does_not_get_the_ledger():
+    report = imported(BOOK, f"日期,摘要,收入,支出,谁给的;{IN},6000,,青石村")
+
+    assert [placed.draft.village.slug for placed in report.placed] == ["shiqiao"]
 
 
 def test_a_cancelled_entry_stops_at_its_row():

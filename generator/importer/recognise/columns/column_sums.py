@@ -12,6 +12,7 @@ from generator.importer.recognise.columns.header_rows import HeadingLabel
 
 _ZERO = Decimal(0)
 _FEN = Decimal("0.01")
+_STEPS = (Decimal(1), Decimal("0.1"))
 # Every choice of terms and signs is tried, so only the nearest columns take part.
 _MOST_TERMS = 8
 
@@ -58,4 +59,6 @@ def is_in_ratio(amounts: Figures, quantities: Figures) -> bool:
         return False
     largest = max(rows, key=lambda row: quantities[row])
     rate = amounts[largest] / quantities[largest]
-    return all(abs(rate * quantities[row] - amounts[row]) <= _FEN for row in rows)
+    # The amounts may be rounded to the yuan, the jiao or the fen.
+    step = next((step for step in _STEPS if not any(amounts[row] % step for row in rows)), _FEN)
+    return all(abs(rate * quantities[row] - amounts[row]) <= step for row in rows)

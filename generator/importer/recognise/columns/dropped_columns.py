@@ -6,13 +6,15 @@ import re
 
 from generator.importer.recognise.columns.bank_exports import is_bank_export
 from generator.importer.recognise.columns.column_plan import BlockDraft
-from generator.importer.recognise.columns.column_sums import are_equal, is_product, sums_to
+from generator.importer.recognise.columns.column_sums import are_equal, is_in_ratio, is_product, sums_to
 from generator.importer.recognise.columns.header_rows import HeadingLabel
 from generator.importer.recognise.columns.heading_hints import (
     ADDED,
     DEDUCTED,
+    OF_OTHERS,
     OTHER_TIME,
     PAID,
+    counts_things,
     is_money_column,
 )
 from generator.importer.recognise.columns.payment_states import report_states
@@ -23,36 +25,8 @@ from generator.messages import _
 from generator.readers.grid import text_cell
 from generator.readers.units import MEASURES, measure_in, money_factor
 
-# Columns that name the other party, whose village or account is not the row's.
-_OF_OTHERS = re.compile("对方|对手|往来|[收付缴交]款|承[包租建]|债|施工|供|来源|捐|原|籍|娘家|迁|开户")
-_KINDS = ("village", "community")
 _CURRENCY = re.compile("美元|港[币元]|欧元|日元|英镑|USD|HKD|EUR|JPY|GBP")
 _MONTH = re.compile(r"(?:([12][0-9]{3})[-./年]?)?(0?[1-9]|1[0-2])(月份?)?")
-
-
-def village_column(draft: BlockDraft) -> int | None:
-    """Return the column by which rows belong to other villages than the table's own, or None."""
-    directory = draft.setting.directory
-    group = draft.in_role("group")
-    for label in (*draft.unplaced, *([group] if group else [])) if directory else ():
-        assert directory is not None
-        if _OF_OTHERS.search(label.text) or draft.vocabulary.is_unshown(label.upper, label.lower):
-            continue
-        texts = set(draft.cells.texts(label).values())
-        # A column of the county or the township names offices, which keep no such table.
-        named = [[v for v in directory.villages_called(text) if v.kind in _KINDS] for text in texts]
-        strangers = [text for text, found in zip(texts, named, strict=True) if not found]
-        if not any(named) or not all(map(directory.is_like_village, strangers)):
-            if any(found and draft.setting.village not in found for found in named) and draft.is_of_payments:
-                draft.ask("sheet-column-matters", label, holds=_("别的村的村名"))
-            continue
-        if strangers or any(draft.setting.village not in found for found in named):
-            if label in draft.unplaced:
-                draft.release(label)
-            return label.column
-        if label in draft.unplaced:
-            draft.leave(label, _("各行都是本村"))
-    return None
 
 
 def judge_dropped(draft: BlockDraft) -> None:
@@ -67,7 +41,7 @@ def judge_dropped(draft: BlockDraft) -> None:
             draft.leave(label, _("状态，网页上没有这一列"))
         elif vocabulary.sides and _is_breakdown(draft, label):
             draft.leave(label, _("逐行核对过，是收入或支出的分项"))
-        elif not is_unshown and may_be_missing(draft, label):
+        elif not is_unshown and not _is_count(draft, label) and may_be_missing(draft, label):
             names = "、".join(column.name for column in vocabulary.schema.fields)
             draft.ask("sheet-heading-unknown", label, columns=names)
         elif holds := _what_matters(draft, label):
@@ -77,6 +51,12 @@ def judge_dropped(draft: BlockDraft) -> None:
         else:
             draft.leave(label, _("网页上没有这一列"))
             draft.say("sheet-heading-left", label)
+
+
+def _is_count(draft: BlockDraft, label: HeadingLabel) -> bool:
+    """Return whether a column counts things in a ledger that has its amounts: 数量 beside 金额."""
+    has_both = draft.in_role("income") is not None and draft.in_role("expense") is not None
+    return has_both and "数" in label.lower and "号" not in label.text and counts_things(label)
 
 
 def _holds_units(draft: BlockDraft, label: HeadingLabel) -> None:
@@ -109,7 +89,7 @@ def _holds_units(draft: BlockDraft, label: HeadingLabel) -> None:
 def _holds_values(draft: BlockDraft, label: HeadingLabel) -> None:
     """Map a column whose cells are all values of a field that has no column."""
     texts = set(draft.cells.texts(label).values())
-    if not texts or _OF_OTHERS.search(label.text) or _is_of_bank(draft):
+    if not texts or OF_OTHERS.search(label.text) or _is_of_bank(draft):
         return
     fitting = []
     for column in draft.vocabulary.schema.fields:
@@ -150,13 +130,25 @@ def _what_matters(draft: BlockDraft, label: HeadingLabel) -> str:
     """Return what a column holds that may change the meaning of the table's figures, or ""."""
     if draft.is_of_payments and _has_other_months(draft, label):
         return _("不在本期的月份")
-    if draft.vocabulary.sides and not _OF_OTHERS.search(label.text) and not _is_of_bank(draft):
+    if draft.is_of_payments and _changes_quantity(draft, label):
+        return _("算金额时加减过的数量")
+    if draft.vocabulary.sides and not OF_OTHERS.search(label.text) and not _is_of_bank(draft):
         accounts = {account_named(text) for text in draft.cells.texts(label).values()}
         if accounts == {"现金", "银行"} and draft.in_role("account") is None:
             return _("现金和银行两个账户")
     if (draft.is_of_payments or draft.vocabulary.sides) and _is_unexplained_money(draft, label):
         return _("金额，和别的列算不到一起")
     return ""
+
+
+def _changes_quantity(draft: BlockDraft, label: HeadingLabel) -> bool:
+    """Return whether the amounts follow the quantity only once this column is added or taken off."""
+    amount, quantity = draft.in_role("amount"), draft.in_role("quantity")
+    if amount is None or quantity is None or not draft.cells.figures(label):
+        return False
+    amounts, quantities, changes = map(draft.cells.figures, (amount, quantity, label))
+    changed = ({row: own + sign * changes.get(row, 0) for row, own in quantities.items()} for sign in (1, -1))
+    return not is_in_ratio(amounts, quantities) and any(is_in_ratio(amounts, own) for own in changed)
 
 
 def _has_other_months(draft: BlockDraft, label: HeadingLabel) -> bool:

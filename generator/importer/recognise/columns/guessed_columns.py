@@ -55,6 +55,8 @@ def _rest(label: HeadingLabel, column: Field) -> str:
 def _is_other_figure(label: HeadingLabel, column: Field) -> bool:
     """Return whether the further words name a deduction, a rest or a rate: 扣除面积, 人均金额."""
     rest = _rest(label, column)
+    if "本" in rest and "累计" in "".join((column.name, *column.aliases)):
+        return True  # 本年折旧 is one year's part of 累计折旧
     return bool(DEDUCTED.search(rest) or (column.role != "standard" and _OF_A_PART.search(rest)))
 
 

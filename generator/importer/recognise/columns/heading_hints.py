@@ -14,17 +14,27 @@ DEDUCTED = lazy_regex("扣|抵|减|退|追回|代缴|代收|欠|未发|未付|�
 ADDED = lazy_regex("补发|加发|增发|追加|另")
 TOTAL = lazy_regex("合计|总|小计|共计")
 OTHER_TIME = lazy_regex("上年|去年|上期|上季|上月|往年|累计|全年|年初")
+PART = lazy_regex(
+    "其中|中央|[省市县镇乡]级?(?:财政|资金|配套|补)|财政|配套|[0-9一二三四五六七八九十]月|补贴|补助|津贴"
+)
+# Columns that name the other party, whose village or account is not the row's.
+OF_OTHERS = lazy_regex("对方|对手|往来|客户|[收付缴交]款|承[包租建]|债|施工|供|来源|捐|原|籍|娘家|迁|开户")
 _MONEY = lazy_regex("元|金额|数额|额$|款|费|资金|工资|补贴$|补助$|津贴$|应发|实发|补发|价|利息|税|外币")
 _NO_MONEY = lazy_regex(
-    "面积|亩|数量|[人户月天次台头株张份笔]数|人口|年龄|年份|年度|月份|日期|时间|[号码]$|比例|%|工日|积分"
+    "面积|亩|数量|[人户月天次台头株张份笔]数|人口|年龄|年份|年度|月份|日期|时间|[号码]$|比例|%|工日|积分|档|级$|率"
 )
 _LONGEST_AMOUNT = 10**7
+
+
+def counts_things(label: HeadingLabel) -> bool:
+    """Return whether a heading says that its figures are no money: 面积, 人数, 编号."""
+    return "元" not in label.lower and _NO_MONEY.search(label.lower) is not None
 
 
 def is_money_column(label: HeadingLabel, cells: ColumnCells, amounts: Figures) -> bool:
     """Return whether a column holds money, by its heading or else by figures of the size of ``amounts``."""
     figures = cells.figures(label)
-    if not any(figures.values()) or ("元" not in label.lower and _NO_MONEY.search(label.lower)):
+    if not any(figures.values()) or counts_things(label):
         return False
     if _MONEY.search(label.text) or DEDUCTED.search(label.text) or PAID.search(label.text):
         return True

@@ -10,7 +10,7 @@ from itertools import pairwise
 from generator.importer.cell_findings import FindingFactory
 from generator.importer.recognise.columns.column_contents import has_content, holds_figures_alone, is_foot_row
 from generator.importer.recognise.columns.column_plan import BlockDraft, ColumnPlan, TableSetting
-from generator.importer.recognise.columns.dropped_columns import judge_dropped, village_column
+from generator.importer.recognise.columns.dropped_columns import judge_dropped
 from generator.importer.recognise.columns.guessed_columns import take_guesses
 from generator.importer.recognise.columns.header_rows import (
     HeadingLabel,
@@ -25,6 +25,7 @@ from generator.importer.recognise.columns.rival_columns import settle_rivals
 from generator.importer.recognise.columns.side_by_side import blocks_of
 from generator.importer.recognise.columns.single_amount import place_amount
 from generator.importer.recognise.columns.terms import FIRST, LAST, WORDS
+from generator.importer.recognise.columns.village_columns import village_column
 from generator.importer.recognise.columns.voucher_lists import reduce_vouchers
 from generator.importer.recognise.split_tables import SheetTable
 from generator.messages import N_, _
@@ -182,7 +183,8 @@ def _with_year(draft: BlockDraft, split_date: SplitDate | None) -> SplitDate | N
 def _measure(label: HeadingLabel, vocabulary: Vocabulary) -> dict[str, str]:
     """Return the unit that the heading of a quantity states, by the column of units; {} for none."""
     name = vocabulary.schema.name_of("measure")
-    unit = unit_of_heading(label.lower) or unit_of_heading(label.upper) or unit_counted(label.text)
+    unit = unit_of_heading(label.lower) or unit_of_heading(label.upper)
+    unit = unit or unit_counted(label.text) or unit_counted(label.upper)
     if name is None or unit not in vocabulary.schema.field_named(name).constraints.get("enum", ()):
         return {}
     return {name: unit}

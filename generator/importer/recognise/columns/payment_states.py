@@ -5,14 +5,16 @@ from __future__ import annotations
 import re
 from collections import Counter
 from collections.abc import Mapping
+from decimal import Decimal
 
 from generator.importer.recognise.columns.column_plan import BlockDraft
 from generator.importer.recognise.columns.header_rows import HeadingLabel
+from generator.messages import _
 from generator.readers.quoting import quoted_heading, typed
 
 _PAYING = "(?:发放|支付|打款|打卡|到[账帐]|领取|兑付|交易|入账|付款|转账|汇款|代发|拨付|结算|审核|处理)"
 _FAILED = re.compile(
-    rf"(?:已经?|银行|被|暂)?(?:{_PAYING}?(?:失败|不成功|未成功|异常|未通过|不通过)|作废|退[回汇票]|停发|缓发|暂[停缓]{_PAYING}?"
+    rf"(?:^|(?<=[,;。(:]))(?:银行)?(?:已经?|被|暂)?(?:{_PAYING}?(?:失败|不成功|未成功|异常|未通过|不通过)|作废|退[回汇票]|停发|缓发|暂[停缓]{_PAYING}?"
     rf"|取消(?:资格|发放)?|撤销|冲正|驳回|[未待不](?:予?{_PAYING}|[发付领]))(?=$|[,(:;。])"
 )
 _DONE = re.compile(
@@ -24,6 +26,7 @@ _OF_STATE = re.compile(
 # Under these a mark or any word at all says that something is wrong.
 _OF_FAILURE = re.compile("作废|冲正|抹账|(?:失败|退回|未发放?|停发)原因")
 _OF_PERSONS = re.compile("婚姻|就业|健康|身体|参保|政治|户|居住|在校")
+_REVERSAL = re.compile("退[回汇票]|冲正")
 _NO = ("否", "×", "✗", "N", "未")
 _LONGEST_STATE = 6
 
@@ -33,12 +36,17 @@ def report_states(draft: BlockDraft, label: HeadingLabel, code: str = "sheet-sta
     if not draft.is_of_payments and not draft.vocabulary.sides:
         return False
     texts = draft.cells.texts(label)
-    states = {text: match[0] for text in set(texts.values()) if (match := _FAILED.match(text))}
+    states = {text: match[0] for text in set(texts.values()) if (match := _FAILED.search(text))}
+    blank: list[int] = []
     if _OF_FAILURE.search(label.text):
         states = {text: text for text in texts.values() if text not in (*_NO, "0", "正常")} | states
     elif _OF_STATE.search(label.text) and not _OF_PERSONS.search(label.text):
         states = {text: text for text in _unusual(texts)} | states
-    found = {row: states[text] for row, text in texts.items() if text in states}
+        blank = _blank_among_paid(draft, texts)
+    found = {row: states[text] for row, text in texts.items() if text in states} | dict.fromkeys(blank, "")
+    if draft.in_role("balance") is not None:
+        # Money that came back, or a reversal, moved the balance like any other entry.
+        found = {row: state for row, state in found.items() if not _REVERSAL.search(state)}
     if not found:
         return False
     money = [own for role in ("amount", "income", "expense") if (own := draft.in_role(role))]
@@ -53,6 +61,25 @@ def report_states(draft: BlockDraft, label: HeadingLabel, code: str = "sheet-sta
     return bool(rows)
 
 
+def _blank_among_paid(draft: BlockDraft, texts: Mapping[int, str]) -> list[int]:
+    """Return the few persons without a state, in a list that says of most that they were paid."""
+    amount = draft.in_role("amount") if draft.is_of_payments else None
+    figures = draft.cells.figures(amount) if amount else {}
+    paid = sum(_DONE.fullmatch(text) is not None for text in texts.values())
+    blank, run, whole = [], Decimal(0), Decimal(0)
+    singles = Counter(figure for row, figure in figures.items() if row in texts)
+    stated = sum(singles.elements())
+    for row, figure in figures.items():
+        if row in texts:
+            run, whole = run + figure, whole + figure
+            continue
+        # A total or a subtotal, by whatever name, has no state either.
+        if figure in singles or figure not in (run, whole, stated):
+            blank.append(row)
+        run = Decimal(0)
+    return blank if len(blank) < paid else []
+
+
 def _unusual(texts: Mapping[int, str]) -> list[str]:
     """Return the states that say no, or differ from that of most rows without saying that all is well."""
     counts = Counter(texts.values())
@@ -63,5 +90,7 @@ def _unusual(texts: Mapping[int, str]) -> list[str]:
 
 def _quoted(draft: BlockDraft, state: str) -> str:
     """Return a state as a finding may quote it: a longer text may say who fetched the money, or why not."""
+    if not state:
+        return _("（空）")
     is_plain = len(state) <= _LONGEST_STATE and (_FAILED.match(state) or "代" not in state)
     return state if is_plain and not draft.reporter.hides(state) else draft.reporter.shown(state)

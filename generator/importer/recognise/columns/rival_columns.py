@@ -14,12 +14,14 @@ from generator.importer.recognise.columns.heading_hints import (
     DUE,
     OTHER_TIME,
     PAID,
+    PART,
     TOTAL,
     is_money_column,
 )
 from generator.messages import _
 from generator.model.item import Field
 from generator.readers.grid import column_name, text_cell
+from generator.readers.header_names import side_in
 
 # A bank's own summary says how the money went, and the remark beside it what for.
 _WAY_OF_PAYING = re.compile(
@@ -149,7 +151,8 @@ def _is_total(
     # What is worked out stands right of its terms; what stands left of them may be due and not paid.
     is_named = draft.vocabulary.field_of(label.upper, label.lower) is not None
     is_last = all(part.column < label.column for part in parts)
-    return is_named and (is_last or not (rivals or DUE.search(label.lower)))
+    are_parts = all(part.upper or PART.search(part.lower) for part in parts)
+    return is_named and (is_last or (are_parts and not rivals and not DUE.search(label.lower)))
 
 
 def _explain(draft: BlockDraft, result: HeadingLabel, terms: Sequence[HeadingLabel]) -> None:
@@ -213,6 +216,8 @@ def _settle_texts(draft: BlockDraft, column: Field, claims: list[HeadingLabel]) 
     mapped = [own for own in draft.columns if own.field is column]
     if column.role == "lead" and take_turns(draft.grid, draft.table.rows, mapped):
         return
+    if column.role == "lead" and draft.vocabulary.sides:
+        _report_two_entries(draft, claims)
     if column.constraints.get("enum") and column.role != "account":
         taken = next((label for label in claims if _says_all(draft, column, label, claims)), None)
         if taken is None:
@@ -231,6 +236,16 @@ def _settle_texts(draft: BlockDraft, column: Field, claims: list[HeadingLabel]) 
     for label in claims:
         if label != taken:
             draft.say("sheet-heading-left", label)
+
+
+def _report_two_entries(draft: BlockDraft, claims: Sequence[HeadingLabel]) -> None:
+    """Report the first row that has a 收入项目 and a 支出项目: as one record, it would lose one of them."""
+    by_side = {side_in(label.text): draft.cells.texts(label).keys() for label in claims}
+    amounts = [draft.cells.figures(own) for role in ("income", "expense") if (own := draft.in_role(role))]
+    for row in sorted(set(by_side.get("income", ())) & set(by_side.get("expense", ()))):
+        if len(amounts) == 2 and all(figures.get(row) for figures in amounts):
+            draft.plan.remarks.append(draft.reporter.remark("sheet-two-entries", row))
+            return
 
 
 def _says_all(draft: BlockDraft, column: Field, label: HeadingLabel, claims: Sequence[HeadingLabel]) -> bool:

@@ -41,6 +41,12 @@ def amount_column(draft: BlockDraft) -> HeadingLabel | None:
     ]
     # 借方 over 金额 has its side, unlike a heading that the clerk has mapped.
     found = [f for f in found if f not in sided or vocabulary.is_confirmed(f.upper, f.lower)]
+    if not found and len(sided) < 2:
+        # Under any other heading, the balance may prove the column.
+        mapped = [
+            own for own in sided if vocabulary.is_confirmed(own.upper, own.lower) and not side_in(own.text)
+        ]
+        found = [own for own in (mapped if sided else draft.unplaced) if _moves(draft, own)]
     return found[0] if len(found) == 1 and set(sided) <= set(found) else None
 
 
@@ -65,14 +71,18 @@ def place_amount(draft: BlockDraft) -> int | None:
     """Map a ledger's one column of amounts; return what tells its sides apart, as ``TableBlock.sides``."""
     amount = amount_column(draft)
     if amount is None:
+        _place_by_neighbours(draft)
         return None
     sides = draft.vocabulary.sides
     answered = next((side for side, column in sides.items() if amount in draft.labels_of(column.name)), "")
     draft.take(amount, sides["income"])
     moves = _moves(draft, amount)
-    if found := marks_in(draft, amount):
-        return _by_marks(draft, found[0], found[1], moves)
     figures = draft.cells.figures(amount)
+    found = marks_in(draft, amount)
+    # 借 in every row, while the balance goes up and down, is the direction of the balance.
+    turns = {move * figures[row] > 0 for row, move in moves.items()}
+    if found and (len(set(found[1].values())) > 1 or len(turns) < 2 or min(figures.values()) < 0):
+        return _by_marks(draft, found[0], found[1], moves)
     if any(caption_side(draft.grid.rows[row]) for row in draft.table.rows):
         return BY_CAPTION
     side = _stated_side(draft, amount, answered)
@@ -86,6 +96,19 @@ def place_amount(draft: BlockDraft) -> int | None:
     elif any(figures.values()):
         draft.say("sheet-side-unknown", amount)
     return BY_SIGN
+
+
+def _place_by_neighbours(draft: BlockDraft) -> None:
+    """Map two columns headed 金额 by the headings on their left: 收入项目, 金额, 支出项目, 金额."""
+    sides = draft.vocabulary.sides
+    found = [
+        (side_in(left.text), label)
+        for left, label in pairwise(draft.labels)
+        if label in draft.unplaced and draft.vocabulary.is_amount(label.lower)
+    ]
+    if sorted(side for side, _label in found) == sorted(sides) and not any(map(draft.in_role, sides)):
+        for side, label in found:
+            draft.take(label, sides[side])
 
 
 def _is_of_bank(draft: BlockDraft) -> bool:
