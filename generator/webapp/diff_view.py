@@ -164,7 +164,7 @@ def change_counts(diff: RowsDiff) -> list[str]:
         _("改 {count} 行"): diff.changed,
         _("加 {count} 行"): diff.added,
         _("少 {count} 行"): diff.removed,
-        _("{count} 行的结余或合计跟着变"): diff.followed,
+        _("另有 {count} 行的结余或合计跟着变"): diff.followed,
     }
     return [text.format(count=len(rows)) for text, rows in texts.items() if rows]
 

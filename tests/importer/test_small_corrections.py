@@ -112,6 +112,17 @@ def test_the_corrected_sheet_is_the_same_when_it_is_imported_again(root):
     assert put(root, book(7, 9000, LINE, CEMENT, POWER)).placed[0].state == "same"
 
 
+def test_a_receipt_stays_with_its_payment_when_a_row_is_put_in_above_it(root):
+    put(root, book(7, 9000, CEMENT))
+    path, receipt = root / VILLAGE / "finance/2026-07.csv", f"水泥发票 sha256:{'1f' * 32}"
+    head, opening, cement = path.read_text("utf-8").splitlines()
+    path.write_text(f"{head},票据\n{opening},\n{cement},{receipt}\n", "utf-8")
+
+    put(root, book(7, 9000, LINE, CEMENT))
+
+    assert column(root, "finance/2026-07.csv", 11) == ["", "", receipt]
+
+
 def test_a_row_put_into_one_of_two_joined_books_is_one_new_row(root):
     cash = book(7, 800, PAPER, account="现金")
     put(root, book(7, 9000, CEMENT), cash)
@@ -139,7 +150,7 @@ def test_the_later_months_follow_a_correction_with_their_register_lines(root):
 
     report = put(root, book(7, 3000, LINE, CEMENT))
 
-    assert codes(report) == ["sheet-later-follows"] * 2
+    assert codes(report) == ["sheet-later-follows"]
     assert column(root, "finance/2026-08.csv", 9) == ["1280.00", "980.00"]
     assert column(root, "finance/2026-09.csv", 9) == ["980.00", "800.00"]
     assert held_back(root) == []

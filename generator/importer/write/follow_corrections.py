@@ -20,9 +20,7 @@ from generator.importer.write.register_entry import (
     CORRECTION,
     DraftRegisterLine,
     entry_for,
-    open_finding,
     register_line_text,
-    register_path,
 )
 from generator.importer.write.table_csv import difference, parse_table_rows
 from generator.messages import _
@@ -60,8 +58,18 @@ def follow_corrections(
             _tell(_causes(broken.resource, changed), "sheet-other-wrong", **facts)
         for carried in found.carried:
             causes = _causes(carried.resource, changed)
-            _tell(causes, "sheet-later-follows", title=carried.resource.title, change=change_text(carried))
             report.following.append(_following(carried, causes, package, config, is_written=replaces))
+        for table in changed:
+            own = [carried for carried in found.carried if _causes(carried.resource, changed)[-1] is table]
+            if own:
+                _tell([table], "sheet-later-follows", title=own[0].resource.title, change=_all_changes(own))
+
+
+def _all_changes(tables: Sequence[CarriedTable]) -> str:
+    """Return how the first table moves, and the titles of the rest: a year of them would bury the figures."""
+    rest = "、".join(table.resource.title for table in tables[1:])
+    text = _("{change}；这些也跟着改：{rest}") if rest else "{change}"
+    return text.format(change=change_text(tables[0]), rest=rest)
 
 
 def _staged(table: ImportedTable) -> StagedTable:
@@ -178,7 +186,4 @@ def _following(
         missing = tuple(name for name in entry.missing if name != "说明")
         table.entry = DraftRegisterLine({**entry.cells, "说明": note}, missing)
         table.register, table.is_registered = register_line_text(table.entry), not missing
-        if missing:
-            finding = open_finding(table.entry, config.shown(register_path(draft, config)))
-            cause.remarks.append(CellFinding(finding, cause.draft.sheet))
     return table
