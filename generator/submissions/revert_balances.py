@@ -73,7 +73,7 @@ def following_files(
                 files[register] = _with_cells(record_roots, register, now, cells)
     if notices and not request.is_confirmed:
         text = _("还没有撤回，因为别的表也受影响。{notices}。核对无误的，请打勾，再撤回一次。")
-        raise UnconfirmedRevertError(text.format(notices="。".join(notices)))
+        raise UnconfirmedRevertError(text.format(notices=_("。").join(notices)))
     return files
 
 

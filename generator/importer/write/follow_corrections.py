@@ -118,7 +118,7 @@ def _hold(table: ImportedTable) -> bool:
 
 def change_text(carried: CarriedTable) -> str:
     """Return how the balances of a table move when it follows."""
-    return "；".join(_moves(carried)) or _("各项合计按明细重算")
+    return _("；").join(_moves(carried)) or _("各项合计按明细重算")
 
 
 def _moves(carried: CarriedTable) -> Iterator[str]:

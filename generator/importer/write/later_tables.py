@@ -64,7 +64,7 @@ def consequences_of(
         broken = [
             BrokenTable(resource, finding, resource.item.name in items)
             for path, (resource, finding) in errors.items()
-            if path in sound or (path in paths and finding.code == "continuity")
+            if path in sound or (path in paths and finding.code in ("continuity", "cross-total"))
         ]
         # A summary that is wrong even so stays as its author wrote it, and so do those after it.
         left = [
