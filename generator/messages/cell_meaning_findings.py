@@ -19,7 +19,7 @@ CELL_MEANINGS: dict[str, Wording] = {
         "warning",
     ),
     "sheet-month-unsure": Wording(
-        N_("这一格存的是数字，看不出是 1 月还是 10 月"), N_("请写成 {year}年1月 或 {year}年10月")
+        N_("表格软件会去掉末尾的 0，看不出这是 1 月还是 10 月"), N_("请写成 {year}年1月 或 {year}年10月")
     ),
     "sheet-exponent": Wording(
         N_("「{value}」是科学记数法，后面几位可能已经丢了"),
@@ -31,7 +31,8 @@ CELL_MEANINGS: dict[str, Wording] = {
         "warning",
     ),
     "sheet-amount-absent": Wording(
-        N_("这一行没有收入，也没有支出"), N_("请补上金额；不是一笔收支的，请删去这一行")
+        N_("这一行没有收入，也没有支出"),
+        N_("请补上金额；是上月留下的余额的，摘要请写「上月结转」；都不是的，请删去这一行"),
     ),
     "sheet-amount-both": Wording(N_("这一行既有收入，又有支出"), N_("请分成两行，一行只写一笔")),
     "sheet-answers-forgotten": Wording(

@@ -165,8 +165,25 @@ def test_october_keeps_the_zero_that_its_cell_shows():
     assert values(found, "起始年月") == ["2024-10"]
 
 
-def test_a_number_that_may_be_january_or_october_is_asked():
-    assert "E3:sheet-month-unsure" in read(xlsx([*WELFARE, ["一组", "田某甲", 2, 820, 2024.1]])).remarks
+@pytest.mark.parametrize("book", [xlsx, text])
+def test_a_number_that_may_be_january_or_october_is_asked(book):
+    assert "E3:sheet-month-unsure" in read(book([*WELFARE, ["一组", "田某甲", 2, 820, 2024.1]])).remarks
+
+
+@pytest.mark.parametrize("book", [xlsx, text])
+def test_months_that_have_kept_their_zeros_are_read_as_written(book):
+    rows = [["一组", "田某甲", 2, 820, "2024.1"], ["一组", "田某乙", 2, 820, "2024.10"]]
+
+    assert values(read(book([*WELFARE, *rows])), "起始年月") == ["2024-01", "2024-10"]
+
+
+def test_an_opening_that_cannot_be_read_is_not_reported_as_missing_columns():
+    rows = [["石桥村2026年10月财务收支"], HEADING, ["2026-10-01", "上月结转", None, None, "九百多"]]
+
+    remarks = read(xlsx(rows)).remarks
+
+    assert "E3:sheet-amount" in remarks
+    assert not [remark for remark in remarks if remark.endswith("sheet-column-missing")]
 
 
 def test_radicals_from_a_pdf_become_the_characters_that_they_look_like():

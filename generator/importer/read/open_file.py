@@ -10,6 +10,7 @@ from generator.importer.cell_findings import CellFinding
 from generator.importer.read.cell_pictures import without_cell_pictures
 from generator.importer.read.picture_sheet import FORM, is_picture, read_picture_grids
 from generator.importer.read.stale_formulas import without_stale_results
+from generator.importer.read.text_months import with_doubtful_months
 from generator.messages import N_, _
 from generator.model.finding import Finding, FindingError, Place
 from generator.privacy.extractors.text_piece import DAMAGED, ENCRYPTED, TOO_LARGE, Limits
@@ -197,7 +198,7 @@ def _open_text(content: bytes, file: str) -> Workbook:
     if kind:
         raise FindingError("sheet-other", what=_(kind))
     encoding, grid = read_text_grid(content, PurePath(file).stem)
-    return _require_sheets(Workbook(file, encoding, (grid,)))
+    return _require_sheets(Workbook(file, encoding, (with_doubtful_months(grid),)))
 
 
 def _file_warnings(book: Workbook, place: Place) -> Iterator[Finding]:

@@ -86,8 +86,11 @@ def fill_gaps(
         for name in reckon_amounts(records, item, on_sheet)
     ]
     computed = item.schema.name_of("balance") if "running_balance" in item.laws else None
+    # An opening balance that cannot be read might have told whose account this is.
+    unread = {(r.finding.place.line, r.finding.place.column) for r in reading.remarks if r.finding.is_error}
+    undecided = series_columns(item) if computed and (records[0].row + 1, computed) in unread else ()
     for name in lacking:
-        if name != computed and not any(record.cells[name] for record in records):
+        if name not in (computed, *undecided) and not any(record.cells[name] for record in records):
             facts = {"column": name}
             reading.remarks.append(
                 reporter.remark("sheet-column-missing", heading, places[name], under=name, **facts)
