@@ -7,6 +7,7 @@ from collections.abc import Iterator, Sequence
 from typing import Any
 
 from generator.importer.documents.document_account import LEFT_OUT, OPEN, TAKEN, UNDERSTOOD
+from generator.importer.documents.document_yaml import given_name, rows_of
 from generator.importer.import_results import ImportedDocument
 from generator.messages import N_, _
 
@@ -18,7 +19,7 @@ _STATES = {
     "held": N_("没有写 {path}：先改正上面的错误"),
 }
 _DRY_STATES = _STATES | {"new": N_("将新写 {path}"), "replaced": N_("将换写 {path}")}
-_SHOWN_LENGTH = 30
+_SHOWN_LENGTH, _SHOWN_MISSING = 30, 8
 
 
 def document_facts(document: ImportedDocument) -> dict[str, Any]:
@@ -46,10 +47,7 @@ def _shown_fields(document: ImportedDocument) -> dict[str, str]:
     """Return the fields by the names that --set takes; none if something personal was found in them."""
     if document.table.hidden:
         return {}
-    return {
-        ".".join(str(int(word) + 1) if word.isdecimal() else word for word in name.split(".")): text
-        for name, text in document.fields.items()
-    }
+    return {given_name(name): text for name, text in document.fields.items()}
 
 
 def document_lines(documents: Sequence[ImportedDocument], *, is_dry: bool) -> Iterator[str]:
@@ -64,6 +62,13 @@ def document_lines(documents: Sequence[ImportedDocument], *, is_dry: bool) -> It
                 words = " ".join(text.split())
                 cut = words if len(words) <= _SHOWN_LENGTH else f"{words[:_SHOWN_LENGTH]}…"
                 yield "  " + _("{title}：{text}").format(title=name, text=cut)
+        for part in draft.item.parts:
+            if count := len(rows_of(document.fields, part)):
+                yield "  " + _("{title}：{text}").format(title=part, text=_("{count} 行").format(count=count))
+        missing = [remark.cell for remark in table.remarks if remark.finding.code == "cell-required"]
+        if missing:
+            options = " ".join(f"--set {name}=…" for name in missing[:_SHOWN_MISSING])
+            yield "  " + _("原文里没有的，请这样补上：{options}").format(options=options)
         fates = Counter(line.fate for line in document.lines)
         counts = {fate: fates[fate] for fate in (TAKEN, UNDERSTOOD, LEFT_OUT, OPEN)}
         yield "  " + _(

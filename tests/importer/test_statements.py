@@ -92,3 +92,24 @@ def test_a_quarter_s_income_keeps_both_columns():
 )
 def test_a_sum_that_does_not_hold_or_a_figure_without_a_place_leaves_its_row_open(text: str, why: str):
     assert [line.why for line in read(text)[1].lines if line.fate == "open"] == [why]
+
+
+def test_the_day_on_which_a_plan_was_passed_is_not_its_period():
+    text = INCOME.replace("收益及收益分配表", "2025年收益分配方案\n通过日期：2026年3月21日").replace(
+        "2026年度", ""
+    )
+
+    item, found = read(text)
+
+    assert (item, found.period and found.period.text) == ("distribution", "2025")
+    assert (found.fields["通过日期"], found.fields["净收益"]) == ("2026-03-21", "780.00")
+
+
+def test_a_day_in_the_cell_of_the_owner_is_the_statement_s():
+    assert read(BALANCE.replace("合作社,,2026", "合作社  2026"))[1].fields["截止日"] == "2026-09-30"
+
+
+def test_no_figure_is_taken_from_a_sheet_that_names_two_units():
+    found = read(BALANCE.replace("资产负债表", "资产负债表（万元）"))[1]
+
+    assert not any("资产" in name for name in found.fields)

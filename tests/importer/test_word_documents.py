@@ -200,3 +200,17 @@ def test_the_title_tells_a_ledger_in_a_word_file_from_a_notice(title: str, is_do
     content = word_file(title, "情况如下：", table("日期|摘要|收入", "10月9日|承包费|6000"))
 
     assert is_document_text("a.docx", content, index()) == is_document
+
+
+@pytest.mark.parametrize(
+    ("caption", "held"), [("委员另行选举结果：", "另行选举"), ("委员还缺一名，将另行选举。", None)]
+)
+def test_a_later_table_is_never_taken_for_the_first_round(caption: str, held: str | None):
+    first, second = table("姓名|得票|结果", "甲某|200|落选"), table("姓名|得票|结果", "乙某|260|当选")
+
+    rows = rows_of(read("election", "选举结果", "一、委员", first, caption, second).fields, "候选人")
+
+    assert [(row.get("轮次"), row["职务"], row["结果"]) for row in rows] == [
+        ("首次投票", "委员", "未当选"),
+        (held, "委员", "当选"),
+    ]

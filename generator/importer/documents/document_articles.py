@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Sequence
+from itertools import pairwise
 
 from generator.importer.documents.document_account import UNDERSTOOD
 from generator.importer.documents.document_reading import DocumentReading
@@ -40,7 +41,7 @@ def take_articles(reading: DocumentReading) -> None:
         return
     part, schema = found
     lines = list(reading.open_lines())
-    starts = _starts(lines)
+    starts = _with_own_numbers(_starts(lines), lines)
     articles: list[tuple[int, list[tuple[int, str]]]] = []
     for place, line in lines:
         if place in starts:
@@ -57,6 +58,21 @@ def take_articles(reading: DocumentReading) -> None:
         for place, words in texts:
             reading.went.setdefault(place, []).append(part)
             reading.note(place, part, _split_heading(words)[1].rstrip("：:"))
+
+
+def _with_own_numbers(
+    starts: dict[int, tuple[int, str]], lines: Sequence[tuple[int, Paragraph]]
+) -> dict[int, tuple[int, str]]:
+    """Return the articles under the numbers that the text shows, unless these begin anew in a chapter."""
+    shown = {
+        place: _whole(match[1])
+        for place, line in lines
+        for style in _STYLES
+        if place in starts and (match := style.match(line.text))
+    }
+    if len(shown) < len(starts) or any(before >= after for before, after in pairwise(shown.values())):
+        return starts
+    return {place: (shown[place], text) for place, (_number, text) in starts.items()}
 
 
 def _starts(lines: Sequence[tuple[int, Paragraph]]) -> dict[int, tuple[int, str]]:

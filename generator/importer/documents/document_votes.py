@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Mapping, Sequence
 
+from generator.importer.documents.document_candidates import round_at
 from generator.importer.documents.document_fields import day_of, tidy_fields
 from generator.importer.documents.document_reading import DocumentReading
 from generator.importer.documents.document_yaml import field_name, rows_of
@@ -59,7 +60,8 @@ def take_votes(reading: DocumentReading) -> None:
     for column in schema.fields:
         choices = [str(word) for word in column.constraints.get("enum", ())]
         if column.role == "round" and column.is_required:
-            cells[column.name] = choices[0]
+            held = {round_at(reading, place, column) for place in rests}
+            cells[column.name] = held.pop() if len(held) == 1 else ""
         elif column.role == "body":
             # The lines of the counts know best who voted, then the title.
             nearest = ([texts[place] for place in rests], list(texts.values())[:1], texts.values())

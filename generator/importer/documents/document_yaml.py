@@ -42,6 +42,11 @@ def field_name(part: str, row: int, column: str) -> str:
     return f"{part}.{row}.{column}"
 
 
+def given_name(name: str) -> str:
+    """Return a form name as a person writes it, with rows counted from 1."""
+    return ".".join(str(int(word) + 1) if word.isdecimal() else word for word in name.split("."))
+
+
 def rows_of(fields: Mapping[str, str], part: str) -> list[dict[str, str]]:
     """Return the rows of a list that hold anything, in their order."""
     rows: dict[int, dict[str, str]] = {}

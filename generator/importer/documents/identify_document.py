@@ -44,7 +44,10 @@ def identify_document(
     }
     village = next(iter(villages.values())) if len(villages) == 1 else None
     documents = {name: versions for name, versions in county_index.items.items() if versions[-1].is_document}
-    item = _item([*lines[:_FIRST_LINES], PurePath(name).stem], CountyIndex(documents, county_index.villages))
+    titled = [text for text in texts if statement_titled(text) and text not in lines][:1]
+    item = _item(
+        [*lines[:_FIRST_LINES], *titled, PurePath(name).stem], CountyIndex(documents, county_index.villages)
+    )
     cells = [" ".join(row) for block in blocks if isinstance(block, DocumentTable) for row in block.rows]
     whole = "\n".join([*lines, *cells])
     if item == "notice" and "election" in documents and "选举" in "".join(texts) and _RESULT.search(whole):
@@ -56,8 +59,17 @@ def identify_document(
 
 
 def period_named(name: str, blocks: Sequence[Block]) -> Period | None:
-    """Return the period that the titles of a text name, or else the name of its file."""
-    return statement_period(_titles(blocks)) or statement_period([PurePath(name).stem])
+    """Return the period that the titles of a text name, or else the name of its file.
+
+    Only a statement is for part of a year: the dates in a plan are those of its meetings.
+    """
+    titles, stem = _titles(blocks), PurePath(name).stem
+    has_heading = any(sides_of(row) for b in blocks if isinstance(b, DocumentTable) for row in b.rows[:10])
+    in_name = statement_period([stem])
+    if has_heading and any(map(statement_titled, (*titles, stem))):
+        return statement_period(titles) or (in_name if in_name and in_name.kind != "day" else None)
+    named = (statement_period(titles[:1]), in_name)
+    return next((period for period in named if period and period.kind == "year"), None)
 
 
 def item_for_period(item: str, period: Period | None, county_index: CountyIndex) -> str:

@@ -12,7 +12,7 @@ from generator.importer.documents.check_document import DocumentDraft, check_doc
 from generator.importer.documents.document_account import OPEN, SourceLine, settled_lines, with_lines
 from generator.importer.documents.document_fields import tidy_fields
 from generator.importer.documents.document_period import filed_period, is_interim, with_closing_day
-from generator.importer.documents.document_yaml import field_name
+from generator.importer.documents.document_yaml import field_name, given_name
 from generator.importer.documents.identify_document import (
     identify_document,
     is_document_text,
@@ -148,7 +148,7 @@ def _import_one(file: str, content: bytes, sheet: str, run: DocumentImport) -> l
     draft = DocumentDraft(village, index.governing(name, period) or item, period, asked.slug, fields, lines)
     table = check_document(draft, run.config, run.as_of, run.county).placed[0]
     table.file, table.draft = file, replace(table.draft, sheet=sheet)
-    table.remarks = [replace(remark, cell=_given_name(remark.cell)) for remark in table.remarks]
+    table.remarks = list(map(_at_given_name, table.remarks))
     table.remarks += _choice_findings(file, recognised.lines, run.choices)
     table.remarks += [
         CellFinding(Finding.of("document-inferred", Place(file), what=remark))
@@ -171,9 +171,10 @@ def _form_name(item: DisclosureItem, key: str) -> str | None:
     return field_name(part, int(row) - 1, rest[-1]) if is_known and is_row else None
 
 
-def _given_name(name: str) -> str:
-    """Return a form's name as --set takes it."""
-    return ".".join(str(int(word) + 1) if word.isdecimal() else word for word in name.split("."))
+def _at_given_name(remark: CellFinding) -> CellFinding:
+    """Return a finding at the name that --set takes, which makes its column needless."""
+    place = replace(remark.finding.place, column=None) if remark.cell else remark.finding.place
+    return replace(remark, finding=replace(remark.finding, place=place), cell=given_name(remark.cell))
 
 
 def _choice_findings(file: str, lines: Sequence[SourceLine], choices: LineChoices) -> Iterator[CellFinding]:

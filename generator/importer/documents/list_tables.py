@@ -8,7 +8,7 @@ from dataclasses import dataclass, field
 from decimal import Decimal
 
 from generator.importer.documents.document_account import LEFT_OUT, OPEN, UNDERSTOOD
-from generator.importer.documents.document_candidates import POST
+from generator.importer.documents.document_candidates import POST, post_above, round_at
 from generator.importer.documents.document_dates import is_signers
 from generator.importer.documents.document_reading import DocumentReading
 from generator.importer.documents.text_blocks import DocumentTable, row_text
@@ -53,7 +53,14 @@ def take_list_table(reading: DocumentReading, table: DocumentTable, first: int) 
     part, start, sides = _heading(reading.item, table)
     if not part:
         return
-    records = list(_records(reading.item.parts[part], table, start, sides))
+    schema = reading.item.parts[part]
+    for side in sides:
+        for column in schema.fields:
+            if column.role == "round" and column not in side.columns.values():
+                side.given[column.name] = round_at(reading, first, column)
+            elif column.role == "post" and column not in side.columns.values():
+                side.given.setdefault(column.name, post_above(reading, first))
+    records = list(_records(schema, table, start, sides))
     for number, cells in records:
         reading.add_row(first + number, part, cells)
     headings, filled = table.rows[start], {number for number, _cells in records}
@@ -134,7 +141,7 @@ def _records(
         given = dict(side.given)
         for column in schema.fields:
             if column.role == "round" and column.is_required and column not in side.columns.values():
-                given[column.name] = str(column.constraints["enum"][0])
+                given.setdefault(column.name, str(column.constraints["enum"][0]))
         for number, row in enumerate(table.rows[start + 1 :], start + 1):
             if row == headings or _is_total_or_footer(row, len(side.columns)):
                 continue
@@ -161,6 +168,8 @@ def _yes_no_value(heading: str, column: Field, text: str) -> str:
     """Return the word that 是 or 否 means under a heading such as 是否当选."""
     subject = normalise_label(heading).partition(_WHETHER)[2]
     words = [str(word) for word in column.constraints.get("enum", ())]
+    if text == "落选" and "未当选" in words:
+        return "未当选"
     if subject in words and text in ("是", "√", "✓"):
         return subject
     return f"未{subject}" if text in ("否", "×") and f"未{subject}" in words else text

@@ -10,6 +10,7 @@ from decimal import Decimal
 
 from generator.importer.documents.document_account import LEFT_OUT, text_field_of
 from generator.importer.documents.document_dates import is_signers, take_signature
+from generator.importer.documents.document_labels import take_labels
 from generator.importer.documents.document_reading import DocumentReading
 from generator.importer.documents.statements.balance_rows import is_balance, take_balance
 from generator.importer.documents.statements.income_rows import is_income, take_income
@@ -36,6 +37,10 @@ BALANCE, INCOME = "balance_sheet", "distribution"
 INTERIM = {BALANCE: "interim_balance", INCOME: "interim_income"}
 _TITLES = {BALANCE: re.compile("资产负债表"), INCOME: re.compile("收益及?(?:收益)?分配表|收益表")}
 _UNIT = re.compile(r"(?:单位:?|\()(?:人民币)?([十百千万亿]{0,2}元)")
+_OWNER_LABEL = re.compile(r"(?:编制|填报|编报)单位[^:：]{0,5}[:：]")
+_OTHER_DAY = re.compile("。|通过|公布|发放")
+# What the head of a form may have in digits: its number and its date.
+_FORM_DIGITS = re.compile(r"\d+表|\d{4}[-./\d]*|[\d\-—~至]+[年月日季组]")
 _OWNER = re.compile(
     r"(?:编制|填报|编报)单位(?:\(盖?章\))?:([^\d:|]+?)(?:\(盖?章\))?(?=\d|\||(?:金额)?单位|$)"
 )
@@ -49,7 +54,7 @@ def statement_titled(text: str) -> str:
 
 def statement_period(texts: Iterable[str]) -> Period | None:
     """Return the year, quarter or month that titles name, or that ends on the day which they name."""
-    mentions = [find_dates(text) for text in texts]
+    mentions = [find_dates(_OWNER_LABEL.sub("", text)) for text in texts if not _OTHER_DAY.search(text)]
     years = sorted({year for mention in mentions for year in mention.years})
     spans = {span for mention in mentions for span in mention.spans}
     if not spans and len(years) == 1:
@@ -97,19 +102,23 @@ def take_statement(
     if not (is_balance(rows) if kind == BALANCE else is_income(rows)):
         return False, None
     reading.fates = trial.fates
-    period = _take_titles(reading, above, kind)
+    take_labels(reading, set(), None)
+    above = {place: texts for place, texts in above.items() if place not in reading.went}
+    period = _take_titles(reading, above)
     columns = {column for side in sides for column in side.kinds.values()}
     if len(units) > 1 and not all(side.has_units for side in sides):
         doubt(reading, headed[0], _("写了几种单位：{units}").format(units="、".join(sorted(units))))
-    if kind == INCOME:
+    elif period and item.name == kind and (period.end.month, period.end.day) != (12, 31):
+        doubt(reading, headed[0], _("这是{period}的报表，不是全年的").format(period=period.title))
+    elif kind == INCOME:
         take_income(reading, rows, columns)
+    elif CLOSING not in columns or not {OPENING, BEGINNING} & columns:
+        doubt(reading, headed[0], _("要有年初和期末两列"))
     else:
-        if BEGINNING in columns and OPENING not in columns:
+        if OPENING not in columns:
             rows = [replace(row, amounts={**row.amounts, OPENING: row.amount(BEGINNING)}) for row in rows]
             if item.name != kind:
                 doubt(reading, headed[0], _("「期初」先当作年初数填了；不是年初的，请改成年初的数"))
-        elif not {OPENING, CLOSING} <= columns:
-            doubt(reading, headed[0], _("要有年初和期末两列，缺的一列先填了 0"))
         take_balance(reading, rows, "年末" if item.name == kind else "期末")
     for place in headed:
         understand(reading, place, _("表头；以前的数不收") if EARLIER in columns else _("表头"))
@@ -132,12 +141,13 @@ def _heading(cells: Mapping[int, Sequence[str]]) -> tuple[list[int], list[Statem
     return [], []
 
 
-def _take_titles(reading: DocumentReading, above: Mapping[int, Sequence[str]], kind: str) -> Period | None:
+def _take_titles(reading: DocumentReading, above: Mapping[int, Sequence[str]]) -> Period | None:
     """Take the name, the owner and the day from the lines above the heading, and return the period."""
     texts = [text for cells in above.values() for text in cells if text]
     period, words = statement_period(texts), "|".join(map(normalise_label, texts))
     owner = _OWNER.search(words.replace(":|", ":"))
-    title = next((normalise_label(text) for text in texts if statement_titled(text)), reading.item.title)
+    titles = (text for text in texts if statement_titled(text) or text.endswith("方案"))
+    title = normalise_label(next(titles, reading.item.title))
     when = period.title if period and not re.search(r"\d{4}", title) else ""
     named = owner[1] if owner and owner[1][:2] not in title else ""
     reading.fields["名称"] = f"{named}{when}{title}"
@@ -149,10 +159,8 @@ def _take_titles(reading: DocumentReading, above: Mapping[int, Sequence[str]], k
         reading.fields["主体"] = "村委会"
     if period and reading.item.schema.name_of("date") == "截止日":
         reading.fields["截止日"] = period.end.isoformat()
-    if period and reading.item.name == kind and (period.end.month, period.end.day) != (12, 31):
-        doubt(reading, min(above), _("这是{period}的报表，不是全年的").format(period=period.title))
     for place, cells in above.items():
-        if not any("。" in text for text in cells):
+        if not re.search(r"[。\d]", _FORM_DIGITS.sub("", normalise_label("|".join(cells)))):
             understand(reading, place, _("标题"))
     return period
 
