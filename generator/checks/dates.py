@@ -241,10 +241,14 @@ def stages(resource: Resource, options: Mapping[str, Any], context: CheckContext
     ):
         if stage is not None and day is not None:
             dates.setdefault(stage, (day, line))
+    if not len(table):
+        # One sentence: a warning for each stage would fill a phone's screen above the text itself.
+        yield Finding.of("stages-missing", Place(resource.path, 1), stages="、".join(options["order"]))
+        return
     previous: str | None = None
     for stage in options["order"]:
         if stage not in dates:
-            line = dates[previous][1] if previous is not None else table.lines[0] if len(table) else 1
+            line = dates[previous][1] if previous is not None else table.lines[0]
             yield Finding.of("stage-missing", Place(resource.path, line, options["stage"]), stage=stage)
             continue
         day, line = dates[stage]

@@ -19,7 +19,7 @@ DOCUMENTS: dict[str, Wording] = {
     ),
     "document-line-doubt": Wording(
         N_("原文第 {number} 段：{why}"),
-        N_("请核对原件，改好再导入；这一段确实不用收的，加 --leave-out {number}"),
+        N_("请核对原件，改好再导入；确实不用收的，加 --leave-out {number}；照原样公开的，加 --keep {number}"),
     ),
     "document-line-unknown": Wording(
         N_("原文第 {number} 段不用选收不收：它已有着落，或者没有这一段"), N_("请照错误里写的段号写")

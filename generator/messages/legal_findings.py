@@ -75,6 +75,9 @@ STATUTES: dict[str, Wording] = {
     "stage-missing": Wording(
         N_("记录未显示「{stage}」这一步"), N_("请补上这一步的日期；没有做的，请如实说明"), "warning"
     ),
+    "stages-missing": Wording(
+        N_("记录未显示经过了哪些步骤（{stages}）"), N_("请补上每一步的日期；没有做的，请如实说明"), "warning"
+    ),
     "stage-order": Wording(
         N_("「{stage}」（{date}）早于前一步「{previous}」（{previous_date}）"),
         N_("请核对这两个日期"),

@@ -214,3 +214,17 @@ def test_a_later_table_is_never_taken_for_the_first_round(caption: str, held: st
         ("首次投票", "委员", "未当选"),
         (held, "委员", "当选"),
     ]
+
+
+def test_a_letter_with_a_timetable_is_a_document_whatever_its_title():
+    content = word_file("停水安排", "各组时间如下：", table("组别|时间", "一组|上午"))
+
+    assert is_document_text("a.docx", content, index())
+
+
+def test_a_fine_and_a_rule_against_married_daughters_are_pointed_out_to_the_clerk():
+    articles = ("第一条 不得罚款。", "第二条 烧秸秆的罚款200元。", "第三条 外嫁女不再享受分配。")
+
+    found = read("village_rules", "村规民约", *articles)
+
+    assert [remark[:5] for remark in found.remarks] == ["第 2 条", "第 3 条"]

@@ -10,7 +10,7 @@ from generator.importer.documents.document_account import UNDERSTOOD
 from generator.importer.documents.document_reading import DocumentReading
 from generator.importer.documents.document_yaml import field_name
 from generator.importer.documents.text_blocks import Paragraph
-from generator.messages import _
+from generator.messages import N_, _
 from generator.readers.numerals import read_sum
 
 _NUMBER = "[0-9０-９〇零一二三四五六七八九十百]{1,5}"
@@ -26,6 +26,19 @@ _HEADED = re.compile(r"(?:【([^】]{1,30})】|([^，。；：:！？\s]{1,12})[
 _HEADING_LENGTH = 15
 _HALF_DAY = re.compile("[自于在从]?[0-9年月日]+$")
 _CLAUSE = re.compile(r"[，。；,;()（）\n]")
+# What the township most often strikes from rules that it reviews. Words only raise the question.
+_QUESTIONABLE = (
+    (
+        re.compile("(?<![不得止])(?:罚款|没收)"),
+        N_("第 {number} 条写了罚款或没收，这是行政机关才有的权力。请核对"),
+    ),
+    (
+        re.compile(
+            "(?:外嫁|出嫁|离婚|丧偶|上门女婿|入赘)[^。；]{0,40}(?:不再享|不享|不得享|不参[加与]|取消|收回)"
+        ),
+        N_("第 {number} 条按婚姻状况限制权益，可能侵犯村民的合法权利。请核对"),
+    ),
+)
 
 
 def is_article(text: str) -> bool:
@@ -55,6 +68,9 @@ def take_articles(reading: DocumentReading) -> None:
         for role, cell in {"number": str(number), "lead": title, "text": text}.items():
             if name := schema.name_of(role):
                 reading.fields[field_name(part, row, name)] = cell
+        reading.remarks += [
+            _(remark).format(number=number) for words, remark in _QUESTIONABLE if words.search(text)
+        ]
         for place, words in texts:
             reading.went.setdefault(place, []).append(part)
             reading.note(place, part, _split_heading(words)[1].rstrip("：:"))

@@ -79,7 +79,7 @@ def take_outcomes(reading: DocumentReading) -> None:
     winners: dict[str, set[str]] = {}
     for place, line in reading.paragraphs():
         for names, office in re.findall(
-            rf"([^，。；：,;]+?)(?<![未不有能])当选为?[^，。；]{{0,16}}?({POST})(?!会)", line.text
+            rf"([^，。；：,;]{{1,80}}?)(?<![未不有能])当选为?[^，。；]{{0,16}}?({POST})(?!会)", line.text
         ):
             named = {re.sub(r"同志|等.*|\s", "", word) for word in re.split("[、和]", names)}
             if named <= {row.get(name, "").replace(" ", "") for row in rows if row.get(post) == office}:

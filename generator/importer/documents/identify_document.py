@@ -30,6 +30,7 @@ _TITLE_WORDS: Mapping[str, tuple[str, ...]] = {
 _FIRST_LINES = 6
 _WORD, _PLAIN = (".docx", ".docm", ".doc", ".wps"), (".txt", ".md")
 _RESULT = re.compile(r"得票|赞成票|当选为|有效票|收回选票|\d\s*票")
+_OF_TABLES = re.compile("金额|收入|支出|元|姓名|户主|数量")
 _DELIMITED = re.compile(r"(?<!\d)[,;|]|[,;|](?!\d{3}\D)")
 
 
@@ -126,12 +127,21 @@ def is_document_text(name: str, content: bytes, county_index: CountyIndex, item:
     if item in county_index.items:
         return county_index.items[item][-1].is_document and not is_delimited
     found = identify_document(name, blocks, county_index)[0]
-    if is_delimited or not found:
+    if is_delimited:
         return False
+    if not found:
+        return _is_letter(blocks) and not _names_table(lines[:2], county_index)
     if any(re.search("通[知告]$", line) for line in lines[:2]):
         return True
     has_prose = any(line.endswith(("。", "：")) for line in lines)
     return not _names_table(lines[:2], county_index) and (found != "notice" or has_prose)
+
+
+def _is_letter(blocks: Sequence[Block]) -> bool:
+    """Return whether sentences lead up to the first table, and that is about neither money nor persons."""
+    first, table = next((n, block) for n, block in enumerate(blocks) if isinstance(block, DocumentTable))
+    has_prose = any(isinstance(b, Paragraph) and b.text.endswith(("。", "：")) for b in blocks[:first])
+    return has_prose and not any(_OF_TABLES.search(text) for row in table.rows[:2] for text in row)
 
 
 def _names_table(titles: Sequence[str], county_index: CountyIndex) -> bool:
