@@ -6,12 +6,20 @@ from io import BytesIO
 from pathlib import Path
 
 import pytest
-from openpyxl import Workbook
+from openpyxl import Workbook, load_workbook
 
+from generator.config.county_config import load_config
+from generator.importer.documents.document_fields import tidy_fields
+from generator.importer.documents.document_yaml import fields_of, rows_of
+from generator.importer.documents.recognise_document import recognise_document
+from generator.importer.documents.text_source import read_source
+from generator.importer.excel_output.document_template import document_template_bytes
+from generator.model.period import read_stem
 from tests.importer.test_statements import BALANCE, INCOME
 from tests.importer.word_files import table, word_file
+from tests.sample import ROOT
 from tests.webapp.clerks import Clerk, git_county, hand_in, work_of
-from tests.webapp.test_web_documents import begun, filled, shown_fields
+from tests.webapp.test_web_documents import DOCUMENTS, begun, filled, shown_fields
 
 NOTICE = word_file(
     "值班通知", "值班如下：", table("姓名|日子", "甲某|周一"), "青石村村民委员会", "2026年11月5日"
@@ -64,3 +72,24 @@ def test_each_statement_of_a_workbook_is_handed_in_for_its_quarter(clerk: Clerk)
     assert {path for one in clerk.desk.office.submissions() for path in one.paths} == {
         f"content/qingxi/qingshi/{item}/2026Q3.yaml" for item in ("interim_balance", "interim_income")
     }
+
+
+def test_every_document_of_the_sample_comes_back_whole_from_its_blank_form():
+    catalogue, lost = load_config(ROOT).catalogue, []
+    for path in DOCUMENTS:
+        item = catalogue.governing(path.parts[-2], read_stem(path.stem)[0])
+        assert item is not None
+        fields = tidy_fields(item, fields_of(item, path.read_bytes()))
+        book, buffer = load_workbook(BytesIO(document_template_bytes(item, "青石村"))), BytesIO()
+        for row, column in enumerate(item.schema.fields, start=2):
+            book.worksheets[0].cell(row, 2).value = fields.get(column.name)
+        for sheet, (part, schema) in zip(book.worksheets[1:], item.parts.items(), strict=True):
+            for cells in rows_of(fields, part):
+                sheet.append([cells.get(column.name) for column in schema.fields])
+        book.save(buffer)
+
+        found = recognise_document(item, read_source("表.xlsx", buffer.getvalue()))
+
+        lost += [(item.name, line.text, line.why) for line in found.lines if line.fate == "open"]
+        lost += [(item.name, *entry) for entry in set(fields.items()) ^ set(found.fields.items())]
+    assert lost == []

@@ -24,6 +24,8 @@ def _fields_by_label(item: DisclosureItem) -> dict[str, Field]:
     names: dict[str, Field] = {}
     for column in reversed(item.schema.fields):
         names |= dict.fromkeys(map(label_stem, (*column.aliases, column.name)), column)
+    # 推选 and 推选日 have one stem, so a whole name comes first.
+    names |= {column.name: column for column in item.schema.fields}
     main = item.schema.name_of("date")
     # In minutes, 时间 is the day of the meeting; in a notice it is that of what is announced.
     if main and main.endswith("日"):
@@ -62,7 +64,7 @@ def _take(
     stem = label_stem(label)
     # 会议通知 is 通知, but the longer label says more than the field.
     longer = next((column for name, column in names.items() if len(name) > 1 and stem.endswith(name)), None)
-    column = names.get(stem) or longer
+    column = names.get(label) or names.get(stem) or longer
     if column is None or not text:
         return is_signers(f"{label}：{text}") or (column is not None and not text)
     is_whole = stem in names or column.role in ("lead", "text") or stem.removeprefix("会议") in names
@@ -87,7 +89,7 @@ def _pairs(line: Paragraph) -> list[tuple[str, str]]:
 
 def _cell_pairs(line: Paragraph, names: Mapping[str, Field]) -> list[tuple[str, str]]:
     cells = list(line.cells)
-    column = names.get(label_stem(cells[0]))
+    column = names.get(cells[0])
     if column is not None and len(cells) == 3 and cells[2].startswith(kind_of(column)):
         # The third column of our blank form says how to fill in the second.
         return [(cells[0], cells[1])]

@@ -35,15 +35,16 @@ _FILLING = re.compile(r"(?:参[加会]|出席|到会|表决|投票)(?:人员|人
 
 def take_votes(reading: DocumentReading) -> None:
     """Take 应到 42 人、实到 38 人、同意 36 票 into a row of the list that has most of these columns."""
-    texts = {n: block.text for n, block in enumerate(reading.blocks) if isinstance(block, Paragraph)}
+    # A row that has filled a field or a list is spent; a sentence may still hold counts.
+    texts = {n: line.text for n, line in reading.paragraphs() if not (line.cells and n in reading.went)}
     # A list of one row for each person or group has no counts of the whole.
     counted = {
         part: _counts(schema, texts)
         for part, schema in reading.item.parts.items()
-        if not rows_of(reading.fields, part) and not schema.name_of("nominated")
+        if not schema.name_of("nominated")
     }
     part = max(counted, key=lambda candidate: len(counted[candidate]), default="")
-    if not part or len(counted[part]) < _LEAST_COUNTS:
+    if not part or len(counted[part]) < _LEAST_COUNTS or rows_of(reading.fields, part):
         return
     schema, cells = reading.item.parts[part], {}
     rests: dict[int, str] = {}
