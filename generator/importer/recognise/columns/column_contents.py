@@ -9,7 +9,7 @@ from functools import cached_property
 from generator.importer.recognise.columns.header_rows import HeadingLabel, MappedColumn
 from generator.importer.recognise.footers import is_footer
 from generator.importer.recognise.rows.row_kinds import RowKind, closing_word, role_of, total_word
-from generator.readers.amounts import is_nothing, read_amount
+from generator.readers.amounts import is_nothing, is_plain_decimal, read_amount
 from generator.readers.grid import Cell, Grid, text_cell
 from generator.readers.header_names import Vocabulary
 from generator.readers.normalise_label import normalise_label
@@ -70,6 +70,8 @@ def figure_in(cell: Cell, factor: Decimal = Decimal(1)) -> Decimal | None:
     if cell.number is not None:
         return cell.number * factor
     text = normalise_label(cell.exact or cell.text)
+    if is_plain_decimal(text):
+        return Decimal(text) * factor
     amount = read_amount(text.removesuffix(measure_in(text)).removeprefix("+"))
     if amount is None:
         return None

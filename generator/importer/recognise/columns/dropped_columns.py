@@ -13,6 +13,7 @@ from generator.importer.recognise.columns.heading_hints import (
     DEDUCTED,
     OF_OTHERS,
     OTHER_TIME,
+    OWN_COST,
     PAID,
     counts_things,
     is_money_column,
@@ -183,6 +184,8 @@ def _is_unexplained_money(draft: BlockDraft, label: HeadingLabel) -> bool:
         # A running balance would break if the column were part of the entries.
         return draft.in_role("balance") is None
     amount = money[0]
+    if OWN_COST.search(label.text):
+        return False
     if PAID.search(amount.lower) or any(r.finding.code == "sheet-heading-twice" for r in draft.plan.remarks):
         return False
     is_change = any(words.search(label.lower) for words in (DEDUCTED, ADDED, PAID))

@@ -28,7 +28,11 @@ def take_guesses(draft: BlockDraft) -> None:
         if not vocabulary.is_unshown(label.upper, label.lower)
         and (column := vocabulary.likely(label.text, free))
     }
-    likely = {label: c for label, c in likely.items() if not (c.is_numeric and _is_other_figure(label, c))}
+    likely = {
+        label: c
+        for label, c in likely.items()
+        if not c.is_numeric or (draft.cells.figures(label) and not _is_other_figure(label, c))
+    }
     # The amount comes first, since quantities are judged by it.
     for label, column in sorted(likely.items(), key=lambda pair: pair[1].role != "amount"):
         is_sole = sum(other is column for other in likely.values()) == 1

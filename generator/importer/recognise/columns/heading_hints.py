@@ -13,7 +13,9 @@ DUE = lazy_regex("应发|应付|应补|应领|应得|应兑|应拨|申请|申报
 DEDUCTED = lazy_regex("扣|抵|减|退|追回|代缴|代收|欠|未发|未付|个税|罚")
 ADDED = lazy_regex("补发|加发|增发|追加|另")
 TOTAL = lazy_regex("合计|总|小计|共计")
-OTHER_TIME = lazy_regex("上年|去年|上期|上季|上月|往年|累计|全年|年初")
+OTHER_TIME = lazy_regex("上年|去年|上期|上季|上月|往年|累计|全年|年初|以前|前期|历年")
+# What a thing cost, and what the household bore itself, was never paid out to it.
+OWN_COST = lazy_regex("自付|自筹|自费|投资|售价|价格|总价|造价")
 PART = lazy_regex(
     "其中|中央|[省市县镇乡]级?(?:财政|资金|配套|补)|财政|配套|[0-9一二三四五六七八九十]月|补贴|补助|津贴"
 )

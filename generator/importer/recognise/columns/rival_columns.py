@@ -10,9 +10,11 @@ from generator.importer.recognise.columns.column_plan import BlockDraft
 from generator.importer.recognise.columns.column_sums import are_equal, is_in_ratio, is_product, sums_to
 from generator.importer.recognise.columns.header_rows import HeadingLabel
 from generator.importer.recognise.columns.heading_hints import (
+    ADDED,
     DEDUCTED,
     DUE,
     OTHER_TIME,
+    OWN_COST,
     PAID,
     PART,
     TOTAL,
@@ -90,10 +92,11 @@ def _settle_figures(draft: BlockDraft, column: Field, claims: list[HeadingLabel]
     amount = draft.in_role("amount")
     amounts = cells.figures(amount) if amount else {}
     money = [label for label in others if is_money_column(label, cells, amounts)]
+    paid_out = [label for label in money if not OWN_COST.search(label.text)]
     if column.role == "quantity":
         taken = _by_product(draft, column, claims, [label for label in others if label not in money])
     else:
-        taken = _by_sum(draft, claims, others if not is_open else money, is_open=is_open)
+        taken = _by_sum(draft, claims, paid_out if is_open else others, is_open=is_open)
     if (
         taken is None
         and claims
@@ -146,10 +149,13 @@ def _is_total(
         figure > whole.get(row, 0) for rival in rivals for row, figure in draft.cells.figures(rival).items()
     ):
         return False
-    if PAID.search(label.lower) or TOTAL.search(label.lower):
-        return True
-    # What is worked out stands right of its terms; what stands left of them may be due and not paid.
     is_named = draft.vocabulary.field_of(label.upper, label.lower) is not None
+    if PAID.search(label.lower) or (TOTAL.search(label.lower) and (is_named or not rivals)):
+        return True
+    if TOTAL.search(label.lower):
+        # It displaces a column that is called the amount only by what was plainly paid with it.
+        return all(part in rivals or ADDED.search(part.lower) or PART.search(part.lower) for part in parts)
+    # What is worked out stands right of its terms; what stands left of them may be due and not paid.
     is_last = all(part.column < label.column for part in parts)
     are_parts = all(part.upper or PART.search(part.lower) for part in parts)
     return is_named and (is_last or (are_parts and not rivals and not DUE.search(label.lower)))

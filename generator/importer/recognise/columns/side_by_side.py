@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Sequence
 
 from generator.importer.recognise.columns.header_rows import (
@@ -12,6 +13,7 @@ from generator.importer.recognise.columns.header_rows import (
 )
 from generator.readers.header_names import Vocabulary
 
+_OF_ONE_PAYMENT = re.compile("领|代|监护|户名|应|实|申")
 _NAMES = {"lead", "person"}
 _MONEY = {"amount", "income", "expense"}
 _OPENERS = {"serial", "date", "voucher", "group"}
@@ -60,5 +62,7 @@ def _are_two(labels: Sequence[HeadingLabel], roles: Sequence[str], place: int) -
         return False
     if "person" not in left:
         return "date" in left and "balance" not in left ^ right and not {"income", "expense"} <= left
-    # 姓名, 应发, 领取人, 实发 is one table: a second list has its own numbers or groups, or stands apart.
-    return bool(left & right & _OPENERS) or labels[place].column > labels[place - 1].column + 1
+    # 姓名, 应发, 领取人, 实发 is one table: a second list has its own numbers, stands apart, or is all alike.
+    if left & right & _OPENERS or labels[place].column > labels[place - 1].column + 1:
+        return True
+    return left == right and not any(_OF_ONE_PAYMENT.search(label.lower) for label in labels)

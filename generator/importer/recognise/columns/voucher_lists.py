@@ -42,23 +42,27 @@ def account_named(text: str) -> str:
 
 def reduce_vouchers(draft: BlockDraft) -> int | None:
     """Keep only the lines of money, or refuse the list; return ``TableBlock.sides`` where it needs them."""
+    if (sides := _by_two_subjects(draft)) is not None:
+        return sides
     lines = _lines(draft)
-    if lines is None:
-        return None
-    vouchers = _vouchers(draft, lines)
+    vouchers = _vouchers(draft, lines) if lines is not None else []
+    lines = lines or VoucherLines({}, {})
     even = [
         rows for rows in vouchers if len(rows) > 1 and _sum(lines.debits, rows) == _sum(lines.credits, rows)
     ]
     is_all_even = len(even) == len(vouchers)
+    has_subjects = any("科目" in label.text and "对方" not in label.text for label in draft.unplaced)
     if not even:
-        return None
+        row = _doubled_row(draft) if has_subjects else None
+        return None if row is None else _refuse(draft, row)
     subject, accounts = _subjects(draft)
     rows = [row for voucher in vouchers for row in voucher]
     is_of_money = all(row in accounts for row in rows)
     has_balance = draft.in_role("balance") is not None
     if subject is None or is_of_money:
-        if is_all_even and not is_of_money and not has_balance and draft.in_role("account") is None:
-            return _refuse(draft, lines, rows[0])
+        is_doubled = is_all_even or (has_subjects and 2 * len(even) >= len(vouchers))
+        if is_doubled and not is_of_money and not has_balance and draft.in_role("account") is None:
+            return _refuse(draft, rows[0])
         return None
     # In a journal the column names the other account, and cash is seldom a half of an even pair.
     if 2 * sum(any(row in accounts for row in voucher) for voucher in even) < sum(
@@ -66,10 +70,56 @@ def reduce_vouchers(draft: BlockDraft) -> int | None:
     ):
         return None
     if not is_all_even or has_balance:
-        return _refuse(draft, lines, next((v[0] for v in vouchers if v not in even), rows[0]))
+        return _refuse(draft, next((v[0] for v in vouchers if v not in even), rows[0]))
     _keep_money(draft, subject, accounts, vouchers)
     _pass_totals(draft, lines, rows)
     return _in_sense_of_books(draft, lines)
+
+
+def _doubled_row(draft: BlockDraft) -> int | None:
+    """Return the first line of a list in which each sum stands once for money and once for another account."""
+    accounts = _subjects(draft)[1]
+    lead = draft.in_role("lead")
+    texts = draft.cells.texts(lead) if lead else {}
+    rests: dict[str, Decimal] = {}
+    for label in _amount_columns(draft):
+        for row, figure in draft.cells.figures(label).items():
+            text = texts.get(row, "")
+            rests[text] = rests.get(text, _ZERO) + (abs(figure) if row in accounts else -abs(figure))
+    return min(accounts) if accounts and 2 * sum(not rest for rest in rests.values()) > len(rests) else None
+
+
+def _amount_columns(draft: BlockDraft) -> list[HeadingLabel]:
+    found = (draft.in_role("income"), draft.in_role("expense"), amount_column(draft))
+    return list(dict.fromkeys(label for label in found if label))
+
+
+def _by_two_subjects(draft: BlockDraft) -> int | None:
+    """Read vouchers of one line each, 借方科目 and 贷方科目, by the side on which money stands."""
+    debit, credit = (
+        next((label for label in draft.unplaced if mark in label.text and "科目" in label.text), None)
+        for mark in (DEBIT, CREDIT)
+    )
+    if debit is None or credit is None or debit == credit or (amount := amount_column(draft)) is None:
+        return None
+    schema, cells = draft.vocabulary.schema, draft.plan.cells
+    rows = draft.cells.figures(amount)
+    named = {
+        row: [account_named(draft.cells.texts(own).get(row, "")) for own in (debit, credit)] for row in rows
+    }
+    name = schema.name_of("account")
+    # A transfer between cash and bank would be two entries.
+    if name is None or any(map(all, named.values())) or not any(map(any, named.values())):
+        return _refuse(draft, min(rows, default=draft.table.heading.row))
+    for row, (into, out_of) in named.items():
+        cells[row, debit.column] = text_cell(_LINE_WORDS["income" if into else "expense"])
+        cells[row, credit.column] = text_cell(into or out_of)
+        if not into and not out_of:
+            _pass(draft, row, _("借贷两方都不是现金或银行存款"))
+    draft.take(amount, draft.vocabulary.sides["income"])
+    draft.take(credit, schema.field_named(name))
+    draft.leave(debit, _("用来分收入和支出"))
+    return debit.column
 
 
 def _sum(figures: Mapping[int, Decimal], rows: Sequence[int]) -> Decimal:
@@ -136,14 +186,14 @@ def _subjects(draft: BlockDraft) -> tuple[HeadingLabel | None, dict[int, str]]:
     return None, {}
 
 
-def _refuse(draft: BlockDraft, lines: VoucherLines, row: int) -> int | None:
+def _refuse(draft: BlockDraft, row: int) -> int:
     """Report the list once, and read none of it: every other finding would be of a doubled entry."""
     draft.plan.remarks.append(draft.reporter.remark("sheet-vouchers", row))
     for label in list(draft.unplaced):
         draft.leave(label, _("凭证表，没有读入"))
     for line in draft.table.rows:
         _pass(draft, line, _("凭证表，没有读入"))
-    return None if lines.marks is None else BY_SIGN
+    return BY_SIGN
 
 
 def _pass(draft: BlockDraft, row: int, why: str) -> None:
@@ -177,9 +227,7 @@ def _keep_money(
 
 def _pass_totals(draft: BlockDraft, lines: VoucherLines, rows: Sequence[int]) -> None:
     """Compare the totals, which count both sides, with all lines since some earlier total."""
-    columns = [
-        label for label in (draft.in_role("income"), draft.in_role("expense"), amount_column(draft)) if label
-    ]
+    columns = _amount_columns(draft)
     starts = [0]
     for row in draft.table.rows:
         if not (word := shown_total(total_word(draft.grid.rows[row]))):
@@ -187,7 +235,7 @@ def _pass_totals(draft: BlockDraft, lines: VoucherLines, rows: Sequence[int]) ->
         sums = [_sum(lines.debits, [line for line in rows if start <= line < row]) for start in starts]
         allowed = {*sums, *(2 * amount for amount in sums if lines.marks is not None)}
         starts.append(row)
-        for label in dict.fromkeys(columns) if "累计" not in word else ():
+        for label in columns if "累计" not in word else ():
             stated = figure_in(draft.grid.rows[row][label.column])
             if stated is not None and stated not in allowed:
                 facts = {"word": word, "stated": stated, "counted": sums[-1], "column": draft.heading(label)}
