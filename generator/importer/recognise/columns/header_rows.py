@@ -172,7 +172,8 @@ def _with_numbers(grid: Grid, heading: Heading) -> Heading:
 def _is_tall(grid: Grid, row: int, depth: int) -> bool:
     """Return whether rows are built as one heading: some column's one text stands for all of them."""
     rows = grid.rows[row : row + depth]
-    if len(rows) < depth or any(sum(not cell.is_blank for cell in cells) < 2 for cells in rows):
+    filled = [sum(not cell.is_blank for cell in cells) for cells in rows]
+    if len(rows) < depth or filled[0] < 2 or min(filled) < (1 if grid.merges else 2):
         return False
     if any(read_amount(cell.text) is not None for cells in rows[1:] for cell in cells):
         return False

@@ -77,7 +77,7 @@ def reduce_vouchers(draft: BlockDraft) -> int | None:
 
 
 def _doubled_row(draft: BlockDraft) -> int | None:
-    """Return the first line of a list in which each sum stands once for money and once for another account."""
+    """Return the first line of a list that has each sum once for money and once for another account."""
     accounts = _subjects(draft)[1]
     lead = draft.in_role("lead")
     texts = draft.cells.texts(lead) if lead else {}
