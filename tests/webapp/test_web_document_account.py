@@ -93,3 +93,9 @@ def test_every_document_of_the_sample_comes_back_whole_from_its_blank_form():
         lost += [(item.name, line.text, line.why) for line in found.lines if line.fate == "open"]
         lost += [(item.name, *entry) for entry in set(fields.items()) ^ set(found.fields.items())]
     assert lost == []
+
+
+def test_a_day_that_was_only_inferred_is_not_called_well_filled_in(clerk: Clerk):
+    page = clerk.put_in("规约.docx", word_file("青石村村规民约", "第一条 守约。", "2026年11月5日"))
+
+    assert ("原文没有写明「通过日期」" in page.text, "都填好了" in page.text) == (True, False)
