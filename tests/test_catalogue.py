@@ -43,6 +43,7 @@ _DATA_MODULES = {
     "pages/templating/escaping.py",
     "importer/receipts/attach_receipts.py",
     "importer/write/register_entry.py",
+    "compat/former_totals.py",
     "config/regex_safety.py",
     "config/forbidden_columns.py",
     "config/schemas.py",

@@ -3,12 +3,15 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from string import ascii_uppercase
 from typing import Any
 
 from generator.commands.document_report import document_facts, document_lines
 from generator.commands.following_report import following_facts, following_lines
+from generator.commands.proof_report import account_facts, account_lines, read_back_lines, verdict_facts
 from generator.importer.cell_findings import CellFinding
-from generator.importer.import_results import ImportedTable, ImportReport
+from generator.importer.import_results import EmptyPeriod, ImportedTable, ImportReport
+from generator.importer.write.register_entry import proposed_line
 from generator.importer.write.table_csv import Row
 from generator.messages import N_, _
 from generator.reports.finding_json import finding_as_dict
@@ -59,6 +62,10 @@ def report_facts(report: ImportReport) -> dict[str, Any]:
             }
             for empty in report.nothing
         ],
+        "filled": [
+            _finding_facts(file, remark) | {"severity": "note"} for file, remark in report.read_back()
+        ],
+        "account": account_facts(report),
         **following_facts(report),
         "documents": [document_facts(document) for document in report.documents],
     }
@@ -92,14 +99,17 @@ def _table_facts(imported: ImportedTable) -> dict[str, Any]:
         "followed": len(changes.followed),
         "register": imported.register,
         "registered": imported.is_registered,
+        "register_proposed": proposed_line(imported.entry) if imported.entry else "",
+        **verdict_facts(imported),
     }
 
 
 def report_lines(report: ImportReport, *, is_dry: bool) -> Iterator[str]:
     """Yield the findings and skipped rows of each file, then the outcome of each table."""
-    remarks = report.all_remarks()
+    # A line of the register is the next step, and no fault of the sheet.
+    remarks = [entry for entry in report.all_remarks() if entry[1].finding.code != "sheet-register-open"]
     rest = _("同类的还有 {count} 处没有列出 [{code}]，用 --format json 全部列出")
-    files = dict.fromkeys([file for file, _remark in remarks] + [file for file, _skip in report.skipped])
+    files = dict.fromkeys(file for file, _entry in (*remarks, *report.read_back(), *report.skipped))
     for file in files:
         form = report.forms.get(file, "")
         yield _("{file}（按 {form} 读）").format(file=file, form=_(_FORMS.get(form, form))) if form else file
@@ -107,6 +117,8 @@ def report_lines(report: ImportReport, *, is_dry: bool) -> Iterator[str]:
             (_with_cell(remark) for source, remark in remarks if source == file), rest, SHOWN_ALIKE
         )
         yield from _skipped_lines(report, file)
+        yield from _filled_lines(report, file)
+        yield from account_lines(report, file)
     for imported in report.placed:
         words = _DRY_STATES if is_dry and imported.state in _DRY_STATES else _STATES
         draft = imported.draft
@@ -115,19 +127,57 @@ def report_lines(report: ImportReport, *, is_dry: bool) -> Iterator[str]:
         yield _("{title}：{text}").format(title=title, text=text)
         if imported.state in ("different", "replaced"):
             yield from _difference_lines(imported)
-        if imported.is_registered:
-            yield "  " + _("公开登记簿：{line}").format(line=imported.register)
+        yield from _register_lines(report, imported)
+        yield from (f"  {line}" for line in read_back_lines(imported))
     yield from document_lines(report.documents, is_dry=is_dry)
     yield from following_lines(report, is_dry=is_dry)
+    for following in report.following:
+        yield from () if following.is_registered else _register_lines(report, following)
     for empty in report.nothing:
         title = f"{empty.draft.village.name} {empty.draft.item.title} {empty.draft.period.title}"
         yield _("{title}：{text}").format(title=title, text=_("本期无"))
-        yield "  " + _("公开登记簿：{line}").format(line=empty.register)
+        yield from _register_lines(report, empty)
     errors = sum(1 for _file, remark in remarks if remark.finding.is_error)
-    if not remarks:
+    unproved = sum(bool(table.verdict.tallies) and not table.is_proved for table in report.placed)
+    if not remarks and unproved:
+        yield _("没有发现问题；{count} 张表未核对").format(count=unproved)
+    elif not remarks:
         yield _("没有发现问题")
     else:
         yield _("错误 {errors} 处，提醒 {warnings} 处").format(errors=errors, warnings=len(remarks) - errors)
+
+
+def _register_lines(report: ImportReport, imported: ImportedTable | EmptyPeriod) -> Iterator[str]:
+    """Yield the line that a table gets in the register, or a complete one for the clerk to add."""
+    if imported.is_registered:
+        yield "  " + _("公开登记簿：{line}").format(line=imported.register)
+        return
+    findings = (remark.finding for _file, remark in report.all_remarks())
+    asked = next(
+        (
+            f
+            for f in findings
+            if f.code == "sheet-register-open"
+            and f.facts["line"] == imported.register
+            and imported.draft.village.folder in f.place.file
+        ),
+        None,
+    )
+    if asked is not None and imported.entry is not None:
+        text = _("下一步，请在 {path} 补一行：{line} （{missing}照实际的改）")
+        yield "  " + text.format_map({**asked.facts, "line": proposed_line(imported.entry)})
+
+
+def _filled_lines(report: ImportReport, file: str) -> Iterator[str]:
+    """Yield what was done by rule, once for all cells of which the same is said."""
+    cells: dict[tuple[str, str], list[str]] = {}
+    for source, remark in report.read_back():
+        if source == file:
+            cells.setdefault((remark.sheet, remark.finding.message), []).append(remark.cell)
+    for (sheet, message), places in cells.items():
+        rows = [int(digits) for place in places if (digits := place.lstrip(ascii_uppercase))]
+        where = _("第 {rows} 行").format(rows=_ranges(sorted(set(rows)))) if rows else ""
+        yield "  " + _("照规则 {where}：{message}").format(where=f"{sheet} {where}".strip(), message=message)
 
 
 def _with_cell(remark: CellFinding) -> dict[str, Any]:

@@ -18,6 +18,7 @@ from generator.commands.common_options import (
     root_option,
     write_report,
 )
+from generator.commands.import_answers import given_figures, given_rows
 from generator.commands.import_report import report_facts, report_lines
 from generator.commands.import_sources import distinct_names, files_in
 from generator.commands.line_options import keep_option, leave_out_option
@@ -61,6 +62,21 @@ from generator.system.atomic_write import write_atomic
 )
 @leave_out_option
 @keep_option
+@click.option(
+    "--row",
+    "rows",
+    multiple=True,
+    metavar=N_("工作表:格子=是什么"),
+    help=N_("问到的那一行是什么：记录、合计、期初、期末、其中或不收。会记住"),
+)
+@click.option(
+    "--against",
+    "figures",
+    multiple=True,
+    metavar=N_("数目"),
+    help=N_("存折上的期末余额，或付款单上的合计，用来核对；有几个账户的，写成「银行=数目」"),
+)
+@click.option("--outstanding", default="", help=N_("和 --against 的数不同的原因（未达账项），审核的人看得到"))
 @click.option("--looked-at", "has_compared", is_flag=True, help=N_("照片里的表，我已逐个对照过照片"))
 @click.option("--replace", "replaces", is_flag=True, help=N_("已有的内容不同时，换成这一份"))
 @click.option("--dry-run", is_flag=True, help=N_("只说会写什么，不写"))
@@ -97,6 +113,9 @@ def import_sheets(
     output: Path | None,
     left_out: frozenset[int] = frozenset(),
     kept: frozenset[int] = frozenset(),
+    rows: tuple[str, ...] = (),
+    figures: tuple[str, ...] = (),
+    outstanding: str = "",
 ) -> None:
     """Import ``files`` and print what became of them; exit 1 when anything is an error."""
     require_owner(root)
@@ -108,6 +127,8 @@ def import_sheets(
         has_compared=has_compared,
         replaces=replaces,
         writes=not dry_run,
+        rows=given_rows(rows, files),
+        figures=given_figures(figures, outstanding),
         keeps_folders=True,
     )
     files = files_in(files)

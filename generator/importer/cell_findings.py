@@ -14,26 +14,41 @@ from generator.readers.quoting import is_heading, is_long_number, quoted, quoted
 HIDDEN = N_("（内容不显示）")
 # The first sheet of an annotated copy. Clerks import the copy again, and this sheet is no table.
 TO_CORRECT = N_("要改的地方")
+_BY_RULE = frozenset(
+    f"sheet-{code}"
+    for code in (
+        *("amount-reckoned", "balance-reckoned", "bank-sides", "by-dates", "categories", "categories-blank"),
+        *("category-unsure", "column-filled", "group-continued", "heading-likely", "joined", "newest-first"),
+        *("numbered", "numbers-open", "opening", "red-negative", "renumbered", "unit-applied"),
+    )
+)
 
 
 @dataclass(frozen=True, slots=True)
 class CellFinding:
     """A finding, and where in the clerk's workbook: ``cell`` is C14, 14 (a row), C (a column) or "".
 
-    ``file`` is set only where one table comes from several files.
+    ``file`` is set only where one table comes from several files. A routine finding asks for nothing.
     """
 
     finding: Finding
     sheet: str = ""
     cell: str = ""
     file: str = ""
+    is_routine: bool = False
+
+    @property
+    def is_read_back(self) -> bool:
+        """Return whether this only tells what was done by rule: it is read back, and is no reminder."""
+        return self.is_routine or self.finding.code in _BY_RULE
 
 
 @dataclass(frozen=True, slots=True)
 class SkippedCells:
     """A row or column that was left out, and why; ``amounts`` are a checked total's, by column.
 
-    The skipped contents are never stored here.
+    ``bounds`` are the first and last column, from 0, where only a part of the row is meant. What is
+    understood is no record, but nothing of it is lost. The skipped contents are never stored here.
     """
 
     sheet: str
@@ -41,6 +56,8 @@ class SkippedCells:
     column: str | None
     why: str
     amounts: Mapping[str, str] = field(default_factory=dict)
+    is_understood: bool = False
+    bounds: tuple[int, int] | None = None
 
 
 @dataclass(frozen=True, slots=True)

@@ -6,8 +6,10 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from pathlib import Path
 
+from generator.importer.account.cell_fates import CellSpan
 from generator.importer.cell_findings import HIDDEN, CellFinding, SkippedCells
 from generator.importer.documents.document_account import SourceLine
+from generator.importer.prove.verdict import TableVerdict
 from generator.importer.recognise.parsed_table import ParsedTable
 from generator.importer.write.import_target import NEW, SAME, TargetFile
 from generator.importer.write.register_entry import DraftRegisterLine, register_line_text
@@ -34,6 +36,12 @@ class ImportedTable:
     register: str = ""
     is_registered: bool = False
     entry: DraftRegisterLine | None = None
+    verdict: TableVerdict = field(default_factory=TableVerdict)
+
+    @property
+    def is_proved(self) -> bool:
+        """Return whether the table is 已核对: its amounts are proved, and nothing holds it back."""
+        return self.state != HELD and self.verdict.is_proved
 
     @property
     def sheets(self) -> tuple[tuple[str, str], ...]:
@@ -85,7 +93,8 @@ class ImportReport:
     ``nothing`` lists the periods that a sheet declares 本期无. ``forms`` gives each file's format: xlsx, xls
     or the encoding of a text. ``books`` are the uploaded sheets without the clerk's edits, plus the columns
     that they lack; ``confirmed`` are the mapping files that change. ``following`` are existing tables whose
-    balances follow from the imported ones; their drafts have no records.
+    balances follow from the imported ones; their drafts have no records. ``account`` has the fate of every
+    filled cell.
     """
 
     placed: list[ImportedTable] = field(default_factory=list)
@@ -97,9 +106,17 @@ class ImportReport:
     nothing: list[EmptyPeriod] = field(default_factory=list)
     following: list[ImportedTable] = field(default_factory=list)
     documents: list[ImportedDocument] = field(default_factory=list)
+    account: list[tuple[str, CellSpan]] = field(default_factory=list)
 
     def all_remarks(self) -> list[tuple[str, CellFinding]]:
-        """Return every finding once, with the file that it is about."""
+        """Return every error and reminder once, with the file that it is about."""
+        return [(file, remark) for file, remark in self._findings() if not remark.is_read_back]
+
+    def read_back(self) -> list[tuple[str, CellFinding]]:
+        """Return what was filled in or left out by rule, with the file that it is about."""
+        return [(file, remark) for file, remark in self._findings() if remark.is_read_back]
+
+    def _findings(self) -> list[tuple[str, CellFinding]]:
         of_tables = [(remark.file or table.file, remark) for table in self.placed for remark in table.remarks]
         return list(dict.fromkeys([*self.remarks, *of_tables]))
 

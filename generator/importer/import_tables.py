@@ -12,18 +12,23 @@ from generator.checks.derived_cells import complete_package
 from generator.config.county_config import CountyConfig, printable
 from generator.importer.cell_findings import CellFinding
 from generator.importer.import_results import HELD, REPLACED, EmptyPeriod, ImportedTable, ImportReport
+from generator.importer.prove.given_figures import compare_given
 from generator.importer.prove.preview_checks import check_drafts, private_remarks, public_phone_numbers
 from generator.importer.prove.prove_reading import with_doubts
+from generator.importer.prove.prove_table import prove_table
+from generator.importer.prove.verdict import GivenFigure, TableVerdict
 from generator.importer.read.cell_edits import with_edits
 from generator.importer.read.open_file import open_workbook
 from generator.importer.receipts.keep_receipts import with_kept_receipts
 from generator.importer.receipts.receipt_changes import ReceiptChange, with_new_receipts
 from generator.importer.recognise.columns.added_columns import completed
 from generator.importer.recognise.import_context import ImportContext
-from generator.importer.recognise.join_tables import joined_tables
-from generator.importer.recognise.last_balances import closings_after, closings_in, rows_in
+from generator.importer.recognise.join_tables import closings_before, joined_tables
+from generator.importer.recognise.last_balances import closings_after, closings_in, closings_of, rows_in
 from generator.importer.recognise.parsed_table import ParsedTable
 from generator.importer.recognise.recognise_tables import recognise_tables
+from generator.importer.recognise.rows.row_answers import answers_for
+from generator.importer.recognise.rows.row_words import Role
 from generator.importer.recognise.saved_mappings import SavedMappings
 from generator.importer.recognise.table_identity import CountyIndex, GivenIdentity
 from generator.importer.write.follow_corrections import follow_corrections
@@ -35,10 +40,10 @@ from generator.importer.write.register_entry import (
     open_finding,
     register_line_text,
     register_path,
-    with_line,
 )
 from generator.importer.write.row_limit import with_row_limit
 from generator.importer.write.shorten_records import shorten_table
+from generator.importer.write.write_tables import write_tables
 from generator.model.finding import Finding, Place
 from generator.model.resource import Package
 from generator.model.village import Village
@@ -49,8 +54,6 @@ from generator.readers.find_files import County, walk_county
 from generator.readers.grid import Grid, Workbook
 from generator.readers.header_names import ColumnMapping
 from generator.readers.package_reader import PackageReader
-from generator.readers.publications_file import kept_register
-from generator.system.atomic_write import write_atomic
 
 
 @dataclass(frozen=True, slots=True)
@@ -59,7 +62,8 @@ class ImportOptions:
 
     ``asked`` is the identity of all sheets but those in ``sheets``, keyed by file and sheet name; ``mends``
     are cell edits by file, sheet and cell; ``receipts`` are attached to rows; ``has_compared`` confirms that
-    a person has compared the OCR result with the pictures.
+    a person has compared the OCR result with the pictures. ``rows`` say what a row is, by file, sheet and
+    cell; ``figures`` are read from the passbook or the payment order.
     """
 
     asked: GivenIdentity = field(default_factory=GivenIdentity)
@@ -70,6 +74,8 @@ class ImportOptions:
     replaces: bool = False
     writes: bool = True
     has_compared: bool = False
+    rows: Mapping[tuple[str, str, str], Role] = field(default_factory=dict)
+    figures: Sequence[GivenFigure] = ()
     keeps_folders: bool = False  # in the names of files, where they tell namesakes apart
 
 
@@ -119,23 +125,31 @@ def import_tables(
             report.forms[file] = book.form
         report.books[file] = book
         report.remarks += [(file, remark) for remark in file_findings]
+        rows, unplaced = answers_for(book, options.rows)
+        report.remarks += [(file, remark) for remark in unplaced]
         for part, given in _edited_books(book, options):
             if not options.has_compared:
                 pictures |= {(file, grid.name): grid for grid in part.grids if grid.seen}
             # The next page of a print-out begins where the one before it ended.
             is_picture = any(grid.seen for grid in part.grids)
             balances = closings_after(parsed, context.closings) if is_picture else context.closings
-            recognised = recognise_tables(part, given, replace(context, closings=balances))
+            balances = closings_before([draft for _file, draft in parsed], balances)
+            recognised = recognise_tables(part, given, replace(context, closings=balances, rows=rows))
+            report.account += [(file, span) for span in recognised.account]
             report.remarks += [(file, remark) for remark in recognised.remarks]
             report.skipped += [(file, skipped) for skipped in recognised.skipped]
             for draft in recognised.drafts:
                 report.skipped += [(file, skipped) for skipped in draft.skipped]
                 parsed.append((file, draft))
-    for file, draft in joined_tables(parsed, context.closings):
+    joined = joined_tables(parsed, context.closings)
+    closings = closings_of([draft for _file, draft in joined], context.closings)
+    for file, draft in joined:
         if draft.says_nothing:
             _add_empty_period(file, draft, config, report, hides)
             continue
-        _add_table(file, with_doubts(draft, pictures, report.skipped), config, options, report)
+        proved, verdict = prove_table(with_doubts(draft, pictures, report.skipped), closings)
+        _add_table(file, proved, verdict, config, options, report)
+    compare_given(report.placed, options.figures)
     drafts = [placed.draft for placed in report.placed]
     added = [columns for draft in drafts for columns in draft.added]
     records = [record for draft in drafts for record in draft.records]
@@ -144,7 +158,7 @@ def import_tables(
     follow_corrections(report, read_package, config, as_of, replaces=options.replaces)
     report.confirmed = _confirmed_files(report, config, mappings)
     if options.writes:
-        _write(report, config)
+        write_tables(report, config)
     return report
 
 
@@ -165,7 +179,12 @@ def _renamed_accounts(config: CountyConfig) -> dict[str, str]:
 
 
 def _add_table(
-    file: str, draft: ParsedTable, config: CountyConfig, options: ImportOptions, report: ImportReport
+    file: str,
+    draft: ParsedTable,
+    verdict: TableVerdict,
+    config: CountyConfig,
+    options: ImportOptions,
+    report: ImportReport,
 ) -> None:
     draft = with_row_limit(draft, file)
     draft, kept_findings = with_kept_receipts(with_kept_numbers(draft, config), config)
@@ -176,6 +195,7 @@ def _add_table(
         report.remarks.append((file, CellFinding(finding, draft.sheet)))
         return
     table = ImportedTable(file, draft, target, target.state, [*draft.remarks, *kept_findings, *new_findings])
+    table.verdict = verdict
     report.placed.append(table)
     earlier = next((p for p in report.placed[:-1] if p.target.path == target.path), None)
     base = config.settings.private_content if draft.item.is_private else config.settings.content
@@ -253,8 +273,7 @@ def _check(
                 cells = redundant.get(table.target.shown, ())
                 content = shorten_table(table.target.content, table.draft.item.schema, cells)
                 table.target = replace(table.target, content=content)
-            if table.state != SAME and any(map(_is_unreadable, remarks)):
-                # A file with unreadable cells would only have to be replaced again.
+            if table.state != SAME and any(map(_stops, remarks)):
                 table.state = HELD
                 continue
             is_correction = table.state == REPLACED
@@ -272,9 +291,9 @@ def _sound_by_village(report: ImportReport) -> dict[Village, list[ImportedTable]
     return tables
 
 
-def _is_unreadable(remark: CellFinding) -> bool:
-    """Return whether a finding is about an unreadable cell; tables with wrong sums are still written."""
-    return remark.finding.is_error and remark.finding.code.startswith(("cell-", "key-"))
+def _stops(remark: CellFinding) -> bool:
+    """Return whether a finding keeps a table from being written; a list is sealed anew afterwards."""
+    return remark.finding.is_error and not remark.finding.code.startswith("seal-")
 
 
 def _register(table: ImportedTable, entry: DraftRegisterLine, config: CountyConfig) -> None:
@@ -284,25 +303,6 @@ def _register(table: ImportedTable, entry: DraftRegisterLine, config: CountyConf
     if not entry.is_complete:
         shown = config.shown(register_path(table.draft, config))
         table.remarks.append(CellFinding(open_finding(entry, shown), table.draft.sheet))
-
-
-def _write(report: ImportReport, config: CountyConfig) -> None:
-    sound = [table for table in (*report.placed, *report.following) if table.is_sound]
-    for table in sound:
-        if table.state != SAME:
-            write_atomic(table.target.path, table.target.content)
-    registered: list[ImportedTable | EmptyPeriod] = [*sound, *report.nothing]
-    for imported in registered:
-        if imported.is_registered:
-            path = register_path(imported.draft, config)
-            before = kept_register(path.read_bytes(), config.catalogue) if path.is_file() else None
-            text = with_line(before, imported.register, config.catalogue.register.schema)
-            if text is None:
-                imported.is_registered = False
-            else:
-                write_atomic(path, text)
-    for path, content in report.confirmed.items():
-        write_atomic(path, content)
 
 
 def _confirmed_files(

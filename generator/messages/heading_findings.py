@@ -87,7 +87,7 @@ HEADINGS: dict[str, Wording] = {
         N_("表里新的一笔在上面，已按先后倒过来"), N_("请核对；以后可以把旧的写在上面"), "warning"
     ),
     "sheet-bank-sides": Wording(
-        N_("这是银行的借贷，按余额看，贷方是收入，借方是支出，已对调"), N_("请核对收入和支出"), "warning"
+        N_("这是银行的借贷，按{reason}看，贷方是收入，借方是支出，已对调"), N_("请核对收入和支出"), "warning"
     ),
     "sheet-heading-likely": Wording(
         N_("「{heading}」当作「{column}」"), N_("请核对；不是的，请改表头"), "warning"

@@ -8,6 +8,7 @@ from generator.messages.correction_findings import CONSEQUENCES
 from generator.messages.document_findings import DOCUMENTS
 from generator.messages.heading_findings import HEADINGS
 from generator.messages.picture_findings import PICTURES
+from generator.messages.proof_findings import PROOFS
 from generator.messages.translate import N_, Wording
 
 SHEETS: dict[str, Wording] = {
@@ -115,6 +116,7 @@ SHEETS: dict[str, Wording] = {
     "sheet-date-outside": Wording(N_("日期不在标题所说的 {first} 至 {last} 之内"), N_("请核对日期和标题")),
     **HEADINGS,
     **COLUMN_CONTENTS,
+    **PROOFS,
     # Rows
     "sheet-cell-outside": Wording(
         N_("这一列没有表头，但下面 {count} 行有内容"), N_("请补上表头，或删去这些内容")
@@ -140,11 +142,12 @@ SHEETS: dict[str, Wording] = {
         N_("「{column}」与第 {first} 行合并成一格，分不出每行是多少"), N_("请取消合并，每行各写各的")
     ),
     "sheet-total": Wording(
-        N_("{word}的「{column}」写的是 {stated}，上面各行加起来是 {counted}"),
+        N_("{word}的「{column}」写的是 {stated}，各行加起来是 {counted}"),
         N_("请核对是哪一行写错、漏了行，还是合计没有改"),
     ),
     "sheet-total-balance": Wording(
-        N_("{word}的「{column}」写的是 {stated}，最后一行是 {counted}"), N_("请核对"), "warning"
+        N_("{word}的「{column}」写的是 {stated}，按各行算出来是 {counted}"),
+        N_("请核对是哪一行写错、漏了行，还是结余没有改"),
     ),
     # Cells
     "sheet-formula-uncounted": Wording(

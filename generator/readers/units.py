@@ -24,7 +24,17 @@ MEASURES = (
 # Other ways to write a unit.
 _SAME = {"m2": "平方米", "平米": "平方米", "平方": "平方米", "hm2": "公顷", "km2": "平方公里"}
 _MONEY = re.compile(r"(?:人民币)?([十百千万亿]{0,2}元)")
-_STATED = re.compile(r"(?:^|[^制报填])(?:金额)?单位[::]?(?:人民币)?([十百千万亿]{0,2}元)")
+_UNIT = (
+    "(?<![0-9零一二两三四五六七八九十百千万亿几数余多])"
+    "([十百千万亿]{0,2}元|万(?![\u4e00-\u9fff]))(?![/每]|以[上下内])"
+)
+_UNITS = re.compile(_UNIT)
+# Where a text states units: behind 单位, in brackets, in 以万元计, or as all that it says.
+_STATED = re.compile(
+    rf"(?<![制报填工算])单位[^。;]{{0,24}}|\((?:人民币|金额:?)?{_UNIT}\)"
+    r"|[为以按用是:](?:人民币)?[\"“「]?[十百千万亿]{{1,2}}元.{{0,2}}|^[十百千万亿]{{1,2}}元$"
+)
+_ENDS_IN_UNIT = re.compile("(?<![0-9])([十百千万亿]{1,2}元)$")
 
 
 def measure_in(text: str) -> str:
@@ -37,7 +47,8 @@ def measure_in(text: str) -> str:
 
 def money_factor(unit: str) -> Decimal | None:
     """Return how many 元 a money unit is, or None for what is no money unit."""
-    match = _MONEY.fullmatch(normalise_label(unit))
+    words = normalise_label(unit)
+    match = _MONEY.fullmatch("万元" if words == "万" else words)
     factor = _FACTORS.get(match[1]) if match else None
     return None if factor is None else Decimal(factor)
 
@@ -47,10 +58,16 @@ def unit_called(factor: Decimal) -> str:
     return next((unit for unit, worth in _FACTORS.items() if worth == factor), "")
 
 
+def stated_factors(text: str) -> list[Decimal]:
+    """Return the factor of each unit of money that a text states: 单位：亩、万元."""
+    parts = (match[0] for match in _STATED.finditer(normalise_label(text)))
+    units = (unit for part in parts for unit in _UNITS.findall(part))
+    return list(dict.fromkeys(filter(None, map(money_factor, units))))
+
+
 def stated_factor(text: str) -> Decimal | None:
-    """Return the factor of the 单位 that a title states, or None."""
-    match = _STATED.search(" " + normalise_label(text))
-    return money_factor(match[1]) if match else None
+    """Return the factor of the first unit of money that a text states, or None."""
+    return next(iter(stated_factors(text)), None)
 
 
 def unit_counted(heading: str) -> str:
@@ -60,9 +77,11 @@ def unit_counted(heading: str) -> str:
 
 
 def unit_of_heading(heading: str) -> str:
-    """Return what stands in the last brackets of a heading, where its unit is written; "" for none."""
+    """Return the unit in a heading's brackets, or the unit of money at its end; "" for none."""
     brackets = without_brackets(heading)[1]
     if not brackets:
-        return ""
-    unit = brackets[-1].removeprefix("单位").lstrip(":")
+        ending = _ENDS_IN_UNIT.search(normalise_label(heading))
+        return ending[1] if ending else ""
+    money = [unit for bracket in brackets for unit in _UNITS.findall(bracket) if money_factor(unit) != 1]
+    unit = money[0] if money else brackets[-1].removeprefix("单位").lstrip(":")
     return _SAME.get(unit, unit)

@@ -43,7 +43,7 @@ def test_a_clerk_hands_over_a_sheet_and_sees_where_it_went(root, sheet):
 
     assert done.returncode == 0, done.stderr
     assert f"溪口村 财务收支 2026年3月：新写 {MARCH}，2 行" in done.stdout
-    assert "未收 3月 第 5 行：合计：与上面各行核对相符" in done.stdout
+    assert "未收 3月 第 5 行：合计：用来核对期末的结余" in done.stdout
     assert "公开登记簿：财务收支,2026-03,1,公开,报账员,村务监督委员会" in done.stdout
     assert "没有发现问题" in done.stdout
     assert (root / MARCH).is_file()
@@ -105,7 +105,7 @@ def test_a_program_is_given_rows_findings_and_what_was_left_out(root, tmp_path):
 
     assert done.returncode == 1
     told = json.loads(done.stdout)
-    assert list(told) == ["rows", "findings", "skipped", "files", "tables", "nothing"]
+    assert list(told)[:6] == ["rows", "findings", "skipped", "files", "tables", "nothing"]
     assert list(told["rows"][0]) == HEADING
     assert told["rows"][0]["结余"] == "11479.50"
     (finding,) = [found for found in told["findings"] if found["severity"] == "error"]
@@ -127,14 +127,14 @@ def test_a_program_is_given_rows_findings_and_what_was_left_out(root, tmp_path):
 
 def test_other_rows_are_shown_and_replaced_only_when_asked(root, tmp_path, sheet):
     cunwu("import", sheet, "--root", root)
-    other = save(tmp_path / "改.xlsx", xlsx([*SHEET[:3], changed([ROWS[1]], 0, 9, 151)[0]]))
+    other = save(tmp_path / "改.xlsx", xlsx([*SHEET[:3], changed([ROWS[1]], 0, 10, "已盘点")[0]]))
 
     refused = cunwu("import", other, "--root", root)
     replaced = cunwu("import", other, "--root", root, "--replace")
 
     assert refused.returncode == 1
-    assert "~ 结余 150.00→151.00" in refused.stdout
-    assert "151.00" in (root / MARCH).read_text(encoding="utf-8")
+    assert "~ 备注 →已盘点" in refused.stdout
+    assert "已盘点" in (root / MARCH).read_text(encoding="utf-8")
     assert f"换写 {MARCH}" in replaced.stdout
 
 

@@ -265,17 +265,15 @@ GOOD_LAYOUTS = (
     good(
         "what it comes to, told above the heading",
         lambda: xlsx([TITLE, ["上期结余", 1000, "本期收入", 234.5, "本期支出", 120], *PLAIN[1:]]),
-        "2:sheet-above-heading",
     ),
     good(
         "a total in words",
         lambda: xlsx([*PLAIN, changed([TOTAL], 0, 8, "壹佰贰拾元整")[0]]),
-        "I6:sheet-total-unread",
     ),
     good(
-        "the balance of a total is another",
-        lambda: xlsx([*PLAIN, changed([TOTAL], 0, 9, 2000)[0]]),
-        "J6:sheet-total-balance",
+        "a total that cannot be read",
+        lambda: xlsx([*PLAIN, changed([TOTAL], 0, 8, "一百来块")[0]]),
+        "I6:sheet-total-unread",
     ),
     good("a total", lambda: xlsx([*PLAIN, TOTAL]), skipped=("6:本月合计：与上面各行核对相符",)),
     good(

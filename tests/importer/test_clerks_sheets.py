@@ -44,7 +44,7 @@ def errors(report: ImportReport) -> list[str]:
 
 
 def told(report: ImportReport) -> set[str]:
-    return {remark.finding.code for _file, remark in report.all_remarks()}
+    return {remark.finding.code for _file, remark in (*report.all_remarks(), *report.read_back())}
 
 
 def said(**constants: str) -> ColumnMapping:

@@ -213,7 +213,7 @@ def test_the_check_speaks_of_the_clerks_own_cells(root):
     report = put(root, xlsx([[], *wrong]))
 
     assert "J6:running-balance" in told(report)
-    assert (root / MARCH).is_file()
+    assert not (root / MARCH).is_file()
 
 
 @pytest.mark.parametrize(

@@ -7,7 +7,7 @@ from decimal import Decimal
 
 import pytest
 
-from generator.importer.prove.totals import RunningTotals
+from generator.compat.former_totals import RunningTotals
 from generator.importer.read.open_file import unscrambled
 from generator.importer.recognise.footers import Footer
 from generator.model.item import Field

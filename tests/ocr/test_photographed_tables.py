@@ -73,7 +73,7 @@ def test_a_figure_that_the_balances_contradict_is_told_with_what_would_fit(root:
     assert wrong.replace(",", "") in message
     assert spent.replace(",", "") in message
     assert [placed.state for placed in report.placed] == ["held"]
-    assert [placed.state for placed in imported(root, photo, has_compared=True).placed] == ["new"]
+    assert [placed.state for placed in imported(root, photo, has_compared=True).placed] == ["held"]
 
 
 def test_figures_that_nothing_proves_are_asked_about(root: Path):

@@ -8,6 +8,7 @@ from decimal import Decimal
 from pathlib import PurePath
 
 from generator.importer.cell_findings import FindingFactory
+from generator.importer.recognise.rows.row_words import Role
 from generator.importer.recognise.saved_answers import ItemAnswers
 from generator.importer.recognise.table_identity import (
     CountyIndex,
@@ -27,6 +28,7 @@ class ImportContext:
 
     ``closings`` returns a village's closing balances of the previous period, ``earlier`` the existing rows of
     an item up to a period. ``answers`` are a clerk's on wordings, ``usual`` those on whole columns.
+    ``rows`` is what she says of rows in this import, by file and sheet, then by cell.
     """
 
     directory: CountyIndex
@@ -41,6 +43,7 @@ class ImportContext:
     )
     answers: Callable[[Village | None, str], ItemAnswers] = lambda _village, _item: ItemAnswers()
     usual: Callable[[Village | None, str], Mapping[str, str]] = lambda _village, _item: {}
+    rows: Mapping[tuple[str, str], Mapping[str, Role]] = field(default_factory=dict)
 
 
 @dataclass(frozen=True, slots=True)

@@ -2,32 +2,25 @@
 
 from __future__ import annotations
 
-import re
-from collections.abc import Iterable, Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from decimal import Decimal
+from itertools import pairwise
 
 from generator.importer.cell_findings import CellFinding
-from generator.importer.recognise.last_balances import Closings, Series, series_columns
+from generator.importer.recognise.last_balances import Closings, Series, closings_of, series_columns
 from generator.importer.recognise.parsed_table import ParsedTable, date_field
 from generator.importer.recognise.rows.number_records import renumbered
 from generator.importer.recognise.rows.row_records import Record, opening_words
+from generator.importer.recognise.rows.row_words import Role
 from generator.model.finding import Finding, Place
 from generator.model.item import DisclosureItem, Field
+from generator.model.period import Period
+from generator.model.village import Village
 from generator.readers.amounts import written
 from generator.readers.header_names import is_serial
-from generator.readers.normalise_label import normalise_label
 
 _ZERO = Decimal(0)
-_OPENING = re.compile(
-    r"(?:上[期月季年]|期初|年初)(?:累计)?(?:结余|余额|结转|结存)(?:金额)?:?¥?([0-9]{1,3}(?:,[0-9]{3})+(?:\.[0-9]+)?|[0-9]+(?:\.[0-9]+)?)"
-)
-
-
-def opening_in(titles: Iterable[str]) -> Decimal | None:
-    """Return the balance brought forward that the texts above a table state: 上期结余：650.40."""
-    match = _OPENING.search(normalise_label("".join(titles)))
-    return Decimal(match[1].replace(",", "")) if match else None
 
 
 def joined_tables(
@@ -45,7 +38,29 @@ def joined_tables(
                 break
         else:
             result.append((file, draft))
-    return [(file, _with_balances(file, draft, closings)) for file, draft in result]
+    done: list[ParsedTable] = []
+    for place in sorted(range(len(result)), key=lambda place: result[place][1].period.start):
+        file, draft = result[place]
+        done.append(_with_balances(file, draft, closings_of(done, closings)))
+        result[place] = (file, done[-1])
+    return result
+
+
+def closings_before(found: Sequence[ParsedTable], closings: Closings) -> Closings:
+    """Return a lookup like ``closings`` that knows the earlier periods among the unfinished ``found``."""
+
+    def before(village: Village, item: DisclosureItem, period: Period) -> Mapping[Series, Decimal]:
+        copies = [
+            ("", replace(draft, records=tuple(replace(r, cells=dict(r.cells)) for r in draft.records)))
+            for draft in found
+            if series_columns(item)
+            and (draft.village, draft.item.name) == (village, item.name)
+            and draft.period.end < period.start
+        ]
+        finished = [draft for _file, draft in joined_tables(copies, closings)]
+        return closings_of(finished, closings)(village, item, period)
+
+    return before
 
 
 def _is_same_target(first: ParsedTable, second: ParsedTable) -> bool:
@@ -122,6 +137,7 @@ def _joined(first_file: str, first: ParsedTable, file: str, draft: ParsedTable) 
         added=(*first.added, *draft.added),
         opening=first.opening if draft.opening is None else draft.opening,
         parts=(*parts, (file, draft.sheet)),
+        claims=(*first.claims, *draft.claims),
     )
 
 
@@ -145,6 +161,7 @@ def _with_balances(file: str, draft: ParsedTable, closings: Closings) -> ParsedT
         return draft  # the clerk is asked for the account, which may give the opening balance
     for series, records in accounts.items():
         opening = draft.opening if draft.opening is not None and len(accounts) == 1 else last.get(series)
+        opening = _stated_opening(draft, records[0]) if len(accounts) > 1 and opening is None else opening
         if not _fill_balances(records, item, (income, expense, balance), opening):
             place = Place(file, None, balance.name)
             finding = Finding.of("sheet-opening-unknown", place, column=balance.name)
@@ -154,12 +171,25 @@ def _with_balances(file: str, draft: ParsedTable, closings: Closings) -> ParsedT
     return replace(draft, remarks=(*draft.remarks, CellFinding(finding, draft.sheet)))
 
 
+def _stated_opening(draft: ParsedTable, record: Record) -> Decimal | None:
+    """Return the one opening that stands in the titles or notes of a record's own sheet."""
+    own = (claim for claim in draft.claims if (claim.file, claim.sheet) == (record.file, record.sheet))
+    stated = {claim.amount for claim in own if claim.role is Role.OPENING}
+    return stated.pop() if len(stated) == 1 else None
+
+
 def _in_order_of_days(draft: ParsedTable, balance: Field) -> ParsedTable:
-    """Return ``draft`` with the rows of side-by-side blocks sorted by date, if no row has a balance."""
+    """Return ``draft`` sorted by date if its income and its expense are listed apart, without balances."""
     column = date_field(draft.item)
-    if column is None or len(draft.columns) < 2 or any(r.cells[balance.name] for r in draft.records):
+    entries = [record for record in draft.records if not record.is_opening]
+    if column is None or any(record.cells[balance.name] for record in entries):
         return draft
-    records = sorted(draft.records, key=lambda record: record.cells[column.name])
+    income = draft.item.schema.name_of("income") or ""
+    turns = sum(bool(one.cells[income]) != bool(other.cells[income]) for one, other in pairwise(entries))
+    days = [record.cells[column.name] for record in entries]
+    if days == sorted(days) or (len(draft.columns) < 2 and turns != 1):
+        return draft
+    records = sorted(draft.records, key=lambda record: (not record.is_opening, record.cells[column.name]))
     serial = next((column for column in draft.item.schema.fields if is_serial(column)), None)
     return replace(draft, records=tuple(renumbered(records, serial) if serial else records))
 

@@ -42,6 +42,25 @@ def closings_after(found: Sequence[tuple[str, ParsedTable]], closings: Closings)
     return after
 
 
+def closings_of(finished: Sequence[ParsedTable], closings: Closings) -> Closings:
+    """Return a lookup like ``closings`` that prefers a table of this import for the period just before."""
+
+    def latest(village: Village, item: DisclosureItem, period: Period) -> Mapping[Series, Decimal]:
+        balance, names = item.schema.name_of("balance") or "", series_columns(item)
+        found = {
+            tuple(record.cells[name] for name in names): Decimal(record.cells[balance])
+            for draft in finished
+            if names
+            and (draft.village, draft.item.name) == (village, item.name)
+            and (period.start - draft.period.end).days == 1
+            for record in draft.records
+            if record.cells.get(balance)
+        }
+        return found or closings(village, item, period)
+
+    return latest
+
+
 def rows_in(read: Callable[[Village], Package]) -> EarlierRows:
     """Return a lookup of an item's existing rows up to and including a period.
 

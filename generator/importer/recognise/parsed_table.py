@@ -8,12 +8,14 @@ from datetime import date
 from decimal import Decimal
 
 from generator.importer.cell_findings import CellFinding, FindingFactory, SkippedCells
+from generator.importer.prove.claim import Claim
 from generator.importer.recognise.columns.added_columns import AddedColumns
 from generator.importer.recognise.columns.map_columns import ColumnPlan
 from generator.importer.recognise.columns.terms import WORDS
 from generator.importer.recognise.footers import Footer
 from generator.importer.recognise.rows.number_records import numbered_records
 from generator.importer.recognise.rows.row_records import Record, TableRows
+from generator.importer.recognise.rows.row_words import Role
 from generator.importer.recognise.table_identity import CountyIndex, GivenIdentity, TableTime
 from generator.model.item import DisclosureItem, Field, TableSchema
 from generator.model.period import Period
@@ -32,6 +34,7 @@ class ParsedTable:
     ``columns`` gives each field's sheet column, from 0, for each block; ``added`` are the columns that the
     sheet lacks. ``opening`` is the balance brought forward that a title states. ``parts`` are the file and
     sheet of each joined table. A draft that ``says_nothing`` has no records and becomes only a register line.
+    ``claims`` and ``ends_early`` are those of ``TableRows``; ``unit`` is the sheet's unless it is 元.
     """
 
     sheet: str
@@ -48,6 +51,9 @@ class ParsedTable:
     opening: Decimal | None = None
     parts: tuple[tuple[str, str], ...] = ()
     says_nothing: bool = False
+    claims: tuple[Claim, ...] = ()
+    ends_early: int | None = None
+    unit: str = ""
 
     @property
     def stem(self) -> str:
@@ -68,7 +74,7 @@ class ParsedTable:
 
 @dataclass(frozen=True, slots=True)
 class TableContext:
-    """The identity of a table, the row of its heading, and the opening balance in its titles."""
+    """The identity of a table, the row of its heading, and the opening and the unit that it states."""
 
     item: DisclosureItem
     village: Village | None
@@ -76,6 +82,7 @@ class TableContext:
     slug: str
     heading: int = 0
     opening: Decimal | None = None
+    unit: str = ""
 
 
 def drafts_of(
@@ -138,9 +145,30 @@ def drafts_of(
             added=_added(plan, origin, reporter),
             opening=origin.opening if number == 0 else None,
             says_nothing=says_nothing,
+            claims=_claims(reading.claims, group, is_first=number == 0, is_last=number == len(groups) - 1),
+            ends_early=reading.ends_early,
+            unit=origin.unit,
         )
     if not groups:
         raise NoDraftError(shared, tuple(reading.skipped))
+
+
+def _claims(
+    claims: Sequence[Claim], records: Sequence[Record], *, is_first: bool, is_last: bool
+) -> tuple[Claim, ...]:
+    """Return the claims that speak of ``records``, one of the periods into which a table is split."""
+    rows = {record.row for record in records}
+    return tuple(
+        claim
+        for claim in claims
+        if (
+            claim.after in rows
+            if claim.after is not None
+            else is_first
+            if claim.role is Role.OPENING
+            else is_last
+        )
+    )
 
 
 def _added(plan: ColumnPlan, origin: TableContext, reporter: FindingFactory) -> tuple[AddedColumns, ...]:

@@ -2,32 +2,23 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, field, replace
-from decimal import Decimal
+import re
+from collections.abc import Sequence
 from typing import Any
 
+from generator.importer.account.cell_fates import Fate, account_for, whole_sheet
 from generator.importer.account.hidden_cells import hidden_parts
-from generator.importer.cell_findings import CellFinding, FindingFactory, SkippedCells
+from generator.importer.cell_findings import FindingFactory, SkippedCells
 from generator.importer.read.open_file import holds_anything
-from generator.importer.recognise.columns.added_columns import widened
 from generator.importer.recognise.columns.digit_columns import with_joined_digits
 from generator.importer.recognise.columns.header_rows import find_headings
-from generator.importer.recognise.columns.map_columns import ColumnPlan, plan_table
 from generator.importer.recognise.columns.mixed_tables import mixed_columns
-from generator.importer.recognise.columns.table_setting import setting_of
+from generator.importer.recognise.draft_table import RecognisedWorkbook, draft_table, rows_of
 from generator.importer.recognise.import_context import ImportContext, SheetContext
-from generator.importer.recognise.join_tables import opening_in
-from generator.importer.recognise.parsed_table import NoDraftError, ParsedTable, TableContext, drafts_of
+from generator.importer.recognise.parsed_table import ParsedTable
 from generator.importer.recognise.passed_sheets import reason_to_pass, row_of_nothing
 from generator.importer.recognise.recognise_item import TITLE_ROWS, likely_items, recognise_item
-from generator.importer.recognise.rows.ditto_marks import without_ditto_marks
-from generator.importer.recognise.rows.fill_categories import CategorySources
-from generator.importer.recognise.rows.fill_gaps import Surroundings, fill_gaps, told_by_titles
-from generator.importer.recognise.rows.red_figures import meant_figures
-from generator.importer.recognise.rows.sheet_reader import read_sheet_table
-from generator.importer.recognise.rows.short_days import with_whole_days
-from generator.importer.recognise.split_tables import SheetTable, cut_tables, is_export, row_texts
+from generator.importer.recognise.split_tables import cut_tables, row_texts
 from generator.importer.recognise.table_identity import (
     CountyIndex,
     GivenIdentity,
@@ -37,29 +28,16 @@ from generator.importer.recognise.table_identity import (
     time_of,
     village_of,
     villages_in,
-    years_in,
 )
-from generator.importer.recognise.table_period import first_period, require_kind
-from generator.importer.recognise.title_dates import DateMentions
-from generator.importer.recognise.value_aliases import spellings_for, suggested_words
+from generator.importer.recognise.table_period import require_kind
 from generator.messages import _
-from generator.model.item import DisclosureItem
 from generator.model.village import Village
-from generator.readers.cell_parser import ParseOptions
 from generator.readers.grid import Grid, Workbook
 from generator.readers.header_names import Vocabulary, side_in
-from generator.readers.units import stated_factor
 
+__all__ = ["RecognisedWorkbook", "recognise_tables"]
 _HEADING_CELLS = 4
-
-
-@dataclass(slots=True)
-class RecognisedWorkbook:
-    """The drafts of a workbook, and the findings and skipped rows that belong to no draft."""
-
-    drafts: list[ParsedTable] = field(default_factory=list)
-    remarks: list[CellFinding] = field(default_factory=list)
-    skipped: list[SkippedCells] = field(default_factory=list)
+_LABEL_OR_DATE = re.compile("[0-9:：]|(?:村|社区|委会|委员会|合作社)$")
 
 
 def recognise_tables(book: Workbook, given: GivenIdentity, context: ImportContext) -> RecognisedWorkbook:
@@ -75,11 +53,15 @@ def recognise_tables(book: Workbook, given: GivenIdentity, context: ImportContex
         why = reason_to_pass(book, grid, given)
         if why:
             result.skipped.append(SkippedCells(grid.name, None, None, why))
+            result.account += whole_sheet(grid, Fate.LEFT_OUT, why)
             if grid.is_hidden and not given.sheet and holds_anything(grid):
                 result.remarks.append(reporter.remark("sheet-hidden"))
             continue
         result.remarks.extend(hidden_parts(grid, reporter))
+        accounted = len(result.account)
         _recognise_sheet(with_joined_digits(grid), SheetContext(book.file, given, context, reporter), result)
+        if len(result.account) == accounted:
+            result.account += whole_sheet(grid, Fate.OPEN)
     return result
 
 
@@ -107,6 +89,7 @@ def _recognise_sheet(grid: Grid, sheet: SheetContext, result: RecognisedWorkbook
     if not headings and (row := row_of_nothing(grid)) is not None:
         try:
             result.drafts.append(_empty_period(grid, row, (name, slug), village, sheet))
+            result.account += account_for(grid, range(len(grid.rows)), {}, result.drafts[-1].skipped)
         except UnidentifiedTableError as error:
             missing: dict[str, Any] = error.facts
             result.remarks.append(sheet.reporter.remark(error.code, row, **missing))
@@ -120,11 +103,12 @@ def _recognise_sheet(grid: Grid, sheet: SheetContext, result: RecognisedWorkbook
         result.remarks.append(sheet.reporter.remark("sheet-notes"))
     for table in tables:
         try:
-            _recognise_table(grid, table, tables[0], (name, slug), sheet, result)
+            draft_table(grid, table, tables, (name, slug), sheet, result)
         except UnidentifiedTableError as error:
             row = table.heading.row if len(tables) > 1 else None
             unplaced: dict[str, Any] = error.facts
             result.remarks.append(sheet.reporter.remark(error.code, row, **unplaced))
+            result.account += account_for(grid, rows_of(table), {}, ())
 
 
 def _empty_period(
@@ -141,7 +125,9 @@ def _empty_period(
     if time.period is None:
         raise UnidentifiedTableError("sheet-header-absent", item=item.title, columns="")
     skipped = [
-        SkippedCells(grid.name, number + 1, None, _("标题") if number < row else _("写明本期无"))
+        SkippedCells(
+            grid.name, number + 1, None, _("标题") if number < row else _("写明本期无"), is_understood=True
+        )
         for number in range(len(grid.rows))
         if row_texts(grid, number)
     ]
@@ -172,7 +158,9 @@ def _opening_texts(grid: Grid) -> list[str]:
     texts: list[str] = []
     for row in range(min(len(grid.rows), TITLE_ROWS)):
         found = row_texts(grid, row)
-        if len(set(found)) >= _HEADING_CELLS:
+        # A narrow heading has words alone; a title of three cells has a label or a date among them.
+        is_narrow = len(set(found)) == _HEADING_CELLS - 1 and not any(map(_LABEL_OR_DATE.search, found))
+        if len(set(found)) >= _HEADING_CELLS or (is_narrow and row > 0 and texts):
             break
         texts.extend(found)
     return texts
@@ -198,120 +186,3 @@ def _starts_table(county_index: CountyIndex, before: Sequence[str], now: Sequenc
     villages = {village.slug for village in villages_in(county_index, " ".join(now))}
     villages_before = {village.slug for village in villages_in(county_index, " ".join(before))}
     return bool(stated - stated_before) or bool(villages - villages_before)
-
-
-def _recognise_table(
-    grid: Grid,
-    table: SheetTable,
-    first: SheetTable,
-    place: tuple[str, str],
-    sheet: SheetContext,
-    result: RecognisedWorkbook,
-) -> None:
-    county_index, given = sheet.context.directory, sheet.asked
-    name, slug = place
-    latest = county_index.items[name][-1]
-    titles = table.titles or first.titles
-    if table is not first and not any(
-        mention.spans or mention.parts or mention.years for mention in map(said_of, titles)
-    ):
-        titles = [*titles, *first.titles]  # 二、支出 takes the month stated above 一、收入
-    name_dates = [said_of(grid.name), said_of(sheet.stem, sheet.name)]
-    years = [] if table is first else years_in(first.titles)
-    if years:
-        # Later tables take only the year from the first table's titles.
-        name_dates = [DateMentions(years=tuple(years))]
-    time = time_of(latest, given, [said_of(text) for text in titles], name_dates)
-    item = latest if time.period is None else county_index.governing(name, time.period)
-    if item is None:
-        assert time.period is not None
-        raise UnidentifiedTableError("schema-not-valid", item=latest.title, period=time.period.title)
-    require_kind(item, time)
-    village, village_error = _village_of_table(sheet, table, first, grid)
-    confirmed = sheet.context.confirmed(village, name)
-    vocabulary = Vocabulary(item.schema, confirmed.columns, of_persons=item.is_private)
-    reporter = FindingFactory(sheet.file, grid.name, sheet.context.hides, hides_all=item.is_private)
-    nearby_texts = (*titles, grid.name, sheet.stem)
-    setting = setting_of(sheet.context, item, village, time, titles)
-    plan = plan_table(grid, table, vocabulary, confirmed, reporter, (grid.name, sheet.stem), setting)
-    table = replace(table, rows=[row for row in table.rows if row not in plan.passed])
-    if village is None and not all(block.village_column is not None for block in plan.blocks):
-        assert village_error is not None
-        raise village_error
-    if village is not None and village.kind not in item.applies_to and plan.blocks[0].village_column is None:
-        raise UnidentifiedTableError("item-not-applicable", village=village.name, item=item.title)
-    factors = [found for text in [*table.titles, *first.titles] if (found := stated_factor(text)) is not None]
-    options = ParseOptions(
-        factor=factors[0] if factors else Decimal(1),
-        year=time.year,
-        first_day=time.period.start if time.period else None,
-        counts_from_1904=grid.counts_from_1904,
-        keeps_plain=is_export(grid, table, item.schema),
-        spellings=spellings_for(item.schema, confirmed, sheet.context.renamed),
-        suggested=suggested_words(item),
-    )
-    account = _account_in_titles(plan, item, nearby_texts, options.spellings)
-    plan.remarks += [
-        reporter.remark(
-            "sheet-column-filled", None, place, under=name, column=name, source=_("标题"), value=word
-        )
-        for name, word in account.items()
-        for place in [place for place, column in plan.added.items() if column.name == name][:1]
-    ]
-    constants = {**confirmed.constants, **account}
-    filled = widened(grid.with_cells(plan.cells), plan.added)
-    span = (time.period.start, time.period.end) if time.period else time.span
-    filled = without_ditto_marks(filled, table.rows, plan.blocks)
-    if span is not None:
-        filled = with_whole_days(filled, table.rows, plan.blocks, span)
-    filled, of_signs = meant_figures(filled, table.rows, plan.blocks, reporter)
-    plan.remarks += of_signs
-    reading = read_sheet_table(filled, table, plan, item, options, constants, reporter)
-    closings: Mapping[tuple[str, ...], Decimal] = {}
-    earlier: Sequence[Mapping[str, str]] = ()
-    if village is not None and (period := time.period or first_period(reading.records, item)):
-        closings = sheet.context.closings(village, item, period)
-        earlier = sheet.context.earlier(village, item, period)
-    heading = table.heading.row + table.heading.depth - 1
-    opening = opening_in(titles)
-    sources = CategorySources(filled, table, sheet.context.answers(village, item.name))
-    usual = sheet.context.usual(village, item.name)
-    surroundings = Surroundings(nearby_texts, closings, opening, earlier, sources, usual, confirmed.constants)
-    fill_gaps(reading, plan, item, surroundings, options.spellings, heading, reporter)
-    origin = TableContext(item, village, time, slug, heading, opening)
-    try:
-        result.drafts.extend(
-            drafts_of(reading, plan, origin, county_index, given, reporter, sheet.context.earlier)
-        )
-    except NoDraftError as nothing:
-        result.remarks.extend(nothing.remarks)
-        result.skipped.extend(nothing.skipped)
-
-
-def _account_in_titles(
-    plan: ColumnPlan, item: DisclosureItem, texts: Sequence[str], spellings: Mapping[tuple[str, str], str]
-) -> dict[str, str]:
-    """Return the account named in the titles of a sheet without that column: 现金日记账 means cash.
-
-    This account overrides a constant that was saved for another sheet of the village.
-    """
-    account = next((column for column in plan.added.values() if column.role == "account"), None)
-    word = told_by_titles(account, texts, spellings) if account is not None else ""
-    return {account.name: word} if account is not None and word else {}
-
-
-def _village_of_table(
-    sheet: SheetContext, table: SheetTable, first: SheetTable, grid: Grid
-) -> tuple[Village | None, UnidentifiedTableError | None]:
-    """Return a table's village, or the error to raise unless the table has a column of villages."""
-    county_index = sheet.context.directory
-    titles = " ".join(table.titles)
-    texts = [titles] if villages_in(county_index, titles) and table is not first else []
-    if not texts:
-        texts = [titles, " ".join(first.titles), grid.name, sheet.stem]
-    try:
-        return village_of(county_index, sheet.asked, texts), None
-    except UnidentifiedTableError as error:
-        if error.code == "sheet-village-conflict":
-            raise
-        return None, error

@@ -32,6 +32,8 @@ _BARE_QUARTER = re.compile(r"第?([一二三四1-4])季度")
 _BARE_HALF = re.compile(r"([上下])半年")
 # A date after these labels is the date of posting or signing, never the table's period.
 _OTHER_DATES = re.compile(r"(?:公示|公开|张贴|填报|填表|制表|编制|审核|报出|打印|监督|举报)[^:]{0,6}:")
+# 9月结余：5000 above October's table dates a figure, not the table.
+_DATED_BALANCE = re.compile(r"(?<![0-9年])[0-9]{1,2}月份?[底末]?(?:结余|余额|结转|结存)(?=[:为¥0-9]|$)")
 
 
 @dataclass(frozen=True, slots=True)
@@ -51,6 +53,7 @@ def find_dates(text: str) -> DateMentions:
         words = words[: other.start()]
     words = _YEAR_WORDS.sub(lambda match: match[0].translate(_FIGURES), words)
     words = _MONTH_WORDS.sub(lambda match: str(_month_of_word(match[1])), words)
+    words = _DATED_BALANCE.sub(" ", words)
     spans: list[tuple[date, date]] = []
     for pattern in (_DAYS, _MONTHS, _DAY, _QUARTER, _HALF, _MONTH):
         words = pattern.sub(partial(_take_span, pattern, spans), words)

@@ -11,6 +11,7 @@ from pathlib import Path
 
 from generator.config.county_config import CountyConfig
 from generator.importer.recognise.parsed_table import ParsedTable
+from generator.messages import _
 from generator.model.finding import Finding, Place
 from generator.model.item import TableSchema
 from generator.model.resource import Publication
@@ -81,6 +82,14 @@ def _iso(day: date | None) -> str:
 def register_line_text(entry: DraftRegisterLine) -> str:
     """Return the line as CSV, without a line ending."""
     return _csv_line(entry.cells.values())
+
+
+def proposed_line(entry: DraftRegisterLine) -> str:
+    """Return a line that is complete: the usual words stand in for what only a person can tell."""
+    usual = {"编制": "报账员", "审核": "村务监督委员会", "说明": _("这里写为什么更正")}
+    return _csv_line(
+        cell or (usual.get(name, "") if name in entry.missing else "") for name, cell in entry.cells.items()
+    )
 
 
 def _csv_line(cells: Iterable[str]) -> str:

@@ -89,7 +89,8 @@ def place_amount(draft: BlockDraft) -> int | None:
     if side in sides and all(move * figures[row] * _SIGNS[side] > 0 for row, move in moves.items()):
         draft.take(amount, sides[side])
         return None
-    if side == _SIGNED and all(move * figures[row] > 0 for row, move in moves.items()):
+    # A balance that contradicts one sign among many is a slip to report, not a reason to turn it.
+    if side == _SIGNED and turns != {False}:
         return BY_SIGN
     if moves:
         _by_balance(draft, amount, moves)

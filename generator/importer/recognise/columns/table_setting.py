@@ -7,7 +7,7 @@ from decimal import Decimal
 
 from generator.importer.recognise.columns.column_plan import TableSetting
 from generator.importer.recognise.import_context import ImportContext
-from generator.importer.recognise.join_tables import opening_in
+from generator.importer.recognise.rows.stated_figures import opening_in
 from generator.importer.recognise.table_identity import TableTime
 from generator.importer.recognise.value_aliases import spellings_for
 from generator.model.item import DisclosureItem

@@ -15,6 +15,11 @@ _NAME = re.compile(
 )
 
 
+def is_place_name(text: str) -> bool:
+    """Return whether a text is the name of a group, a village or a township."""
+    return _NAME.fullmatch(text) is not None or (len(text) > 2 and text.endswith(("村", "社区", "镇", "乡")))
+
+
 class GroupNames:
     """Fills in the group of rows that do not repeat it; made anew for each table."""
 
@@ -32,10 +37,17 @@ class GroupNames:
     def opens(self, cells: Sequence[Cell]) -> bool:
         """Return whether a row holds only a group's name, and if so use that group for the next rows."""
         words = [normalise_label(cell.text).rstrip(":") for cell in cells if not cell.is_blank]
-        if self._column is None or len(set(words)) != 1 or not _NAME.fullmatch(words[0]):
-            return False
-        self._name, self._is_caption = words[0], True
-        return True
+        return len(set(words)) == 1 and self.open(words[0])
+
+    def is_name(self, text: str) -> bool:
+        """Return whether a text is the name of a group, in a table that has groups."""
+        return self._column is not None and _NAME.fullmatch(text) is not None
+
+    def open(self, name: str) -> bool:
+        """Use the group ``name`` for the next rows; return False if it is no group's name."""
+        if self.is_name(name):
+            self._name, self._is_caption = name, True
+        return self.is_name(name)
 
     def fill(self, cells: dict[str, str]) -> None:
         """Fill in the group of a record that has none."""

@@ -1,70 +1,73 @@
-"""Normalises ledgers that run newest first, write each date once, or use the bank's view of debit."""
+"""Puts a ledger's records in order: oldest first, each with its day, the opening before them."""
 
 from __future__ import annotations
 
-import re
-from collections.abc import Sequence
-from decimal import Decimal
-from itertools import pairwise
+from datetime import date
 
 from generator.importer.cell_findings import FindingFactory
 from generator.importer.recognise.columns.map_columns import ColumnPlan
-from generator.importer.recognise.rows.row_records import Record, TableRows, opening_words
+from generator.importer.recognise.last_balances import series_columns
+from generator.importer.recognise.rows.row_records import Record, TableRows
 from generator.model.item import DisclosureItem
-
-_DEBIT = re.compile("借方?|贷方?")
+from generator.model.period import Period
 
 
 def put_in_order(
     reading: TableRows, plan: ColumnPlan, item: DisclosureItem, reporter: FindingFactory
 ) -> None:
-    """Reverse a ledger's records, or swap income and expense, where its balances prove that necessary."""
-    schema = item.schema
-    names = [schema.name_of(role) for role in ("date", "income", "expense", "balance")]
-    if None in names or len(plan.blocks) != 1:
+    """Date every record, turn a ledger round that runs newest first, and put a lone opening on top."""
+    day, records = item.schema.name_of("date"), reading.records
+    if day is None:
         return
-    day, income, expense, balance = (str(name) for name in names)
-    records = reading.records
-    if plan.numbered is not None and _breaks_balance(records, income, expense, balance):
-        backwards = records[::-1]
-        if (
-            not _breaks_balance(backwards, income, expense, balance)
-            and records[0].cells[day] >= records[-1].cells[day]
-        ):
-            records[:] = backwards
-            reading.remarks.append(reporter.remark("sheet-newest-first"))
-    _fill_days(reading, day, item, reporter)
-    headings = [column.heading for column in plan.blocks[0].columns if column.field.name in (income, expense)]
-    is_of_bank = len(headings) == 2 and all(map(_DEBIT.match, headings))
-    if (
-        is_of_bank
-        and _breaks_balance(records, income, expense, balance)
-        and not _breaks_balance(records, expense, income, balance)
-    ):
-        for record in records:
-            record.cells[income], record.cells[expense] = record.cells[expense], record.cells[income]
-        reading.remarks.append(reporter.remark("sheet-bank-sides"))
+    _fill_days(reading, day, reporter)
+    before = list(records)
+    if reading.is_backwards:
+        records.reverse()
+        reading.remarks.append(reporter.remark("sheet-newest-first"))
+    openings = [record for record in records if record.is_opening]
+    accounts = {tuple(r.cells[name] for name in series_columns(item)) for r in records if not r.is_opening}
+    if len(openings) == 1 and len(accounts) == 1:
+        is_moved = records[0] is not openings[0]
+        records.sort(key=lambda record: not record.is_opening)
+        openings[0].cells.update(_lacking_account(openings[0], records[-1], item))
+        if is_moved:
+            openings[0].cells[day] = ""
+    _date_openings(records, day, item)
+    serial = plan.serial
+    if serial is not None and any(one is not other for one, other in zip(before, records, strict=True)):
+        numbers = [record.cells[serial.name].zfill(9) for record in records]
+        for record in records if numbers != sorted(numbers) else ():
+            record.cells[serial.name] = ""
 
 
-def _breaks_balance(records: Sequence[Record], income: str, expense: str, balance: str) -> bool:
-    """Return whether a balance does not follow from the one before; False if any balance is missing."""
-    if len(records) < 2 or any(not record.cells[balance] for record in records):
-        return False
-    amounts = [[Decimal(r.cells[name] or 0) for name in (income, expense, balance)] for r in records]
-    return any(before[2] + now[0] - now[1] != now[2] for before, now in pairwise(amounts))
+def _lacking_account(opening: Record, entry: Record, item: DisclosureItem) -> dict[str, str]:
+    return {name: entry.cells[name] for name in series_columns(item) if not opening.cells[name]}
 
 
-def _fill_days(reading: TableRows, day: str, item: DisclosureItem, reporter: FindingFactory) -> None:
-    """Copy each date down to the following rows that have none."""
-    kind, openings = item.schema.name_of("category") or "", opening_words(item)
+def _date_openings(records: list[Record], day: str, item: DisclosureItem) -> None:
+    """Give an opening without a date the first day of the period of the entry that follows it."""
+    following = ""
+    for record in reversed(records):
+        if record.is_opening and not record.cells[day] and following and item.period_kind:
+            record.cells[day] = Period.holding(
+                date.fromisoformat(following), item.period_kind
+            ).start.isoformat()
+        following = record.cells[day] or following
+
+
+def _fill_days(reading: TableRows, day: str, reporter: FindingFactory) -> None:
+    """Copy each date down to the following rows of its block that have none."""
     unread = {r.finding.place.line for r in reading.remarks if r.finding.place.column == day}
-    last, filled = "", 0
+    last: dict[int, str] = {}
+    filled = 0
     for record in reading.records:
-        if record.cells[day]:
+        if record.is_opening:
             # The balance brought forward is dated the first day, which says nothing of the next entry.
-            last = "" if record.cells.get(kind) in openings else record.cells[day]
-        elif last and record.row + 1 not in unread:
-            record.cells[day] = last
+            last[record.block] = ""
+        elif record.cells[day]:
+            last[record.block] = record.cells[day]
+        elif last.get(record.block) and record.row + 1 not in unread:
+            record.cells[day] = last[record.block]
             filled += 1
     if filled:
         facts = {"column": day, "count": filled}

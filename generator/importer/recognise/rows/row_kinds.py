@@ -8,6 +8,7 @@ from enum import StrEnum
 
 from generator.importer.recognise.footers import is_footer
 from generator.messages import _
+from generator.readers.amounts import read_amount
 from generator.readers.grid import Cell, Kind
 from generator.readers.header_names import side_in
 from generator.readers.normalise_label import normalise_label
@@ -56,6 +57,9 @@ _SIGNATURE = re.compile(
 _CAPTION = re.compile(
     r"(?:[一二三四五六七八九十]{1,2}|[0-9]{1,2})[、.]?(?:[^0-9:]{0,6})(?:收入|支出|开支|部分|情况|补贴|类):?|\((?:[一二三四五六七八九十]{1,2})\)[^0-9:]{1,10}"
 )
+_SIDE = re.compile(
+    r"(?:\(?[一二三四五1-5][、.)]\)?)?(?:本[月期])?总?(?:收入|支出|开支)(?:部分|情况|明细|项目|类)?:?"
+)
 _PAGE = re.compile(r"第[0-9]+页(?:[,，]?共[0-9]+页)?|[0-9]+/[0-9]+页|-[0-9]+-")
 
 
@@ -85,6 +89,11 @@ def is_total(text: str) -> bool:
     """Return whether a text is the word of a total and nothing else."""
     words = normalise_label(text)
     return len(words) <= 16 and bool(_TOTAL.fullmatch(words) or _CARRIED.fullmatch(words))
+
+
+def is_carried(word: str) -> bool:
+    """Return whether a total's word carries sums from one page to the next."""
+    return _CARRIED.fullmatch(word) is not None
 
 
 def total_word(cells: Sequence[Cell]) -> str:
@@ -148,16 +157,19 @@ def role_of(cells: Sequence[Cell], headed: int, kept_totals: Collection[str]) ->
         return RowKind.NOTE
     if _PAGE.fullmatch(words):
         return RowKind.PAGE
-    if headed > 2 and _CAPTION.fullmatch(words):
+    if headed > 2 and (_CAPTION.fullmatch(words) or _SIDE.fullmatch(words)):
         return RowKind.CAPTION
     return RowKind.LONE if headed > 2 else RowKind.RECORD
 
 
 def caption_side(row: Sequence[Cell]) -> str:
-    """Return "income" or "expense" for a caption such as 一、收入 or 二、支出, else ""."""
+    """Return "income" or "expense" for a caption such as 一、收入, with or without its sum, else ""."""
     filled = [cell for cell in row if not cell.is_blank]
-    is_caption = len(filled) == 1 and _CAPTION.fullmatch(normalise_label(filled[0].text))
-    return side_in(filled[0].text) if is_caption else ""
+    if not filled or len(filled) > 2 or filled[0].kind is not Kind.TEXT:
+        return ""
+    words = normalise_label(filled[0].text)
+    is_caption = _SIDE.fullmatch(words) or (len(filled) == 1 and _CAPTION.fullmatch(words))
+    return side_in(words) if is_caption and all(read_amount(cell.text) for cell in filled[1:]) else ""
 
 
 def is_sentence(row: Sequence[Cell]) -> bool:

@@ -2,18 +2,20 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Container, Mapping
-from dataclasses import dataclass, field
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import dataclass, field, replace
 from decimal import Decimal
 
 from generator.importer.cell_findings import CellFinding, FindingFactory, SkippedCells
+from generator.importer.prove.claim import Claim
 from generator.importer.recognise.columns.header_rows import BY_CAPTION, BY_SIGN, MappedColumn, TableBlock
 from generator.importer.recognise.columns.terms import part_of_term
 from generator.importer.recognise.footers import Footer
 from generator.messages import _
 from generator.model.item import DisclosureItem, Field
+from generator.readers.amounts import written
 from generator.readers.cell_parser import Answer, CellProblem, ParseOptions, read_cell
-from generator.readers.grid import BLANK, Cell, Grid, text_cell
+from generator.readers.grid import BLANK, Cell, Grid, parse_cell_name, text_cell
 from generator.readers.header_names import side_marked
 from generator.readers.normalise_label import normalise_label
 from generator.readers.units import measure_in
@@ -26,7 +28,8 @@ _OPENING = frozenset({"期初", "上月结转"})
 class Record:
     """One record: its cells by column, its row in the sheet, and its village if the row names one.
 
-    ``added`` names the columns that the sheet lacks, by their index right of the sheet.
+    ``added`` names the columns that the sheet lacks, by their index right of the sheet. A summed record is
+    part of a total that holds; one that ``has_balance`` has it from the sheet.
     """
 
     cells: dict[str, str]
@@ -36,13 +39,17 @@ class Record:
     file: str = ""
     sheet: str = ""
     added: Mapping[int, str] = field(default_factory=dict)
+    is_opening: bool = False
+    is_summed: bool = False
+    has_balance: bool = False
 
 
 @dataclass(slots=True)
 class TableRows:
     """A table's records in sheet order, its footer, its findings and its skipped rows.
 
-    ``says_nothing`` is set when the table declares an empty period: 本月无收支.
+    ``says_nothing`` is set when the table declares an empty period: 本月无收支. ``claims`` and ``opening``
+    are stated beside the records. ``ends_early`` is the row that promises a further page.
     """
 
     records: list[Record] = field(default_factory=list)
@@ -50,6 +57,10 @@ class TableRows:
     remarks: list[CellFinding] = field(default_factory=list)
     skipped: list[SkippedCells] = field(default_factory=list)
     says_nothing: bool = False
+    is_backwards: bool = False
+    claims: list[Claim] = field(default_factory=list)
+    opening: Decimal | None = None
+    ends_early: int | None = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -66,6 +77,21 @@ class ReadContext:
     reading: TableRows
     carried: dict[str, Decimal] = field(default_factory=dict)
     captions: list[str] = field(default_factory=list)
+    unit_rows: Collection[int] = ()
+
+    def skip(
+        self,
+        row: int,
+        why: str,
+        amounts: Mapping[str, str] | None = None,
+        *,
+        block: TableBlock | None = None,
+        is_understood: bool = True,
+    ) -> None:
+        """Note that a row, or its part in ``block``, is no record."""
+        bounds = None if block is None else (block.first, block.last)
+        entry = SkippedCells(self.reporter.sheet, row + 1, None, why, amounts or {}, is_understood, bounds)
+        self.reading.skipped.append(entry)
 
 
 def opening_words(item: DisclosureItem) -> frozenset[str]:
@@ -78,14 +104,11 @@ def parse_record(
 ) -> tuple[Record, str]:
     """Return the record in ``row``, and the month that the next row inherits."""
     cells: dict[str, str] = {column.name: "" for column in context.item.schema.fields}
-    unread = set()
     for column in block.columns:
         cell = _cell_at(context, row, column)
         if cell.is_blank and cells[column.field.name]:
             continue  # 收入项目 and 支出项目 take turns
         cells[column.field.name] = _parse_cell(context, cell, column, row)
-        if not cell.is_blank and not cells[column.field.name]:
-            unread.add(column.field.name)
     if block.split_date is not None:
         cells[block.split_date.field.name], month = _date_of(context, block, row, month)
     if block.sides is not None:
@@ -97,7 +120,6 @@ def parse_record(
     constants = {name: value for name, value in constants.items() if not cells[name]}
     cells |= constants
     _compare_measure(context, block, cells, row)
-    _complete_opening(context, cells, row, constants, unread)
     village = ""
     if block.village_column is not None:
         place = context.filled.get((row, block.village_column), (row, block.village_column))
@@ -150,49 +172,62 @@ def _compare_measure(context: ReadContext, block: TableBlock, cells: dict[str, s
         cells[column.field.name] = odd_cell(context, CellProblem("sheet-cell-unit", text, facts), row, column)
 
 
-def _complete_opening(
-    context: ReadContext, cells: dict[str, str], row: int, constants: Container[str], unread: Container[str]
-) -> None:
-    """Fill in the category and date of the row that brings the balance forward, and report that.
+def opening_category(context: ReadContext, cells: Mapping[str, str], label: str) -> str:
+    """Return the category of a row whose category or label says that it brings a balance forward, else ""."""
+    kind = context.item.schema.name_of("category")
+    if kind is None:
+        return ""
+    named = (cells[kind], label, context.options.spellings.get((kind, label), ""))
+    allowed = context.item.schema.field_named(kind).constraints.get("enum", ())
+    return next((word for word in named if word in allowed and word in opening_words(context.item)), "")
 
-    Clerks write only 上月结转 and an amount. A category among the sheet's ``constants`` applies to the
-    entries and not to this row.
+
+def opening_record(
+    context: ReadContext, record: Record, label: str, amount: Decimal | None, problems: Sequence[CellFinding]
+) -> tuple[Record, tuple[CellFinding, ...]]:
+    """Return the record of a row that brings ``amount`` forward, and those of its problems that remain.
+
+    Clerks write only 上月结转 and an amount, each in whatever column has room.
     """
-    schema = context.item.schema
-    lead, kind, day = (schema.name_of(role) for role in ("lead", "category", "date"))
-    if "running_balance" not in context.item.laws or lead is None:
-        return
-    words = normalise_label(cells[lead])
+    schema, cells = context.item.schema, dict(record.cells)
+    lead, kind, day, balance = (schema.name_of(role) for role in ("lead", "category", "date", "balance"))
+    flows = [name for role in ("income", "expense") if (name := schema.name_of(role))]
+    problems = tuple(
+        problem for problem in problems if not _is_beside_the_point(context, problem, label, kind)
+    )
+    unread = {problem.finding.place.column for problem in problems}
+    if amount is not None and balance is not None and balance not in unread:
+        cells[balance] = cells[balance] if cells[balance] and Decimal(cells[balance]) == amount else ""
+        cells[balance] = cells[balance] or written(amount, schema.field_named(balance)) or ""
+        cells |= {name: "" for name in flows if cells[name] and Decimal(cells[name])}
+    if lead is not None and lead not in record.added.values():
+        cells[lead] = cells[lead] or label
     filled = []
-    if kind is not None:
-        allowed = schema.field_named(kind).constraints.get("enum", ())
-        category = words if words in allowed else context.options.spellings.get((kind, words), "")
-        openings = opening_words(context.item)
-        if category not in openings:
-            return
-        if not cells[kind] or (kind in constants and cells[kind] not in openings):
-            cells[kind] = category
-            filled.append(kind)
-        _move_opening(context, cells)
-    # A date that cannot be read has its own finding.
+    if kind is not None and cells[kind] not in opening_words(context.item):
+        usual = context.item.categories_of("carried") or opening_words(context.item)
+        allowed = sorted(usual & set(schema.field_named(kind).constraints.get("enum", usual)))
+        cells[kind] = opening_category(context, cells, label) or next(iter(allowed), cells[kind])
+        filled.append(kind)
     if day is not None and day not in unread and not cells[day] and context.options.first_day is not None:
         cells[day] = context.options.first_day.isoformat()
         filled.append(day)
     if filled:
-        context.reading.remarks.append(
-            context.reporter.remark("sheet-opening", row, columns="、".join(filled))
+        problems = (
+            *problems,
+            context.reporter.remark("sheet-opening", record.row, columns="、".join(filled)),
         )
+    return replace(record, cells=cells, is_opening=True), problems
 
 
-def _move_opening(context: ReadContext, cells: dict[str, str]) -> None:
-    """Move the balance brought forward from the income column, where some clerks write it, to the balance."""
-    income, balance = (context.item.schema.name_of(role) for role in ("income", "balance"))
-    if income is None or balance is None or not cells[income]:
-        return
-    if cells[balance] in ("", cells[income]):
-        cells[balance] = cells[income]
-        context.carried[income] = Decimal(cells[income])
-        cells[income] = ""
+def _is_beside_the_point(context: ReadContext, problem: CellFinding, label: str, kind: str | None) -> bool:
+    """Return whether a problem of an opening is only that of its label, its category or its missing side."""
+    place = parse_cell_name(problem.cell)
+    text = normalise_label(context.grid.rows[place[0]][place[1]].text) if place else ""
+    is_side = problem.finding.code in ("cell-required", "cell-enum") and problem.finding.place.column in (
+        context.item.schema.name_of("income"),
+        context.item.schema.name_of("expense"),
+    )
+    return text == label or problem.finding.place.column == kind or is_side
 
 
 def _cell_at(context: ReadContext, row: int, column: MappedColumn) -> Cell:

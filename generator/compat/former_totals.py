@@ -1,4 +1,4 @@
-"""Compares a sheet's total rows with its records; the totals themselves are not imported."""
+"""How released versions read totals by their words; ``former_names.tsv`` refers to it."""
 
 from __future__ import annotations
 

@@ -1,0 +1,76 @@
+"""Doubts the lines that look like no entry although no sum fits them: a total may itself be wrong."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from decimal import Decimal
+
+from generator.importer.prove.line_search import LineSearch
+from generator.importer.prove.search_balances import is_about
+from generator.importer.recognise.rows.figure_line import FigureLine, Likeness
+from generator.importer.recognise.rows.row_words import Role
+
+_ZERO = Decimal(0)
+# Between these shares of the sum, a dated line may be its total with a slip.
+_LEAST, _MOST = Decimal("0.6"), Decimal("1.6")
+
+
+@dataclass(frozen=True, slots=True)
+class _Column:
+    """The figures of one column's entries: how many, their sum, and the largest."""
+
+    count: int
+    total: Decimal
+    largest: Decimal
+
+
+def doubt_odd_lines(search: LineSearch) -> None:
+    """Put in doubt each line that may be a wrong total, opening or closing."""
+    labels = {line.label for line, role in search.roles.items() if role is not Role.PART and line.label}
+    has_totals = Role.TOTAL in search.roles.values()
+    closings = search.closings(search.net())
+    for block in search.blocks:
+        entries = [line for line in block if line not in search.roles and line.figure]
+        columns = {place: _column(entries, place) for place in {line.column for line in entries}}
+        for line in entries:
+            if line not in search.unsettled or line.likeness is Likeness.CELLS or line.figure is None:
+                continue
+            balances = [*search.known_openings, *(closing - line.flow for closing in closings)]
+            is_balance = is_about(line.figure, balances)
+            if line in search.suspects:
+                is_odd = _is_odd_suspect(search, line, columns[line.column], is_balance, has_totals)
+            else:
+                is_odd = _is_odd_edge(search, line, columns[line.column], is_balance)
+            if is_odd or line.label in labels:
+                search.doubt(line, line.hint or Role.TOTAL)
+
+
+def _column(entries: Sequence[FigureLine], place: int) -> _Column:
+    figures = [line.figure or _ZERO for line in entries if line.column == place]
+    return _Column(len(figures), sum(figures, _ZERO), max(figures))
+
+
+def _is_odd_suspect(
+    search: LineSearch, line: FigureLine, column: _Column, is_balance: bool, has_totals: bool
+) -> bool:
+    if search.is_marked(line):
+        # A line without a label is reported as such, and a payment may be set off against a receipt.
+        return bool(line.label) and not (line.likeness and search.has_both_sides(line))
+    if line.hint in (Role.OPENING, Role.CLOSING, Role.BALANCE):
+        return line in search.edges or is_balance
+    if line.hint or line in search.edges:
+        return True
+    is_largest = line.figure == column.largest and 2 * column.largest > column.total
+    return is_balance or (search.is_odd(line) and (has_totals or is_largest or not search.facts.sides))
+
+
+def _is_odd_edge(search: LineSearch, line: FigureLine, column: _Column, is_balance: bool) -> bool:
+    is_placed = line.day in ("", search.facts.last_day) or line.lacks_mark
+    if not is_placed or line not in search.edges or line.likeness:
+        return False
+    others = column.total - column.largest
+    is_large = column.count > 2 and line.figure == column.largest and column.largest >= _LEAST * others
+    if search.facts.sides and line.day:
+        return is_balance or (is_large and column.largest <= _MOST * others)
+    return is_balance or is_large

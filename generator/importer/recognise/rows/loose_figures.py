@@ -1,0 +1,139 @@
+"""Collects the figures that stand in titles, notes and summary rows, so that each is checked."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from decimal import Decimal
+
+from generator.importer.recognise.columns.header_rows import TableBlock
+from generator.importer.recognise.rows.figure_line import Amounts, FigureLine
+from generator.importer.recognise.rows.make_lines import SheetRow, ledger_sides, money_names, total_readings
+from generator.importer.recognise.rows.row_answers import RowAnswers
+from generator.importer.recognise.rows.row_kinds import RowKind
+from generator.importer.recognise.rows.row_records import ReadContext
+from generator.importer.recognise.rows.row_words import Role
+from generator.importer.recognise.rows.stated_figures import StatedFigure, amount_in_words, stated_figures
+from generator.importer.recognise.split_tables import row_texts
+from generator.readers.date_parser import read_day
+from generator.readers.grid import BLANK, Cell
+
+_SUMMARY_ROWS = 3
+# Any leap year serves to test whether a text is a date.
+_SOME_YEAR = 2024
+_CHECKED = (Role.OPENING, Role.CLOSING, Role.BALANCE, Role.TOTAL)
+
+
+class LooseFigures:
+    """The figures outside a table's entries.
+
+    ``totals`` are lines for the search; ``balances`` and ``unknown`` figures wait for the finished table.
+    ``table_above`` are rows above the heading that look like a table of their own.
+    """
+
+    def __init__(self, context: ReadContext, answers: RowAnswers) -> None:
+        self._context, self.answers = context, answers
+        self._sides = ledger_sides(context.item)
+        self._month = context.options.first_day.month if context.options.first_day else None
+        self.lines: list[FigureLine] = []
+        self.balances: list[tuple[int, StatedFigure]] = []
+        self.unknown: list[tuple[int, StatedFigure]] = []
+        self.table_above: list[int] = []
+        self.rows: set[int] = set()
+
+    @property
+    def opening(self) -> Decimal | None:
+        """Return the balance brought forward, if the texts state exactly one."""
+        stated = {figure.amount for _row, figure in self.balances if figure.role is Role.OPENING}
+        return stated.pop() if len(stated) == 1 else None
+
+    @property
+    def closings(self) -> tuple[Decimal, ...]:
+        """Return the figures that are called the closing balance."""
+        return tuple(figure.amount for _row, figure in self.balances if figure.role is Role.CLOSING)
+
+    def read_titles(self, rows: Sequence[int]) -> None:
+        """Take the figures above the heading: a few are a summary, many are a table of their own."""
+        grid = self._context.grid
+        figures = {row: self._figures(row) for row in rows}
+        unknown = [row for row in rows if any(one.is_cell and one.role is None for one in figures[row])]
+        wide = [row for row in rows if len(set(row_texts(grid, row))) > _SUMMARY_ROWS]
+        wide = [row for row in wide if not any(one.role for one in figures[row])]
+        counted = sorted({*unknown, *wide}) if len(wide) > _SUMMARY_ROWS else unknown
+        if len(counted) > _SUMMARY_ROWS or any(_begins_with_day(grid.rows[row]) for row in counted):
+            self.table_above = counted
+        for row in rows:
+            if row not in self.table_above:
+                self._take(row, figures[row], asks=True)
+
+    def read_text(self, found: SheetRow, block: TableBlock) -> None:
+        """Take the figures of a note, a footer or a lone cell."""
+        if found.kind in (RowKind.NOTE, RowKind.FOOTER, RowKind.LONE):
+            figures = self._figures(found.row, block)
+            self._take(found.row, figures, asks=found.kind is not RowKind.NOTE)
+
+    def read_statement(self, found: SheetRow, block: TableBlock) -> bool:
+        """Take a row whose figures stand beside labels and not in their columns; False for any other."""
+        line = found.line
+        assert line is not None
+        has_own = bool(line.amounts) or line.balance is not None
+        if (line.day and (has_own or not line.worded)) or not (line.worded or line.hint or found.problems):
+            return False
+        if self.answers.of_row(line.row, block) is Role.ENTRY:
+            return False
+        figures = self._figures(line.row, block)
+        stating = [figure for figure in figures if figure.role in _CHECKED]
+        is_beside = bool(self._sides) and not has_own and any(one.is_cell and one.label for one in figures)
+        if len(stating) > has_own or (is_beside and len(figures) == 1 and not line.day):
+            self._take(line.row, figures, asks=True)
+            return True
+        cells = self._context.grid.rows[line.row][block.first : block.last + 1]
+        in_words = amount_in_words(cells) if line.worded is Role.TOTAL else None
+        if in_words is None or in_words[1] in (*line.amounts.values(), line.balance):
+            return False
+        figure = StatedFigure(block.first + in_words[0], "", in_words[1], Role.TOTAL, is_cell=True)
+        self._take(line.row, [figure], asks=True)
+        return not has_own
+
+    def _figures(self, row: int, block: TableBlock | None = None) -> list[StatedFigure]:
+        """Return the figures that ``block`` has in a row; above the heading, labels may stand over them."""
+        rows = self._context.grid.rows
+        cells, above = rows[row], rows[row - 1] if row and block is None else ()
+        if block is not None:
+            numbered = (place for place in block.serials if cells[place].text.isdigit())
+            own = set(range(block.first, block.last + 1)) - {block.sides, *numbered}
+            cells = [cell if column in own else BLANK for column, cell in enumerate(cells)]
+        return list(stated_figures(cells, above, self._context.options.factor, self._month))
+
+    def _take(self, row: int, figures: Sequence[StatedFigure], *, asks: bool) -> None:
+        for figure in figures:
+            role = self.answers.of_cell(row, figure.column) or figure.role
+            if role is Role.TOTAL:
+                self.lines.append(self._total(row, figure))
+            elif role in _CHECKED and self._sides:
+                self.balances.append(
+                    (row, StatedFigure(figure.column, figure.label, figure.amount, role, True))
+                )
+            elif (figure.is_cell and role in (None, *_CHECKED)) or (
+                role is None and asks and figure.is_money
+            ):
+                self.unknown.append((row, figure))
+            if role in _CHECKED or (role is None and figure.is_cell and self._sides):
+                self.rows.add(row)
+
+    def _total(self, row: int, figure: StatedFigure) -> FigureLine:
+        names = money_names(self._context.item)
+        readings: tuple[Amounts, ...] = tuple({name: figure.amount} for name in names)
+        if self._sides:
+            readings = total_readings(figure.label, readings[0], self._sides, is_mixed=True)
+        return FigureLine(row, -1, figure.column, figure.label, {}, readings, worded=Role.TOTAL)
+
+
+def _begins_with_day(cells: Sequence[Cell]) -> bool:
+    """Return whether a row looks like a ledger entry: a date, followed by further cells."""
+    filled = [cell for cell in cells if not cell.is_blank]
+    if len(filled) <= 2:
+        return False
+    try:
+        return filled[0].day is not None or bool(read_day(filled[0].text, _SOME_YEAR))
+    except ValueError:
+        return False

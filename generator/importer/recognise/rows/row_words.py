@@ -1,0 +1,94 @@
+"""What the words of a row propose it to be. No list of words is complete, so arithmetic has the last say."""
+
+from __future__ import annotations
+
+import re
+from enum import StrEnum
+
+
+class Role(StrEnum):
+    """The part that a row with figures plays in its table."""
+
+    ENTRY = "entry"
+    OPENING = "opening"
+    CLOSING = "closing"
+    BALANCE = "balance"  # an opening or a closing: its place decides
+    TOTAL = "total"
+    PART = "part"  # 其中: explains the row above
+    CARRIED = "carried"  # 承前页, 过次页
+    OTHER = "other"  # 本年累计, or left out by the clerk
+
+
+# The answers that a clerk can give about a row.
+ANSWERS = {
+    "记录": Role.ENTRY,
+    "合计": Role.TOTAL,
+    "期初": Role.OPENING,
+    "期末": Role.CLOSING,
+    "其中": Role.PART,
+    "不收": Role.OTHER,
+}
+_LONGEST_LABEL = 20
+_INCOME_VERB = re.compile(r"收(?![入支款付购])|存入")
+_EXPENSE_VERB = re.compile(r"付(?!款|出)|支付|购|买|报销|发放|缴纳")
+_VERB = re.compile(
+    rf"{_INCOME_VERB.pattern}|{_EXPENSE_VERB.pattern}|缴|交|发(?!生)|拨|退|还|结[算清息]|提取|收购"
+)
+_PAYMENT = re.compile(r"费|款$|工资|补[贴助]|利息|结息|租金|报酬|收益|.收入$|捐|慰问|维修|分红|备用金")
+_BALANCE = re.compile(
+    r"余额|结[余存转]|剩|余款|滚存|转来|实存|余$|(?<![转缴取])存$|^(?:期|月|年)[初末底]数?$|^[承接]?上[月期季]$"
+)
+_EARLIER = re.compile(r"上[个一]?[月期季年]|初|前|原有|^[承接]|转来|去年")
+_LATER = re.compile(r"本|末|底|下|当|现有|截")
+_MONTH = re.compile(r"([0-9]{1,2})月")
+_YEAR_TO_DATE = re.compile(
+    r"(?:年|季|历).{0,4}累计|年初[至到]|年累|^本?年计|月累计.*年|[0-9][-—~至][0-9]+月累计"
+)
+_TOTAL = re.compile(
+    r"[小合总共累]计|[月日页]计$|^计$|总[额数共和收支]|总金额|汇总|[月日]结$|一共|发生额"
+    r"|^(?:本|当)?[月期]?共?(?:收入|支出|开支)$|^全[村组]$"
+)
+_PART = re.compile(r"[(]?(?:其中|内含)")
+_WHOLE = re.compile(r"(?:本[月期季表]|全[村月]|总)?(?:收入|支出|收支|发生额)?[合总共]计(?:\(.*\))?:?")
+
+
+def answer_word(role: Role) -> str:
+    """Return the word with which a clerk gives a row this role."""
+    return next((word for word, meant in ANSWERS.items() if meant is role), "期末")
+
+
+def proposed_role(label: str, month: int | None = None) -> Role | None:
+    """Return the role that a label's words suggest in a table of ``month``; None for an entry's words."""
+    if _PART.match(label):
+        return Role.PART
+    if len(label) > _LONGEST_LABEL or _VERB.match(label):
+        return None
+    if _BALANCE.search(label):
+        return _balance_role(label, month)
+    if _YEAR_TO_DATE.search(label):
+        return Role.OTHER
+    return Role.TOTAL if _TOTAL.search(label) else None
+
+
+def _balance_role(label: str, month: int | None) -> Role:
+    named = _MONTH.search(label)
+    if named and month is not None and "初" not in label and "1日" not in label:
+        return Role.CLOSING if int(named[1]) == month else Role.OPENING
+    if _EARLIER.search(label.replace("当前", "").replace("目前", "")):
+        return Role.OPENING
+    return Role.CLOSING if _LATER.search(label) else Role.BALANCE
+
+
+def sounds_like_payment(label: str) -> bool:
+    """Return whether a label has the words of a single receipt or payment."""
+    return bool(_VERB.match(label) or _PAYMENT.search(label))
+
+
+def side_by_verb(label: str) -> str:
+    """Return "income" for 收承包费, "expense" for 付电费, else ""."""
+    return "income" if _INCOME_VERB.match(label) else "expense" if _EXPENSE_VERB.match(label) else ""
+
+
+def speaks_of_all(label: str) -> bool:
+    """Return whether a total's label claims the whole table, as 本月合计 does and 小计 does not."""
+    return _WHOLE.fullmatch(label) is not None

@@ -1,0 +1,30 @@
+"""Writes the sound tables of an import, their lines of the register and the clerk's answers."""
+
+from __future__ import annotations
+
+from generator.config.county_config import CountyConfig
+from generator.importer.import_results import EmptyPeriod, ImportedTable, ImportReport
+from generator.importer.write.import_target import SAME
+from generator.importer.write.register_entry import register_path, with_line
+from generator.readers.publications_file import kept_register
+from generator.system.atomic_write import write_atomic
+
+
+def write_tables(report: ImportReport, config: CountyConfig) -> None:
+    """Write what ``report`` has found sound."""
+    sound = [table for table in (*report.placed, *report.following) if table.is_sound]
+    for table in sound:
+        if table.state != SAME:
+            write_atomic(table.target.path, table.target.content)
+    registered: list[ImportedTable | EmptyPeriod] = [*sound, *report.nothing]
+    for imported in registered:
+        if imported.is_registered:
+            path = register_path(imported.draft, config)
+            before = kept_register(path.read_bytes(), config.catalogue) if path.is_file() else None
+            text = with_line(before, imported.register, config.catalogue.register.schema)
+            if text is None:
+                imported.is_registered = False
+            else:
+                write_atomic(path, text)
+    for path, content in report.confirmed.items():
+        write_atomic(path, content)
