@@ -21,6 +21,7 @@ CHAPTERS = (
     "index",
     "villagers",
     "clerks",
+    "importing",
     "findings",
     "auditors",
     "operators",

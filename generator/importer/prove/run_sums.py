@@ -112,6 +112,9 @@ class RunSums:
             for run in self.runs(line, stated, is_last=is_last):
                 if not run.differing() or self._fits_with_extras(run):
                     return run
+        is_nil = line.worded and line.as_total and not any(line.as_total[0].values())
+        if is_nil and self._section is self._here:
+            return Run(self._entries, 0, 0, dict.fromkeys(self._names, _ZERO), line.as_total[0])
         return None
 
     def runs(self, line: FigureLine, stated: Amounts, *, is_last: bool) -> Iterator[Run]:
