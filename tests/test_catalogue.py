@@ -44,6 +44,8 @@ _DATA_MODULES = {
     "importer/receipts/attach_receipts.py",
     "importer/write/register_entry.py",
     "compat/former_totals.py",
+    "readers/look_alikes.py",
+    "submissions/revert_balances.py",
     "config/regex_safety.py",
     "config/forbidden_columns.py",
     "config/schemas.py",

@@ -12,7 +12,10 @@ from generator.config.county_config import printable
 from generator.importer.prove.verdict import GivenFigure
 from generator.importer.recognise.rows.row_words import ANSWERS, Role
 from generator.messages import _
+from generator.privacy.detect_personal_data import detect
 from generator.readers.amounts import read_amount
+
+_LONGEST_REASON = 80
 
 
 def given_rows(answers: Sequence[str], files: Sequence[Path]) -> dict[tuple[str, str, str], Role]:
@@ -34,6 +37,8 @@ def given_figures(figures: Sequence[str], reason: str) -> tuple[GivenFigure, ...
     """Return the figures of --against, each with the reason of --outstanding; raises UsageError."""
     if reason.strip() and not figures:
         raise click.UsageError(_("--outstanding 说的是和哪个数不同，请同时写 --against"))
+    if len(reason) > _LONGEST_REASON or detect(reason):
+        raise click.UsageError(_("--outstanding 的原因会公开：请写短一些，不要写个人信息"))
     found = []
     for figure in figures:
         names, _equals, text = figure.rpartition("=")
@@ -43,5 +48,5 @@ def given_figures(figures: Sequence[str], reason: str) -> tuple[GivenFigure, ...
                 _("--against 要写成数目或「账户=数目」，「{text}」不是").format(text=figure)
             )
         words = tuple(filter(None, re.split(r"[\s,，、]+", names)))
-        found.append(GivenFigure(amount.number, words, " ".join(reason.split())))
+        found.append(GivenFigure(amount.number, words, " ".join(reason.split()), is_registered=True))
     return tuple(found)

@@ -76,7 +76,7 @@ from generator.system.atomic_write import write_atomic
     metavar=N_("数目"),
     help=N_("存折上的期末余额，或付款单上的合计，用来核对；有几个账户的，写成「银行=数目」"),
 )
-@click.option("--outstanding", default="", help=N_("和 --against 的数不同的原因（未达账项），审核的人看得到"))
+@click.option("--outstanding", default="", help=N_("和 --against 的数不同的原因（未达账项），写进公开登记簿"))
 @click.option("--looked-at", "has_compared", is_flag=True, help=N_("照片里的表，我已逐个对照过照片"))
 @click.option("--replace", "replaces", is_flag=True, help=N_("已有的内容不同时，换成这一份"))
 @click.option("--dry-run", is_flag=True, help=N_("只说会写什么，不写"))

@@ -12,8 +12,9 @@ from generator.checks.derived_cells import complete_package
 from generator.config.county_config import CountyConfig, printable
 from generator.importer.cell_findings import CellFinding
 from generator.importer.import_results import HELD, REPLACED, EmptyPeriod, ImportedTable, ImportReport
+from generator.importer.prove.check_tables import check_tables, sound_by_village
 from generator.importer.prove.given_figures import compare_given
-from generator.importer.prove.preview_checks import check_drafts, private_remarks, public_phone_numbers
+from generator.importer.prove.preview_checks import public_phone_numbers
 from generator.importer.prove.prove_reading import with_doubts
 from generator.importer.prove.prove_table import prove_table
 from generator.importer.prove.verdict import GivenFigure, TableVerdict
@@ -32,23 +33,17 @@ from generator.importer.recognise.rows.row_words import Role
 from generator.importer.recognise.saved_mappings import SavedMappings
 from generator.importer.recognise.table_identity import CountyIndex, GivenIdentity
 from generator.importer.write.follow_corrections import follow_corrections
-from generator.importer.write.import_target import DIFFERENT, NEW, SAME, is_outside, target_of
+from generator.importer.write.import_target import DIFFERENT, NEW, is_outside, target_of
 from generator.importer.write.keep_numbers import with_kept_numbers
 from generator.importer.write.register_entry import (
-    DraftRegisterLine,
     entry_for,
     open_finding,
-    register_line_text,
     register_path,
 )
 from generator.importer.write.row_limit import with_row_limit
-from generator.importer.write.shorten_records import shorten_table
 from generator.importer.write.write_tables import write_tables
 from generator.model.finding import Finding, Place
-from generator.model.resource import Package
-from generator.model.village import Village
 from generator.ocr.reader import use_models
-from generator.privacy.allowlist import load_allowances
 from generator.privacy.detect_personal_data import detect
 from generator.readers.find_files import County, walk_county
 from generator.readers.grid import Grid, Workbook
@@ -154,7 +149,7 @@ def import_tables(
     added = [columns for draft in drafts for columns in draft.added]
     records = [record for draft in drafts for record in draft.records]
     report.books = {file: completed(book, added, records) for file, book in report.books.items()}
-    _check(report, county, config, as_of, hides, read_package)
+    check_tables(report, county, config, as_of, hides, read_package)
     follow_corrections(report, read_package, config, as_of, replaces=options.replaces)
     report.confirmed = _confirmed_files(report, config, mappings)
     if options.writes:
@@ -247,69 +242,11 @@ def _hold(table: ImportedTable, finding: Finding) -> None:
     table.state = HELD
 
 
-def _check(
-    report: ImportReport,
-    county: County,
-    config: CountyConfig,
-    as_of: date,
-    hides: Callable[[str], bool],
-    read_package: Callable[[Village], Package],
-) -> None:
-    """Scan the drafts for personal data, then run the ordinary checks on the sound ones."""
-    allowances = load_allowances(config.root)
-    for table in report.placed:
-        offices = public_phone_numbers(table.draft.village, county.townships, config)
-        for remark, index, column in private_remarks(table.draft, table.target, offices, allowances, as_of):
-            table.remarks.append(remark)
-            if remark.finding.is_error:
-                table.hidden.add((index, column))
-                table.state = HELD
-    for village, group in _sound_by_village(report).items():
-        pairs = [(table.draft, table.target) for table in group]
-        package, findings, redundant = check_drafts(village, pairs, config, as_of, read_package(village))
-        for table, remarks in zip(group, findings, strict=True):
-            table.remarks += remarks
-            if not any(remark.finding.is_error for remark in table.remarks):
-                cells = redundant.get(table.target.shown, ())
-                content = shorten_table(table.target.content, table.draft.item.schema, cells)
-                table.target = replace(table.target, content=content)
-            if table.state != SAME and any(map(_stops, remarks)):
-                table.state = HELD
-                continue
-            is_correction = table.state == REPLACED
-            lines = package.publications
-            entry = entry_for(table.draft, lines, is_correction=is_correction, config=config, hides=hides)
-            if entry is not None:
-                _register(table, entry, config)
-
-
-def _sound_by_village(report: ImportReport) -> dict[Village, list[ImportedTable]]:
-    tables: dict[Village, list[ImportedTable]] = {}
-    for table in report.placed:
-        if table.is_sound:
-            tables.setdefault(table.draft.village, []).append(table)
-    return tables
-
-
-def _stops(remark: CellFinding) -> bool:
-    """Return whether a finding keeps a table from being written; a list is sealed anew afterwards."""
-    return remark.finding.is_error and not remark.finding.code.startswith("seal-")
-
-
-def _register(table: ImportedTable, entry: DraftRegisterLine, config: CountyConfig) -> None:
-    table.entry = entry
-    table.register = register_line_text(entry)
-    table.is_registered = entry.is_complete
-    if not entry.is_complete:
-        shown = config.shown(register_path(table.draft, config))
-        table.remarks.append(CellFinding(open_finding(entry, shown), table.draft.sheet))
-
-
 def _confirmed_files(
     report: ImportReport, config: CountyConfig, mappings: SavedMappings
 ) -> dict[Path, bytes]:
     files: dict[Path, bytes] = {}
-    for village, tables in _sound_by_village(report).items():
+    for village, tables in sound_by_village(report).items():
         changed, is_lost = mappings.files_with_new(village, {table.draft.item.name for table in tables})
         files |= changed
         if is_lost:

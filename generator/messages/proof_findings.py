@@ -46,9 +46,7 @@ PROOFS: dict[str, Wording] = {
     "sheet-unit-applied": Wording(N_("表里的金额单位是{unit}，已换算成元"), N_("请核对"), "warning"),
     "sheet-given-differs": Wording(
         N_("{account}按表算出来是 {counted}，您给的数是 {given}，相差 {difference}"),
-        N_(
-            "请核对是不是漏了一笔、写错了一笔；表和存折都没有错的（未达账项），用 --outstanding 写明原因，审核的人看得到"
-        ),
+        N_("请核对是不是漏了一笔、写错了一笔；表和存折都没有错的（未达账项），用 --outstanding 写明原因"),
     ),
     "sheet-given-unplaced": Wording(
         N_("不知道您给的 {given} 是哪张表、哪个账户的"),

@@ -101,3 +101,25 @@ def test_a_ledger_in_a_word_table_gives_the_records_of_the_same_sheet(county: Pa
 
     assert len(report["rows"]) == 2
     assert report["rows"] == imported(county, as_sheet, "--dry-run", name="a.csv")[1]["rows"]
+
+
+@pytest.mark.parametrize(
+    ("content", "options", "code"),
+    [
+        (word_file("停水通知", "明天停水。", *SIGNED)[:300], (), "document-unread"),
+        (word_file("随便写写", "今天天气不错。"), (), "document-item-unknown"),
+        (word_file("停水通知", "明天停水。", *SIGNED), ("--item", "finance"), "document-no-table"),
+        (word_file("停水通知", "明天停水。", *SIGNED), ("--set", "天气=晴"), "document-field-unknown"),
+    ],
+    ids=["cut off", "no item", "no table", "no such field"],
+)
+def test_a_file_that_makes_no_document_is_refused_with_its_cause(county: Path, content, options, code: str):
+    assert errors(imported(county, content, *options)[1]) == [(code, "")]
+
+
+def test_a_day_that_is_taken_from_the_signature_is_told(county: Path):
+    text = ("青石村村民代表会议决议", "会议决定修三组的路。应到35人，实到30人，赞成30人。", *SIGNED)
+
+    findings = imported(county, word_file(*text))[1]["findings"]
+
+    assert "document-inferred" in [found["code"] for found in findings]

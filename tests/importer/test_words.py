@@ -15,13 +15,16 @@ from tests.importer.test_files import FILES
 TESTS = Path(__file__).parent
 PICTURES = TESTS.parent / "ocr" / "test_photographed_tables.py"
 CELLS = TESTS.parent / "readers" / "test_cell_parser.py"
+WORD = TESTS.parent / "commands" / "test_import_documents.py"
 
 
 @pytest.mark.parametrize("code", SHEETS)
 def test_every_code_is_shown_by_a_test(code: str):
     shown = {remark.rpartition(":")[2] for case in CASES for remark in case.remarks}
     shown |= {remark.rpartition(":")[2] for _file, _make, remark in FILES.values()}
-    tested = "".join(path.read_text(encoding="utf-8") for path in [*TESTS.glob("test_*.py"), CELLS, PICTURES])
+    tested = "".join(
+        path.read_text(encoding="utf-8") for path in [*TESTS.glob("test_*.py"), CELLS, PICTURES, WORD]
+    )
 
     assert code in shown or f'"{code}"' in tested or f":{code}" in tested
 

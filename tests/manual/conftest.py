@@ -15,5 +15,5 @@ def manual(tmp_path_factory: pytest.TempPathFactory) -> Path:
     folder = tmp_path_factory.mktemp("manual") / "pages"
     done = cunwu("docs", folder)
     assert done.returncode == 0, done.stderr
-    assert "手册 13 页" in done.stdout
+    assert "手册 14 页" in done.stdout
     return folder

@@ -8,6 +8,7 @@ from dataclasses import replace
 from generator.importer.cell_findings import CellFinding
 from generator.importer.import_results import HELD, ImportedTable
 from generator.importer.prove.verdict import GivenFigure, TableSums, Witness, money
+from generator.importer.write.register_entry import DraftRegisterLine
 from generator.messages import _
 from generator.model.finding import Finding, Place
 
@@ -33,6 +34,16 @@ def compare_given(tables: Sequence[ImportedTable], figures: Sequence[GivenFigure
             choices = _("；").join(",".join(names_of(t, t.verdict.tallies[place])) for t, place in tallies)
             for table in tables:
                 _hold(table, "sheet-given-unplaced", given=money(figure.amount), choices=choices or _("没有"))
+
+
+def with_reasons(entry: DraftRegisterLine, table: ImportedTable) -> DraftRegisterLine:
+    """Return a table's line of the register with the reasons for its differences."""
+    givens = (tally.given for tally in table.verdict.tallies if tally.differs)
+    reasons = dict.fromkeys(given.reason for given in givens if given and given.is_registered)
+    text = _("未达账项：{reason}").format(reason="；".join(reasons))
+    if not reasons or "说明" in entry.missing:
+        return entry
+    return replace(entry, cells={**entry.cells, "说明": text})
 
 
 def _compare(table: ImportedTable, place: int, figure: GivenFigure) -> None:

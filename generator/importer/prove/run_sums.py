@@ -133,9 +133,9 @@ class RunSums:
                 yield Run(self._entries, start, end, counted, stated)
 
     def is_near(self, line: FigureLine) -> bool:
-        """Return whether a line is within a quarter of the sum of two or more entries before it."""
+        """Return whether a line is within a sixth of the sum of two or more entries before it."""
         return any(
-            run.size > 1 and 4 * abs(amount - run.counted[name]) <= run.counted[name] and amount
+            run.size > 1 and 6 * abs(amount - run.counted[name]) <= run.counted[name] and amount
             for stated in line.as_total[:1]
             for run in self.runs(line, stated, is_last=False)
             for name, amount in list(stated.items())[:1]

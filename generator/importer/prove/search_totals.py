@@ -23,7 +23,12 @@ def find_totals(search: LineSearch, block: Sequence[FigureLine], *, skips_suspec
     # Among names, a label of another kind is odd wherever it stands.
     named = len(block) - repeats.total()
     among_names = block if 2 * named + 1 >= len(block) else block[-2:] if named else ()
-    odd = set() if search.facts.sides else {line for line in among_names if not line.likeness}
+    is_downwards = not block or block[0].row <= block[-1].row
+    odd = (
+        {line for line in among_names if not line.likeness}
+        if is_downwards and not search.facts.sides
+        else set()
+    )
     echoes: dict[str, list[FigureLine]] = {}
     for line in block:
         if line not in roles and _may_be_total(search, line, labels):

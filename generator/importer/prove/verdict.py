@@ -30,11 +30,13 @@ class GivenFigure:
     """A figure from outside the sheet: the passbook's balance, or the sum of the payment order.
 
     ``names`` pick the table and account that it is of; ``reason`` explains a difference (未达账项).
+    Where no reviewer's page will show the reason, it ``is_registered`` with the publication.
     """
 
     amount: Decimal
     names: tuple[str, ...] = ()
     reason: str = ""
+    is_registered: bool = False
 
 
 @dataclass(frozen=True, slots=True)

@@ -57,6 +57,8 @@ def pass_summary(
         column = block.column_of(context.item.schema.name_of("balance") or "")
         place = column.index if column is not None and balance == line.balance else line.column
         _claim(context, line.row, place, Role.CLOSING, balance, line.label, word, is_last=is_last)
+    if facts.sides and not is_dropped:
+        _claim_strays(context, line, block, structure)
     stated = {name: f"{amount:f}" for name, amount in line.amounts.items()}
     is_understood = True
     if role is Role.PART:
@@ -76,6 +78,16 @@ def pass_summary(
         why = _("您说了这一行不收") if is_dropped else _("{word}：含表外各期，没有核对")
         is_understood = False
     context.skip(line.row, why.format(word=word), stated, block=block, is_understood=is_understood)
+
+
+def _claim_strays(context: ReadContext, line: FigureLine, block: TableBlock, structure: Structure) -> None:
+    """Keep the figures that a ledger's total has in columns of text, unless they count its entries."""
+    run = structure.totals.fitting.get(line)
+    for column in block.columns:
+        number = context.grid.rows[line.row][column.index].number
+        is_text = column.field.type == "string" and column.index not in block.serials
+        if is_text and number and column.field.role != "voucher" and not (run and number == run.size):
+            _claim(context, line.row, column.index, None, number * context.options.factor, "", "")
 
 
 def _report_unread(context: ReadContext, found: SheetRow, facts: TableFacts) -> None:

@@ -1,0 +1,328 @@
+"""Words propose, arithmetic proves, and the clerk confirms what neither can."""
+
+from __future__ import annotations
+
+from decimal import Decimal
+from typing import Any
+
+import pytest
+
+from generator.importer.account.cell_fates import Fate, account_for, without_fate
+from generator.importer.cell_findings import FindingFactory
+from generator.importer.import_results import ImportReport
+from generator.importer.prove.verdict import GivenFigure, Witness
+from generator.importer.recognise.rows.row_words import Role
+from generator.readers.grid import Grid, text_cell
+from tests.importer.making import xlsx
+from tests.importer.test_clerks_sheets import errors, put
+
+# 石桥村's collective had 130,396.47 in the bank at the end of September.
+LEDGER = "石桥村村集体2026年10月银行存款收支公开表"
+LIST = "石桥村2026年第四季度耕地地力保护补贴公示表"
+PLAIN = ("日期|摘要|收入|支出", "10-09|收堰塘承包费|6000|", "10-12|付水泥款||1500", "10-20|付保洁工资||1600")
+CLOSING = "133296.47"
+
+
+def cell(text: str) -> Any:
+    if text[:3] == "10-":
+        return f"2026-{text}"
+    return float(text) if text.lstrip("-").replace(".", "", 1).isdigit() else text or None
+
+
+def sheet(*rows: str, **wishes: Any) -> ImportReport:
+    """Return what becomes of a sheet whose rows are written with bars between their cells."""
+    return put(("表.xlsx", xlsx([[cell(text) for text in row.split("|")] for row in rows])), **wishes)
+
+
+def column(report: ImportReport, name: str) -> list[str]:
+    assert errors(report) == []
+    return [row[name] for row in report.placed[0].rows()]
+
+
+def hint(report: ImportReport) -> str:
+    return next(remark.finding.hint for _file, remark in report.all_remarks() if remark.finding.is_error)
+
+
+@pytest.mark.parametrize("label", ["上月银行账户余额", "上月结转（银行存款）", "9月结余", "接上月", "老底子"])
+def test_last_month_s_closing_in_the_first_row_is_the_opening_whatever_its_words(label: str):
+    report = sheet(LEDGER, PLAIN[0], f"10-01|{label}|130396.47|", *PLAIN[1:])
+
+    assert column(report, "收入") == ["", "6000.00", "", ""]
+    assert column(report, "结余")[-1] == CLOSING
+
+
+def test_an_opening_below_a_two_sided_sheet_comes_first_and_the_days_are_in_order():
+    report = sheet(
+        LEDGER,
+        "日期|收入项目|金额|日期|支出项目|金额",
+        "10-15|门面房租|3600|10-04|办公用品|215",
+        "|本月收入合计|3600||本月支出合计|215",
+        "|上月结余|130396.47||本月结余|133781.47",
+    )
+
+    assert column(report, "结余") == ["130396.47", "130181.47", "133781.47"]
+    assert report.placed[0].verdict.witnesses == (Witness.TOTALS, Witness.BALANCE)
+
+
+@pytest.mark.parametrize(
+    "rows",
+    [
+        ("|月计|6000|3100",),
+        ("10-31|拢共|6000|3100",),
+        ("|手头还有|133296.47|",),
+        ("|本月结存||133296.47", "|合计|6000|136396.47"),
+        ("本月结余：133,296.47元",),
+        ("本月收入|6000|本月支出|3100",),
+        ("|收入合计|6000|", "|支出合计|3100|"),
+    ],
+    ids=str,
+)
+def test_totals_and_closings_prove_the_entries_and_are_none_of_them(rows: tuple[str, ...]):
+    opening = ("|上月结存|130396.47|",) if "136396.47" in rows[-1] else ()
+    rows = tuple(row.replace("合计|6000|136", "合计|136396.47|136") for row in rows)
+
+    report = sheet(LEDGER, PLAIN[0], *opening, *PLAIN[1:], *rows)
+
+    assert column(report, "结余")[-3:] == ["136396.47", "134896.47", CLOSING]
+    assert report.placed[0].is_proved
+
+
+def test_the_parts_of_a_payment_are_not_added_to_it():
+    report = sheet(LEDGER, PLAIN[0], "10-09|付维修款||3000", "|其中：材料费||2000", "|人工费||1000", PLAIN[2])
+
+    assert column(report, "支出") == ["3000.00", "1500.00"]
+
+
+def test_sums_above_their_groups_are_no_households_and_name_the_groups():
+    report = sheet(
+        LIST,
+        "序号|姓名|金额",
+        "|石桥村|1320",
+        "|一组|880",
+        "1|田某甲|550",
+        "2|李某乙|330",
+        "|二组|440",
+        "3|王某丙|440",
+    )
+
+    assert column(report, "组") == ["一组", "一组", "二组"]
+    assert report.placed[0].verdict.tallies[0].sentence() == "3 户，合计 1,320.00 元"
+
+
+def test_a_household_that_is_the_sum_of_two_others_by_chance_stays():
+    report = sheet(LIST, "序号|姓名|金额", "1|田某甲|330", "2|李某乙|220", "3|王某丙|550")
+
+    assert column(report, "金额") == ["330.00", "220.00", "550.00"]
+
+
+TWO_READINGS = (LEDGER, PLAIN[0], "10-09|砂石||330", "10-09|水管||220", "10-09|路灯||550")
+
+
+def test_two_readings_that_both_add_up_make_one_question_and_no_record():
+    report = sheet(*TWO_READINGS)
+
+    assert errors(report) == ["D5:sheet-row-doubt"]
+    assert [table.is_sound for table in report.placed] == [False]
+
+
+@pytest.mark.parametrize(("role", "count"), [(Role.ENTRY, 3), (Role.TOTAL, 2), (Role.OTHER, 2)])
+def test_the_clerk_s_answer_settles_a_row(role: Role, count: int):
+    assert len(column(sheet(*TWO_READINGS, rows={("表.xlsx", "Sheet1", "D5"): role}), "支出")) == count
+
+
+@pytest.mark.parametrize(("total", "count"), [("1100", 3), ("550", 2)])
+def test_a_total_that_is_not_in_doubt_settles_a_row_without_a_question(total: str, count: int):
+    assert len(column(sheet(*TWO_READINGS, f"|合计||{total}"), "支出")) == count
+
+
+def test_an_answer_about_a_cell_that_is_not_there_is_an_error():
+    assert ":sheet-row-answer" in errors(
+        sheet(LEDGER, *PLAIN, rows={("表.xlsx", "另一张", "D5"): Role.OTHER})
+    )
+
+
+@pytest.mark.parametrize(
+    ("row", "told", "likely"),
+    [
+        ("|合计|6000|1600", "D6:sheet-total", "第 4 行"),
+        ("|合计|6000|6700", "D6:sheet-total", "第 4 行的 1500.00 如果是 5100.00"),
+        ("|本月结余|136496.47|", "C6:sheet-total-balance", "第 5 行的两倍"),
+        ("注：本月结余143296.47元", "A6:sheet-total-balance", "相差 10000.00"),
+    ],
+)
+def test_a_difference_within_the_sheet_stops_it_and_points_at_the_likely_row(
+    row: str, told: str, likely: str
+):
+    report = sheet(LEDGER, *PLAIN, row)
+
+    assert errors(report) == [told]
+    assert likely in hint(report)
+    assert not report.placed[0].is_sound
+
+
+def test_a_total_that_leaves_out_the_first_day_is_wrong():
+    assert errors(sheet(LEDGER, *PLAIN, "10-20|付电费||300", "|本月合计|6000|1900")) == ["D7:sheet-total"]
+
+
+def test_an_opening_in_the_title_must_be_the_one_that_the_balances_start_from():
+    report = sheet(LEDGER, "上月结余：130000", f"{PLAIN[0]}|余额", f"{PLAIN[1]}|136396.47")
+
+    assert errors(report) == ["A2:sheet-opening-differs"]
+
+
+def test_a_figure_above_the_heading_that_nothing_explains_is_asked_about():
+    assert errors(sheet(LEDGER, "手头|98000", *PLAIN)) == ["B2:sheet-figure-unplaced"]
+
+
+def test_a_figure_above_a_list_is_left_out_with_a_reminder():
+    report = sheet(LIST, "上级下达|98000", "姓名|金额", "田某甲|550")
+
+    assert column(report, "金额") == ["550.00"]
+    assert "sheet-above-heading" in [remark.finding.code for _file, remark in report.all_remarks()]
+
+
+@pytest.mark.parametrize("last", ["|过次页|6000|3100", "第1页 共2页"])
+def test_half_a_sheet_is_stopped(last: str):
+    assert errors(sheet(LEDGER, *PLAIN, last)) == ["6:sheet-half"]
+
+
+def test_a_sheet_that_proves_nothing_goes_in_as_unproved():
+    (table,) = sheet(LEDGER, *PLAIN).placed
+
+    assert table.is_sound
+    assert list(table.verdict.lines()) == [
+        "村集体 银行：上月结余 130,396.47 ＋ 收入 1 笔 6,000.00 － 支出 2 笔 3,100.00 ＝ 本月结余 133,296.47",
+        "未核对：表上没有可以核对每一笔的合计或结余",
+    ]
+
+
+def test_a_total_of_one_side_does_not_prove_the_other():
+    (table,) = sheet(LEDGER, *PLAIN, "|支出合计||3100").placed
+
+    assert table.is_sound
+    assert not table.is_proved
+
+
+def test_the_passbook_s_balance_proves_a_sheet():
+    (table,) = sheet(LEDGER, *PLAIN, figures=[GivenFigure(Decimal(CLOSING))]).placed
+
+    assert table.verdict.witnesses == (Witness.GIVEN,)
+
+
+def test_a_difference_from_the_passbook_stops_a_sheet_unless_it_has_a_reason():
+    refused = sheet(LEDGER, *PLAIN, figures=[GivenFigure(Decimal("134896.47"))])
+    (explained,) = sheet(LEDGER, *PLAIN, figures=[GivenFigure(Decimal("134896.47"), (), "工资未兑付")]).placed
+
+    assert errors(refused) == [":sheet-given-differs"]
+    assert explained.is_sound
+    assert not explained.is_proved
+    assert explained.verdict.tallies[0].outstanding().endswith("相差 1,600.00：工资未兑付")
+
+
+def test_a_figure_for_an_account_that_the_sheet_lacks_stops_it():
+    report = sheet(LEDGER, *PLAIN, figures=[GivenFigure(Decimal(CLOSING), ("现金",))])
+
+    assert errors(report) == [":sheet-given-unplaced"]
+
+
+@pytest.mark.parametrize(
+    ("above", "heading", "below"),
+    [
+        ("单位：亩、万元", "金额", ""),
+        ("", "金额", "注：本表金额单位为万元。"),
+        ("", "金额/万元", ""),
+        ("单位：|万元", "金额", ""),
+    ],
+)
+def test_a_unit_counts_wherever_it_stands(above: str, heading: str, below: str):
+    assert column(sheet(LIST, above, f"姓名|{heading}", "田某甲|0.055", below), "金额") == ["550.00"]
+
+
+def test_a_converted_unit_is_read_back():
+    report = sheet(LIST, "单位：万元", "姓名|金额", "田某甲|0.055")
+
+    assert "sheet-unit-applied" in [remark.finding.code for _file, remark in report.read_back()]
+
+
+def test_a_sum_in_a_note_states_no_unit():
+    assert column(sheet(LEDGER, *PLAIN, "注：1万元以上的支出要经过会议。"), "收入")[0] == "6000.00"
+
+
+def test_two_units_for_one_column_are_asked_about():
+    report = sheet(LIST, "单位：元", "姓名|金额", "田某甲|55", "注：金额单位为万元")
+
+    assert errors(report) == ["A5:sheet-units-differ"]
+
+
+@pytest.mark.parametrize(
+    ("heading", "rows"),
+    [
+        ("日期|摘要|借方|贷方", ("10-09|收承包费||6000", "10-20|付电费|1600|")),
+        ("交易日期|摘要|借方发生额|贷方发生额|对方户名", ("10-09|甲||6000|某场", "10-20|乙|1600||某队")),
+        ("日期|摘要|借方|贷方|余额", ("10-09|甲||6000|136396.47", "10-20|乙|1600||134796.47")),
+        ("日期|摘要|借方|贷方", ("10-09|收承包费|6000|", "10-20|付电费||1600")),
+    ],
+)
+def test_debit_and_credit_are_read_in_the_sense_that_the_sheet_shows(heading: str, rows: tuple[str, ...]):
+    assert column(sheet(LEDGER, heading, *rows), "收入") == ["6000.00", ""]
+
+
+def test_debit_and_credit_are_asked_about_where_nothing_shows_their_sense():
+    report = sheet(LEDGER, "日期|摘要|借方|贷方", "10-09|甲||6000", "10-20|乙|1600|")
+
+    assert errors(report) == ["C2:sheet-sides-open", "D2:sheet-sides-open"]
+
+
+def test_every_filled_cell_has_exactly_one_fate():
+    report = sheet(LEDGER, f"{PLAIN[0]}|经手人", f"{PLAIN[1]}|向某甲", *PLAIN[2:], "|合计|6000|3100")
+
+    counts = {fate: sum(span.count for _file, span in report.account if span.fate is fate) for fate in Fate}
+
+    assert counts == {Fate.TAKEN: 9, Fate.UNDERSTOOD: 1 + 5 + 3, Fate.LEFT_OUT: 1, Fate.OPEN: 0}
+
+
+def test_a_figure_beside_a_total_that_is_none_of_its_sums_has_no_fate():
+    report = sheet(LEDGER, f"{PLAIN[0]}|备注", *PLAIN[1:], "|合计|6000|3100|98000")
+
+    assert errors(report) == ["E6:sheet-figure-unplaced"]
+
+
+def test_a_cell_that_no_reading_accounts_for_stops_the_import():
+    grid = Grid("表", [[text_cell("收租"), text_cell("500")]])
+
+    account = account_for(grid, [0], {0: [{0: "摘要"}]}, ())
+
+    found = without_fate(account, (), FindingFactory("表.xlsx", "表", bool))
+    assert [(remark.cell, remark.finding.code) for remark in found] == [("B1", "sheet-cell-unplaced")]
+    assert found[0].finding.is_error
+
+
+def test_a_sound_ledger_shows_no_reminder():
+    rows = (
+        "10-09|收承包费|6000||村委会",
+        "10-12|买铁锹||80|村委会",
+        "|合计|6000|80",
+        "制表：报账员||审核：监委会",
+    )
+    opening = ("|上月结余|130396.47||村集体", "|上月结余|16348.06||村委会")
+
+    report = sheet("石桥村2026年10月银行存款日记账", f"{PLAIN[0]}|主体", *opening, *rows)
+
+    assert report.all_remarks() == []
+    assert len(report.read_back()) > 3
+
+
+def test_a_month_without_balances_goes_on_from_the_month_before_it_in_the_same_import():
+    october = xlsx([[cell(text) for text in row.split("|")] for row in (LEDGER, *PLAIN)])
+    november = xlsx(
+        [
+            [LEDGER.replace("10月", "11月")],
+            ["日期", "摘要", "收入", "支出"],
+            ["2026-11-03", "付电费", None, 96.47],
+        ]
+    )
+
+    report = put(("十一月.xlsx", november), ("十月.xlsx", october))
+
+    assert errors(report) == []
+    assert [table.rows()[-1]["结余"] for table in report.placed] == ["133200.00", CLOSING]
