@@ -12,6 +12,9 @@ from generator.importer.write.register_entry import NIL
 TABLE, LIST, TITLE, REGISTER = "表", "名单", "标题", "公开登记"
 NUMBER, PREPARED, REVIEWED, REASON, INSTEAD = "提交编号", "编制", "审核", "更正原因", "代替"
 RETURNED, WITHDRAWN, HANDLED = "退回原因", "撤回原因", "经办"
+# The kinds of notes on a table.
+PROVED, UNPROVED, SUMS, OUTSTANDING, LEFT_OUT = "已核对", "未核对", "数目", "未达账项", "不收"
+NOTES = (PROVED, UNPROVED, SUMS, OUTSTANDING, LEFT_OUT)
 _SEPARATOR = ": "
 
 
@@ -19,13 +22,15 @@ _SEPARATOR = ": "
 class SubmittedTableEntry:
     """One table of a submission: its display path, its title, and its register line ("" for none).
 
-    ``is_apart`` is true if the table is stored outside the main repository.
+    ``is_apart`` is true if the table is stored outside the main repository. ``notes`` tell the
+    reviewer what proves it, each one of NOTES and a text.
     """
 
     path: str
     title: str
     register: str = ""
     is_apart: bool = False
+    notes: tuple[tuple[str, str], ...] = ()
 
     @property
     def is_nil(self) -> bool:
@@ -84,6 +89,7 @@ def format_message(
         lines.append(f"{TITLE}{_SEPARATOR}{entry.title}")
         if entry.register:
             lines.append(f"{REGISTER}{_SEPARATOR}{entry.register}")
+        lines += [f"{kind}{_SEPARATOR}{text}" for kind, text in entry.notes]
     return "\n".join(lines) + "\n"
 
 
@@ -103,6 +109,8 @@ def parse_message(text: str) -> SubmissionMessage:
             entries[-1] = replace(entries[-1], title=value)
         elif name == REGISTER and entries:
             entries[-1] = replace(entries[-1], register=value)
+        elif name in NOTES and entries:
+            entries[-1] = replace(entries[-1], notes=(*entries[-1].notes, (name, value)))
         elif name == INSTEAD:
             instead.append(value)
         else:

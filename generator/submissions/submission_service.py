@@ -105,6 +105,11 @@ class SubmissionService:
         record = find_submission(self._record_roots.main_repository, self._contents_store, name)
         return {entry.path: entry.register for entry in record.slip.sheets if entry.register}
 
+    def notes_of(self, name: str) -> dict[str, tuple[tuple[str, str], ...]]:
+        """Return the notes on a submission's tables by display path; an older submission has none."""
+        record = find_submission(self._record_roots.main_repository, self._contents_store, name)
+        return {entry.path: entry.notes for entry in record.slip.sheets if entry.notes}
+
     def reviewers(self) -> list[Reviewer]:
         """Return the county's reviewers."""
         self._record_roots.refresh()

@@ -33,6 +33,7 @@ from generator.submissions.submission_message import (
 from generator.submissions.submission_status import SubmissionRecord, list_waiting
 
 _FILLED_AT_APPROVAL = ("次", "审核", "审核日")
+_LONGEST_NOTE = 600
 
 
 @dataclass(frozen=True, slots=True)
@@ -163,7 +164,10 @@ def _incoming_tables(
         period, slug = read_stem(location.stem)
         title = f"{table.village.name} {location.item.schemes.get(slug, location.item.title)} {period.text}"
         line = _register_line(record_roots, table, location, role) if table.register else ""
-        entry = SubmittedTableEntry(record_roots.shown(path), title, line, is_apart)
+        notes = tuple(
+            (kind, validate_line(text, f"「{kind}」", longest=_LONGEST_NOTE)) for kind, text in table.notes
+        )
+        entry = SubmittedTableEntry(record_roots.shown(path), title, line, is_apart, notes)
         on_disk = path.read_bytes() if path.is_file() else None
         if entry.is_nil and on_disk is not None:
             raise GitRefusedError(_("{title}已经公开了内容，不能登记为「本期无」").format(title=title))

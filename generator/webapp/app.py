@@ -18,6 +18,7 @@ from generator.submissions.submission_service import GitRefusedError
 from generator.webapp.access_control import COOKIE, HEADERS
 from generator.webapp.app_context import NAME, AppContext, current_context
 from generator.webapp.form_input import SIZE_LIMIT, BadFormError
+from generator.webapp.routes.answer_routes import answers
 from generator.webapp.routes.document_routes import document
 from generator.webapp.routes.home_routes import home
 from generator.webapp.routes.nothing_routes import nothing
@@ -70,6 +71,7 @@ def create_app(desk: AppContext) -> Flask:
     for blueprint in (
         home,
         sheet,
+        answers,
         document,
         nothing,
         receipts,

@@ -18,6 +18,7 @@ from generator.model.village import Village
 from generator.submissions.submission_service import NewSubmission, SubmittedTable
 from generator.webapp.import_cache import ImportedUpload
 from generator.webapp.preview_site import DraftChange
+from generator.webapp.proof_notes import notes_on
 
 # The register columns that the reviewer fills in; _FORM has those that the clerk's form may fill.
 _REVIEWER = ("审核", "审核日")
@@ -76,6 +77,7 @@ def _is_mapping_file(path: Path, folder: str, imported: ImportedUpload) -> bool:
 
 def build_submission(imported: ImportedUpload, form: Mapping[str, str]) -> NewSubmission:
     """Return one submission of all tables of an upload."""
+    own = {id(table) for table in imported.tables}
     tables = tuple(
         SubmittedTable(
             village=imported_table.draft.village,
@@ -85,6 +87,7 @@ def build_submission(imported: ImportedUpload, form: Mapping[str, str]) -> NewSu
             content=imported_table.target.content,
             seen=imported.upload.seen.get(imported_table.target.shown, ""),
             register=register_of(imported_table, form),
+            notes=tuple(notes_on(imported_table, imported.upload)) if id(imported_table) in own else (),
         )
         for imported_table in (*imported.tables, *imported.following)
     )

@@ -10,8 +10,10 @@ from werkzeug.datastructures import MultiDict
 from werkzeug.wrappers import Response
 
 from generator.importer.cell_findings import HIDDEN
+from generator.importer.prove.verdict import money
 from generator.messages import N_, _
 from generator.webapp.app_context import AppContext
+from generator.webapp.row_choices import answer_titles
 from generator.webapp.uploads import EditConflictError, TableHints, Upload
 
 Form = Mapping[str, str]
@@ -100,6 +102,8 @@ def collisions(now: Upload, ours: Upload) -> Iterator[EditConflict]:
         (_("对上列名"), now.columns, ours.columns),
         (_("全表都填"), now.constants, ours.constants),
         (_("写法"), _flat(now.values), _flat(ours.values)),
+        (_("这一行是"), _row_texts(now), _row_texts(ours)),
+        (_("核对的数"), _figure_texts(now), _figure_texts(ours)),
         ("", now.document or {}, ours.document or {}),
     ):
         for name in sorted({*old, *new}):
@@ -110,6 +114,18 @@ def collisions(now: Upload, ours: Upload) -> Iterator[EditConflict]:
             yield EditConflict(
                 _(_FORM_TITLES.get(name, name)), now.form.get(name, ""), ours.form.get(name, "")
             )
+
+
+def _row_texts(upload: Upload) -> dict[str, str]:
+    titles = answer_titles()
+    return {" ".join(place): titles[word] for place, word in upload.rows.items()}
+
+
+def _figure_texts(upload: Upload) -> dict[str, str]:
+    return {
+        " ".join(names): f"{money(given.amount)} {given.reason}".strip() if given else _("手边没有，先不核对")
+        for names, given in upload.figures.items()
+    }
 
 
 def _flat(values: Mapping[tuple[str, str], str]) -> dict[str, str]:

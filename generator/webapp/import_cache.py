@@ -12,7 +12,10 @@ from generator.importer.cell_findings import CellFinding
 from generator.importer.documents.check_document import DocumentDraft, check_document
 from generator.importer.import_results import ImportedTable, ImportReport
 from generator.importer.import_tables import ImportOptions, import_tables
+from generator.importer.prove.given_figures import names_of
+from generator.importer.prove.verdict import GivenFigure, Witness
 from generator.importer.receipts.receipt_changes import ReceiptChange
+from generator.importer.recognise.rows.row_words import ANSWERS
 from generator.importer.recognise.table_identity import GivenIdentity
 from generator.importer.write.import_target import SAME
 from generator.model.period import read_stem
@@ -28,7 +31,10 @@ HEADING_QUESTIONS = (
     *("sheet-heading-unknown", "sheet-heading-twice", "sheet-column-matters"),
     *("sheet-side-unknown", "sheet-debit-unknown"),
 )
-_QUESTIONS = ("sheet-column-missing", *HEADING_QUESTIONS)
+# Findings that are answered by saying what a row is.
+ROW_QUESTIONS = ("sheet-row-doubt", "sheet-figure-unplaced")
+SIDES_QUESTION, FIGURE_DIFFERS = "sheet-sides-open", "sheet-given-differs"
+_QUESTIONS = ("sheet-column-missing", SIDES_QUESTION, *HEADING_QUESTIONS)
 _CacheKey = tuple[str, int, tuple[ReceiptChange, ...], int, date]
 # Findings that the desk handles itself: its form gives the register line, approval writes the list
 # commitment, and the page shows what is replaced.
@@ -89,13 +95,20 @@ class ImportedUpload:
 
     @property
     def questions(self) -> int:
-        """Return the number of distinct questions; one answer settles a question for all sheets."""
-        return len({remark.finding.message for _file, remark in self.remarks if is_question(remark)})
+        """Return the number of distinct questions; one answer settles a column for all sheets."""
+        columns = {remark.finding.message for _file, remark in self.remarks if is_question(remark)}
+        return len(columns) + self.row_questions
+
+    @property
+    def row_questions(self) -> int:
+        """Return the number of questions about single rows."""
+        return sum(remark.finding.code in ROW_QUESTIONS for _file, remark in self.remarks)
 
     @property
     def slips(self) -> int:
         """Return the number of errors that must be corrected one by one."""
-        return sum(remark.finding.is_error and not is_question(remark) for _file, remark in self.remarks)
+        errors = (remark for _file, remark in self.remarks if remark.finding.is_error)
+        return sum(not is_question(remark) and remark.finding.code not in ROW_QUESTIONS for remark in errors)
 
 
 def is_question(remark: CellFinding) -> bool:
@@ -144,9 +157,16 @@ class ImportCache:
                 draft = replace(draft, lines=account_of(self._uploads, upload, draft.item).lines)
             return check_document(draft, snapshot.config, day, snapshot.county) if draft else ImportReport()
         contents = self._uploads.contents(upload)
-        return import_tables(
-            contents, snapshot.config, _import_options(upload, snapshot), day, snapshot.county
-        )
+        options = _import_options(upload, snapshot)
+        report = import_tables(contents, snapshot.config, options, day, snapshot.county)
+        if any(remark.finding.code == "sheet-given-unplaced" for _file, remark in report.all_remarks()):
+            # She has given a table another village or period since: its figure must not stop the others.
+            options = replace(options, figures=[one for one in options.figures if _has_table(one, report)])
+            report = import_tables(contents, snapshot.config, options, day, snapshot.county)
+        if upload.is_taken_up:
+            for table in report.placed:
+                _forget_own_witnesses(table)
+        return report
 
     def _with_seen(self, upload: Upload, report: ImportReport) -> Upload:
         """Return the upload with the digest that each target file had when it was first seen."""
@@ -155,6 +175,20 @@ class ImportCache:
         if not new:
             return upload
         return self._uploads.note_seen(upload, new)
+
+
+def _has_table(figure: GivenFigure, report: ImportReport) -> bool:
+    accounts = [set(names_of(table, sums)) for table in report.placed for sums in table.verdict.tallies]
+    return sum(set(figure.names) <= names for names in accounts) == 1
+
+
+def _forget_own_witnesses(table: ImportedTable) -> None:
+    """Leave only the clerk's figure as a witness: the balances of our own record may be computed."""
+    tallies = tuple(
+        replace(sums, witnesses=tuple(witness for witness in sums.witnesses if witness is Witness.GIVEN))
+        for sums in table.verdict.tallies
+    )
+    table.verdict = replace(table.verdict, tallies=tallies)
 
 
 def document_draft(upload: Upload, snapshot: CountySnapshot) -> DocumentDraft | None:
@@ -187,6 +221,8 @@ def _import_options(upload: Upload, snapshot: CountySnapshot) -> ImportOptions:
         replaces=True,
         writes=False,
         has_compared=upload.has_compared,
+        rows={place: ANSWERS[word] for place, word in upload.rows.items()},
+        figures=[figure for figure in upload.figures.values() if figure is not None],
     )
 
 

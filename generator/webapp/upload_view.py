@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Container, Sequence
-from dataclasses import dataclass
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass, replace
 
 from generator.config.county_config import mask_digits
 from generator.importer.cell_findings import HIDDEN, TO_CORRECT, CellFinding
@@ -14,11 +14,13 @@ from generator.readers.grid import Grid, parse_cell_name
 from generator.readers.normalise_label import normalise_label
 from generator.webapp.diff_view import change_counts
 from generator.webapp.hints import hint_of
-from generator.webapp.import_cache import HEADING_QUESTIONS, ImportedUpload
+from generator.webapp.import_cache import HEADING_QUESTIONS, ROW_QUESTIONS, SIDES_QUESTION, ImportedUpload
+from generator.webapp.proof_view import ProofView, proof_of
 from generator.webapp.sheet_view import allowed_words
-from generator.webapp.uploads import TableHints
+from generator.webapp.uploads import TableHints, Upload
 
 PAGE_FINDINGS = 40
+UNSURE_CATEGORY = "sheet-category-unsure"
 _STATES = {
     NEW: (N_("新的一期"), "new"),
     SAME: (N_("与已公开的相同，不用再交"), "same"),
@@ -40,6 +42,7 @@ class Tab:
     grid: Grid | None
     remarks: tuple[CellFinding, ...]
     is_hidden: bool = False
+    read_back: tuple[CellFinding, ...] = ()
 
     @property
     def errors(self) -> int:
@@ -56,6 +59,7 @@ def tabs_of(imported: ImportedUpload) -> list[Tab]:
     """Return the sheets of all files, in their order."""
     tabs = []
     several = len(imported.upload.files) > 1
+    read_back = imported.report.read_back()
     for number, file in enumerate(imported.upload.files):
         remarks = [remark for name, remark in imported.remarks if name == file]
         book = imported.report.books.get(file)
@@ -68,8 +72,15 @@ def tabs_of(imported: ImportedUpload) -> list[Tab]:
             name = mask_digits(grid.name)
             title = f"{file} · {name}" if several else name
             findings = (*of_file, *of_sheet) if place == 0 else of_sheet
-            tabs.append(Tab(file, number, grid.name, title, grid, findings, grid.is_hidden))
+            by_rule = tuple(r for source, r in read_back if source == file and r.sheet in ("", grid.name))
+            tabs.append(Tab(file, number, grid.name, title, grid, findings, grid.is_hidden, by_rule))
     return tabs
+
+
+def filled_by_rule(tab: Tab) -> list[str]:
+    """Return what was filled in by rule, each once; the categories that are unsure are marked instead."""
+    findings = (remark.finding for remark in tab.read_back)
+    return list(dict.fromkeys(finding.message for finding in findings if finding.code != UNSURE_CATEGORY))
 
 
 @dataclass(frozen=True, slots=True)
@@ -84,33 +95,35 @@ class TableView:
     kind: str
     detail: str
     is_private: bool
+    proof: ProofView | None = None
 
 
 def recognised_tables(imported: ImportedUpload) -> list[TableView]:
     """Return a view of each recognised table."""
-    return [_table(table, imported.upload.given_up) for table in imported.report.placed]
+    return [_table(table, imported.upload) for table in imported.report.placed]
 
 
-def _table(table: ImportedTable, given_up: Container[str]) -> TableView:
+def _table(table: ImportedTable, upload: Upload) -> TableView:
     draft = table.draft
     title, kind = _STATES[table.state]
     state = _(title)
-    if table.target.shown in given_up:
+    if table.target.shown in upload.given_up:
         state, kind = _("已经交了，或不交了"), "same"
     detail = "，".join(change_counts(table.target.difference)) if table.state == REPLACED else ""
     title = " ".join(
         (draft.village.name, draft.period.title, draft.item.schemes.get(draft.slug, draft.item.title))
     )
-    return TableView(
-        title, table.file, draft.sheet, len(draft.records), state, kind, detail, draft.item.is_private
-    )
+    proof = None if draft.item.is_document else proof_of(table, upload)
+    rows = len(draft.records)
+    return TableView(title, table.file, draft.sheet, rows, state, kind, detail, draft.item.is_private, proof)
 
 
 @dataclass(frozen=True, slots=True)
 class FindingView:
     """One finding with its cell; ``hint`` is "" when the previous finding has the same hint.
 
-    ``is_in_picture`` is set when the cell came from a picture, whose crop can be shown.
+    ``is_in_picture`` is set when the cell came from a picture, whose crop can be shown. A question
+    ``asks_row``, or asks the sense of the two headings in ``sides``: 借, then 贷.
     """
 
     cell: str
@@ -119,6 +132,8 @@ class FindingView:
     hint: str
     is_error: bool
     is_in_picture: bool = False
+    asks_row: bool = False
+    sides: tuple[str, ...] = ()
 
 
 @dataclass(frozen=True, slots=True)
@@ -135,6 +150,9 @@ class FindingsView:
 def findings_of(imported: ImportedUpload, tab: Tab | None, first: int) -> FindingsView:
     """Return the findings of a sheet from the ``first`` on."""
     remarks = sorted(tab.remarks, key=_order) if tab else []
+    # Both headings are marked in the grid, but they are one question.
+    asked = {_sides(remark): remark for remark in reversed(remarks)}
+    remarks = [remark for remark in remarks if not _sides(remark) or asked[_sides(remark)] is remark]
     first = first if first < len(remarks) else 0
     listed, last_hint = [], ""
     for remark in remarks[first : first + PAGE_FINDINGS]:
@@ -146,7 +164,7 @@ def findings_of(imported: ImportedUpload, tab: Tab | None, first: int) -> Findin
         seen = tab.grid.seen if tab is not None and tab.grid is not None else {}
         is_in_picture = finding.is_error and parse_cell_name(remark.cell) in seen
         view = FindingView(remark.cell, column, finding.message, shown, finding.is_error, is_in_picture)
-        listed.append(view)
+        listed.append(replace(view, asks_row=finding.code in ROW_QUESTIONS, sides=_sides(remark)))
     after = first + PAGE_FINDINGS
     return FindingsView(
         tuple(listed),
@@ -155,6 +173,13 @@ def findings_of(imported: ImportedUpload, tab: Tab | None, first: int) -> Findin
         max(0, first - PAGE_FINDINGS) if first else None,
         after if after < len(remarks) else None,
     )
+
+
+def _sides(remark: CellFinding) -> tuple[str, ...]:
+    if remark.finding.code != SIDES_QUESTION:
+        return ()
+    # The facts are quoted for a shell.
+    return tuple(str(remark.finding.facts[side]).strip('"') for side in ("debit", "credit"))
 
 
 def _order(remark: CellFinding) -> tuple[bool, str, int, str]:
@@ -212,7 +237,7 @@ def mapping_view(
     for remark in tab.remarks:
         if remark.finding.code == "cell-enum" and (text := _text_at(imported, tab, remark.cell)):
             spellings.setdefault((remark.finding.place.column or "", text), "")
-    unsure = {r.finding.place.line for r in tab.remarks if r.finding.code == "sheet-category-unsure"}
+    unsure = {r.finding.place.line for r in tab.read_back if r.finding.code == UNSURE_CATEGORY}
     for draft in (table.draft for table in placed):
         kind, lead = (draft.item.schema.name_of(role) or "" for role in ("category", "lead"))
         asked = (r for r in draft.records if r.row + 1 in unsure and r.sheet == tab.sheet)

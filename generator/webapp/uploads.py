@@ -11,9 +11,11 @@ import threading
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
+from decimal import Decimal
 from pathlib import Path
 from typing import Any
 
+from generator.importer.prove.verdict import GivenFigure
 from generator.importer.receipts.receipt_changes import ReceiptChange
 from generator.model.receipt import Receipt
 from generator.system.atomic_write import write_atomic
@@ -43,7 +45,9 @@ class Upload:
     rows; ``form`` holds the submission form. ``version`` grows by one with every change.
     ``document`` has the fields of a document, None for an upload of sheets. ``has_compared``
     confirms that the clerk has compared the OCR result with the pictures. ``left_out`` are the
-    numbers of the lines of a document's text that she does not publish.
+    numbers of the lines of a document's text that she does not publish. ``rows`` are her answers
+    about rows, by file, sheet and cell; ``figures`` are hers by account, None where she has none at
+    hand. An upload that ``is_taken_up`` again holds our own records, not her sheet.
     """
 
     key: str
@@ -63,6 +67,9 @@ class Upload:
     document: Mapping[str, str] | None = None
     has_compared: bool = False
     left_out: tuple[int, ...] = ()
+    rows: Mapping[tuple[str, str, str], str] = field(default_factory=dict)
+    figures: Mapping[tuple[str, ...], GivenFigure | None] = field(default_factory=dict)
+    is_taken_up: bool = False
 
     def said_of(self, file: str, sheet: str) -> TableHints:
         """Return a sheet's hints; its own override those for the whole upload."""
@@ -96,6 +103,8 @@ class UploadStore:
         hints: TableHints,
         moment: datetime,
         document: Mapping[str, str] | None = None,
+        *,
+        is_taken_up: bool = False,
     ) -> Upload:
         """Store uploaded files under generated names, and return the new upload."""
         key = secrets.token_hex(8)
@@ -106,7 +115,7 @@ class UploadStore:
             stored = f"{number}.bin"
             (folder / stored).write_bytes(content)
             names[_unused_name(name, names)] = stored
-        upload = Upload(key, moment, names, says=hints, document=document)
+        upload = Upload(key, moment, names, says=hints, document=document, is_taken_up=is_taken_up)
         self._write(upload)
         return upload
 
@@ -245,6 +254,12 @@ def _to_json(upload: Upload) -> dict[str, Any]:
         "document": None if upload.document is None else dict(upload.document),
         "compared": upload.has_compared,
         "left_out": list(upload.left_out),
+        "rows": [[*place, word] for place, word in upload.rows.items()],
+        "figures": [
+            [names, str(given.amount), given.reason] if given else [names, None, ""]
+            for names, given in upload.figures.items()
+        ],
+        "taken_up": upload.is_taken_up,
     }
 
 
@@ -286,4 +301,10 @@ def _from_json(key: str, facts: dict[str, Any]) -> Upload:
         document=facts.get("document"),
         has_compared=facts.get("compared", False),
         left_out=tuple(facts.get("left_out", ())),
+        rows={(file, sheet, cell): word for file, sheet, cell, word in facts.get("rows", ())},
+        figures={
+            tuple(names): None if amount is None else GivenFigure(Decimal(amount), tuple(names), reason)
+            for names, amount, reason in facts.get("figures", ())
+        },
+        is_taken_up=facts.get("taken_up", False),
     )

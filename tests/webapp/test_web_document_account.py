@@ -51,6 +51,16 @@ def test_the_clerk_keeps_or_leaves_out_the_open_lines(clerk: Clerk, act: str, te
     assert (shown_fields(page)["正文"], "都填好了" in page.text) == (text, True)
 
 
+def test_the_reviewer_is_told_which_lines_were_left_out_but_not_their_words(clerk: Clerk):
+    page = clerk.put_in("通知.docx", NOTICE)
+    page = filled(clerk, page, shown_fields(page), act="leave-lines", line=["3", "4"])
+
+    review = clerk.follow(hand_in(clerk, page)).text
+
+    assert "原文有 2 段，编制的人选了不收：第 3 段、第 4 段" in review
+    assert "甲某" not in review
+
+
 def test_a_text_that_is_pasted_into_a_filled_form_is_not_lost(clerk: Clerk):
     page = filled(clerk, begun(clerk, "notice"), {"正文": "明天停水。"}, pasted="请备水。")
 

@@ -151,7 +151,7 @@ def test_a_missing_column_is_filled_once_for_all_rows(clerk: Clerk):
     form = {"version": page.field("version"), "file": "账.csv", "sheet": "账", "set.主体": "村集体"}
     page = clerk.follow(clerk.post(f"{work_of(page)}/words", form))
 
-    assert "都对上了" in page.text
+    assert "还未核对" in page.text
 
 
 def test_a_spelling_is_told_once_for_all_its_cells(clerk: Clerk):

@@ -66,6 +66,22 @@ _HINTS: Mapping[str, str] = {
     "sheet-receipts-gone": N_("请核对是否漏了这一行"),
     "sheet-receipts-moved": N_("请对照票据核对"),
     "sheet-receipts-unread": N_("这一处不用改表，请告诉县里"),
+    "sheet-category-unsure": N_("请核对；不对的，改这一格"),
+    "sheet-row-doubt": N_("是一笔记录的，请补上日期或凭证号；是合计、结余的，在这一行写明；无关的，删去"),
+    "sheet-figure-unplaced": N_("请在旁边写明它是什么，例如「上月结余」；和这张表无关的，删去"),
+    "sheet-sides-open": N_("请把表头改成「收入」和「支出」"),
+    "sheet-given-differs": N_("请核对是不是漏了一笔、写错了一笔；两边都没有错的，交表时写明原因"),
+    **dict.fromkeys(("sheet-row-answer", "sheet-given-unplaced"), N_("这一处不用改表，交表时再答一次")),
+    "sheet-cell-picture": N_("是票据的，请在填报台「附票据」里附上"),
+    "sheet-later-differs": N_("请先核对这张表有没有漏记、多记；没有错的，交表时写明为什么更正"),
+    "sheet-too-many-rows": N_("请分成几份；或告诉县里，把编号的位数放宽"),
+    **dict.fromkeys(("picture-faint", "picture-unproved"), N_("请对照照片核对")),
+    "document-item-unknown": N_("请在标题里写明这是什么"),
+    **dict.fromkeys(
+        ("document-no-table", "document-line-open", "document-line-doubt", "document-inferred"),
+        N_("请核对原件"),
+    ),
+    "document-differs": N_("请核对；确实要换的，交表时写明为什么更正"),
     "receipt-form": N_("票据不写在表里，请删去这一格"),
 }
 # Findings that a clerk cannot fix in the sheet.

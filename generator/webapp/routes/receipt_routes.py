@@ -279,7 +279,7 @@ def begin() -> AnyResponse:
         settings.content / location.village.folder / location.item.name / f"{location.stem}.csv"
     ).read_bytes()
     hints = TableHints(location.village.slug, location.item.name, location.period.text, location.slug)
-    upload = desk.uploads.begin([(f"{location.title}.csv", content)], hints, desk.clock())
+    upload = desk.uploads.begin([(f"{location.title}.csv", content)], hints, desk.clock(), is_taken_up=True)
     return redirect(url_for("receipts.show", key=upload.key))
 
 

@@ -69,6 +69,7 @@ def _page(name: str, problem: str = "") -> str:
         submission=submission,
         is_waiting=is_waiting,
         notices=review_notices(desk, submission) if is_waiting else [],
+        notes=desk.office.notes_of(submission.name),
         changes_found=changes_in(desk, submission),
         pictures=new_receipts_of(desk, submission),
         reviewers=reviewers_for(desk, submission),

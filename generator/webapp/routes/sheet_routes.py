@@ -9,20 +9,27 @@ from flask import Blueprint, Response, redirect, render_template, request, url_f
 from werkzeug.wrappers import Response as AnyResponse
 
 from generator.importer.excel_output.annotated_workbook import marked_copy
+from generator.importer.import_results import ImportedTable
+from generator.importer.prove.verdict import money
 from generator.importer.read.cell_edits import with_following
 from generator.messages import _
 from generator.readers.grid import Grid, parse_cell_name
 from generator.webapp.app_context import current_context
 from generator.webapp.choices import item_choices, village_choices
 from generator.webapp.edit_conflicts import Form, apply_edit, sheet_url
+from generator.webapp.fate_view import GridMarks, fates_of, marks_of
 from generator.webapp.following_view import upload_notices
 from generator.webapp.form_input import CELL_LIMIT, BadFormError, parse_table_hints, text_field
+from generator.webapp.import_cache import ImportedUpload
+from generator.webapp.proof_view import headline, reckoned_balances, withheld_balances, without_cells
 from generator.webapp.receipt_views import tables_with
 from generator.webapp.routes.document_routes import document_page
 from generator.webapp.routes.home_routes import download
-from generator.webapp.sheet_view import Viewport, view_sheet
+from generator.webapp.row_choices import answer_titles, choices_made, row_parts
+from generator.webapp.sheet_view import SheetView, Viewport, view_sheet
 from generator.webapp.upload_view import (
     Tab,
+    filled_by_rule,
     findings_of,
     mapping_view,
     place_view,
@@ -50,18 +57,10 @@ def show(key: str) -> str:
     tabs = tabs_of(imported)
     requested = (request.args.get("file", ""), request.args.get("sheet", ""))
     tab = next((tab for tab in tabs if (tab.file, tab.sheet) == requested), None) or _first_with_errors(tabs)
-    view, tables = None, []
+    view, marks, tables = None, None, []
     if tab is not None and tab.grid is not None:
         tables = [entry for entry in imported.report.placed if (tab.file, tab.sheet) in entry.sheets]
-        left_out = {
-            entry.row: entry.why
-            for file, entry in imported.report.skipped
-            if (file, entry.sheet) == (tab.file, tab.sheet) and entry.row is not None
-        }
-        viewport = Viewport(_number("rows"), _number("left"), request.args.get("cell", ""), _number("row"))
-        edits = {cell: text for (f, s, cell), text in upload.mends.items() if (f, s) == (tab.file, tab.sheet)}
-        now = _grid(upload, tab.file, tab.sheet)
-        view = view_sheet(tab.grid, edits, tab.remarks, tables, left_out, viewport, desk.hides(snapshot), now)
+        view, marks = _marked_view(imported, tab, tab.grid, tables)
     return render_template(
         "sheet.html.j2",
         work=upload,
@@ -73,8 +72,17 @@ def show(key: str) -> str:
         errors=imported.errors,
         notices=upload_notices(imported),
         has_doubts=any(remark.finding.code.startswith("picture-") for _file, remark in imported.remarks),
-        questions=imported.questions,
-        slips=imported.slips,
+        headline=headline(imported),
+        marks=marks,
+        money=money,
+        fates=fates_of(imported.report, tab) if tab else [],
+        by_rule=filled_by_rule(tab) if tab else [],
+        has_tables=bool(tables),
+        is_proved=bool(tables) and all(table.is_proved for table in tables),
+        answer_titles=answer_titles(),
+        answered=choices_made(upload, tab.file, tab.sheet) if tab else [],
+        open_row=_number("row"),
+        row_parts=row_parts(tables, _number("row")) if _number("row") else [],
         ready=len(imported.tables),
         has_receipts=bool(tables_with(imported)),
         place=place_view(imported, tab) if tab else None,
@@ -82,6 +90,25 @@ def show(key: str) -> str:
         villages=village_choices(snapshot),
         items=item_choices(snapshot),
     )
+
+
+def _marked_view(
+    imported: ImportedUpload, tab: Tab, grid: Grid, tables: Sequence[ImportedTable]
+) -> tuple[SheetView, GridMarks]:
+    upload, hides = imported.upload, current_context().hides(imported.snapshot)
+    left_out = {
+        entry.row: entry.why
+        for file, entry in imported.report.skipped
+        if (file, entry.sheet) == (tab.file, tab.sheet) and entry.row is not None
+    }
+    viewport = Viewport(_number("rows"), _number("left"), request.args.get("cell", ""), _number("row"))
+    edits = {cell: text for (f, s, cell), text in upload.mends.items() if (f, s) == (tab.file, tab.sheet)}
+    withheld = withheld_balances(imported, tab.file, tab.sheet)
+    now = without_cells(_grid(upload, tab.file, tab.sheet), withheld)
+    view = view_sheet(
+        without_cells(grid, withheld), edits, tab.remarks, tables, left_out, viewport, hides, now
+    )
+    return view, marks_of(imported.report, tab, tables, view, withheld)
 
 
 def _first_with_errors(tabs: Sequence[Tab]) -> Tab | None:
@@ -200,7 +227,9 @@ def marked(key: str, number: int) -> Response:
     if book is None or not book.grids:
         raise BadFormError(_("这个文件读不出来，没有可以标的。"))
     findings = [remark for file, remark in imported.remarks if file == name]
-    copy = marked_copy(content, book, findings)
+    # Balances of ours would come back in her sheet, and seem to prove it.
+    grids = tuple(without_cells(grid, reckoned_balances(imported, name, grid.name)) for grid in book.grids)
+    copy = marked_copy(content, replace(book, grids=grids), findings)
     return download(copy, _("待修改-{name}.xlsx").format(name=name.rpartition(".")[0] or name))
 
 

@@ -58,7 +58,6 @@ def _form(
         base=work_base(imported.upload.key),
         has_receipts=bool(tables_with(imported)),
         others=len(imported.report.placed) - len(imported.tables),
-        has_errors=any(remark.finding.is_error for table in imported.tables for remark in table.remarks),
         asks_why=any(map(needs_reason, imported.tables)),
         open_columns=open_columns(imported.tables),
         problem=problem,
@@ -191,7 +190,7 @@ def take_up(name: str) -> AnyResponse:
             sheets[f"{location.title}.csv", location.title] = hints
     if not files:
         raise BadFormError(_("这一份里没有表，不能在这里接着改。"))
-    upload = desk.uploads.begin(files, TableHints(), desk.clock())
+    upload = desk.uploads.begin(files, TableHints(), desk.clock(), is_taken_up=True)
     desk.uploads.save(replace(upload, sheets=sheets, form={"role": submission.role}))
     return redirect(url_for("sheet.show", key=upload.key))
 

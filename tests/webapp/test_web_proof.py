@@ -1,0 +1,234 @@
+"""The desk says what is proved, asks for the passbook before it shows its sums, and tells the reviewer."""
+
+from __future__ import annotations
+
+import json
+import re
+from io import BytesIO
+from pathlib import Path
+
+import pytest
+from openpyxl import load_workbook
+
+from generator.importer.excel_output.annotated_workbook import sheet_hint
+from generator.importer.recognise.rows.row_words import ANSWERS
+from generator.messages.import_findings import SHEETS
+from generator.model.finding import Finding, Place
+from generator.webapp.hints import hint_of
+from generator.webapp.row_choices import answer_titles
+from tests.webapp.clerks import (
+    TITLE,
+    Clerk,
+    Page,
+    enrolled,
+    git_county,
+    hand_in,
+    ledger,
+    reviewed,
+    waiting,
+    work_of,
+)
+
+HEADING = "日期,凭证号,摘要,主体,账户,收入,支出"
+ROWS = ("2026-10-05,记-1,收鱼塘承包费,村集体,银行,3000.00,", "2026-10-09,记-2,修水渠,村集体,银行,,1200.00")
+# September closed with 612,903.18.
+CLOSING = "614,703.18"
+DOUBTED = (
+    "2026-10-05,,付路灯电费,村集体,银行,,330.00",
+    "2026-10-06,,修水渠,村集体,银行,,220.00",
+    "2026-10-06,,村道两项,村集体,银行,,550.00",
+    "2026-10-09,,收鱼塘承包费,村集体,银行,3000.00,",
+)
+
+
+def put_in(clerk: Clerk, *rows: str, heading: str = HEADING) -> Page:
+    return clerk.put_in("账.csv", "\n".join((TITLE, heading, *(rows or ROWS))).encode())
+
+
+def answer(clerk: Clerk, page: Page, route: str, **form: str) -> Page:
+    sent = {"version": page.field("version"), "file": "账.csv", "sheet": "账", **form}
+    answered = clerk.post(f"{work_of(page)}/{route}", sent)
+    return clerk.follow(answered) if answered.status == 302 else answered
+
+
+def give(clerk: Clerk, page: Page, **form: str) -> Page:
+    return answer(clerk, page, "figures", account=page.field("account"), **form)
+
+
+def review_of(clerk: Clerk, page: Page) -> Page:
+    return clerk.follow(hand_in(clerk, page))
+
+
+def test_a_ledger_that_proves_itself_is_read_back_as_proved(clerk: Clerk):
+    page = clerk.put_in("账.csv", ledger())
+    assert "都对上了" in page.text
+    assert "已核对：与表上的结余相符" in page.text
+    assert f"本月结余 {CLOSING}" in page.text
+    assert "已核对：与表上的结余相符" in review_of(clerk, page).text
+
+
+def test_what_is_filled_in_by_rule_is_read_back_and_is_no_reminder(clerk: Clerk):
+    page = put_in(clerk, *ROWS, "2026-10-11,记-3,付老李,村集体,银行,,80.00")
+    read_back, _heading, findings = page.text.partition("错误 0 处")
+    assert "表里没有「类别」" in read_back
+    assert "有 1 笔的类别拿不准" in read_back
+    assert "表里没有" not in findings
+    assert re.search(r'class="open +unsure pinned">\s*<input[^>]*>\s*<select', page.html)
+
+
+def test_our_balance_is_nowhere_on_the_page_until_she_has_given_hers(clerk: Clerk):
+    page = put_in(clerk)
+    assert "存折上月底的余额是多少元" in page.text
+    assert "都对上了" not in page.text
+    assert "这张表没有发现问题" not in page.text
+    for shown in (page, clerk.get(f"{work_of(page)}?row=4")):
+        assert "614703.18" not in shown.html.replace(",", "")
+    page = give(clerk, page, amount=CLOSING)
+    assert "都对上了" in page.text
+    assert "已核对：与存折或付款单上的数相符" in page.text
+    assert "614703.18" in page.text
+
+
+def test_the_marked_copy_holds_no_balance_of_ours_that_could_prove_it(clerk: Clerk):
+    copy = load_workbook(BytesIO(clerk.get(f"{work_of(put_in(clerk))}/marked/0").content))
+    assert "614703.18" not in {str(cell) for sheet in copy for row in sheet.values for cell in row}
+
+
+@pytest.mark.parametrize("declines", [True, False])
+def test_without_a_passbook_the_table_goes_to_the_reviewer_as_unproved(clerk: Clerk, declines: bool):
+    page = put_in(clerk)
+    if declines:
+        page = give(clerk, page, act="skip")
+        assert "有 1 张表未核对" in page.text
+        assert f"本月结余 {CLOSING}" in page.text
+    review = review_of(clerk, page).text
+    assert "未核对" in review
+    assert "已核对" not in review
+
+
+def test_a_difference_stops_the_table_until_it_has_a_reason_which_the_reviewer_sees(clerk: Clerk):
+    page = give(clerk, put_in(clerk), amount="614688.18")
+    assert "差 15.00 元，还不能交" in page.text
+    assert "没有可以提交的表" in clerk.get(f"{work_of(page)}/submit").text
+    page = give(clerk, page, amount="614688.18", reason="银行扣了手续费，下月入账")
+    assert "有 1 张表未核对" in page.text
+    review = review_of(clerk, page).text
+    assert "未核对：与存折或付款单上的数不同" in review
+    assert "相差 15.00：银行扣了手续费，下月入账" in review
+
+
+@pytest.mark.parametrize(
+    "form",
+    [
+        {"amount": "不少"},
+        {"amount": "1.234"},
+        {"amount": "9" * 19},
+        {"amount": "1", "reason": "问 13912345678"},
+    ],
+)
+def test_a_figure_that_is_none_or_a_reason_with_a_telephone_is_not_stored(clerk: Clerk, form: dict[str, str]):
+    page = put_in(clerk)
+    refused = give(clerk, page, **form)
+    assert refused.status in (400, 422)
+    assert "13912345678" not in refused.html
+    assert not clerk.desk.uploads.load(work_of(page)[-16:]).figures
+
+
+def test_a_list_without_a_total_is_held_against_the_payment_order(tmp_path: Path):
+    clerk = Clerk(git_county(tmp_path / "county"), tmp_path / "home")
+    rows = ("姓名,组,面积,标准,金额", "王小一,一组,2,100,200", "李小二,一组,3.5,100,350")
+    page = clerk.put_in("账.csv", "\n".join(("青石村2026年第四季度耕地地力保护补贴发放表", *rows)).encode())
+    assert "付款单上的总数是多少元" in page.text
+    assert "550.00" not in page.text
+    page = give(clerk, page, amount="550")
+    assert "都对上了" in page.text
+    assert "2 户，合计 550.00 元" in review_of(clerk, page).text
+
+
+def test_a_figure_whose_account_is_gone_holds_nothing_back(clerk: Clerk):
+    page = give(clerk, put_in(clerk), amount="1")
+    page = clerk.mend(page, {"A1": TITLE.replace("10月", "11月"), "A3": "2026-11-05", "A4": "2026-11-09"})
+    assert "存折上月底的余额是多少元" in page.text
+    assert hand_in(clerk, page).status == 302
+
+
+def test_our_own_balances_do_not_prove_a_table_that_is_taken_up_again(clerk: Clerk):
+    enrolled(clerk)
+    hand_in(clerk, put_in(clerk))
+    address = waiting(clerk)
+    reviewed(clerk, address, act="return", reason="请对存折")
+    page = clerk.follow(clerk.post(f"/submissions/{address[-16:]}/take-up"))
+    assert "未核对" in page.text
+    assert "已核对" not in page.text
+
+
+def test_a_doubtful_row_is_answered_with_one_click_and_the_answer_can_be_taken_back(clerk: Clerk):
+    page = put_in(clerk, *DOUBTED)
+    assert "有 1 个问题要答" in page.text
+    assert 'value="G5=合计"' in page.html
+    page = answer(clerk, page, "rows", answer="G5=合计")
+    assert "支出 2 笔 550.00" in give(clerk, page, act="skip").text
+    page = answer(clerk, clerk.get(work_of(page)), "rows", answer="G5=")
+    assert "有 1 个问题要答" in page.text
+
+
+def test_any_row_can_be_left_out_and_the_reviewer_is_told_its_place_only(clerk: Clerk):
+    page = clerk.get(f"{work_of(put_in(clerk))}?row=4")
+    assert 'value="4=不收"' in page.html
+    page = answer(clerk, page, "rows", answer="4=不收")
+    assert "<small>不收</small>" in page.html
+    review = review_of(clerk, page).text
+    assert "原表有 1 行，编制的人选了「不收」：第 4 行" in review
+    assert "修水渠" not in review
+
+
+@pytest.mark.parametrize("said", ["99=合计", "4=别的", "ZZ4=合计", "=合计"])
+def test_an_answer_about_no_row_of_the_sheet_is_refused(clerk: Clerk, said: str):
+    assert answer(clerk, put_in(clerk), "rows", answer=said).status in (400, 422)
+
+
+def test_one_choice_says_whose_debit_is_meant(clerk: Clerk):
+    rows = ("2026-10-05,甲项,村集体,银行,3000.00,", "2026-10-09,乙项,村集体,银行,,1200.00")
+    page = put_in(clerk, *rows, heading="日期,摘要,主体,账户,借方,贷方")
+    assert "有 1 个问题要答" in page.text
+    assert page.html.count(">银行的对账单</button>") == 1
+    form = {"heading.0": page.field("heading.0"), "heading.1": page.field("heading.1")}
+    page = answer(clerk, page, "words", **form, **{"column.0": "支出", "column.1": "收入"})
+    assert "收入 1 笔 1,200.00" in give(clerk, page, act="skip").text
+
+
+def test_a_checked_total_is_marked_as_checked_and_every_cell_is_counted(clerk: Clerk):
+    page = put_in(clerk, *ROWS, ",,合计,,,3000.00,1200.00")
+    assert "<small>已核对</small>" in page.html
+    assert "<small>不收</small>" not in page.html
+    assert "有内容的 23 格：12 格收进记录；11 格看懂了" in page.text
+
+
+def test_answers_from_a_stale_page_show_what_the_other_clerk_said(clerk: Clerk):
+    page = put_in(clerk)
+    give(clerk.beside(), page, amount=CLOSING)
+    stale = give(clerk, page, amount="5")
+    assert stale.status == 409
+    assert CLOSING in stale.text
+    assert "是一笔记录" in answer(clerk, page, "rows", answer="4=记录").text
+
+
+def test_an_upload_stored_before_there_were_answers_opens(clerk: Clerk, tmp_path: Path):
+    page = put_in(clerk)
+    (path,) = tmp_path.rglob("work.json")
+    stored = json.loads(path.read_text(encoding="utf-8"))
+    older = {name: value for name, value in stored.items() if name not in ("rows", "figures", "taken_up")}
+    path.write_text(json.dumps(older), encoding="utf-8")
+    assert "未核对" in clerk.get(work_of(page)).text
+
+
+def test_the_desk_offers_every_answer_that_the_importer_takes():
+    assert list(answer_titles()) == list(ANSWERS)
+
+
+def test_no_hint_at_the_desk_or_in_the_marked_copy_names_a_command():
+    for code, wording in SHEETS.items():
+        facts = re.findall(r"{(\w+)", wording.message + wording.hint)
+        finding = Finding.of(code, Place("账.csv"), **dict.fromkeys(facts, "甲"))
+        for hint in (hint_of(finding), sheet_hint(finding)):
+            assert not any(word in hint for word in ("--", "cunwu", "命令行")), code
