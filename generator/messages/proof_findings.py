@@ -28,6 +28,10 @@ PROOFS: dict[str, Wording] = {
     "sheet-opening-differs": Wording(
         N_("{word}写的是 {stated}，各行是从 {counted} 算起的"), N_("请核对哪一个数是对的，把另一个改正")
     ),
+    "sheet-households": Wording(
+        N_("这里写的是 {stated} 户，表里有 {counted} 行"),
+        N_("请核对是不是漏了行；这个户数说的不是这张表的，加 --row {cell}=不收"),
+    ),
     "sheet-half": Wording(
         N_("这张表写着还有下一页，后面的没有放进来"), N_("请把各页一起放进来；确实只有这一页的，请删去这一行")
     ),

@@ -29,11 +29,8 @@ _UNIT = (
     "([十百千万亿]{0,2}元|万(?![\u4e00-\u9fff]))(?![/每]|以[上下内])"
 )
 _UNITS = re.compile(_UNIT)
-# Where a text states units: behind 单位, in brackets, in 以万元计, or as all that it says.
-_STATED = re.compile(
-    rf"(?<![制报填工算])单位[^。;]{{0,24}}|\((?:人民币|金额:?)?{_UNIT}\)"
-    r"|[为以按用是:](?:人民币)?[\"“「]?[十百千万亿]{{1,2}}元.{{0,2}}|^[十百千万亿]{{1,2}}元$"
-)
+# 万元 is a unit wherever no number stands before it; 元 also ends words, so it needs 单位 or brackets.
+_PLAIN = re.compile(r"(?<![制报填工算])单位[^。;]{0,24}|\((?:人民币)?[元万]\)|^万$")
 _ENDS_IN_UNIT = re.compile("(?<![0-9])([十百千万亿]{1,2}元)$")
 
 
@@ -60,8 +57,9 @@ def unit_called(factor: Decimal) -> str:
 
 def stated_factors(text: str) -> list[Decimal]:
     """Return the factor of each unit of money that a text states: 单位：亩、万元."""
-    parts = (match[0] for match in _STATED.finditer(normalise_label(text)))
-    units = (unit for part in parts for unit in _UNITS.findall(part))
+    words = normalise_label(text)
+    plain = {unit for match in _PLAIN.finditer(words) for unit in _UNITS.findall(match[0])}
+    units = (unit for unit in _UNITS.findall(words) if len(unit) > 1 or unit in plain)
     return list(dict.fromkeys(filter(None, map(money_factor, units))))
 
 

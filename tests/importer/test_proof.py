@@ -238,6 +238,93 @@ def test_a_unit_counts_wherever_it_stands(above: str, heading: str, below: str):
     assert column(sheet(LIST, above, f"姓名|{heading}", "田某甲|0.055", below), "金额") == ["550.00"]
 
 
+@pytest.mark.parametrize(
+    "note",
+    ["注：本表金额以万元为单位。", "说明：以上金额均以万元计。", "注：表中数字均为万元", "（按万元计）"],
+)
+def test_ten_thousands_in_a_note_are_the_unit_in_any_sentence(note: str):
+    assert column(sheet(LEDGER, PLAIN[0], "10-09|收征地款|32.5|", note), "收入") == ["325000.00"]
+
+
+@pytest.mark.parametrize("row", ["10-09|收征地款|32.5||万元", "10-09|收征地款32.5万元|32.5||"])
+def test_ten_thousands_in_one_entry_are_asked_about(row: str):
+    assert [code.partition(":")[2] for code in errors(sheet(LEDGER, f"{PLAIN[0]}|备注", row))] == [
+        "sheet-units-differ"
+    ]
+
+
+@pytest.mark.parametrize("label", ["月底银行存款", "存信用社", "下余款"])
+def test_a_closing_among_the_payments_of_a_balanced_sheet_is_no_payment(label: str):
+    rows = ("|上月结余|130396.47|", *PLAIN[1:], f"10-31|{label}||{CLOSING}", "|合计|136396.47|136396.47")
+
+    assert column(sheet(LEDGER, PLAIN[0], *rows), "结余")[-1] == CLOSING
+
+
+@pytest.mark.parametrize("last", [f"10-31|村里的款||{CLOSING}", "10-31|村里的款||133269.47"])
+def test_a_last_payment_that_empties_the_account_is_asked_about_whatever_its_words(last: str):
+    assert errors(sheet(LEDGER, *PLAIN, last)) == ["D6:sheet-row-doubt"]
+
+
+@pytest.mark.parametrize("first", ["10-01|上月底信用社的款|130369.47|", "10-01|原有款|146744.53|"])
+def test_a_first_receipt_close_to_last_month_s_balance_is_asked_about_whatever_its_words(first: str):
+    assert errors(sheet(LEDGER, PLAIN[0], first, *PLAIN[1:])) == ["C3:sheet-row-doubt"]
+
+
+def test_the_opening_of_a_second_account_is_no_receipt():
+    rows = ("10-01|上月结余|130396.47|", "10-01|村委会的款|16348.06|")
+
+    assert errors(sheet(LEDGER, PLAIN[0], *rows, *PLAIN[1:])) == ["C4:sheet-row-doubt"]
+
+
+def test_undated_rows_below_the_total_are_asked_about():
+    assert errors(sheet(LEDGER, *PLAIN, "|合计|6000|3100", "|欠工程队工程款||25000")) == [
+        "D7:sheet-row-doubt"
+    ]
+
+
+@pytest.mark.parametrize(
+    "row",
+    [
+        "本月结余（大写）：壹拾叁万元整",
+        "|支出合计（大写）：人民币玖仟元整",
+        "|合计（大写）|陆仟壹佰元整|3100",
+    ],
+)
+def test_a_wrong_amount_in_capitals_stops_the_import(row: str):
+    assert [code.partition(":")[2][:11] for code in errors(sheet(LEDGER, *PLAIN, row))] == ["sheet-total"]
+
+
+@pytest.mark.parametrize(
+    ("row", "told"),
+    [
+        ("合计|5户|880", "B5:sheet-households"),
+        ("以上共5户，发放补贴880元。", "A5:sheet-households"),
+        ("以上共2户，发放补贴2300元。", "A5:sheet-total"),
+    ],
+)
+def test_a_list_must_have_the_households_and_the_sum_that_it_states(row: str, told: str):
+    assert errors(sheet(LIST, "序号|姓名|金额", "1|田某甲|550", "2|李某乙|330", row)) == [told]
+
+
+def test_a_wrong_total_of_a_column_that_is_not_imported_stops_the_import():
+    rows = ("田某甲|300|0|300", "李某乙|500|50|450", "合计|850|50|750")
+
+    assert errors(sheet(LIST, "姓名|应发金额|扣款|实发金额", *rows)) == ["B5:sheet-total"]
+
+
+def test_rows_numbered_below_another_are_its_parts():
+    rows = (
+        "1|道路硬化|132000|某建筑队",
+        "1.1|路基|52000|某建筑队",
+        "1.2|路面|80000|某建筑队",
+        "2|路灯|50000|某公司",
+    )
+
+    report = sheet("石桥村村集体2027年工程项目公示", "序号|项目名称|预算|施工单位", *rows)
+
+    assert column(report, "预算") == ["132000.00", "50000.00"]
+
+
 def test_a_converted_unit_is_read_back():
     report = sheet(LIST, "单位：万元", "姓名|金额", "田某甲|0.055")
 

@@ -9,7 +9,7 @@ from generator.importer.prove.balance_chain import BalanceChain
 from generator.importer.prove.check_totals import in_blocks
 from generator.importer.prove.worded_roles import roles_by_words
 from generator.importer.recognise.rows.figure_line import FigureLine, Likeness, TableFacts
-from generator.importer.recognise.rows.row_words import Role
+from generator.importer.recognise.rows.row_words import Role, side_by_verb
 
 _ZERO = Decimal(0)
 
@@ -90,6 +90,12 @@ class LineSearch:
     def known_openings(self) -> tuple[Decimal, ...]:
         """Return the balances that the table may start from, by what stands outside its lines."""
         return self.facts.closings if self.facts.opening is None else (self.facts.opening,)
+
+    def is_plain_entry(self, line: FigureLine) -> bool:
+        """Return whether a voucher, or a verb of its own side, says that a line is an entry."""
+        return line.likeness is Likeness.CELLS or side_by_verb(line.label) == (
+            "income" if line.flow > 0 else "expense"
+        )
 
     def closings(self, flow: Decimal) -> list[Decimal]:
         """Return the closing that follows by ``flow`` from each opening that the table may have."""

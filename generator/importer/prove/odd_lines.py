@@ -9,7 +9,7 @@ from decimal import Decimal
 from generator.importer.prove.line_search import LineSearch
 from generator.importer.prove.search_balances import is_about
 from generator.importer.recognise.rows.figure_line import FigureLine, Likeness
-from generator.importer.recognise.rows.row_words import Role
+from generator.importer.recognise.rows.row_words import Role, speaks_of_all
 
 _ZERO = Decimal(0)
 # Between these shares of the sum, a dated line may be its total with a slip.
@@ -44,6 +44,20 @@ def doubt_odd_lines(search: LineSearch) -> None:
                 is_odd = _is_odd_edge(search, line, columns[line.column], is_balance)
             if is_odd or line.label in labels:
                 search.doubt(line, line.hint or Role.TOTAL)
+        _doubt_appendix(search, block)
+
+
+def _doubt_appendix(search: LineSearch, block: Sequence[FigureLine]) -> None:
+    """Doubt the bare lines below the total of the whole table: 附：债权债务 is no part of the ledger."""
+    has_entries = is_closed = False
+    for line in sorted(block, key=lambda line: line.row):
+        role = search.roles.get(line)
+        if role is None and is_closed and line.is_bare and line.figure and line in search.unsettled:
+            search.doubt(line, Role.OTHER)
+        elif role is None:
+            has_entries, is_closed = True, False
+        elif role is Role.CLOSING or (role is Role.TOTAL and speaks_of_all(line.label)):
+            is_closed = has_entries
 
 
 def _column(entries: Sequence[FigureLine], place: int) -> _Column:
@@ -73,4 +87,6 @@ def _is_odd_edge(search: LineSearch, line: FigureLine, column: _Column, is_balan
     is_large = column.count > 2 and line.figure == column.largest and column.largest >= _LEAST * others
     if search.facts.sides and line.day:
         return is_balance or (is_large and column.largest <= _MOST * others)
-    return is_balance or is_large
+    # The head of a short list is often paid as much as the others together.
+    is_alike = not (search.facts.sides or line.lacks_mark or any(other.likeness for other in search.edges))
+    return is_balance or (is_large and (not is_alike or 6 * abs(column.largest - others) <= others))

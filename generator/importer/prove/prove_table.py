@@ -36,7 +36,7 @@ def prove_table(draft: ParsedTable, closings: Closings) -> tuple[ParsedTable, Ta
         return draft, TableVerdict()
     sides, balance = ledger_sides(draft.item), draft.item.schema.name_of("balance")
     if sides is None or balance is None:
-        return draft, _list_verdict(draft)
+        return replace(draft, remarks=(*draft.remarks, *_wrong_counts(draft))), _list_verdict(draft)
     if not all(record.cells[balance] for record in draft.records):
         return draft, TableVerdict()
     ledger = _LedgerProof(draft, sides, balance, closings(draft.village, draft.item, draft.period))
@@ -44,6 +44,18 @@ def prove_table(draft: ParsedTable, closings: Closings) -> tuple[ParsedTable, Ta
     draft = replace(draft, remarks=(*draft.remarks, *remarks))
     is_money = draft.item.schema.field_named(balance).unit == "元"
     return draft, TableVerdict(tuple(ledger.tallies()), wants_figure=True) if is_money else TableVerdict()
+
+
+def _wrong_counts(draft: ParsedTable) -> Iterator[CellFinding]:
+    """Yield a finding for each number of households that is neither that of the rows nor of the names."""
+    person = draft.item.schema.name_of("person") or ""
+    counts = (len(draft.records), len({record.cells.get(person) for record in draft.records}))
+    for claim in draft.claims:
+        if claim.amount not in counts:
+            facts: dict[str, Any] = {"stated": claim.amount, "counted": counts[0]}
+            place = answer_place(claim.sheet, claim.row, claim.column)
+            reporter = FindingFactory(claim.file, claim.sheet, bool)
+            yield reporter.remark("sheet-households", claim.row, claim.column, cell=place, **facts)
 
 
 def _list_verdict(draft: ParsedTable) -> TableVerdict:
@@ -138,7 +150,7 @@ class _LedgerProof:
             return
         scope = scopes[0]
         opening = sum(map(self._opening, scope), _ZERO)
-        facts: dict[str, Any] = {"word": claim.word, "stated": claim.amount}
+        facts: dict[str, Any] = {"word": claim.word, "stated": f"{claim.amount:f}"}
         if claim.role is Role.OPENING:
             yield reporter.remark("sheet-opening-differs", claim.row, claim.column, counted=opening, **facts)
             return

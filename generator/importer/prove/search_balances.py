@@ -37,6 +37,28 @@ def find_opening(search: LineSearch) -> None:
                 search.doubt(line, Role.OPENING)
         if line in search.roles:
             opened.add(line.series)
+    _doubt_leading(search)
+
+
+def _doubt_leading(search: LineSearch) -> None:
+    """Doubt the receipts before the first plain entry that are close to a balance, whatever their words."""
+    known = (*search.facts.closings, sum(search.facts.closings, Decimal(0)))
+    is_opened = Role.OPENING in search.roles.values() or search.facts.opening is not None
+    for line in (line for line in search.blocks[0] if line not in search.roles):
+        figure = line.sole_figure
+        if (
+            line not in search.unsettled
+            or line.flow <= 0
+            or not figure
+            or line.balance not in (None, line.figure)
+        ):
+            return
+        is_first_day = line.day in ("", search.facts.first_day) and not search.is_plain_entry(line)
+        is_close = any(10 * abs(figure - balance) < balance for balance in known)
+        is_all = line.balance is not None and not search.facts.closings
+        if not (is_first_day and (figure in known or (not is_opened and (is_close or is_all)))):
+            return
+        search.doubt(line, Role.OPENING)
 
 
 def find_closings(search: LineSearch) -> None:
@@ -46,10 +68,13 @@ def find_closings(search: LineSearch) -> None:
     with_all, without_suspects = search.closings(net), search.closings(net - suspect)
     for line in lines:
         figure = line.sole_figure
-        is_placed = line in search.suspects or (line in search.edges and not line.likeness)
+        is_placed = line in search.suspects or (line in search.edges and not search.is_plain_entry(line))
         if not (is_placed and figure and line.figure in (None, figure)):
             continue
         own = Decimal(0) if line in search.suspects else line.flow
         if figure + line.flow in with_all or figure + own in without_suspects:
             is_odd = line.is_bare and not line.likeness and line in search.edges
             search.propose(line, Role.CLOSING, is_sure=is_odd or line.hint is not None)
+        elif line in search.edges and line.flow < 0 and any(20 * abs(rest) < figure for rest in with_all):
+            # A last payment that all but empties the account may be the closing, mistyped.
+            search.doubt(line, Role.CLOSING)

@@ -40,6 +40,7 @@ def roles_by_words(
     doubts: Roles = {}
     for block in in_blocks(lines) if facts.is_searched else ():
         _find_parts(block, roles, doubts, chain)
+        _doubt_orphans(block, roles, doubts)
     return roles, doubts
 
 
@@ -49,6 +50,16 @@ def _by_looks(line: FigureLine, chain: BalanceChain) -> Role | None:
     if line.balance is not None and not any(line.amounts.values()) and (line.hint or not line.likeness):
         return line.hint if line.hint in (Role.OPENING, Role.CLOSING) else Role.BALANCE
     return line.hint if line.is_bare or line in chain.still or line.hint is Role.PART else None
+
+
+def _doubt_orphans(block: Sequence[FigureLine], roles: Roles, doubts: Roles) -> None:
+    """Put in doubt a line that calls itself a part, but is more than the line above it."""
+    whole = Decimal(0)
+    for line in block:
+        if roles.get(line) is not Role.PART:
+            whole = max(map(abs, (*line.amounts.values(), line.balance or Decimal(0))))
+        elif line.worded is None and abs(line.figure or Decimal(0)) > whole:
+            doubts[line] = roles.pop(line)
 
 
 def _find_parts(block: Sequence[FigureLine], roles: Roles, doubts: Roles, chain: BalanceChain) -> None:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from decimal import Decimal
@@ -16,6 +17,7 @@ from generator.readers.units import stated_factors, unit_called
 
 # A row with more cells than this is an entry, and a unit in it speaks for that entry alone.
 _NOTE_CELLS = 2
+_TEN_THOUSANDS = re.compile(r"([0-9]+(?:\.[0-9]+)?)万")
 
 
 @dataclass(frozen=True, slots=True)
@@ -65,6 +67,7 @@ def settle_unit(
     unbound = [c for block in plan.blocks for c in block.columns if c in money and c.factor is None]
     factors = {column.factor or factor for column in money}
     clashing = [one for one in general if one.factor != factor and unbound]
+    clashing += _named_in_entries(grid, table.rows, money) if factors == {1} else ()
     for one in [*clashing, *(one for one in in_entries if money and one.factor not in factors)]:
         facts = {"unit": unit_called(one.factor), "other": unit_called(factor)}
         plan.remarks.append(reporter.remark("sheet-units-differ", one.row, one.column, **facts))
@@ -82,6 +85,15 @@ def _mentions(grid: Grid, rows: Sequence[int]) -> Iterator[_Mention]:
                 if "元" in text or "万" in text:
                     yield from (_Mention(row, column, text, factor) for factor in stated_factors(text))
                 label = cell.text if cell.text.rstrip(":： ").endswith("单位") else ""
+
+
+def _named_in_entries(grid: Grid, rows: Sequence[int], money: Sequence[MappedColumn]) -> Iterator[_Mention]:
+    """Yield each text that gives its row's own figure in 万元: 收征地款32.5万元 beside 32.5."""
+    for row in rows:
+        for column, cell in enumerate(grid.rows[row]):
+            named = _TEN_THOUSANDS.findall(cell.text) if "万" in cell.text else ()
+            if any(Decimal(figure) == grid.rows[row][own.index].number for figure in named for own in money):
+                yield _Mention(row, column, cell.text, Decimal(10_000))
 
 
 def _is_entry(grid: Grid, row: int | None) -> bool:

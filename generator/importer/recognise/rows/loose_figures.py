@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import replace
 from decimal import Decimal
 
 from generator.importer.recognise.columns.header_rows import TableBlock
@@ -12,7 +13,7 @@ from generator.importer.recognise.rows.row_answers import RowAnswers
 from generator.importer.recognise.rows.row_kinds import RowKind
 from generator.importer.recognise.rows.row_records import ReadContext
 from generator.importer.recognise.rows.row_words import Role
-from generator.importer.recognise.rows.stated_figures import StatedFigure, amount_in_words, stated_figures
+from generator.importer.recognise.rows.stated_figures import StatedFigure, stated_figures
 from generator.importer.recognise.split_tables import row_texts
 from generator.readers.date_parser import read_day
 from generator.readers.grid import BLANK, Cell
@@ -81,18 +82,21 @@ class LooseFigures:
         if self.answers.of_row(line.row, block) is Role.ENTRY:
             return False
         figures = self._figures(line.row, block)
-        stating = [figure for figure in figures if figure.role in _CHECKED]
+        in_words = [figure for figure in figures if figure.is_in_words]
+        stating = [figure for figure in figures if figure.role in _CHECKED and not figure.is_in_words]
         is_beside = bool(self._sides) and not has_own and any(one.is_cell and one.label for one in figures)
         if len(stating) > has_own or (is_beside and len(figures) == 1 and not line.day):
             self._take(line.row, figures, asks=True)
             return True
-        cells = self._context.grid.rows[line.row][block.first : block.last + 1]
-        in_words = amount_in_words(cells) if line.worded is Role.TOTAL else None
-        if in_words is None or in_words[1] in (*line.amounts.values(), line.balance):
-            return False
-        figure = StatedFigure(block.first + in_words[0], "", in_words[1], Role.TOTAL, is_cell=True)
-        self._take(line.row, [figure], asks=True)
-        return not has_own
+        own = (*line.amounts.values(), line.balance)
+        # An amount in capitals beside its figure is checked like the figure, unless it only repeats it.
+        others = [
+            replace(figure, role=figure.role or Role.TOTAL)
+            for figure in in_words
+            if figure.amount not in own and (line.worded or line.hint)
+        ]
+        self._take(line.row, others, asks=True)
+        return bool(others) and not has_own
 
     def _figures(self, row: int, block: TableBlock | None = None) -> list[StatedFigure]:
         """Return the figures that ``block`` has in a row; above the heading, labels may stand over them."""

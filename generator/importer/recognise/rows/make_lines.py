@@ -185,6 +185,7 @@ class LineMaker:
                 usual.discard(name)
         # 农户1, 农户2 and 农户3 are of one kind, whatever the word.
         stems = Counter(_NUMBERING.sub("", label) for label in {line.label for line, _marks in self._marks})
+        self._mark_numbered_parts()
         for line, marks in self._marks:
             if (
                 not (line.likeness or line.hint or line.is_summary)
@@ -194,8 +195,22 @@ class LineMaker:
             lacking = {name for name in usual if not marks[name]}
             line.lacks_mark = bool(lacking)
             line.is_bare = bool(lacking & {"serial", "date"}) or (not is_numbered and "details" in lacking)
-            if line.likeness is Likeness.WORDS and not self._sides and marks["serial"]:
+            if line.likeness is Likeness.WORDS and not self._sides and marks["serial"] and not line.hint:
                 line.likeness = Likeness.CELLS
+
+    def _mark_numbered_parts(self) -> None:
+        """Propose 1.1 and 1.2 as the parts of a line 1 that has a figure."""
+        whole = ""
+        for line, _marks in self._marks if self._block.serials else ():
+            number = normalise_label(self._context.grid.rows[line.row][self._block.serials[0]].text)
+            if (
+                whole
+                and number.startswith((f"{whole}.", f"{whole}-"))
+                and number[len(whole) + 1 :].strip("0")
+            ):
+                line.hint, line.likeness = Role.PART, Likeness.NONE
+            else:
+                whole = number if line.figure and number.isdigit() else ""
 
     def _marks_of(self, record: Record) -> dict[str, bool]:
         cells, row = record.cells, self._context.grid.rows[record.row]

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from decimal import Decimal
 from typing import Any
 
@@ -14,21 +15,23 @@ from generator.importer.recognise.columns.header_rows import TableBlock
 from generator.importer.recognise.rows.figure_line import FigureLine, TableFacts
 from generator.importer.recognise.rows.loose_figures import LooseFigures
 from generator.importer.recognise.rows.make_lines import SheetRow
-from generator.importer.recognise.rows.row_kinds import closing_word, shown_total, total_word
+from generator.importer.recognise.rows.row_answers import RowAnswers
+from generator.importer.recognise.rows.row_kinds import RowKind, closing_word, shown_total, total_word
 from generator.importer.recognise.rows.row_records import ReadContext
 from generator.importer.recognise.rows.row_words import Role, answer_word
-from generator.importer.recognise.rows.stated_figures import amount_in_words
+from generator.importer.recognise.rows.stated_figures import amount_in_words, stated_households
 from generator.messages import N_, _
-from generator.readers.grid import Kind, cell_name, parse_cell_name
+from generator.readers.grid import Kind, cell_name, column_name, parse_cell_name
 from generator.readers.quoting import typed
 
+_ROUNDING = Decimal("0.01")
 _MAY_BE = {
     Role.OPENING: N_("上期的结余"),
     Role.CLOSING: N_("本期的结余"),
     Role.BALANCE: N_("结余"),
     Role.TOTAL: N_("合计或结余"),
     Role.PART: N_("上面一笔里的一部分"),
-    Role.OTHER: N_("累计数"),
+    Role.OTHER: N_("累计数或附注"),
 }
 
 
@@ -57,6 +60,8 @@ def pass_summary(
         column = block.column_of(context.item.schema.name_of("balance") or "")
         place = column.index if column is not None and balance == line.balance else line.column
         _claim(context, line.row, place, Role.CLOSING, balance, line.label, word, is_last=is_last)
+    if line in structure.totals.fitting:
+        _check_other_columns(context, line, block, structure.totals.fitting[line], word)
     if facts.sides and not is_dropped:
         _claim_strays(context, line, block, structure)
     stated = {name: f"{amount:f}" for name, amount in line.amounts.items()}
@@ -78,6 +83,47 @@ def pass_summary(
         why = _("您说了这一行不收") if is_dropped else _("{word}：含表外各期，没有核对")
         is_understood = False
     context.skip(line.row, why.format(word=word), stated, block=block, is_understood=is_understood)
+
+
+def _check_other_columns(
+    context: ReadContext, line: FigureLine, block: TableBlock, run: Run, word: str
+) -> None:
+    """Report a total that is nearly the sum of a column which is not imported: 应发 beside 实发."""
+    rows, mapped = context.grid.rows, {column.index for column in block.columns}
+    for place in range(block.first, block.last + 1):
+        stated = rows[line.row][place].number
+        if stated and place not in mapped and place not in block.serials and run.size > 1:
+            counted = sum((rows[entry.row][place].number or Decimal(0) for entry in run.lines), Decimal(0))
+            if _ROUNDING * run.size < abs(stated - counted) < abs(counted) / 5:
+                facts: dict[str, Any] = {"stated": f"{stated:f}", "counted": f"{counted:f}"}
+                column = _("{column} 列").format(column=column_name(place))
+                remark = context.reporter.remark(
+                    "sheet-total", line.row, place, word=word, column=column, **facts
+                )
+                context.reading.remarks.append(remark)
+
+
+def note_households(
+    context: ReadContext,
+    rows: Sequence[SheetRow],
+    titles: Sequence[int],
+    structure: Structure,
+    answers: RowAnswers,
+) -> None:
+    """Keep each number of households that a list states and that is not that of the rows it speaks of."""
+    if context.item.schema.name_of("person") is None:
+        return
+    others = [SheetRow(row, 0, RowKind.NOTE) for row in titles]
+    others += [found for found in rows if found.line is None or found.line in structure.roles]
+    for found in others:
+        stated = stated_households(context.grid.rows[found.row], is_total=found.kind is RowKind.TOTAL)
+        runs = [run for line, run in structure.totals.fitting.items() if line.row == found.row]
+        if (
+            stated
+            and answers.of_cell(found.row, stated[0]) is not Role.OTHER
+            and stated[1] not in (len(context.reading.records), *(run.size for run in runs))
+        ):
+            _claim(context, found.row, stated[0], Role.TOTAL, Decimal(stated[1]), "", _("合计"))
 
 
 def _claim_strays(context: ReadContext, line: FigureLine, block: TableBlock, structure: Structure) -> None:
@@ -125,7 +171,7 @@ def _report_total(
         if facts.sides and not is_own and not run.counted[name]:
             # The other side of the account may be another table of this import.
             _claim(context, line.row, place, Role.TOTAL, run.stated[name], line.label, word, field=name)
-        elif not structure.doubts:
+        elif not structure.doubts and not context.has_open_columns:
             context.reading.remarks.append(_wrong_total(context, line, place, name, run, word))
     return (
         _("{word}：与上面各行不符") if any(map(run.counted.get, run.differing())) else _("{word}：用来核对")
@@ -137,8 +183,8 @@ def _wrong_total(
 ) -> CellFinding:
     facts: dict[str, Any] = {
         "word": word,
-        "stated": run.stated[name],
-        "counted": run.counted[name],
+        "stated": f"{run.stated[name]:f}",
+        "counted": f"{run.counted[name]:f}",
         "column": name,
     }
     remark = context.reporter.remark("sheet-total", line.row, place, under=name, **facts)

@@ -78,6 +78,7 @@ class ReadContext:
     carried: dict[str, Decimal] = field(default_factory=dict)
     captions: list[str] = field(default_factory=list)
     unit_rows: Collection[int] = ()
+    has_open_columns: bool = False
 
     def skip(
         self,

@@ -38,6 +38,8 @@ _PAYMENT = re.compile(r"费|款$|工资|补[贴助]|利息|结息|租金|报酬|
 _BALANCE = re.compile(
     r"余额|结[余存转]|剩|余款|滚存|转来|实存|余$|(?<![转缴取])存$|^(?:期|月|年)[初末底]数?$|^[承接]?上[月期季]$"
 )
+# Where money lies: as a summary of its own, it names a balance.
+_HOLDING = re.compile(r"(?<!定期)存款$|^(?:库存)?现金$|库存现金$|^存(?:信用社|银行|农商)")
 _EARLIER = re.compile(r"上[个一]?[月期季年]|初|前|原有|^[承接]|转来|去年")
 _LATER = re.compile(r"本|末|底|下|当|现有|截")
 _MONTH = re.compile(r"([0-9]{1,2})月")
@@ -63,7 +65,7 @@ def proposed_role(label: str, month: int | None = None) -> Role | None:
         return Role.PART
     if len(label) > _LONGEST_LABEL or _VERB.match(label):
         return None
-    if _BALANCE.search(label):
+    if _BALANCE.search(label) or (_HOLDING.search(label) and not label.startswith(("转", "取"))):
         return _balance_role(label, month)
     if _YEAR_TO_DATE.search(label):
         return Role.OTHER

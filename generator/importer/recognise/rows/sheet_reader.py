@@ -16,6 +16,7 @@ from generator.importer.recognise.rows.bank_sides import settle_sides
 from generator.importer.recognise.rows.figure_line import TableFacts
 from generator.importer.recognise.rows.loose_figures import LooseFigures
 from generator.importer.recognise.rows.make_lines import LineMaker, SheetRow, table_facts
+from generator.importer.recognise.rows.report_summaries import note_households
 from generator.importer.recognise.rows.row_answers import RowAnswers
 from generator.importer.recognise.rows.row_kinds import (
     RowKind,
@@ -62,7 +63,9 @@ def read_sheet_table(
     reading = TableRows(remarks=list(plan.remarks), skipped=list(plan.skipped))
     fixed = _constants(item, options, {**plan.stated, **constants}, reporter, reading)
     context = ReadContext(grid, item, options, fixed, plan.added, reporter, _filled_down(grid), reading)
-    context = replace(context, unit_rows=unit_rows)
+    context = replace(
+        context, unit_rows=unit_rows, has_open_columns=any(r.finding.is_error for r in plan.remarks)
+    )
     _pass_titles(context, table)
     rows, loose, facts = _read_rows(context, table, plan.blocks, closings, answers)
     lines = [row.line for row in rows if row.line is not None]
@@ -75,6 +78,7 @@ def read_sheet_table(
             lines = [row.line for row in rows if row.line is not None]
     structure = find_structure([*(lines[::-1] if reading.is_backwards else lines), *loose.lines], facts)
     settle_rows(context, plan.blocks, rows, loose, structure, facts)
+    note_households(context, rows, table.title_rows, structure, answers)
     return reading
 
 

@@ -29,6 +29,8 @@ _STATES = re.compile(
 _QUALIFIED = re.compile(
     r"其中|含|专项|预算|计划|[应欠]|定期|同期|[人户]均|每|标准|上[月期年].{0,2}(?:收入|支出)|本页"
 )
+_COUNT = re.compile("(?<!全村)(?<!本村)(?:共计?|[合总小]计|以上):?([0-9]+)(户|人|名)")
+_HOUSEHOLDS = re.compile("共?([0-9]+)户")
 _COUNTED = re.compile("[年月日号页笔户人名张亩]份?")
 _MONEY = re.compile(r"[元万,]|(?<!20[0-9]{2})\.[0-9]{2}")
 # An account's or a telephone's number.
@@ -49,6 +51,7 @@ class StatedFigure:
     role: Role | None
     is_cell: bool
     is_money: bool = True
+    is_in_words: bool = False
 
 
 def stated_figures(
@@ -67,7 +70,11 @@ def stated_figures(
             yield StatedFigure(column, words, amount, role, is_cell=True)
             label = ""
             continue
-        label = normalise_label(cell.text)
+        before, label = label, normalise_label(cell.text)
+        if (found := _IN_WORDS.search(label)) and (amount := read_sum(found[0])) is not None:
+            words = _ENDING.sub("", label[: found.start()] or before)
+            role = _role(words, month) if words else Role.TOTAL
+            yield StatedFigure(column, words, amount, role, is_cell=False, is_in_words=True)
         for match in _PAIR.finditer(_GAP.sub("", unicodedata.normalize("NFKC", cell.text))):
             if (amount := _amount(match["amount"], factor)) is not None:
                 words = _ENDING.sub("", match["label"]).rpartition(":")[2]
@@ -75,6 +82,8 @@ def stated_figures(
                     words = f"{words.removesuffix('共')}合计"
                 is_money = _MONEY.search(match["amount"]) is not None
                 role = _role(words, month)
+                if role is None and is_money and _COUNT.search(label):
+                    role = Role.TOTAL  # 共5户，发放补贴2300元
                 yield StatedFigure(column, words, amount, role, is_cell=False, is_money=is_money)
 
 
@@ -90,6 +99,18 @@ def amount_in_words(cells: Sequence[Cell]) -> tuple[int, Decimal] | None:
         found = _IN_WORDS.search(normalise_label(cell.text)) if cell.kind is Kind.TEXT else None
         if found and (amount := read_sum(found[0])) is not None:
             return column, amount
+    return None
+
+
+def stated_households(cells: Sequence[Cell], *, is_total: bool) -> tuple[int, int] | None:
+    """Return the column and the number of the households that a note or a row of totals counts."""
+    for column, cell in enumerate(cells):
+        text = normalise_label(cell.text) if "户" in cell.text else ""
+        found = _COUNT.search(text)
+        if found and found[2] == "户" and not _QUALIFIED.search(text[: found.start()]):
+            return column, int(found[1])
+        if is_total and (alone := _HOUSEHOLDS.fullmatch(text)):
+            return column, int(alone[1])
     return None
 
 
