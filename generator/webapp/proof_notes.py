@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 
 from generator.importer.import_results import ImportedTable
+from generator.importer.recognise.rows.row_words import ANSWERS, Role
 from generator.messages import _
 from generator.submissions.submission_message import LEFT_OUT, OUTSTANDING, PROVED, SUMS, UNPROVED
 from generator.webapp.proof_view import status_of
@@ -30,7 +31,7 @@ def notes_on(table: ImportedTable, upload: Upload) -> Iterator[tuple[str, str]]:
     made = [choice for sheet in table.sheets for choice in choices_made(upload, *sheet)]
     for word, title in answer_titles().items():
         rows = [choice.row for choice in made if choice.title == title]
-        if rows and word != "记录":
+        if rows and ANSWERS[word] is not Role.ENTRY:
             places = _places(_("第 {row} 行").format(row=row) for row in rows)
             text = _("原表有 {count} 行，编制的人选了「{answer}」：{places}")
             yield LEFT_OUT, text.format(count=len(rows), answer=title, places=places)

@@ -37,11 +37,6 @@ class SumsView:
         return bool(self.sums.witnesses) and not self.sums.differs
 
     @property
-    def is_cash(self) -> bool:
-        """Return whether this account is counted in the safe, and has no passbook."""
-        return "现金" in self.sums.names
-
-    @property
     def difference(self) -> str:
         """Return how far the clerk's figure is from the table's; "" where it is not."""
         given = self.sums.given

@@ -6,18 +6,18 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 
 from generator.importer.import_results import ImportedTable
+from generator.importer.recognise.rows.row_words import ANSWERS, Role
 from generator.messages import N_, _
 from generator.readers.grid import cell_name, column_name, parse_cell_name
 from generator.webapp.uploads import Upload
 
-# By the words of the importer's ANSWERS.
 _TITLES = {
-    "记录": N_("是一笔记录"),
-    "合计": N_("合计"),
-    "期初": N_("上期结余"),
-    "期末": N_("本期结余"),
-    "其中": N_("上面一笔的一部分"),
-    "不收": N_("不收"),
+    Role.ENTRY: N_("是一笔记录"),
+    Role.TOTAL: N_("合计"),
+    Role.OPENING: N_("上期结余"),
+    Role.CLOSING: N_("本期结余"),
+    Role.PART: N_("上面一笔的一部分"),
+    Role.OTHER: N_("不收"),
 }
 
 
@@ -32,7 +32,7 @@ class RowChoice:
 
 def answer_titles() -> dict[str, str]:
     """Return the title of each answer by its word."""
-    return {word: _(title) for word, title in _TITLES.items()}
+    return {word: _(_TITLES[role]) for word, role in ANSWERS.items()}
 
 
 def row_of(cell: str) -> int:

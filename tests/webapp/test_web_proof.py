@@ -11,11 +11,9 @@ import pytest
 from openpyxl import load_workbook
 
 from generator.importer.excel_output.annotated_workbook import sheet_hint
-from generator.importer.recognise.rows.row_words import ANSWERS
 from generator.messages.import_findings import SHEETS
 from generator.model.finding import Finding, Place
 from generator.webapp.hints import hint_of
-from generator.webapp.row_choices import answer_titles
 from tests.webapp.clerks import (
     TITLE,
     Clerk,
@@ -197,6 +195,18 @@ def test_one_choice_says_whose_debit_is_meant(clerk: Clerk):
     assert "收入 1 笔 1,200.00" in give(clerk, page, act="skip").text
 
 
+def test_whose_debit_is_meant_is_not_asked_again_next_month(clerk: Clerk):
+    enrolled(clerk)
+    heading = "日期,摘要,主体,账户,借方,贷方"
+    page = put_in(clerk, "2026-10-05,甲项,村集体,银行,3000.00,", heading=heading)
+    form = {"heading.0": "借方", "column.0": "支出", "heading.1": "贷方", "column.1": "收入"}
+    hand_in(clerk, answer(clerk, page, "words", **form))
+    reviewed(clerk, waiting(clerk))
+    november = (TITLE.replace("10月", "11月"), heading, "2026-11-05,丙项,村集体,银行,10.00,")
+    page = clerk.put_in("账.csv", "\n".join(november).encode())
+    assert "支出 1 笔 10.00" in give(clerk, page, act="skip").text
+
+
 def test_a_checked_total_is_marked_as_checked_and_every_cell_is_counted(clerk: Clerk):
     page = put_in(clerk, *ROWS, ",,合计,,,3000.00,1200.00")
     assert "<small>已核对</small>" in page.html
@@ -220,10 +230,6 @@ def test_an_upload_stored_before_there_were_answers_opens(clerk: Clerk, tmp_path
     older = {name: value for name, value in stored.items() if name not in ("rows", "figures", "taken_up")}
     path.write_text(json.dumps(older), encoding="utf-8")
     assert "未核对" in clerk.get(work_of(page)).text
-
-
-def test_the_desk_offers_every_answer_that_the_importer_takes():
-    assert list(answer_titles()) == list(ANSWERS)
 
 
 def test_no_hint_at_the_desk_or_in_the_marked_copy_names_a_command():
