@@ -61,8 +61,8 @@ parts:
       - {name: 提名, type: string, example: 正式候选人, role: nominated, constraints: {enum: [正式候选人, 另选人]}}
       - {name: 近亲属, type: string, example: 没有, constraints: {enum: [没有, 与其他成员是近亲属]}}
       - {name: 得票, type: integer, unit: 票, example: "421", role: votes, aliases: [得票数, 票数, 赞成票], constraints: {required: true, minimum: "0"}}
-      - {name: 反对, type: integer, unit: 票, example: "120", role: against, constraints: {minimum: "0"}}
-      - {name: 弃权, type: integer, unit: 票, example: "30", role: abstained, constraints: {minimum: "0"}}
+      - {name: 反对, type: integer, unit: 票, example: "120", role: against, aliases: [反对票], constraints: {minimum: "0"}}
+      - {name: 弃权, type: integer, unit: 票, example: "30", role: abstained, aliases: [弃权票], constraints: {minimum: "0"}}
       - {name: 结果, type: string, example: 当选, role: outcome, aliases: [是否当选, 当选情况, 选举结果], constraints: {required: true, enum: [当选, 未当选, 进入另行选举]}}
     primaryKey: [轮次, 职务, 姓名]
   公告:

@@ -68,7 +68,12 @@ def document_lines(documents: Sequence[ImportedDocument], *, is_dry: bool) -> It
         missing = [remark.cell for remark in table.remarks if remark.finding.code == "cell-required"]
         if missing:
             options = " ".join(f"--set {name}=…" for name in missing[:_SHOWN_MISSING])
-            yield "  " + _("原文里没有的，请这样补上：{options}").format(options=options)
+            yield "  " + _("原文没有写或认不准的，请这样补上：{options}").format(options=options)
+        twice = [remark.cell for remark in table.remarks if remark.finding.code == "key-duplicate"]
+        for part in dict.fromkeys(name.partition(".")[0] for name in (*missing, *twice) if "." in name):
+            yield "  " + _(
+                "「{part}」没有记数的，用 --set {part}=无 不填；去掉一行，用 --set {part}.2=无"
+            ).format(part=part)
         fates = Counter(line.fate for line in document.lines)
         counts = {fate: fates[fate] for fate in (TAKEN, UNDERSTOOD, LEFT_OUT, OPEN)}
         yield "  " + _(

@@ -24,6 +24,10 @@ DOCUMENTS: dict[str, Wording] = {
     "document-line-unknown": Wording(
         N_("原文第 {number} 段不用选收不收：它已有着落，或者没有这一段"), N_("请照错误里写的段号写")
     ),
+    "document-list-absent": Wording(
+        N_("这个数要和「{part}」各行相加的数核对，原文里没有读到这张单子"),
+        N_("请这样补上：{options}；第二行把 1 换成 2。不分开列的，只写一行总数，例如「全村」"),
+    ),
     "document-inferred": Wording(N_("{what}"), N_("不对的，用 --set 改"), "warning"),
     "document-differs": Wording(
         N_("{path} 已经有了，内容不同，没有写"),

@@ -73,6 +73,10 @@ def _settled(
         if line.number in left_out:
             return replace(line, fate=LEFT_OUT, why=_("您选了不收"))
     elif line.fate == TAKEN and not all(_is_held(item, name, text, held) for name, text in line.values):
+        name = text_field_of(item)
+        if normalise_label(line.text) in held.get(name, ""):
+            # Its words are published, whatever became of its counts.
+            return replace(line, fields=(name,))
         return replace(line, fate=LEFT_OUT, why=_("和填的不一样，以您填的为准"))
     return line
 

@@ -8,6 +8,7 @@ from datetime import date
 
 from generator.importer.documents.document_account import LEFT_OUT, UNDERSTOOD
 from generator.importer.documents.document_reading import DocumentReading
+from generator.importer.documents.other_events import is_of_other_event
 from generator.messages import _
 from generator.model.item import Field
 from generator.readers.date_parser import read_day
@@ -25,6 +26,7 @@ _EVENTS = {
     "通过": re.compile("通过|表决"),
     "施行": re.compile("施行|实施|执行|生效"),
 }
+_CITING = re.compile("(?:根据|依据|按照|通报了?|传达了?)[^《于]{0,12}$")
 _ORGANISATION = re.compile(
     r"(?![报送到经可应并再])[^，。；：:的报找由请]{0,28}"
     r"(?:委员会|委会|两委|支部|总支|党委|政府|办事处|合作社|联合社|经济组织|服务站|中心|办公室|理事会|监事会|小组)"
@@ -119,6 +121,12 @@ def take_dates(reading: DocumentReading, signed: tuple[int, date] | None) -> Non
                 if not named and len(DAY.findall(sentence)) == 1:
                     named = [name for name in _named(columns, sentence) if name == main]
                 for words in days:
+                    if _is_cited(sentence, clause, words) or (
+                        main in named and re.search("[将拟]于", clause)
+                    ):
+                        # It is no candidate, and the day of the signature is then no safe guess either.
+                        others.append((place, None))
+                        continue
                     name = named[0] if len(days) == len(named) == 1 else ""
                     day = day_in(words, signed[1] if signed and name == main else None)
                     if name and day:
@@ -135,6 +143,14 @@ def take_dates(reading: DocumentReading, signed: tuple[int, date] | None) -> Non
         if day and reading.quote(place, main, day.isoformat()):
             message = _("原文没有写明「{field}」，先填了文中的 {day}。请核对")
             reading.remarks.append(message.format(field=main, day=day.isoformat()))
+
+
+def _is_cited(sentence: str, clause: str, words: str) -> bool:
+    """Return whether a day is that of another event, or of a paper that the text cites or repeals."""
+    before, _words, after = clause.partition(words)
+    is_repealed = re.match(r"[^起]{0,12}的", after) and re.search("废止|作废|失效", sentence)
+    is_other = is_of_other_event(sentence.partition(words)[0]) or is_of_other_event(after.partition("了")[0])
+    return bool(is_repealed or is_other or _CITING.search(before))
 
 
 def _named(columns: Sequence[Field], clause: str) -> list[str]:

@@ -10,6 +10,7 @@ from generator.config.describe_field import kind_of
 from generator.importer.documents.document_account import UNDERSTOOD
 from generator.importer.documents.document_dates import DAY, day_in, is_signers, label_stem
 from generator.importer.documents.document_reading import DocumentReading
+from generator.importer.documents.other_events import is_of_other_event
 from generator.importer.documents.text_blocks import Paragraph
 from generator.messages import _
 from generator.model.item import DisclosureItem, Field
@@ -64,7 +65,7 @@ def _take(
     stem = label_stem(label)
     # 会议通知 is 通知, but the longer label says more than the field.
     longer = next((column for name, column in names.items() if len(name) > 1 and stem.endswith(name)), None)
-    column = names.get(label) or names.get(stem) or longer
+    column = names.get(label) or names.get(stem) or (None if is_of_other_event(label) else longer)
     if column is None or not text:
         return is_signers(f"{label}：{text}") or (column is not None and not text)
     is_whole = stem in names or column.role in ("lead", "text") or stem.removeprefix("会议") in names

@@ -9,13 +9,16 @@ from generator.importer.documents.document_candidates import round_at
 from generator.importer.documents.document_fields import day_of, tidy_fields
 from generator.importer.documents.document_reading import DocumentReading
 from generator.importer.documents.document_yaml import field_name, rows_of
+from generator.importer.documents.other_events import is_of_other_event, words_before
 from generator.importer.documents.text_blocks import Paragraph
+from generator.importer.documents.vote_doubts import CountMention, Mentions, doubtful_counts, several_votes
 from generator.messages import _
 from generator.model.item import TableSchema
 from generator.readers.numerals import read_sum
 
 # A text must state at least this many counts to fill a list of votes.
 _LEAST_COUNTS = 2
+_MOST_QUOTED = 12
 # How minutes and reports word a count, by the role of its column.
 _WORDS = {
     "yes": ("赞成",),
@@ -34,7 +37,10 @@ _FILLING = re.compile(r"(?:参[加会]|出席|到会|表决|投票)(?:人员|人
 
 
 def take_votes(reading: DocumentReading) -> None:
-    """Take 应到 42 人、实到 38 人、同意 36 票 into a row of the list that has most of these columns."""
+    """Take 应到 42 人、实到 38 人、同意 36 票 into a row of the list that has most of these columns.
+
+    A count that would be a guess stays empty, so that the check asks for it; a remark quotes the candidates.
+    """
     # A row that has filled a field or a list is spent; a sentence may still hold counts.
     texts = {n: line.text for n, line in reading.paragraphs() if not (line.cells and n in reading.went)}
     # A list of one row for each person or group has no counts of the whole.
@@ -44,19 +50,30 @@ def take_votes(reading: DocumentReading) -> None:
         if not schema.name_of("nominated")
     }
     part = max(counted, key=lambda candidate: len(counted[candidate]), default="")
-    if not part or len(counted[part]) < _LEAST_COUNTS or rows_of(reading.fields, part):
+    if not part or len(counted[part]) < _LEAST_COUNTS:
         return
-    schema, cells = reading.item.parts[part], {}
+    schema, mentions, cells = reading.item.parts[part], counted[part], {}
+    rows = rows_of(reading.fields, part)
+    if rows:
+        # The attendance above a table of motions holds for each, unless its rows are meetings of their own.
+        own = {name for row in rows for name in row}
+        if not schema.name_of("present") or own & {schema.name_of("body"), schema.name_of("date")}:
+            return
+        attendance = {schema.name_of("members"), schema.name_of("present")} - own
+        mentions = {name: hits for name, hits in mentions.items() if name in attendance}
+        reading.remarks += [several_votes()] if len(rows) > 1 else []
+    day = day_of(reading.item, tidy_fields(reading.item, reading.fields))
+    doubts = doubtful_counts(reading, schema, mentions, day)
+    reading.remarks += [_question(part, why, names, mentions) for why, names in doubts.items()]
     rests: dict[int, str] = {}
-    for name, hits in counted[part].items():
-        for place, words, count in hits:
-            cells[name] = count
-            reading.note(place, part, count)
-            rests[place] = rests.get(place, texts[place]).replace(words, "", 1)
+    for name, hits in mentions.items():
+        for hit in () if any(name in names for names in doubts.values()) else hits:
+            cells[name] = hit.count
+            reading.note(hit.place, part, hit.count)
+            rests[hit.place] = rests.get(hit.place, texts[hit.place]).replace(hit.words, "", 1)
     for place, rest in rests.items():
         if not _FILLING.sub("", rest):
             reading.went.setdefault(place, []).append(part)
-    day = day_of(reading.item, tidy_fields(reading.item, reading.fields))
     cells |= {schema.name_of("date") or "": day.isoformat()} if day else {}
     for column in schema.fields:
         choices = [str(word) for word in column.constraints.get("enum", ())]
@@ -68,7 +85,18 @@ def take_votes(reading: DocumentReading) -> None:
             nearest = ([texts[place] for place in rests], list(texts.values())[:1], texts.values())
             named = next(filter(None, (_named(choices, lines) for lines in nearest)), set())
             cells |= {column.name: named.pop()} if len(named) == 1 else {}
-    reading.fields |= {field_name(part, 0, name): text for name, text in cells.items() if name}
+    # Without a cell there would be no row, and no question.
+    cells = cells if any(cells.values()) else {next(iter(mentions), ""): "？"}
+    for row in range(len(rows) or 1):
+        reading.fields |= {field_name(part, row, name): text for name, text in cells.items() if name}
+
+
+def _question(part: str, why: str, names: Sequence[str], mentions: Mentions) -> str:
+    hits = sorted((hit for name in names for hit in mentions[name]), key=lambda hit: (hit.place, hit.start))
+    words = "、".join(hit.words for hit in hits[:_MOST_QUOTED]) + "…" * (len(hits) > _MOST_QUOTED)
+    return _("{cells}没有填：{why}。原文写的是：{words}。请填上这一次的数").format(
+        cells="".join(f"「{part}.1.{name}」" for name in names), why=why, words=words
+    )
 
 
 def _named(words: Sequence[str], texts: Iterable[str]) -> set[str]:
@@ -76,8 +104,8 @@ def _named(words: Sequence[str], texts: Iterable[str]) -> set[str]:
     return set(re.findall("|".join(map(re.escape, sorted(words, key=len, reverse=True))), joined))
 
 
-def _counts(schema: TableSchema, texts: Mapping[int, str]) -> dict[str, list[tuple[int, str, str]]]:
-    """Return block, words and count of each mention, for the integer columns that have one count."""
+def _counts(schema: TableSchema, texts: Mapping[int, str]) -> Mentions:
+    """Return the mentions of each integer column."""
     columns = {
         word: column.name
         for column in schema.fields
@@ -93,15 +121,15 @@ def _counts(schema: TableSchema, texts: Mapping[int, str]) -> dict[str, list[tup
         rf"(?:[:：｜]?\s*(?P<count>{_COUNT})\s*[人名位票张户]|[:：｜]\s*(?P<bare>{_BARE}))"
         rf"|(?:(?<![0-9.])(?P<ahead>{_COUNT})\s*[人票]|无人?|没有人?)(?P<behind>{names})(?!的)"
     )
-    found: dict[str, list[tuple[int, str, str]]] = {}
+    found: dict[str, list[CountMention]] = {}
     for place, text in texts.items():
         for match in mention.finditer(text):
             count = re.sub(r"[,，\s]", "", match["count"] or match["bare"] or match["ahead"] or "0")
             number = count if count.isascii() else read_sum(f"{count}元")
             if number is not None:
-                hit = (place, match[0], str(number).partition(".")[0])
+                hit = CountMention(place, match.start(), match[0], str(number).partition(".")[0])
                 found.setdefault(columns[match["name"] or match["behind"]], []).append(hit)
-    return {name: hits for name, hits in found.items() if len({hit[2] for hit in hits}) == 1}
+    return found
 
 
 def take_seats(reading: DocumentReading) -> None:
@@ -129,6 +157,8 @@ def take_seats(reading: DocumentReading) -> None:
     for place, block in enumerate(reading.blocks):
         text = block.text if isinstance(block, Paragraph) else ""
         for match in re.finditer(rf"({words})\s*[:：]?\s*([0-9]+)\s*[名人]", text):
+            if is_of_other_event(words_before(reading, place, match.start())):
+                continue
             stated.setdefault(match[1], set()).add(match[2])
             reading.note(place, seats[0], match[2])
     elected = _elected(candidates[1], rows_of(reading.fields, candidates[0]))

@@ -43,6 +43,8 @@ def identify_document(
     villages = {
         named.slug: named for text in [*texts, *lines[-3:]] for named in villages_in(county_index, text)
     }
+    # The township that a village's text names, as where it is filed, is not its author.
+    villages = {s: v for s, v in villages.items() if v.kind in ("village", "community")} or villages
     village = next(iter(villages.values())) if len(villages) == 1 else None
     documents = {name: versions for name, versions in county_index.items.items() if versions[-1].is_document}
     titled = [text for text in texts if statement_titled(text) and text not in lines][:1]

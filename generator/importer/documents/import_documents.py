@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date
 
@@ -12,7 +12,7 @@ from generator.importer.documents.check_document import DocumentDraft, check_doc
 from generator.importer.documents.document_account import OPEN, SourceLine, settled_lines, with_lines
 from generator.importer.documents.document_fields import tidy_fields
 from generator.importer.documents.document_period import filed_period, is_interim, with_closing_day
-from generator.importer.documents.document_yaml import field_name, given_name
+from generator.importer.documents.document_yaml import field_name, given_name, rows_of
 from generator.importer.documents.identify_document import (
     identify_document,
     is_document_text,
@@ -32,6 +32,8 @@ from generator.model.item import DisclosureItem
 from generator.model.period import Period
 from generator.readers.find_files import County
 from generator.system.atomic_write import write_atomic
+
+_NONE = "无"
 
 
 @dataclass(frozen=True, slots=True)
@@ -99,6 +101,7 @@ def _document_sheets(file: str, run: DocumentImport) -> list[str]:
 
     report.remarks = [(f, remark) for f, remark in report.remarks if not is_read(f, remark.sheet)]
     report.skipped = [(f, skipped) for f, skipped in report.skipped if not is_read(f, skipped.sheet)]
+    report.account = [(f, span) for f, span in report.account if not is_read(f, span.sheet)]
     return sheets
 
 
@@ -127,7 +130,9 @@ def _import_one(file: str, content: bytes, sheet: str, run: DocumentImport) -> l
     recognised = recognise_document(item, blocks)
     if asked.period and recognised.period and asked.period.end != recognised.period.end:
         return refusal("sheet-period-conflict", one=asked.period.title, other=recognised.period.title)
-    given = run.options.confirmed.constants
+    given = dict(run.options.confirmed.constants)
+    dropped = [key for key, text in given.items() if text == _NONE and _row_prefix(item, key)]
+    given = {key: text for key, text in given.items() if key not in dropped}
     unknown = next((key for key in given if _form_name(item, key) is None), None)
     if unknown is not None:
         names = "、".join([*(column.name for column in item.schema.fields), *item.parts])
@@ -136,6 +141,8 @@ def _import_one(file: str, content: bytes, sheet: str, run: DocumentImport) -> l
     fields = with_closing_day(
         item, with_lines(item, recognised.fields, recognised.lines, run.choices.kept), stated
     )
+    prefixes = tuple(_row_prefix(item, key) for key in dropped)
+    fields = {name: text for name, text in fields.items() if not name.startswith(prefixes)}
     fields = tidy_fields(item, fields | {_form_name(item, key) or "": text for key, text in given.items()})
     period = filed_period(item, fields, stated)
     if asked.period is not None and item.period_kind is None and not is_interim(item):
@@ -149,11 +156,13 @@ def _import_one(file: str, content: bytes, sheet: str, run: DocumentImport) -> l
     table = check_document(draft, run.config, run.as_of, run.county).placed[0]
     table.file, table.draft = file, replace(table.draft, sheet=sheet)
     table.remarks = list(map(_at_given_name, table.remarks))
+    table.remarks = list(_with_absent_lists(item, fields, table.remarks))
     table.remarks += _choice_findings(file, recognised.lines, run.choices)
     table.remarks += [
         CellFinding(Finding.of("document-inferred", Place(file), what=remark))
         for remark in recognised.remarks
         if not any(f"「{key}」" in remark for key in given)
+        and not any(f"「{key}." in remark for key in dropped)
     ]
     _settle(table, run)
     run.report.documents.append(ImportedDocument(table, fields, lines))
@@ -169,6 +178,31 @@ def _form_name(item: DisclosureItem, key: str) -> str | None:
     is_known = part in item.parts and any(column.name == rest[-1] for column in item.parts[part].fields)
     is_row = len(rest) <= 2 and row.isdecimal() and len(row) < 5 and int(row) > 0
     return field_name(part, int(row) - 1, rest[-1]) if is_known and is_row else None
+
+
+def _row_prefix(item: DisclosureItem, key: str) -> str:
+    """Return how the form's names begin in the list 表决 or in its row 表决.2, "" for any other key."""
+    part, _dot, row = key.partition(".")
+    if part not in item.parts or (row and not (row.isdecimal() and len(row) < 5 and int(row) > 0)):
+        return ""
+    return field_name(part, int(row) - 1, "") if row else f"{part}."
+
+
+def _with_absent_lists(
+    item: DisclosureItem, fields: Mapping[str, str], remarks: Sequence[CellFinding]
+) -> Iterator[CellFinding]:
+    """Yield the findings; where a total fails for want of its list, say how to supply that."""
+    absent = {part: schema for part, schema in item.parts.items() if not rows_of(fields, part)}
+    told = set()
+    for remark in remarks:
+        part = str(remark.finding.facts.get("part")) if remark.finding.code == "part-totals" else ""
+        if part not in absent:
+            yield remark
+        elif part not in told:
+            told.add(part)
+            options = " ".join(f"--set {part}.1.{c.name}=…" for c in absent[part].fields if c.is_required)
+            finding = Finding.of("document-list-absent", remark.finding.place, part=part, options=options)
+            yield replace(remark, finding=finding)
 
 
 def _at_given_name(remark: CellFinding) -> CellFinding:

@@ -15,7 +15,11 @@ from generator.importer.documents.document_account import (
     text_field_of,
 )
 from generator.importer.documents.document_articles import is_article, take_articles
-from generator.importer.documents.document_candidates import take_candidates, take_outcomes
+from generator.importer.documents.document_candidates import (
+    doubt_unread_candidates,
+    take_candidates,
+    take_outcomes,
+)
 from generator.importer.documents.document_dates import is_signers, take_dates, take_signature
 from generator.importer.documents.document_fields import tidy_fields
 from generator.importer.documents.document_labels import is_form, take_labels
@@ -92,6 +96,7 @@ def _take_text(reading: DocumentReading, tables: Mapping[int, DocumentTable]) ->
     take_votes(reading)
     take_outcomes(reading)
     take_seats(reading)
+    doubt_unread_candidates(reading)
     _take_remaining_text(reading)
 
 

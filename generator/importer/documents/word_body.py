@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+import re
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
 from xml.etree.ElementTree import Element
 
@@ -25,6 +26,8 @@ _MARKS = {"tab": " ", "ptab": " ", "br": "\n", "cr": "\n", "noBreakHyphen": "-"}
 # Ticks and boxes of the Wingdings fonts, which Word stores by their codes.
 _SYMBOLS = {"F0FC": "√", "F0FB": "×", "F0FE": "☑", "F052": "☑", "0052": "☑", "F0A8": "□", "00A3": "□"}
 _STRUCK, _HIDDEN, _DELETED = N_("划掉的字"), N_("隐藏的字"), N_("修订时删去的字")
+_WHITE_WORDS = N_("白色的字")
+_WHITE = re.compile("#?(?:F[0-9A-F]){3}|white", re.IGNORECASE)
 
 
 @dataclass(slots=True)
@@ -43,7 +46,9 @@ class _Shown:
 def read_word_body(package: ZipMembers) -> tuple[Block, ...]:
     """Return the blocks of a Word file in reading order; raises UnpackError."""
     reader = _WordReader(package)
-    blocks = [*reader.blocks(word_tree(package.read(BODY))), *reader.notes]
+    body = word_tree(package.read(BODY))
+    is_coloured = any(_is_colour(page.get("color")) for page in body.iter("background"))
+    blocks = [*reader.blocks_on(body, is_coloured=is_coloured), *reader.notes]
     margins = (name for name in package.names if name.startswith(("word/header", "word/footer")))
     if any(any(word_tree(package.read(name)).itertext()) for name in margins if name.endswith(".xml")):
         blocks.append(Omission(_("页眉、页脚")))
@@ -59,6 +64,14 @@ def _children(element: Element, tags: tuple[str, ...]) -> Iterator[Element]:
             yield from _children(child, tags)
 
 
+def _is_colour(colour: str | None) -> bool:
+    return colour not in (None, "", "auto", "none", "bg1") and not _WHITE.match(colour or "")
+
+
+def _is_shaded(shadings: Iterable[Element]) -> bool:
+    return any(_is_colour(shading.get("fill")) or shading.get("val") == "solid" for shading in shadings)
+
+
 class _WordReader:
     """Reads the blocks of one file; ``notes`` collects its footnotes in the order of their marks."""
 
@@ -71,6 +84,15 @@ class _WordReader:
             for note in word_tree(package.get(f"word/{kind}s.xml"))
         }
         self.notes: list[Paragraph] = []
+        self._is_on_colour = False
+
+    def blocks_on(self, parent: Element, *, is_coloured: bool) -> list[Block]:
+        """Return the blocks of a page, cell or box; on a coloured one, white words can be seen."""
+        before = self._is_on_colour
+        self._is_on_colour = before or is_coloured
+        blocks = list(self.blocks(parent))
+        self._is_on_colour = before
+        return blocks
 
     def blocks(self, parent: Element) -> Iterator[Block]:
         shown = _Shown()
@@ -98,7 +120,7 @@ class _WordReader:
                 shown.omit(N_("公式"), may_matter=True)
             elif run.tag != "r":
                 shown.omit(_DELETED)
-            elif unseen := self._why_unseen(run, style):
+            elif unseen := self._why_unseen(run, style) or self._why_white(run, parent, style):
                 if "".join(run.itertext()).strip():
                     shown.omit(unseen)
             else:
@@ -114,6 +136,19 @@ class _WordReader:
             if next((setting for setting in settings if setting is not None), None) not in _OFF:
                 return why
         return ""
+
+    def _why_white(self, run: Element, paragraph: Element, style: str | None) -> str:
+        own = setting_of(run, "rPr/rStyle")
+        colours = (
+            setting_of(run, "rPr/color"),
+            *(self._styles.setting(s, "rPr/color") for s in (own, style)),
+        )
+        if not _WHITE.fullmatch(next(filter(None, colours), "")) or run.find("t") is None:
+            return ""
+        shadings = (*run.findall("rPr/shd"), *paragraph.findall("pPr/shd"))
+        is_shaded = _is_shaded((*shadings, *self._styles.fills(own), *self._styles.fills(style)))
+        is_seen = self._is_on_colour or is_shaded or _is_colour(setting_of(run, "rPr/highlight"))
+        return "" if is_seen else _WHITE_WORDS
 
     def _read_run(self, run: Element, shown: _Shown) -> None:
         is_raised = setting_of(run, "rPr/vertAlign") == "superscript"
@@ -141,8 +176,10 @@ class _WordReader:
         return mark
 
     def _read_drawing(self, drawing: Element, shown: _Shown) -> None:
+        fills = [fill.get("val") for fill in drawing.findall(".//spPr/solidFill/*")]
+        fills += [shape.get("fillcolor") for shape in drawing.iter()]
         for box in _children(drawing, ("txbxContent",)):
-            shown.behind += self.blocks(box)
+            shown.behind += self.blocks_on(box, is_coloured=any(map(_is_colour, fills)))
         if drawing.tag == "object":
             shown.omit(N_("插入的文件"), may_matter=True)
         elif any(element.tag in ("blip", "imagedata", "chart", "relIds") for element in drawing.iter()):
@@ -153,6 +190,7 @@ class _WordReader:
         merges: list[list[int]] = []
         above: dict[int, list[int]] = {}
         shown = _Shown()
+        of_table = (*table.findall("tblPr/shd"), *self._styles.fills(setting_of(table, "tblPr/tblStyle")))
         for row in _children(table, ("tr",)):
             if setting_of(row, "trPr/del") is not None:
                 shown.omit(_DELETED)
@@ -167,7 +205,7 @@ class _WordReader:
                 else:
                     above[left] = [len(rows), left, len(rows), left + span - 1]
                     merges.append(above[left])
-                    text = self._cell_text(cell, shown)
+                    text = self._cell_text(cell, shown, cell.findall("tcPr/shd") or of_table)
                 cells += [text, *[""] * (span - 1)]
             rows.append(cells)
         width = min(max(map(len, rows), default=0), _WIDEST * 2)
@@ -178,8 +216,8 @@ class _WordReader:
             )
         yield from shown.behind
 
-    def _cell_text(self, cell: Element, shown: _Shown) -> str:
-        blocks = list(self.blocks(cell))
+    def _cell_text(self, cell: Element, shown: _Shown, shadings: Iterable[Element]) -> str:
+        blocks = self.blocks_on(cell, is_coloured=_is_shaded(shadings))
         for block in blocks:
             if isinstance(block, Omission) and block not in shown.behind:
                 shown.behind.append(block)

@@ -59,6 +59,10 @@ class WordStyles:
         """Return a property of a style, or of the nearest style that it is based on."""
         return next((found for s in self._chain(name) if (found := setting_of(s, path)) is not None), None)
 
+    def fills(self, name: str | None) -> Iterator[Element]:
+        """Yield every shading of a style and of those that it is based on."""
+        return (shading for style in self._chain(name) for shading in style.iter("shd"))
+
     def _chain(self, name: str | None) -> Iterator[Element]:
         seen = set()
         while name is not None and name in self._styles and name not in seen:

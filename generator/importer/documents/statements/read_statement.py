@@ -121,7 +121,9 @@ def take_statement(
                 doubt(reading, headed[0], _("「期初」先当作年初数填了；不是年初的，请改成年初的数"))
         take_balance(reading, rows, "年末" if item.name == kind else "期末")
     for place in headed:
-        understand(reading, place, _("表头；以前的数不收") if EARLIER in columns else _("表头"))
+        if EARLIER in columns:
+            reading.fates.setdefault(place, (LEFT_OUT, _("上年（上期）那一列不收，它的合计也没有核对")))
+        understand(reading, place, _("表头"))
     _take_notes(reading, {row.place for row in rows})
     return True, period
 
