@@ -20,6 +20,7 @@ _BY_RULE = frozenset(
         *("amount-reckoned", "balance-reckoned", "bank-sides", "by-dates", "categories", "categories-blank"),
         *("category-unsure", "column-filled", "group-continued", "heading-likely", "joined", "newest-first"),
         *("numbered", "numbers-open", "opening", "red-negative", "renumbered", "unit-applied"),
+        *("minus-dropped", "subject-sides", "transfer-paired"),
     )
 )
 

@@ -25,7 +25,13 @@ from generator.importer.receipts.receipt_changes import ReceiptChange, with_new_
 from generator.importer.recognise.columns.added_columns import completed
 from generator.importer.recognise.import_context import ImportContext
 from generator.importer.recognise.join_tables import closings_before, joined_tables
-from generator.importer.recognise.last_balances import closings_after, closings_in, closings_of, rows_in
+from generator.importer.recognise.last_balances import (
+    carried_over,
+    closings_after,
+    closings_in,
+    closings_of,
+    rows_in,
+)
 from generator.importer.recognise.parsed_table import ParsedTable
 from generator.importer.recognise.recognise_tables import recognise_tables
 from generator.importer.recognise.rows.row_answers import answers_for
@@ -41,6 +47,7 @@ from generator.importer.write.register_entry import (
     register_path,
 )
 from generator.importer.write.row_limit import with_row_limit
+from generator.importer.write.whole_books import clash_with_records, rival_book, twice_finding
 from generator.importer.write.write_tables import write_tables
 from generator.model.finding import Finding, Place
 from generator.ocr.reader import use_models
@@ -136,7 +143,7 @@ def import_tables(
             for draft in recognised.drafts:
                 report.skipped += [(file, skipped) for skipped in draft.skipped]
                 parsed.append((file, draft))
-    joined = joined_tables(parsed, context.closings)
+    joined = joined_tables(parsed, context.closings, lambda finished: carried_over(finished, packages))
     closings = closings_of([draft for _file, draft in joined], context.closings)
     for file, draft in joined:
         if draft.says_nothing:
@@ -194,13 +201,19 @@ def _add_table(
     report.placed.append(table)
     earlier = next((p for p in report.placed[:-1] if p.target.path == target.path), None)
     base = config.settings.private_content if draft.item.is_private else config.settings.content
-    if earlier is not None:
+    if rival := rival_book(table, report.placed[:-1]):
+        # Either book alone would pass for all the money of the account.
+        _hold(table, twice_finding(table, rival))
+        _hold(rival, twice_finding(rival, table))
+    elif earlier is not None:
         facts = {"period": draft.period.title, "other": f"{earlier.file} {earlier.draft.sheet}".strip()}
         _hold(table, Finding.of("sheet-twice", Place(file), **facts))
     elif base is not None and is_outside(target.path, base):
         _hold(table, Finding.of("file-link", Place(target.shown)))
     elif not draft.is_sound or any(remark.finding.is_error for remark in kept_findings):
         table.state = HELD
+    elif clash := clash_with_records(table, config):
+        _hold(table, clash)
     elif target.state == DIFFERENT and options.replaces:
         table.state = REPLACED
     elif target.state == DIFFERENT:

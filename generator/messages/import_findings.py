@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from generator.messages.book_findings import BOOKS
 from generator.messages.cell_meaning_findings import CELL_MEANINGS
 from generator.messages.column_findings import COLUMN_CONTENTS
 from generator.messages.correction_findings import CONSEQUENCES
@@ -48,6 +49,7 @@ SHEETS: dict[str, Wording] = {
     **PICTURES,
     **DOCUMENTS,
     **CELL_MEANINGS,
+    **BOOKS,
     "sheets-too-many": Wording(
         N_("有 {count} 个工作表，超过 {limit} 个，没有读"), N_("请把要导入的工作表另存为一个文件")
     ),

@@ -13,10 +13,12 @@ from generator.importer.recognise.columns.map_columns import ColumnPlan, plan_ta
 from generator.importer.recognise.columns.table_setting import setting_of
 from generator.importer.recognise.import_context import SheetContext
 from generator.importer.recognise.join_tables import closings_before
+from generator.importer.recognise.other_books import other_book
 from generator.importer.recognise.parsed_table import NoDraftError, ParsedTable, TableContext, drafts_of
 from generator.importer.recognise.rows.ditto_marks import without_ditto_marks
 from generator.importer.recognise.rows.fill_categories import CategorySources
 from generator.importer.recognise.rows.fill_gaps import Surroundings, fill_gaps, told_by_titles
+from generator.importer.recognise.rows.minus_payments import with_plain_payments, with_signed_balances
 from generator.importer.recognise.rows.red_figures import meant_figures
 from generator.importer.recognise.rows.row_answers import RowAnswers
 from generator.importer.recognise.rows.row_records import Record, TableRows
@@ -81,6 +83,8 @@ def draft_table(
     if item is None:
         assert time.period is not None
         raise UnidentifiedTableError("schema-not-valid", item=latest.title, period=time.period.title)
+    if book := other_book(item, titles, (grid.name, sheet.stem)):
+        raise UnidentifiedTableError("sheet-other-book", book=book)
     require_kind(item, time)
     village, village_error = _village_of_table(sheet, table, first, grid)
     confirmed = sheet.context.confirmed(village, name)
@@ -122,6 +126,10 @@ def draft_table(
     filled = without_ditto_marks(filled, table.rows, plan.blocks)
     if span is not None:
         filled = with_whole_days(filled, table.rows, plan.blocks, span)
+    if "running_balance" in item.laws:
+        filled, of_minuses = with_plain_payments(filled, table.rows, plan.blocks, reporter)
+        filled = with_signed_balances(filled, table.rows, plan.blocks)
+        plan.remarks += of_minuses
     filled, of_signs = meant_figures(filled, table.rows, plan.blocks, reporter)
     plan.remarks += of_signs
     last_closings = closings_before(result.drafts, sheet.context.closings)

@@ -2,13 +2,20 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 from decimal import Decimal
 from itertools import pairwise
 
 from generator.importer.cell_findings import CellFinding
-from generator.importer.recognise.last_balances import Closings, Series, closings_of, series_columns
+from generator.importer.recognise.last_balances import (
+    Closings,
+    Series,
+    closings_of,
+    period_before,
+    series_columns,
+)
+from generator.importer.recognise.pair_transfers import with_paired_transfers
 from generator.importer.recognise.parsed_table import ParsedTable, date_field
 from generator.importer.recognise.rows.number_records import renumbered
 from generator.importer.recognise.rows.row_records import Record, opening_words
@@ -24,11 +31,14 @@ _ZERO = Decimal(0)
 
 
 def joined_tables(
-    found: Sequence[tuple[str, ParsedTable]], closings: Closings
+    found: Sequence[tuple[str, ParsedTable]],
+    closings: Closings,
+    carried: Callable[[Sequence[ParsedTable]], Closings] | None = None,
 ) -> list[tuple[str, ParsedTable]]:
     """Return the tables with their files, after joining those that are parts of one period.
 
-    Balances that no sheet states are then computed from the balance brought forward.
+    Balances that no sheet states are then computed from the balance brought forward. Given the tables
+    of earlier periods, ``carried`` says which of the ``closings`` may be brought forward.
     """
     result: list[tuple[str, ParsedTable]] = []
     for file, draft in found:
@@ -41,7 +51,9 @@ def joined_tables(
     done: list[ParsedTable] = []
     for place in sorted(range(len(result)), key=lambda place: result[place][1].period.start):
         file, draft = result[place]
-        done.append(_with_balances(file, draft, closings_of(done, closings)))
+        latest = closings_of(done, closings)
+        draft = with_paired_transfers(file, draft)
+        done.append(_with_balances(file, draft, carried(done) if carried else latest, latest))
         result[place] = (file, done[-1])
     return result
 
@@ -141,7 +153,7 @@ def _joined(first_file: str, first: ParsedTable, file: str, draft: ParsedTable) 
     )
 
 
-def _with_balances(file: str, draft: ParsedTable, closings: Closings) -> ParsedTable:
+def _with_balances(file: str, draft: ParsedTable, closings: Closings, latest: Closings) -> ParsedTable:
     """Return ``draft`` with its missing balances computed."""
     item, schema = draft.item, draft.item.schema
     names = [schema.name_of(role) for role in ("income", "expense", "balance")]
@@ -165,6 +177,8 @@ def _with_balances(file: str, draft: ParsedTable, closings: Closings) -> ParsedT
         if not _fill_balances(records, item, (income, expense, balance), opening):
             place = Place(file, None, balance.name)
             finding = Finding.of("sheet-opening-unknown", place, column=balance.name)
+            if not last and series in latest(draft.village, item, draft.period):
+                finding = Finding.of("sheet-period-skipped", place, period=period_before(draft.period).title)
             heading = str(draft.added[0].heading + 1) if draft.added else ""
             return replace(draft, remarks=(*draft.remarks, CellFinding(finding, draft.sheet, heading)))
     finding = Finding.of("sheet-balance-reckoned", Place(file, None, balance.name), column=balance.name)

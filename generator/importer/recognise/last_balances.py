@@ -3,9 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
+from datetime import timedelta
 from decimal import Decimal
 
 from generator.checks.derived_amounts import closing_amounts
+from generator.checks.obligations import NOTHING_TO_REPORT
 from generator.importer.recognise.parsed_table import EarlierRows, ParsedTable
 from generator.model.item import DisclosureItem
 from generator.model.period import Period
@@ -59,6 +61,35 @@ def closings_of(finished: Sequence[ParsedTable], closings: Closings) -> Closings
         return found or closings(village, item, period)
 
     return latest
+
+
+def period_before(period: Period) -> Period:
+    """Return the period of the same kind that ends the day before ``period`` begins."""
+    return Period.holding(period.start - timedelta(days=1), period.kind)
+
+
+def carried_over(finished: Sequence[ParsedTable], read: Callable[[Village], Package]) -> Closings:
+    """Return a lookup of the balances that a period may open with: none where a period before is missing.
+
+    Periods declared 本期无, in the register or among the ``finished`` tables, leave them as they are.
+    """
+
+    def stored(village: Village, item: DisclosureItem, period: Period) -> Mapping[Series, Decimal]:
+        ends = {resource.period.end for resource in read(village).of_item(item.name)}
+        return closings_in(read)(village, item, period) if period_before(period).end in ends else {}
+
+    def carried(village: Village, item: DisclosureItem, period: Period) -> Mapping[Series, Decimal]:
+        own = [draft for draft in finished if (draft.village, draft.item.name) == (village, item.name)]
+        lines = [line for line in read(village).publications if line.item in (item.name, item.title)]
+        empty = {line.stem for line in lines if line.kind == NOTHING_TO_REPORT}
+        empty |= {draft.stem for draft in own if draft.says_nothing}
+        while not (found := closings_of(own, stored)(village, item, period)):
+            period = period_before(period)
+            if period.text not in empty:
+                break
+        return found
+
+    return carried
 
 
 def rows_in(read: Callable[[Village], Package]) -> EarlierRows:

@@ -4,11 +4,14 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-from generator.importer.recognise.rows.category_words import PAY_WORDS, telling_words
+from generator.importer.recognise.rows.category_words import PAY_WORDS, WIDE_ACCOUNTS, telling_words
 from generator.model.item import DisclosureItem, TableSchema
 from generator.readers.header_names import ColumnMapping
 from generator.readers.normalise_label import normalise_label
 
+_PETTY_CASH = tuple(
+    f"备用金{book}" for book in ("收支", "账", "日记账", "明细", "流水", "台账", "支出", "使用")
+)
 # The value in the schemas → its spellings on forms.
 _SPELLINGS: Mapping[str, tuple[str, ...]] = {
     "村委会": ("村民委员会", "村委"),
@@ -40,7 +43,7 @@ _SPELLINGS: Mapping[str, tuple[str, ...]] = {
         ),
         *("农商行", "信用社", "农商银行", "存折", "银行卡", "电汇", "转账支票"),
     ),
-    "现金": ("库存现金", "现钞", "现金支付", "付现", "收现"),
+    "现金": ("库存现金", "现钞", "现金支付", "付现", "收现", *_PETTY_CASH),
     "期初": ("期初余额", "期初结余", "年初余额"),
     "上月结转": (
         "上季结转",
@@ -104,7 +107,7 @@ def suggested_words(item: DisclosureItem) -> dict[str, str]:
         for kind, words in kinds.items():
             for word in telling_words(kind, words):
                 found.setdefault(word, set()).add(kind)
-    general = dict.fromkeys(PAY_WORDS if found else (), "")
+    general = dict.fromkeys((*PAY_WORDS, *WIDE_ACCOUNTS) if found else (), "")
     return general | {word: kinds.pop() for word, kinds in found.items() if len(kinds) == 1}
 
 

@@ -9,6 +9,7 @@ from dataclasses import replace
 from generator.importer.prove.balance_chain import follow_balances
 from generator.importer.recognise.columns.header_rows import TableBlock
 from generator.importer.recognise.columns.map_columns import ColumnPlan
+from generator.importer.recognise.rows.category_words import side_of_account
 from generator.importer.recognise.rows.figure_line import FigureLine, TableFacts
 from generator.importer.recognise.rows.row_answers import RowAnswers
 from generator.importer.recognise.rows.row_records import ReadContext
@@ -53,6 +54,8 @@ def settle_sides(
     )
     form *= 1 if income is debit else -1
     words = _by_words(lines, context.item)
+    subjects = _by_subjects(context, table, lines) if words else 0
+    subjects = subjects if subjects == words else 0
     if as_mapped != swapped:
         vote = as_mapped - swapped
     elif form == words != 0:
@@ -60,7 +63,7 @@ def settle_sides(
     elif answers.headings & {column.heading for column in pair}:
         vote = 1
     else:
-        vote = 0 if form and words else form or words
+        vote = subjects or (0 if form and words else form or words)
     if not vote and any(line.flow for line in lines):
         headings = {"debit": typed(debit.heading), "credit": typed(credit.heading)}
         row = table.heading.row + table.heading.depth - 1
@@ -69,12 +72,26 @@ def settle_sides(
         ]
     if vote >= 0:
         return None
-    if income is debit:
+    if income is debit and subjects and as_mapped == swapped:
+        context.reading.remarks.append(context.reporter.remark("sheet-subject-sides"))
+    elif income is debit:
         reason = _("余额") if as_mapped != swapped else _("表的样子和摘要")
         context.reading.remarks.append(context.reporter.remark("sheet-bank-sides", reason=reason))
     other = {pair[0].index: pair[1].field, pair[1].index: pair[0].field}
     columns = tuple(replace(column, field=other.get(column.index, column.field)) for column in block.columns)
     return replace(block, columns=columns)
+
+
+def _by_subjects(context: ReadContext, table: SheetTable, lines: Sequence[FigureLine]) -> int:
+    """Return 1 or -1 like ``_by_words`` if every entry's 科目 is one of income or costs, and all agree."""
+    places = [label.column for label in table.heading.labels if "科目" in label.text]
+    votes = set()
+    for line in lines:
+        if line.flow and line.worded is None:
+            sides = (side_of_account(context.grid.rows[line.row][place].text) for place in places)
+            side = next(filter(None, sides), "")
+            votes.add(0 if not side else 1 if (line.flow > 0) == (side == "income") else -1)
+    return votes.pop() if len(votes) == 1 else 0
 
 
 def _by_words(lines: Sequence[FigureLine], item: DisclosureItem) -> int:

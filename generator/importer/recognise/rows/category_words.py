@@ -46,6 +46,12 @@ _ACCOUNTS: Mapping[str, Mapping[str, tuple[str, ...]]] = {
         "其他支出": ("其他支出", *_NOT_FOR_CADRES),
     },
 }
+# Accounts that span several categories and mean none by themselves.
+WIDE_ACCOUNTS = tuple(name for side in _ACCOUNTS.values() for name, kinds in side.items() if not kinds[0])
+_TRANSFER = "内部转账"
+_FIXED_DEPOSIT = lazy_regex("[转存]入?定期|定期(?:存款)?(?:到期|转|支取)|定期存款$")
+_PAID_IN = lazy_regex("存入|缴存|存现")
+_AND = lazy_regex("[及和与、]")
 _PARTS = lazy_regex(r"[\W\d_]+")
 
 
@@ -83,15 +89,35 @@ def told_category(summary: str, keywords: Keywords, among: Collection[str] | Non
     if cadres and (pay := _CADRE_PAY.search(text)):
         others = [hit for hit in found if hit[2] != cadres and hit[1] >= pay.start()]
         found += [] if others else [(len(pay[0]), pay.start(), cadres)]
+    if _TRANSFER in keywords and not found and _FIXED_DEPOSIT.search(text):
+        found = [(0, 0, _TRANSFER)]
     if _OTHER_PAYEES.search(text):
         found = [hit for hit in found if hit[2] != cadres]
     found = [hit for hit in found if among is None or hit[2] in among]
     return max(found, key=lambda hit: hit[:2])[2] if found else ""
 
 
+def doubtful_category(summary: str, keywords: Keywords, side: str) -> str:
+    """Return the best guess for a summary that speaks of two categories at once, else ""."""
+    text = normalise_label(summary)
+    if (pay := _CADRE_PAY.search(text)) and _AND.search(text[: pay.end()]) and _OTHER_PAYEES.search(text):
+        return category_of_the_rest(keywords)  # 村干部及保洁员工资
+    if side == "income" and _PAID_IN.search(text) and told_category(text, keywords) == _TRANSFER:
+        # Rent that a tenant pays in at the bank is income, unless the cash book shows the other half.
+        return told_category(text, {kind: words for kind, words in keywords.items() if kind != _TRANSFER})
+    return ""
+
+
 def category_of_the_rest(keywords: Keywords) -> str:
     """Return the category without keywords, which takes whatever no other does."""
     return next((kind for kind, words in keywords.items() if not words and not accuses(kind)), "")
+
+
+def side_of_account(account: str) -> str:
+    """Return "income" for an account of income such as 补助收入, "expense" for one of costs, else ""."""
+    name = next(filter(None, _PARTS.split(account.replace("其它", "其他"))), "")
+    is_flow = name.endswith(("收入", "支出", "费用"))
+    return next((side for side, accounts in _ACCOUNTS.items() if is_flow and name in accounts), "")
 
 
 def span_of(account: str, side: str, keywords: Keywords, spelt: Mapping[str, str]) -> CategorySpan | None:

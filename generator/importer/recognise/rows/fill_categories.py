@@ -12,6 +12,7 @@ from generator.importer.recognise.rows.category_words import (
     CategorySpan,
     accuses,
     category_of_the_rest,
+    doubtful_category,
     span_of,
     told_category,
 )
@@ -157,6 +158,8 @@ class _CategoryChooser:
         known = self._answers.answer(topic, wording)
         if known in (among or self._allowed):
             return str(known), True
+        if not (span and span.usual) and (guess := doubtful_category(summary, keywords, side)):
+            return guess, False
         told = told_category(summary + self._text(record, self.place(record)), keywords, among)
         if told or (span and span.usual):
             return told or (span.usual if span else ""), True

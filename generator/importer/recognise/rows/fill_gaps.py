@@ -12,6 +12,12 @@ from generator.importer.recognise.last_balances import Series, series_columns
 from generator.importer.recognise.rows.category_words import category_of_the_rest, told_category
 from generator.importer.recognise.rows.fill_categories import CategorySources, fill_categories
 from generator.importer.recognise.rows.ledger_order import put_in_order
+from generator.importer.recognise.rows.named_accounts import (
+    account_words,
+    accounts_in_rows,
+    accounts_in_titles,
+    is_one_book,
+)
 from generator.importer.recognise.rows.reckon_amounts import reckon_amounts
 from generator.importer.recognise.rows.row_records import Record, TableRows, opening_words
 from generator.importer.recognise.title_dates import longest_names
@@ -19,7 +25,6 @@ from generator.messages import _
 from generator.model.item import DisclosureItem, Field
 from generator.readers.cell_parser import ParseOptions, read_cell
 from generator.readers.grid import text_cell
-from generator.readers.normalise_label import normalise_label
 
 Spellings = Mapping[tuple[str, str], str]
 _TITLES = "标题:"
@@ -46,8 +51,7 @@ class Surroundings:
 
 def told_by_titles(column: Field, texts: Iterable[str], spellings: Spellings) -> str:
     """Return the enum value in the first text that names any; "" for none or several."""
-    by_spelling = {normalise_label(str(word)): str(word) for word in column.constraints.get("enum", ())}
-    by_spelling |= {spelling: word for (name, spelling), word in spellings.items() if name == column.name}
+    by_spelling = account_words(column, spellings)
     for text in texts:
         found = {by_spelling[name] for name in longest_names(text, by_spelling)}
         if found:
@@ -72,10 +76,14 @@ def fill_gaps(
     records = reading.records
     if "running_balance" in item.laws:
         put_in_order(reading, plan, item, reporter)
+    account = lacking.get(item.schema.name_of("account") or "") if "running_balance" in item.laws else None
+    is_assumed = account is not None and not any(record.cells[account.name] for record in records)
     if not _opens_as_one_closed(records, item, around):
         _fill_usual(reading, lacking, around, spellings, reporter)
     _fill_series(records, lacking, item, around, spellings, reporter, reading)
     _fill_usual(reading, lacking, around, spellings, reporter)
+    if account is not None and is_assumed and not is_one_book(reading, item):
+        _heed_named_accounts(reading, plan, item, account, around, spellings, reporter)
     for column in lacking.values():
         if column.role in ("entity", "category") and "running_balance" not in item.laws:
             _fill_constant(records, column, around, spellings, reporter, reading)
@@ -101,6 +109,40 @@ def _opens_as_one_closed(records: Sequence[Record], item: DisclosureItem, around
     """Return whether the opening balance is the closing balance of exactly one account."""
     opening = _opening_amount(records, item) or around.opening
     return bool(opening) and sum(closing == opening for closing in around.closings.values()) == 1
+
+
+def _heed_named_accounts(
+    reading: TableRows,
+    plan: ColumnPlan,
+    item: DisclosureItem,
+    column: Field,
+    around: Surroundings,
+    spellings: Spellings,
+    reporter: FindingFactory,
+) -> None:
+    """Replace an account assumed from earlier months by those that the rows name; where in doubt, by none."""
+    name, words, grid = column.name, account_words(column, spellings), around.sources.grid
+    assumed = reading.records[0].cells[name]
+    in_rows = accounts_in_rows(reading.records, grid, plan.blocks, words) if grid else []
+    rows = list(zip(reading.records, in_rows, strict=False))
+    named = [word for record, word in rows if word or not record.is_opening]
+    is_opened = _opens_as_one_closed(reading.records, item, around)
+    titled = set() if is_opened else accounts_in_titles(around.texts, words)
+    if {*named, *titled} <= {"", assumed} or not (assumed or all(named)):
+        return
+    # Where only the exceptions are marked, the other rows are of the usual account.
+    rest = assumed if any(named) and assumed not in named else ""
+    if not (rest and not all(named)):
+        reading.remarks[:] = [
+            remark
+            for remark in reading.remarks
+            if (remark.finding.code, remark.finding.place.column) != ("sheet-column-filled", name)
+        ]
+    for record in reading.records:
+        record.cells[name] = assumed if record.is_opening and is_opened and any(named) else rest
+    for word in sorted(set(named) - {""}):
+        own = [record for record, said in rows if said == word]
+        _fill(own, name, word, _("各行写的"), reporter, reading)
 
 
 def _fill_usual(

@@ -62,7 +62,7 @@ def _doubts(
     is_ledger = column.field.role in ("income", "expense")
     if not is_ledger and not any((row, column.index) in grid.red for row in rows):
         return
-    amounts = {row: amount for row in rows if (amount := _amount(grid.rows[row][column.index]))}
+    amounts = {row: amount for row in rows if (amount := figure_of(grid.rows[row][column.index]))}
     texts = [mapped.index for mapped in block.columns if mapped.field.type == "string"]
     figures = [
         _Figure(row, amount, (row, column.index) in grid.red, tuple(grid.rows[row][at].text for at in texts))
@@ -74,7 +74,7 @@ def _doubts(
     totals = {row for row in amounts if _is_total(grid.rows[row][block.first : block.last + 1])}
     figures = [figure for figure in figures if figure.row not in totals]
     inked = _inked(grid, block, figures)
-    signs = _signs_by_totals(amounts, totals, inked) | _signs_by_balance(grid, rows, block, column, amounts)
+    signs = _signs_by_totals(amounts, totals, inked) | signs_by_balance(grid, rows, block, column, amounts)
     # In a column of signed amounts a minus would move the entry to the other side.
     may_be_negative = Decimal(column.field.constraints.get("minimum", -1)) < 0 and block.sides != BY_SIGN
     for figure in figures:
@@ -112,14 +112,14 @@ def _signs_by_totals(amounts: Mapping[int, Decimal], totals: set[int], inked: se
     return dict.fromkeys(inked, 1 if plain in stated else -1)
 
 
-def _signs_by_balance(
+def signs_by_balance(
     grid: Grid, rows: Sequence[int], block: TableBlock, column: MappedColumn, amounts: Mapping[int, Decimal]
 ) -> dict[int, int]:
     """Return the sign with which each figure enters the running balance, oldest or newest row first."""
     balance = next((mapped.index for mapped in block.columns if mapped.field.role == "balance"), None)
     if balance is None or block.sides is not None or column.field.role not in ("income", "expense"):
         return {}
-    stated = [(row, amount) for row in rows if (amount := _amount(grid.rows[row][balance])) is not None]
+    stated = [(row, amount) for row in rows if (amount := figure_of(grid.rows[row][balance])) is not None]
     direction = 1 if column.field.role == "income" else -1
     readings = [
         {
@@ -136,7 +136,13 @@ def _is_total(cells: Sequence[Cell]) -> bool:
     return bool(total_word(cells) or closing_word(cells))
 
 
-def _amount(cell: Cell) -> Decimal | None:
+def says_reversal(text: str) -> bool:
+    """Return whether a text calls its entry a reversal."""
+    return _REVERSAL.search(text) is not None
+
+
+def figure_of(cell: Cell) -> Decimal | None:
+    """Return the figure in a cell, also where it is written as text."""
     if cell.kind is not Kind.TEXT:
         return cell.number
     amount = read_amount(cell.exact or cell.text)

@@ -1,0 +1,47 @@
+"""Wordings of findings about which book a sheet is, and how it fits the books that are there."""
+
+from __future__ import annotations
+
+from generator.messages.translate import N_, Wording
+
+BOOKS: dict[str, Wording] = {
+    "sheet-other-book": Wording(
+        N_("表上写的是「{book}」，不是现金和银行存款实际收付的账"),
+        N_("这一项请交现金日记账、银行存款日记账或逐笔的收支明细；这张表就是的，请把标题改成这样的叫法"),
+    ),
+    "sheet-account-twice": Wording(
+        N_("{period}「{account}」有两本账：这一张和{other}；一个主体的银行存款、现金各只公开一本"),
+        N_(
+            "是几个存折的，请合成一张表：上月结转写各存折之和（上期漏了的存折，先更正上期），各笔按日期排，"
+            "结余空着；是两个主体的，请各加一列「主体」写明；交重了的，只留一张"
+        ),
+    ),
+    "sheet-part-lost": Wording(
+        N_("{period}已经有「{part}」{count} 笔，这张表里没有；只用这张表去换，它们就丢了"),
+        N_(
+            "请把这一期的几张表一起交，会合成一期；那几笔确实不要的，请交一张完整的表："
+            "收入、支出两列都有，每个账户都有「上月结转」一行"
+        ),
+    ),
+    "sheet-period-skipped": Wording(
+        N_("{period}的账还没有，不知道上期还剩多少"),
+        N_("请先交{period}的账，没有收支的登记「本期无」；或在第一笔上面加一行「上月结转」，写明余额"),
+    ),
+    "sheet-minus-dropped": Wording(
+        N_("支出都写成了负数，又没有写冲销，按付出去的钱读了"),
+        N_("是冲销或退款的，请在摘要里写明"),
+        "warning",
+    ),
+    "sheet-minus-open": Wording(
+        N_("支出都写成了负数，其中又有冲销，看不出哪几笔是付出去的钱"),
+        N_("付出去的请写成正数，只有冲销和退款写成负数"),
+    ),
+    "sheet-subject-sides": Wording(
+        N_("借方、贷方记的是收入和支出科目，贷方按收入、借方按支出读了"), N_("请核对收入和支出"), "warning"
+    ),
+    "sheet-transfer-paired": Wording(
+        N_("同一天另一个账户有一笔金额相同、方向相反的，按「{value}」填了"),
+        N_("不是同一笔钱的，请写明类别"),
+        "warning",
+    ),
+}

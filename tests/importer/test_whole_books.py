@@ -1,0 +1,198 @@
+"""Only a cash book becomes the ledger, whole, in the right account, and joined to the month before."""
+
+from __future__ import annotations
+
+import shutil
+from datetime import date
+from pathlib import Path
+
+import pytest
+
+from generator.config.county_config import load_config
+from generator.importer.import_results import ImportReport
+from generator.importer.import_tables import ImportOptions, import_tables
+from generator.importer.recognise.table_identity import GivenIdentity
+from generator.readers.header_names import ColumnMapping
+from tests.commands.conftest import cunwu
+from tests.importer.making import xlsx
+from tests.importer.test_columns_by_contents import column, rows_of
+
+HEAD = "日期,摘要,收入,支出"
+RENT, POWER = "9月3日,收门面租金,900,", "9月8日,付电费,,200"
+SEPTEMBER = Path("content/liuhe/xi/finance/2026-09.csv")
+
+
+def book(title: str, rows: str, month: int = 9) -> bytes:
+    return xlsx([[f"溪口村2026年{month}月{title}"], *rows_of(rows)])
+
+
+def put(root: Path, *books: bytes, **wishes: object) -> ImportReport:
+    options = ImportOptions(**{"confirmed": ColumnMapping(constants={"主体": "村集体"}), **wishes})
+    files = [(f"账{number}.xlsx", content) for number, content in enumerate(books)]
+    return import_tables(files, load_config(root), options, date(2026, 12, 18))
+
+
+def stops(report: ImportReport) -> set[str]:
+    return {remark.finding.code for _file, remark in report.all_remarks() if remark.finding.is_error}
+
+
+def closings(report: ImportReport) -> dict[str, int]:
+    return {tally.names[-1]: int(tally.result) for tally in report.placed[-1].verdict.tallies}
+
+
+@pytest.fixture(scope="module")
+def august(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    """Return a county whose one village closed August with 5000 in the bank."""
+    county = tmp_path_factory.mktemp("books") / "county"
+    made = cunwu("init", county, "--code", "999900", "--name", "安和县", "--township", "柳河镇=999901000000")
+    assert made.returncode == 0
+    assert cunwu("new-village", "liuhe", "xi", "溪口村", "999901201000", "--root", county).returncode == 0
+    assert not stops(put(county, book("银行存款日记账", f"{HEAD},余额;8月1日,期初余额,,,5000", 8)))
+    return county
+
+
+@pytest.fixture
+def root(august: Path, tmp_path: Path) -> Path:
+    return shutil.copytree(august.parent, tmp_path / "copy") / "county"
+
+
+BASIC = book("银行存款日记账（基本户）", f"{HEAD};{RENT};{POWER}")
+SPECIAL = book("银行存款日记账（专户）", f"{HEAD};9月1日,上月结转,7000,;9月5日,付征地款,,3000")
+CASH = book("现金日记账", f"{HEAD};9月1日,上月结转,300,;9月5日,买纸,,30")
+INCOME = book("收入明细", "日期,摘要,金额;9月3日,门面租金,900")
+EXPENSE = book("支出明细", "日期,摘要,金额;9月8日,电费,200")
+
+
+def test_neither_of_two_passbooks_goes_in_as_the_whole_account(root: Path):
+    assert stops(put(root, BASIC, SPECIAL)) == {"sheet-account-twice"}
+    assert not (root / SEPTEMBER).exists()
+
+
+def test_a_name_of_its_own_admits_another_account_and_no_second_book_of_one(root: Path):
+    put(root, BASIC)
+
+    assert stops(put(root, SPECIAL, asked=GivenIdentity(slug="zhuanhu"))) == {"sheet-account-twice"}
+    assert not stops(put(root, CASH, asked=GivenIdentity(slug="xianjin")))
+
+
+@pytest.mark.parametrize(
+    ("first", "second"),
+    [
+        (INCOME, EXPENSE),
+        (BASIC, CASH),
+        (BASIC, book("收支明细", f"{HEAD};9月20日,收捐款,50,;9月21日,买扫帚,,20")),
+    ],
+    ids=["side", "account", "days"],
+)
+def test_one_part_of_a_month_does_not_replace_another_but_both_together_do(root: Path, first, second):
+    put(root, first)
+    before = (root / SEPTEMBER).read_bytes()
+
+    assert stops(put(root, second, replaces=True)) == {"sheet-part-lost"}
+    assert (root / SEPTEMBER).read_bytes() == before
+    assert not stops(put(root, first, second, replaces=True))
+
+
+def test_a_correction_may_take_out_the_only_receipt(root: Path):
+    put(root, BASIC)
+
+    report = put(root, book("银行存款日记账", f"{HEAD};{POWER}"), replaces=True)
+
+    assert (stops(report), closings(report)) == (set(), {"银行": 4800})
+
+
+@pytest.mark.parametrize(
+    "title", ["应付款明细账", "内部往来明细账", "管理费用明细账", "收支预算表", "财务收支明细（计划）"]
+)
+def test_a_book_of_debts_costs_or_plans_is_no_cash_book(august: Path, title: str):
+    report = put(august, book(title, f"{HEAD};{RENT};{POWER}"), writes=False, asked=GivenIdentity("finance"))
+
+    assert (stops(report), report.placed) == ({"sheet-other-book"}, [])
+
+
+@pytest.mark.parametrize("title", ["银行存款明细账", "收支明细账", "计划生育经费收支明细"])
+def test_a_cash_book_may_have_a_title_that_resembles_another_book(august: Path, title: str):
+    assert closings(put(august, book(title, f"{HEAD};{RENT};{POWER}"), writes=False)) == {"银行": 5700}
+
+
+def test_a_balance_is_carried_across_an_empty_month_and_not_across_a_missing_one(root: Path):
+    october = book("收支明细", f"{HEAD};10月8日,付电费,,200", 10)
+    assert stops(put(root, october)) == {"sheet-period-skipped"}
+
+    with (root / SEPTEMBER.parents[1] / "publications.csv").open("a", encoding="utf-8") as register:
+        register.write("财务收支,2026-09,1,本期无,报账员,村务监督委员会,,,,,\n")
+
+    assert closings(put(root, october)) == {"银行": 4800}
+
+
+@pytest.mark.parametrize(
+    ("rows", "closing"),
+    [
+        (f"{HEAD};{RENT};9月8日,付电费,,-200;9月9日,买纸,,-30;,合计,900,-230", 5670),
+        (f"{HEAD};{RENT};9月8日,付电费,,(200.00);,合计,900,200", 5700),
+        ("日期,摘要,收支,金额;9月3日,租金,收,900;9月8日,电费,支,-200", 5700),
+        (f"{HEAD};9月8日,付电费,,-200;9月9日,冲销多记电费,,30", 4830),
+        (f"{HEAD};{RENT};9月8日,退回电费,,-200", 6100),
+        (f"{HEAD},余额;9月1日,上月结转,,,5000;9月8日,电费,,-200,5200", 5200),
+        ("日期,摘要,借方,贷方,方向,余额;9月1日,期初余额,,,借,5000;9月8日,付修路款,,6000,贷,1000", -1000),
+    ],
+)
+def test_a_minus_before_every_payment_reverses_nothing_unless_words_or_balances_say_so(august, rows, closing):
+    report = put(august, book("收支明细", rows), writes=False)
+
+    assert (stops(report), closings(report)) == (set(), {"银行": closing})
+
+
+def test_a_reversal_among_negative_payments_is_asked_about(august: Path):
+    rows = f"{HEAD};9月8日,付电费,,-200;9月9日,冲销多记电费,,-30"
+
+    assert stops(put(august, book("收支明细", rows), writes=False)) == {"sheet-minus-open"}
+
+
+def test_accounts_of_income_and_costs_tell_what_debit_and_credit_mean(august: Path):
+    rows = "日期,摘要,科目,借方,贷方;9月3日,鱼塘承包款,发包及上交收入,,900;9月8日,修路款,公益支出,200,"
+
+    assert closings(put(august, book("收支明细账", rows), writes=False)) == {"银行": 5700}
+
+
+def test_the_halves_of_a_transfer_are_paired_by_day_and_amount(august: Path):
+    bank = book("银行存款日记账", f"{HEAD};9月5日,取备用金,,400;9月6日,转定期存款,,1000")
+    cash = book("现金日记账", f"{HEAD};9月1日,上月结转,0,;9月5日,从信用社领回,400,;9月7日,杂项,400,")
+
+    report = put(august, bank, cash, writes=False)
+
+    entries = zip(column(report, "摘要"), column(report, "类别"), strict=True)
+    assert {text for text, kind in entries if kind == "内部转账"} == {
+        "取备用金",
+        "从信用社领回",
+        "转定期存款",
+    }
+
+
+def test_a_note_that_names_the_account_counts_for_more_than_last_month(august: Path):
+    rows = f"{HEAD},备注;9月1日,上月结转,300,,现金;{RENT},银行;{POWER},现金"
+
+    assert closings(put(august, book("收支明细", rows), writes=False)) == {"银行": 5900, "现金": 100}
+
+
+@pytest.mark.parametrize(
+    ("title", "code"),
+    [("备用金收支", "sheet-opening-unknown"), ("现金及银行收支明细", "sheet-column-missing")],
+)
+def test_a_title_that_names_cash_is_not_booked_to_the_bank(august: Path, title: str, code: str):
+    assert stops(put(august, book(title, f"{HEAD};{POWER}"), writes=False)) == {code}
+
+
+@pytest.mark.parametrize(
+    ("entry", "category", "is_guess"),
+    [
+        ("田某甲现金存入鱼塘租金,900,,", "租赁收入", True),
+        ("付村干部及保洁员工资,,900,", "其他支出", True),
+        ("村干部9月工资,,900,管理费用", "干部报酬", False),
+    ],
+)
+def test_a_summary_of_two_categories_is_only_a_guess(august: Path, entry: str, category: str, is_guess: bool):
+    report = put(august, book("收支明细", f"{HEAD},类别;9月3日,{entry}"), writes=False)
+    codes = {remark.finding.code for _file, remark in report.read_back()}
+
+    assert (column(report, "类别"), "sheet-category-unsure" in codes) == ([category], is_guess)
