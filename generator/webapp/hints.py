@@ -49,6 +49,7 @@ _HINTS: Mapping[str, str] = {
     "attach-detached": N_("可能已经拿掉了，请刷新这一页看看"),
     "sheet-row-doubt": N_("请点一下，它是什么"),
     "sheet-figure-unplaced": N_("请点一下，它是什么；是本期的结余或合计的，还要核对各行"),
+    "sheet-households": N_("请核对是不是漏了行；这个户数说的不是这张表的，点「不收」"),
     "sheet-row-answer": N_("请在「您答过的」里撤回这一条，再答一次"),
     "sheet-sides-open": N_("请点一下，这张表是哪一种；会记住，下月不用再选"),
     "sheet-given-differs": N_("请核对是不是漏了一笔、写错了一笔；两边都没有错的（未达账项），在上面写明原因"),

@@ -123,7 +123,8 @@ class FindingView:
     """One finding with its cell; ``hint`` is "" when the previous finding has the same hint.
 
     ``is_in_picture`` is set when the cell came from a picture, whose crop can be shown. A question
-    ``asks_row``, or asks the sense of the two headings in ``sides``: 借, then 贷.
+    ``asks_row``, or asks the sense of the two headings in ``sides``: 借, then 贷. A number of households
+    ``may_be_left_out``.
     """
 
     cell: str
@@ -134,6 +135,7 @@ class FindingView:
     is_in_picture: bool = False
     asks_row: bool = False
     sides: tuple[str, ...] = ()
+    may_be_left_out: bool = False
 
 
 @dataclass(frozen=True, slots=True)
@@ -164,6 +166,7 @@ def findings_of(imported: ImportedUpload, tab: Tab | None, first: int) -> Findin
         seen = tab.grid.seen if tab is not None and tab.grid is not None else {}
         is_in_picture = finding.is_error and parse_cell_name(remark.cell) in seen
         view = FindingView(remark.cell, column, finding.message, shown, finding.is_error, is_in_picture)
+        view = replace(view, may_be_left_out=finding.code == "sheet-households")
         listed.append(replace(view, asks_row=finding.code in ROW_QUESTIONS, sides=_sides(remark)))
     after = first + PAGE_FINDINGS
     return FindingsView(

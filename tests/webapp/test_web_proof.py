@@ -143,6 +143,14 @@ def test_a_list_without_a_total_is_held_against_the_payment_order(tmp_path: Path
     assert "2 户，合计 550.00 元" in review_of(clerk, page).text
 
 
+def test_a_number_of_households_that_is_of_another_list_is_left_out_with_one_click(tmp_path: Path):
+    clerk = Clerk(git_county(tmp_path / "county"), tmp_path / "home")
+    rows = ("共3户", "姓名,组,面积,标准,金额", "王小一,一组,2,100,200", "李小二,一组,3.5,100,350")
+    page = clerk.put_in("账.csv", "\n".join(("青石村2026年第四季度耕地地力保护补贴发放表", *rows)).encode())
+    page = answer(clerk, page, "rows", answer=page.field("answer"))
+    assert "合计 2 户 550.00" in give(clerk, page, act="skip").text
+
+
 def test_a_figure_whose_account_is_gone_holds_nothing_back(clerk: Clerk):
     page = give(clerk, put_in(clerk), amount="1")
     page = clerk.mend(page, {"A1": TITLE.replace("10月", "11月"), "A3": "2026-11-05", "A4": "2026-11-09"})

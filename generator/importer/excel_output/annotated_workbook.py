@@ -69,6 +69,7 @@ _HINTS: Mapping[str, str] = {
     "sheet-category-unsure": N_("请核对；不对的，改这一格"),
     "sheet-row-doubt": N_("是一笔记录的，请补上日期或凭证号；是合计、结余的，在这一行写明；无关的，删去"),
     "sheet-figure-unplaced": N_("请在旁边写明它是什么，例如「上月结余」；和这张表无关的，删去"),
+    "sheet-households": N_("请核对是不是漏了行；这个户数说的不是这张表的，删去"),
     "sheet-sides-open": N_("请把表头改成「收入」和「支出」"),
     "sheet-given-differs": N_("请核对是不是漏了一笔、写错了一笔；两边都没有错的，交表时写明原因"),
     **dict.fromkeys(("sheet-row-answer", "sheet-given-unplaced"), N_("这一处不用改表，交表时再答一次")),
