@@ -9,10 +9,19 @@ COLUMN_CONTENTS: dict[str, Wording] = {
         N_("「{heading}」这一列里是{holds}；不收这一列，公开的数可能不对"),
         N_("要用这一列的，用 --map {typed}=列名 写明；核对过、可以不收的，写 --map {typed}=（等号后面不写）"),
     ),
+    "sheet-amount-meaning": Wording(
+        N_("「{heading}」{doubt}，不能直接当作「{column}」"),
+        N_(
+            "请在表里加一列「{column}」；它确实就是的，写 --map {typed}={column}；是别的列的，写 --map {typed}=列名"
+        ),
+    ),
+    "sheet-area-converted": Wording(
+        N_("「{heading}」里按{unit}写的数，已经换算成{expected}"), N_("请核对"), "warning"
+    ),
     "sheet-state": Wording(
         N_("这一行的「{heading}」是「{state}」，公开出去却会算作已经收付"),
         N_(
-            "钱没有收付的，请删去这一行，合计跟着改；确实收付了的，改正这一格，或写 --map {typed}= 不收这一列"
+            "钱没有收付的，请删去这一行，合计跟着改；确实收付了的，加 --row {cell}=记录，或写 --map {typed}= 不收这一列"
         ),
     ),
     "sheet-state-passed": Wording(

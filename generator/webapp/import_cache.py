@@ -29,10 +29,10 @@ _CACHE_SIZE = 6
 # Findings that are answered by saying which column a heading is.
 HEADING_QUESTIONS = (
     *("sheet-heading-unknown", "sheet-heading-twice", "sheet-column-matters"),
-    *("sheet-side-unknown", "sheet-debit-unknown"),
+    *("sheet-side-unknown", "sheet-debit-unknown", "sheet-amount-meaning"),
 )
 # Findings that are answered by saying what a row is.
-ROW_QUESTIONS = ("sheet-row-doubt", "sheet-figure-unplaced")
+ROW_QUESTIONS = ("sheet-row-doubt", "sheet-figure-unplaced", "sheet-state")
 SIDES_QUESTION, FIGURE_DIFFERS = "sheet-sides-open", "sheet-given-differs"
 _QUESTIONS = ("sheet-column-missing", SIDES_QUESTION, *HEADING_QUESTIONS)
 _CacheKey = tuple[str, int, tuple[ReceiptChange, ...], int, date]

@@ -56,6 +56,7 @@ _HINTS: Mapping[str, str] = {
     "sheet-heading-unknown": N_("请把表头改成本表的列名；不公开的，删去这一列。本表的列是：{rest}"),
     "sheet-heading-twice": N_("请只留一列，或把表头改成各自的列名"),
     "sheet-column-matters": N_("要用这一列的，请把表头改成本表的列名；可以不收的，删去这一列"),
+    "sheet-amount-meaning": N_("请加一列写明这个数；这一列就是的，把表头改成本表的列名"),
     "sheet-state": N_("钱没有收付的，请删去这一行，合计跟着改；确实收付了的，改正这一格"),
     "sheet-side-unknown": N_("请把表头改成「收入」或「支出」；两样都有的，把支出写成负数"),
     "sheet-debit-unknown": N_("请把这一列的「借」「贷」改写成「收入」「支出」"),

@@ -10,6 +10,7 @@ from generator.importer.account.cell_fates import CellSpan, account_for, without
 from generator.importer.cell_findings import CellFinding, FindingFactory, SkippedCells
 from generator.importer.recognise.columns.added_columns import widened
 from generator.importer.recognise.columns.map_columns import ColumnPlan, plan_table
+from generator.importer.recognise.columns.section_labels import with_told_cells
 from generator.importer.recognise.columns.table_setting import setting_of
 from generator.importer.recognise.import_context import SheetContext
 from generator.importer.recognise.join_tables import closings_before
@@ -91,14 +92,16 @@ def draft_table(
     vocabulary = Vocabulary(item.schema, confirmed.columns, of_persons=item.is_private)
     reporter = FindingFactory(sheet.file, grid.name, sheet.context.hides, hides_all=item.is_private)
     nearby_texts = (*titles, grid.name, sheet.stem)
-    setting = setting_of(sheet.context, item, village, time, titles)
+    said = sheet.context.rows.get((sheet.file, grid.name), {})
+    setting = setting_of(sheet.context, item, village, time, titles, said)
     plan = plan_table(grid, table, vocabulary, confirmed, reporter, (grid.name, sheet.stem), setting)
     all_rows = rows_of(table)
     table = replace(table, rows=[row for row in table.rows if row not in plan.passed])
-    if village is None and not all(block.village_column is not None for block in plan.blocks):
+    has_villages = bool(plan.villages) or all(block.village_column is not None for block in plan.blocks)
+    if village is None and not has_villages:
         assert village_error is not None
         raise village_error
-    if village is not None and village.kind not in item.applies_to and plan.blocks[0].village_column is None:
+    if village is not None and village.kind not in item.applies_to and not has_villages:
         raise UnidentifiedTableError("item-not-applicable", village=village.name, item=item.title)
     unit = settle_unit(
         grid, [other for other in tables if other.heading != table.heading], table, plan, reporter
@@ -121,7 +124,7 @@ def draft_table(
         for place in [place for place, column in plan.added.items() if column.name == name][:1]
     ]
     constants = {**confirmed.constants, **account}
-    filled = widened(grid.with_cells(plan.cells), plan.added)
+    filled = with_told_cells(widened(grid.with_cells(plan.cells), plan.added), plan)
     span = (time.period.start, time.period.end) if time.period else time.span
     filled = without_ditto_marks(filled, table.rows, plan.blocks)
     if span is not None:
@@ -138,7 +141,6 @@ def draft_table(
         period = time.period or first_period(records, item)
         return last_closings(village, item, period) if village is not None and period else {}
 
-    said = sheet.context.rows.get((sheet.file, grid.name), {})
     headings = frozenset(map(normalise_label, confirmed.columns))
     answers = RowAnswers(said, sheet.context.answers(village, item.name), headings)
     reading = read_sheet_table(
@@ -175,6 +177,8 @@ def _account_in_titles(
     This account overrides a constant that was saved for another sheet of the village.
     """
     account = next((column for column in plan.added.values() if column.role == "account"), None)
+    if account is not None and any(account.name in told for told in plan.told.values()):
+        return {}
     word = told_by_titles(account, texts, spellings) if account is not None else ""
     return {account.name: word} if account is not None and word else {}
 

@@ -195,13 +195,15 @@ def _village(
     remarks: list[CellFinding],
 ) -> Village | None:
     column = plan.blocks[record.block].village_column
-    if column is None:
+    text = record.village or plan.villages.get(record.row, "")
+    is_own = origin.village is not None and origin.village.kind in origin.item.applies_to
+    if column is None and not text and (is_own or not plan.villages):
         return origin.village
-    name = normalise_label(record.village)
+    name = normalise_label(text)
     found = county_index.villages_called(name)
     if len(found) != 1:
         code = "sheet-village-unknown" if name else "sheet-village-absent"
-        remarks.append(reporter.remark(code, record.row, column, name=reporter.village(record.village)))
+        remarks.append(reporter.remark(code, record.row, column, name=reporter.village(text)))
         return None
     if found[0].kind not in origin.item.applies_to:
         facts = {"village": found[0].name, "item": origin.item.title}

@@ -31,7 +31,8 @@ class ColumnPlan:
     ``stated`` holds values that a heading gives all rows: 面积（亩） states the unit. ``added`` are the
     columns that the sheet lacks, by their index right of the sheet. ``cells`` are read in place of the
     sheet's own, by row and column: 记-1 for 记 beside 1. ``passed`` are rows that are not to be read;
-    ``skipped`` says why.
+    ``skipped`` says why. ``told`` is what labels say of a row, by the row and its block's first column;
+    ``villages`` are the villages that they give rows.
     """
 
     blocks: list[TableBlock] = field(default_factory=list)
@@ -44,11 +45,16 @@ class ColumnPlan:
     around: tuple[str, ...] = ()
     cells: dict[tuple[int, int], Cell] = field(default_factory=dict)
     passed: set[int] = field(default_factory=set)
+    told: dict[tuple[int, int], dict[str, str]] = field(default_factory=dict)
+    villages: dict[int, str] = field(default_factory=dict)
 
 
 @dataclass(frozen=True, slots=True)
 class TableSetting:
-    """What is known of a table apart from its cells; ``openings`` are the balances it may start from."""
+    """What is known of a table apart from its cells; ``openings`` are the balances it may start from.
+
+    ``answered`` are the rows of which the clerk has said what they are.
+    """
 
     laws: Mapping[str, Any] = field(default_factory=dict)
     spellings: Mapping[tuple[str, str], str] = field(default_factory=dict)
@@ -56,6 +62,15 @@ class TableSetting:
     village: Village | None = None
     span: tuple[date, date] | None = None
     openings: Callable[[], Collection[Decimal]] = tuple
+    answered: Collection[int] = ()
+
+    @property
+    def span_word(self) -> str:
+        """Return 月, 季 or 年 for a table of that length of time, else ""."""
+        if self.span is None:
+            return ""
+        first, last = self.span
+        return {0: "月", 2: "季", 11: "年"}.get(12 * (last.year - first.year) + last.month - first.month, "")
 
 
 @dataclass
@@ -108,7 +123,7 @@ class BlockDraft:
         """Map a column to a field, under its own heading or one that says what was found out of it."""
         self.release(label)
         unit = unit_of_heading(label.lower) or unit_of_heading(label.upper)
-        factor = money_factor(unit) if unit and column.unit == "元" else None
+        factor = money_factor(unit.partition("/")[0]) if unit and column.unit == "元" else None
         self.columns.append(MappedColumn(label.column, heading or label.text, column, factor))
 
     def release(self, label: HeadingLabel) -> None:

@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 import re
+from itertools import pairwise
 
 from generator.importer.recognise.columns.bank_exports import is_bank_export
+from generator.importer.recognise.columns.column_contents import Figures
 from generator.importer.recognise.columns.column_plan import BlockDraft
 from generator.importer.recognise.columns.column_sums import are_equal, is_in_ratio, is_product, sums_to
 from generator.importer.recognise.columns.header_rows import HeadingLabel
@@ -15,8 +17,11 @@ from generator.importer.recognise.columns.heading_hints import (
     OTHER_TIME,
     OWN_COST,
     PAID,
+    REPAID,
+    TOTAL,
     counts_things,
     is_money_column,
+    names_money,
 )
 from generator.importer.recognise.columns.payment_states import report_states
 from generator.importer.recognise.columns.unplaced_headings import may_be_missing
@@ -28,6 +33,10 @@ from generator.readers.units import MEASURES, measure_in, money_factor
 
 _CURRENCY = re.compile("美元|港[币元]|欧元|日元|英镑|USD|HKD|EUR|JPY|GBP")
 _MONTH = re.compile(r"(?:([12][0-9]{3})[-./年]?)?(0?[1-9]|1[0-2])(月份?)?")
+# Money that changes none of a register's figures.
+_BESIDE = re.compile("押金|保证金|质保金|残值|[年月]折旧")
+_DAY_OF_PAYING = re.compile("(?:发放|支付|打[款卡]|领取|到[账帐]|兑付|拨付)?(?:日期|时间|日)")
+_DAYS_OF_A_ROUND = 45
 
 
 def judge_dropped(draft: BlockDraft) -> None:
@@ -129,7 +138,7 @@ def _is_one_account(draft: BlockDraft, texts: set[str]) -> bool:
 
 def _what_matters(draft: BlockDraft, label: HeadingLabel) -> str:
     """Return what a column holds that may change the meaning of the table's figures, or ""."""
-    if draft.is_of_payments and _has_other_months(draft, label):
+    if draft.is_of_payments and (_has_other_months(draft, label) or _has_other_days(draft, label)):
         return _("不在本期的月份")
     if draft.is_of_payments and _changes_quantity(draft, label):
         return _("算金额时加减过的数量")
@@ -139,7 +148,49 @@ def _what_matters(draft: BlockDraft, label: HeadingLabel) -> str:
             return _("现金和银行两个账户")
     if (draft.is_of_payments or draft.vocabulary.sides) and _is_unexplained_money(draft, label):
         return _("金额，和别的列算不到一起")
+    if not draft.is_of_payments and not draft.vocabulary.sides and _is_loose_money(draft, label):
+        return _("金额，和别的列算不到一起")
     return ""
+
+
+def _is_loose_money(draft: BlockDraft, label: HeadingLabel) -> bool:
+    """Return whether a register's column holds money that no sum or product ties to the published figures."""
+    cells = draft.cells
+    places = {column.index for column in draft.columns if column.field.unit == "元"}
+    money = [own for own in draft.labels if own.column in places]
+    figures = cells.figures(label)
+    if not money or not any(figures.values()) or not names_money(label) or _BESIDE.search(label.text):
+        return False
+    if draft.vocabulary.is_unshown(label.upper, label.lower):
+        return False
+    others = [own for own in draft.labels if own != label and cells.figures(own)]
+    if REPAID.search(label.text):
+        # 金额 ＝ 已还 ＋ 尚欠 holds too, but only a figure from which it was taken off is what remains.
+        rests = [own for own in money if REPAID.search(own.text) or "欠" in own.text]
+        return not any(label in signs for own in rests for signs in sums_to(own, [label, *others], cells))
+    return not OTHER_TIME.search(label.text) and not any(
+        any(label in signs for signs in sums_to(own, [label, *others], cells))
+        or any(is_product(cells.figures(own), [figures, cells.figures(count)]) for count in others)
+        for own in money
+    )
+
+
+def _is_sum_of_group(draft: BlockDraft, label: HeadingLabel, amounts: Figures) -> bool:
+    """Return whether each figure of a column is the sum of the amounts from its row to the next figure."""
+    figures = draft.cells.figures(label)
+    spans = pairwise([*sorted(figures), len(draft.grid.rows)])
+    return all(sum(amounts.get(row, 0) for row in range(*span)) == figures[span[0]] for span in spans)
+
+
+def _has_other_days(draft: BlockDraft, label: HeadingLabel) -> bool:
+    """Return whether a list's days of payment lie further apart than one round of payment takes."""
+    if draft.setting.span is None or not _DAY_OF_PAYING.fullmatch(label.lower.strip()):
+        return False
+    first, last = draft.setting.span
+    texts = set(draft.cells.texts(label).values())
+    days = [span[0] for text in texts for span in find_dates(text).spans]
+    is_outside = any(not first <= day <= last for day in days)
+    return is_outside and (max(days) - min(days)).days > _DAYS_OF_A_ROUND
 
 
 def _changes_quantity(draft: BlockDraft, label: HeadingLabel) -> bool:
@@ -184,7 +235,7 @@ def _is_unexplained_money(draft: BlockDraft, label: HeadingLabel) -> bool:
         # A running balance would break if the column were part of the entries.
         return draft.in_role("balance") is None
     amount = money[0]
-    if OWN_COST.search(label.text):
+    if OWN_COST.search(label.text) or (TOTAL.search(label.text) and _is_sum_of_group(draft, label, amounts)):
         return False
     if PAID.search(amount.lower) or any(r.finding.code == "sheet-heading-twice" for r in draft.plan.remarks):
         return False

@@ -16,6 +16,8 @@ _IDLE = re.compile(
     "(?:已|共|总|[合小共]计|金额|[数额款值价的]|工程|项目|资产|资源|合同|本[年季期次]度?|实际|面积|补[贴助]|资金|[年期]末|账面)*"
 )
 _OF_A_PART = re.compile("未|余|剩|差|单|每|均|其中|自筹|自付|销售|上限|最[高低]|标准")
+_OF_A_FIGURE = re.compile("[合小总共]计|[数额款费]$|面积|人口")
+_MOST_GROUPS = 99
 
 
 def take_guesses(draft: BlockDraft) -> None:
@@ -26,13 +28,9 @@ def take_guesses(draft: BlockDraft) -> None:
         label: column
         for label in draft.unplaced
         if not vocabulary.is_unshown(label.upper, label.lower)
-        and (column := vocabulary.likely(label.text, free))
+        and (column := vocabulary.likely(_without_span(draft, label), free))
     }
-    likely = {
-        label: c
-        for label, c in likely.items()
-        if not c.is_numeric or (draft.cells.figures(label) and not _is_other_figure(label, c))
-    }
+    likely = {label: c for label, c in likely.items() if _fits(draft, label, c)}
     # The amount comes first, since quantities are judged by it.
     for label, column in sorted(likely.items(), key=lambda pair: pair[1].role != "amount"):
         is_sole = sum(other is column for other in likely.values()) == 1
@@ -47,6 +45,26 @@ def take_guesses(draft: BlockDraft) -> None:
         if is_taken:
             draft.take(label, column)
             draft.say("sheet-heading-likely", label, column.name, column=column.name)
+
+
+def _without_span(draft: BlockDraft, label: HeadingLabel) -> str:
+    """Return a heading without the word for a list's own quarter: 季度发放金额 is its 发放金额."""
+    is_quarterly = draft.is_of_payments and draft.setting.span_word == "季"
+    return label.text.removeprefix("季度") if is_quarterly else label.text
+
+
+def _fits(draft: BlockDraft, label: HeadingLabel, column: Field) -> bool:
+    """Return whether a column's cells can be those of a field: 所在组合计 holds no groups."""
+    figures = draft.cells.figures(label)
+    if column.is_numeric:
+        return bool(figures) and not _is_other_figure(label, column)
+    if (
+        figures
+        and column.role == "group"
+        and any(figure % 1 or figure > _MOST_GROUPS for figure in figures.values())
+    ):
+        return False
+    return not (figures and _OF_A_FIGURE.search(_rest(label, column)))
 
 
 def _rest(label: HeadingLabel, column: Field) -> str:

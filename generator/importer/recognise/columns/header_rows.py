@@ -81,7 +81,7 @@ class TableBlock:
 
     ``serials`` are columns of running numbers, taken or not. Where income and expense stand in one column,
     ``sides`` is the column that tells them apart, BY_SIGN where their signs do, BY_CAPTION where 一、收入
-    stands above them.
+    stands above them. ``captions`` are the rows that only label a section.
     """
 
     first: int
@@ -91,6 +91,7 @@ class TableBlock:
     split_date: SplitDate | None = None
     serials: tuple[int, ...] = ()
     sides: int | None = None
+    captions: frozenset[int] = frozenset()
 
     def column_of(self, name: str) -> MappedColumn | None:
         """Return the sheet column that is mapped to the field ``name``, or None."""

@@ -12,6 +12,9 @@ PAID = lazy_regex("实发|实付|实领|实得|实补|实拨|实兑|实际(?:发
 DUE = lazy_regex("应发|应付|应补|应领|应得|应兑|应拨|申请|申报|核定|计划")
 DEDUCTED = lazy_regex("扣|抵|减|退|追回|代缴|代收|欠|未发|未付|个税|罚")
 ADDED = lazy_regex("补发|加发|增发|追加|另")
+REPAID = lazy_regex(
+    "已[还付收偿交缴]|[归偿]还|还[款本]|收回|核销|减免|冲[减抵]|尚欠|未还|下欠|剩余|余额|结欠"
+)
 TOTAL = lazy_regex("合计|总|小计|共计")
 OTHER_TIME = lazy_regex("上年|去年|上期|上季|上月|往年|累计|全年|年初|以前|前期|历年")
 # What a thing cost, and what the household bore itself, was never paid out to it.
@@ -31,6 +34,11 @@ _LONGEST_AMOUNT = 10**7
 def counts_things(label: HeadingLabel) -> bool:
     """Return whether a heading says that its figures are no money: 面积, 人数, 编号."""
     return "元" not in label.lower and _NO_MONEY.search(label.lower) is not None
+
+
+def names_money(label: HeadingLabel) -> bool:
+    """Return whether a heading says that its figures are money."""
+    return not counts_things(label) and bool(_MONEY.search(label.text) or REPAID.search(label.text))
 
 
 def is_money_column(label: HeadingLabel, cells: ColumnCells, amounts: Figures) -> bool:

@@ -8,6 +8,7 @@ from dataclasses import replace
 from itertools import pairwise
 
 from generator.importer.cell_findings import FindingFactory
+from generator.importer.recognise.columns.area_units import read_areas
 from generator.importer.recognise.columns.column_contents import has_content, holds_figures_alone, is_foot_row
 from generator.importer.recognise.columns.column_plan import BlockDraft, ColumnPlan, TableSetting
 from generator.importer.recognise.columns.dropped_columns import judge_dropped
@@ -21,7 +22,9 @@ from generator.importer.recognise.columns.header_rows import (
     is_village,
 )
 from generator.importer.recognise.columns.payment_states import report_states
+from generator.importer.recognise.columns.rate_columns import doubt_amounts, place_rates
 from generator.importer.recognise.columns.rival_columns import settle_rivals
+from generator.importer.recognise.columns.section_labels import join_sides, read_sections
 from generator.importer.recognise.columns.side_by_side import blocks_of
 from generator.importer.recognise.columns.single_amount import place_amount
 from generator.importer.recognise.columns.terms import FIRST, LAST, WORDS
@@ -85,14 +88,20 @@ def _plan_block(draft: BlockDraft) -> TableBlock:
     if sides is not None:
         draft.supplied |= {column.name for column in vocabulary.sides.values()}
     _leave_idle(draft)
+    join_sides(draft)
+    place_rates(draft)
     settle_rivals(draft)
     take_guesses(draft)
+    place_rates(draft)  # a guess may be a rate too
+    doubt_amounts(draft)
+    areas = read_areas(draft)
+    captions = read_sections(draft)
     villages = village_column(draft) if villages is None else villages
     judge_dropped(draft)
-    _finish(draft)
+    _finish(draft, areas)
     serials = tuple(label.column for label in labels if is_serial_heading(label))
     columns = tuple(sorted(draft.columns, key=lambda column: column.index))
-    return TableBlock(draft.first, draft.last, columns, villages, split_date, serials, sides)
+    return TableBlock(draft.first, draft.last, columns, villages, split_date, serials, sides, captions)
 
 
 def _place_by_heading(draft: BlockDraft, label: HeadingLabel) -> bool:
@@ -124,18 +133,18 @@ def _leave_idle(draft: BlockDraft) -> None:
             draft.leave(label, _("有表头，没有内容"))
 
 
-def _finish(draft: BlockDraft) -> None:
+def _finish(draft: BlockDraft, areas: set[int]) -> None:
     """Report what can be said only of the columns as they are finally placed."""
     vocabulary = draft.vocabulary
     by_place = {label.column: label for label in draft.labels}
     for column in draft.columns:
         label = by_place[column.index]
-        if not column.shared:
+        if not column.shared and column.index not in areas:
             draft.compare_unit(label, column.field)
         if column.field.role == "quantity":
             draft.plan.stated |= _measure(label, vocabulary)
         is_remark = column.field.type == "string" and not column.field.role and not is_serial(column.field)
-        if is_remark and draft.is_of_payments and not vocabulary.is_confirmed(label.upper, label.lower):
+        if is_remark and not vocabulary.is_confirmed(label.upper, label.lower):
             report_states(draft, label)
     # The answer was given for an earlier sheet, perhaps, and these rows are new.
     for label in draft.labels:
@@ -224,13 +233,14 @@ def _report_unheaded(
 def _add_columns(grid: Grid, vocabulary: Vocabulary, confirmed: ColumnMapping, plan: ColumnPlan) -> None:
     """Add each required column that a block lacks on the right of the sheet."""
     place = grid.width
+    told = {name for values in plan.told.values() for name in values}
     for number, block in enumerate(plan.blocks):
         present = {column.field.name for column in block.columns} | set(plan.stated)
         if block.split_date is not None:
             present.add(block.split_date.field.name)
         added = []
         for column in vocabulary.schema.fields:
-            if column.name in present or not column.is_required:
+            if column.name in present or not (column.is_required or column.name in told):
                 continue
             if is_serial(column) and vocabulary.schema.primary_key == (column.name,):
                 if column.name not in confirmed.constants:

@@ -10,12 +10,26 @@ from decimal import Decimal
 from generator.importer.recognise.columns.column_plan import BlockDraft
 from generator.importer.recognise.columns.header_rows import HeadingLabel
 from generator.messages import _
+from generator.readers.grid import cell_name
 from generator.readers.quoting import quoted_heading, typed
 
 _PAYING = "(?:发放|支付|打款|打卡|到[账帐]|领取|兑付|交易|入账|付款|转账|汇款|代发|拨付|结算|审核|处理)"
 _FAILED = re.compile(
     rf"(?:^|(?<=[,;。(:]))(?:银行)?(?:已经?|被|暂)?(?:{_PAYING}?(?:失败|不成功|未成功|异常|未通过|不通过)|作废|退[回汇票]|停发|缓发|暂[停缓]{_PAYING}?"
     rf"|取消(?:资格|发放)?|撤销|冲正|驳回|[未待不](?:予?{_PAYING}|[发付领]))(?=$|[,(:;。])"
+)
+# Words that say so anywhere in a remark on a person, and as a clause of a remark in a ledger.
+_UNPAID = re.compile(
+    r"(?:[未没]有?能?|无法|暂不)(?:发放|支付|打[款卡]|到[账帐]|领取?|兑付|发(?![生现])|付)|退[回汇票]|(?:发放|打[款卡]|转账|代发)失败"
+    r"|(?:下个?[月季期次批]度?|待|另行|以后)再?(?:一并)?[补重]?发放?|停发|缓发|(?:^|(?<=[,;。(已]))(?:退出|停保|取消|清退)"
+)
+_UNBOOKED = re.compile(
+    r"(?:^|(?<=[,;。(:]))(?:款项?)?[暂尚还]?(?:[未待](?:支付|付款?|收[款到]?|到[账帐])"
+    r"|挂[账帐]|欠付|作废)(?=$|[,(:;。)])"
+)
+# The remark is about other money than the row's, or the matter has been put right.
+_OF_OTHER_MONEY = re.compile(
+    "上[月季期年次批]|去年|含|余款|尾款|其余|剩余|已经?(?:[补重]发|[补重]打|领|到[账帐]|发|付|代领)|下[月季]度?起"
 )
 _DONE = re.compile(
     rf"(?:已经?)?{_PAYING}?(?:成功|完成|完毕|正常|通过|是|√|✓|有效)|已(?:{_PAYING}|[发付领审]|[记过复][账核])"
@@ -37,6 +51,12 @@ def report_states(draft: BlockDraft, label: HeadingLabel, code: str = "sheet-sta
         return False
     texts = draft.cells.texts(label)
     states = {text: match[0] for text in set(texts.values()) if (match := _FAILED.search(text))}
+    if draft.vocabulary.sides and any(own.index == label.column for own in draft.columns):
+        states = {}  # 退回 in a ledger's remark is what the entry is for
+    loose = _UNBOOKED if draft.vocabulary.sides else _UNPAID
+    for text in set(texts.values()) - set(states):
+        if (match := loose.search(text)) and not _OF_OTHER_MONEY.search(text):
+            states[text] = match[0]
     blank: list[int] = []
     if _OF_FAILURE.search(label.text):
         states = {text: text for text in texts.values() if text not in (*_NO, "0", "正常")} | states
@@ -56,7 +76,10 @@ def report_states(draft: BlockDraft, label: HeadingLabel, code: str = "sheet-sta
     # Above states stands no person's name.
     heading = draft.heading(label) if draft.reporter.hides(label.text) else quoted_heading(label.text)
     for row in rows:
+        if row in draft.setting.answered:
+            continue
         facts = {"heading": heading, "typed": typed(heading), "state": _quoted(draft, found[row])}
+        facts["cell"] = typed(f"{draft.reporter.sheet}:{cell_name(row, label.column)}")
         draft.plan.remarks.append(draft.reporter.remark(code, row, label.column, under=None, **facts))
     return bool(rows)
 
@@ -92,5 +115,7 @@ def _quoted(draft: BlockDraft, state: str) -> str:
     """Return a state as a finding may quote it: a longer text may say who fetched the money, or why not."""
     if not state:
         return _("（空）")
-    is_plain = len(state) <= _LONGEST_STATE and (_FAILED.match(state) or "代" not in state)
+    is_plain = len(state) <= _LONGEST_STATE and (
+        _FAILED.match(state) or _UNPAID.match(state) or "代" not in state
+    )
     return state if is_plain and not draft.reporter.hides(state) else draft.reporter.shown(state)

@@ -18,17 +18,20 @@ from generator.importer.recognise.columns.heading_hints import (
     PAID,
     PART,
     TOTAL,
+    counts_things,
     is_money_column,
 )
 from generator.messages import _
 from generator.model.item import Field
 from generator.readers.grid import column_name, text_cell
 from generator.readers.header_names import side_in
+from generator.readers.normalise_label import without_brackets
 
 # A bank's own summary says how the money went, and the remark beside it what for.
 _WAY_OF_PAYING = re.compile(
     "(?:网银|跨行|行内|超网|电子|手机)?(?:转[存支账入出]|汇[入出款兑]|[来往]账|现[存支]|代[发付扣收])"
 )
+_MEASURED = re.compile("(?:种植|补贴|补助|面积|亩数|数量|标准|金额|资金)+$")
 
 
 def settle_rivals(draft: BlockDraft) -> None:
@@ -38,6 +41,8 @@ def settle_rivals(draft: BlockDraft) -> None:
         claims = draft.labels_of(column.name)
         if any(mapped.shared for mapped in draft.columns if mapped.field is column):
             continue
+        if column.role in ("quantity", "standard"):
+            claims = _without_parts(draft, claims)
         if len(claims) > 1:
             claims = _without_idle(draft, column, claims)
         if column.is_numeric:
@@ -45,6 +50,24 @@ def settle_rivals(draft: BlockDraft) -> None:
         elif len(claims) > 1:
             _settle_texts(draft, column, claims)
     _spare_standard(draft)
+
+
+def _without_parts(draft: BlockDraft, claims: Sequence[HeadingLabel]) -> list[HeadingLabel]:
+    """Leave out the quantities and rates of parts of the amount: 水稻面积 beside the money for all crops."""
+    amount, cells = draft.in_role("amount"), draft.cells
+    if amount is None or not draft.is_of_payments:
+        return list(claims)
+    stems = {label: _MEASURED.sub("", without_brackets(label.text)[0]) for label in draft.labels}
+    money = [own for own in draft.labels if stems[own] and is_money_column(own, cells, cells.figures(amount))]
+    sums = (signs for signs in sums_to(amount, money, cells) if len(signs) > 1 and min(signs.values()) > 0)
+    parts = {stems[own] for own in next(sums, {})}
+    of_parts = [label for label in draft.labels if stems[label] in parts and counts_things(label)]
+    if len({stems[label] for label in of_parts}) < 2:
+        return list(claims)
+    for label in (*claims, *draft.unplaced):
+        if stems[label] in parts:
+            draft.leave(label, _("只是其中一项的数，金额是几项的合计"))
+    return [label for label in claims if stems[label] not in parts]
 
 
 def _without_idle(draft: BlockDraft, column: Field, claims: Sequence[HeadingLabel]) -> list[HeadingLabel]:

@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from decimal import Decimal
+from string import ascii_letters
 
 from generator.importer.recognise.columns.column_plan import TableSetting
 from generator.importer.recognise.import_context import ImportContext
@@ -20,6 +21,7 @@ def setting_of(
     village: Village | None,
     time: TableTime,
     titles: Sequence[str],
+    answered: Iterable[str] = (),
 ) -> TableSetting:
     """Return the setting of a table; last period's records are read only if a column needs them."""
 
@@ -32,4 +34,5 @@ def setting_of(
 
     spellings = spellings_for(item.schema, context.confirmed(village, item.name), context.renamed)
     span = (time.period.start, time.period.end) if time.period else time.span
-    return TableSetting(item.laws, spellings, context.directory, village, span, openings)
+    rows = {int(cell.lstrip(ascii_letters)) - 1 for cell in answered}
+    return TableSetting(item.laws, spellings, context.directory, village, span, openings, rows)

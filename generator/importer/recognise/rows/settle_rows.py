@@ -110,6 +110,8 @@ def _pass_text(
         # With two tables side by side, the other one may go on.
         if not found.block and is_empty(cells):
             context.skip(row, _("空行"))
+    elif row in block.captions:
+        context.skip(row, _("分段的小标题，下面各行照它填"), block=block)
     elif kind in _PASSED:
         context.skip(row, _(_PASSED[kind]), block=block)
     elif kind is RowKind.NOTHING:

@@ -1,0 +1,148 @@
+"""Keeps a rate, or a sum for another span of time, from being published as a row's amount."""
+
+from __future__ import annotations
+
+import re
+
+from generator.importer.recognise.columns.column_plan import BlockDraft
+from generator.importer.recognise.columns.header_rows import HeadingLabel
+from generator.messages import _
+from generator.model.item import Field
+from generator.readers.normalise_label import normalise_label
+from generator.readers.units import unit_counted, unit_of_heading
+
+_UNITS = "平方米|平米|m2|公顷|公斤|小时|工日|[亩人户台间个件套辆头株吨份次年季月日天]"
+_PER = re.compile(rf"(?:[/每]|(?<=/.)[·.*•]?)({_UNITS})|([人户亩月])均")
+_SAME = {"平米": "平方米", "m2": "平方米"}
+_NOT_YEARLY = re.compile(
+    "一次性|一次[付交缴]|趸[交缴]|总[额价]|总(?:租金|承包)|[每按/][月季]|[月季][付租]|(?<![上下])半年"
+    "|(?<![0-9〇零二])(?:[两二三四五六七八九十2-9]|[1-9][0-9])年(?:一[付交缴]|共|合计|的?(?:租金|承包[费金款]))"
+)
+_YEARLY = re.compile("[每按/]年|(?<![半两二三四五六七八九十0-9])年[付租]|当年|本年|押金|保证金")
+_REMAINS = re.compile("余|尚|未|末|现")
+
+
+def place_rates(draft: BlockDraft) -> None:
+    """Move each rate that is mapped to an amount to the column of rates, or ask about it."""
+    law = draft.setting.laws.get("product", {})
+    for label, column in _money(draft):
+        pers = _open_pers(draft, label, column)
+        if not pers or _is_rate(column) or draft.vocabulary.is_confirmed(label.upper, label.lower):
+            continue
+        standard = draft.vocabulary.schema.name_of("standard")
+        has_room = law.get("is") == column.name and standard is not None and not draft.labels_of(standard)
+        if has_room and pers == {_unit_of_quantity(draft)}:
+            draft.take(label, draft.vocabulary.schema.field_named(str(standard)))
+        elif any(not _open_pers(draft, other, column) for other in draft.labels_of(column.name)):
+            draft.leave(label, _("是单价或标准，「{column}」另有一列").format(column=column.name))
+        else:
+            _doubt_rate(draft, label, column, pers)
+
+
+def doubt_amounts(draft: BlockDraft) -> None:
+    """Ask about each amount whose meaning another column puts in doubt."""
+    _doubt_product(draft)
+    _doubt_remainder(draft)
+    for label, column in _money(draft):
+        if not column.name.startswith("年租") or re.search("[年月]", label.text) or _pers(label):
+            continue
+        if draft.vocabulary.is_confirmed(label.upper, label.lower):
+            continue
+        if word := _other_span(draft):
+            _doubt(draft, label, column, _("没有写明是一年的，表里又写着「{word}」").format(word=word))
+        elif draft.in_role("standard") is None and label.text != column.name:
+            draft.say("sheet-heading-likely", label, column.name, column=column.name)
+
+
+def _money(draft: BlockDraft) -> list[tuple[HeadingLabel, Field]]:
+    labels = {label.column: label for label in draft.labels}
+    return [(labels[own.index], own.field) for own in draft.columns if own.field.unit == "元"]
+
+
+def _is_rate(column: Field) -> bool:
+    return column.role == "standard" or re.search("每|均|标准", column.name) is not None
+
+
+def _pers(label: HeadingLabel) -> set[str]:
+    """Return what a heading counts its money by: 亩 and 年 of 元/亩/年."""
+    found = (match[1] or match[2] for match in _PER.finditer(label.text))
+    return {_SAME.get(unit, unit) for unit in found}
+
+
+def _open_pers(draft: BlockDraft, label: HeadingLabel, column: Field) -> set[str]:
+    return {unit for unit in _pers(label) if not _is_one(draft, unit, column)}
+
+
+def _is_one(draft: BlockDraft, unit: str, column: Field) -> bool:
+    """Return whether every row has just one of ``unit``, so that a rate by it is the amount."""
+    counts = [own for own in draft.labels if own.lower.startswith("数量") or f"{unit}数" in own.text]
+    if unit in ("月", "季", "年"):
+        counts = [own for own in counts if unit in own.text]
+        if column.name.startswith(("年", "本年")):
+            return unit == "年"
+        if not counts and draft.setting.span is not None:
+            return unit == draft.setting.span_word
+    elif unit == "人":
+        counts += [own for own in draft.labels if "人口" in own.text]
+    if not counts:
+        return draft.is_of_payments and unit in ("人", "户", "次")
+    return all(set(draft.cells.figures(own).values()) == {1} for own in counts)
+
+
+def _unit_of_quantity(draft: BlockDraft) -> str:
+    """Return the one unit in which the table's quantities are counted, or ""."""
+    quantity, measure = draft.in_role("quantity"), draft.in_role("measure")
+    if quantity is None:
+        return ""
+    if measure is not None:
+        units = set(draft.cells.texts(measure).values())
+        return units.pop() if len(units) == 1 else ""
+    return unit_of_heading(quantity.lower) or unit_of_heading(quantity.upper) or unit_counted(quantity.text)
+
+
+def _doubt(draft: BlockDraft, label: HeadingLabel, column: Field, doubt: str) -> None:
+    said = (remark.finding for remark in draft.plan.remarks if remark.finding.code == "sheet-amount-meaning")
+    if not any(finding.place.column == column.name for finding in said):
+        draft.say("sheet-amount-meaning", label, column.name, column=column.name, doubt=doubt)
+
+
+def _doubt_rate(draft: BlockDraft, label: HeadingLabel, column: Field, pers: set[str]) -> None:
+    _doubt(draft, label, column, _("是每{unit}的数").format(unit="、".join(sorted(pers))))
+
+
+def _doubt_product(draft: BlockDraft) -> None:
+    """Ask before an amount is reckoned from a rate and a quantity that are in different units."""
+    law, standard = draft.setting.laws.get("product"), draft.in_role("standard")
+    unit = _unit_of_quantity(draft)
+    if not law or standard is None or not unit or draft.labels_of(law["is"]):
+        return
+    column = draft.vocabulary.schema.field_named(law["is"])
+    pers = _open_pers(draft, standard, column)
+    if pers - {unit}:
+        _doubt_rate(draft, standard, column, pers)
+
+
+def _other_span(draft: BlockDraft) -> str:
+    """Return the words by which a cell or a title says that a rent is not that of one year, or ""."""
+    rows = (draft.grid.rows[row] for row in (*draft.table.title_rows, *draft.table.rows))
+    texts = (normalise_label(cell.text) for cells in rows for cell in cells)
+    found = (_NOT_YEARLY.search(text) for text in texts if not _YEARLY.search(text))
+    return next((match[0] for match in found if match), "")
+
+
+def _doubt_remainder(draft: BlockDraft) -> None:
+    """Ask whether a mere 金额 beside what was repaid is the sum before or after that."""
+    schema, closing, opening = draft.vocabulary.schema, draft.in_role("closing"), draft.in_role("opening")
+    for rule in draft.setting.laws.get("sums", {}).get("rules", ()):
+        less = [label for name in rule.get("less", ()) for label in draft.labels_of(name)]
+        if rule["is"] != schema.name_of("closing") or not less:
+            continue
+        if closing is None and opening and draft.vocabulary.is_confirmed(opening.upper, opening.lower):
+            draft.plan.stated |= {name: "0" for name in rule["of"] if not draft.labels_of(name)}
+        if closing is None or opening is not None or _REMAINS.search(closing.text):
+            continue
+        is_answered = draft.vocabulary.is_confirmed(closing.upper, closing.lower)
+        if not is_answered and any(draft.cells.figures(less[0]).values()):
+            doubt = _("看不出是否已经减去「{less}」（没有减的是「{opening}」）")
+            doubt = doubt.format(less=draft.heading(less[0]), opening=schema.name_of("opening"))
+            _doubt(draft, closing, schema.field_named(rule["is"]), doubt)
