@@ -1110,12 +1110,12 @@ BAD_CELLS = (
     ),
     Case(
         "minus signs and brackets",
-        lambda: xlsx(_paid(-234.5, "（120.00）", (1000, "-￥765.5", "−885.5"))),
+        lambda: xlsx(_paid(-234.5, "（120.00）", (1000, "-￥765.5", "−645.5"))),
         {
             FINANCE: (
                 LEDGER[0],
                 LEDGER[1].replace(",234.50", ",-234.50").replace("1234.50", "-765.50"),
-                LEDGER[2].replace("120.00", "-120.00").replace("1114.50", "-885.50"),
+                LEDGER[2].replace("120.00", "-120.00").replace("1114.50", "-645.50"),
             )
         },
     ),

@@ -36,6 +36,10 @@ def stops(report: ImportReport) -> set[str]:
     return {remark.finding.code for _file, remark in report.all_remarks() if remark.finding.is_error}
 
 
+def read_back(report: ImportReport) -> set[str]:
+    return {remark.finding.code for _file, remark in report.read_back()}
+
+
 def closings(report: ImportReport) -> dict[str, int]:
     return {tally.names[-1]: int(tally.result) for tally in report.placed[-1].verdict.tallies}
 
@@ -143,6 +147,12 @@ def test_a_minus_before_every_payment_reverses_nothing_unless_words_or_balances_
     assert (stops(report), closings(report)) == (set(), {"银行": closing})
 
 
+def test_a_minus_that_is_dropped_is_read_back(august: Path):
+    report = put(august, book("收支明细", f"{HEAD};9月8日,付电费,,-200"), writes=False)
+
+    assert "sheet-minus-dropped" in read_back(report)
+
+
 def test_a_reversal_among_negative_payments_is_asked_about(august: Path):
     rows = f"{HEAD};9月8日,付电费,,-200;9月9日,冲销多记电费,,-30"
 
@@ -152,7 +162,10 @@ def test_a_reversal_among_negative_payments_is_asked_about(august: Path):
 def test_accounts_of_income_and_costs_tell_what_debit_and_credit_mean(august: Path):
     rows = "日期,摘要,科目,借方,贷方;9月3日,鱼塘承包款,发包及上交收入,,900;9月8日,修路款,公益支出,200,"
 
-    assert closings(put(august, book("收支明细账", rows), writes=False)) == {"银行": 5700}
+    report = put(august, book("收支明细账", rows), writes=False)
+
+    assert closings(report) == {"银行": 5700}
+    assert "sheet-subject-sides" in read_back(report)
 
 
 def test_the_halves_of_a_transfer_are_paired_by_day_and_amount(august: Path):
@@ -161,6 +174,7 @@ def test_the_halves_of_a_transfer_are_paired_by_day_and_amount(august: Path):
 
     report = put(august, bank, cash, writes=False)
 
+    assert "sheet-transfer-paired" in read_back(report)
     entries = zip(column(report, "摘要"), column(report, "类别"), strict=True)
     assert {text for text, kind in entries if kind == "内部转账"} == {
         "取备用金",
@@ -193,6 +207,5 @@ def test_a_title_that_names_cash_is_not_booked_to_the_bank(august: Path, title: 
 )
 def test_a_summary_of_two_categories_is_only_a_guess(august: Path, entry: str, category: str, is_guess: bool):
     report = put(august, book("收支明细", f"{HEAD},类别;9月3日,{entry}"), writes=False)
-    codes = {remark.finding.code for _file, remark in report.read_back()}
 
-    assert (column(report, "类别"), "sheet-category-unsure" in codes) == ([category], is_guess)
+    assert (column(report, "类别"), "sheet-category-unsure" in read_back(report)) == ([category], is_guess)

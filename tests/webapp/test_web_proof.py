@@ -152,8 +152,9 @@ def test_a_number_of_households_that_is_of_another_list_is_left_out_with_one_cli
 
 
 def test_a_figure_whose_account_is_gone_holds_nothing_back(clerk: Clerk):
-    page = give(clerk, put_in(clerk), amount="1")
-    page = clerk.mend(page, {"A1": TITLE.replace("10月", "11月"), "A3": "2026-11-05", "A4": "2026-11-09"})
+    page = give(clerk, put_in(clerk, "2026-10-01,,上月结转,村集体,银行,612903.18,", *ROWS), amount="1")
+    days = {"A3": "2026-11-01", "A4": "2026-11-05", "A5": "2026-11-09"}
+    page = clerk.mend(page, {"A1": TITLE.replace("10月", "11月"), **days})
     assert "存折上月底的余额是多少元" in page.text
     assert hand_in(clerk, page).status == 302
 
