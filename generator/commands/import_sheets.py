@@ -227,7 +227,7 @@ def write_annotated(files: Sequence[Path], report: ImportReport, folder: Path) -
         book = report.books.get(name)
         if book is None or not book.grids:
             continue
-        copy = marked_copy(content, book, file_findings)
+        copy = marked_copy(content, report.book_to_mark(name), file_findings)
         target = _free_name(folder, path.stem.removeprefix(_("待修改-")), copy)
         folder.mkdir(parents=True, exist_ok=True)
         write_atomic(target, copy)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from pathlib import Path
 
 from generator.importer.account.cell_fates import CellSpan
@@ -14,7 +14,7 @@ from generator.importer.recognise.parsed_table import ParsedTable
 from generator.importer.write.import_target import NEW, SAME, TargetFile
 from generator.importer.write.register_entry import DraftRegisterLine, register_line_text
 from generator.importer.write.table_csv import header_of
-from generator.readers.grid import Workbook
+from generator.readers.grid import BLANK, Workbook
 
 HELD, REPLACED = "held", "replaced"
 
@@ -115,6 +115,20 @@ class ImportReport:
     def read_back(self) -> list[tuple[str, CellFinding]]:
         """Return what was filled in or left out by rule, with the file that it is about."""
         return [(file, remark) for file, remark in self._findings() if remark.is_read_back]
+
+    def book_to_mark(self, file: str) -> Workbook:
+        """Return a file's sheets without the balances that we computed: they would come back as a proof."""
+        ours = {
+            (record.sheet, record.row, place)
+            for table in self.placed
+            for record in table.draft.records
+            if record.file == file and not record.has_balance
+            for place, name in record.added.items()
+            if name == table.draft.item.schema.name_of("balance")
+        }
+        book = self.books[file]
+        grids = (grid.with_cells({p[1:]: BLANK for p in ours if p[0] == grid.name}) for grid in book.grids)
+        return replace(book, grids=tuple(grids))
 
     def _findings(self) -> list[tuple[str, CellFinding]]:
         of_tables = [(remark.file or table.file, remark) for table in self.placed for remark in table.remarks]

@@ -115,11 +115,6 @@ def headline(imported: ImportedUpload) -> str:
     return _("都对上了，可以往下走")
 
 
-def reckoned_balances(imported: ImportedUpload, file: str, sheet: str) -> set[tuple[int, int]]:
-    """Return row and column of the balances that we computed in a column which the sheet lacks."""
-    return {place for _table, _record, place in _reckoned(imported, file, sheet)}
-
-
 def withheld_balances(imported: ImportedUpload, file: str, sheet: str) -> set[tuple[int, int]]:
     """Return those of our balances that she could copy instead of reading the passbook."""
     upload = imported.upload

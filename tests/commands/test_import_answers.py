@@ -75,6 +75,16 @@ def test_a_program_is_given_the_account_and_the_verdict(root: Path, tmp_path: Pa
     ]
 
 
+def test_a_marked_copy_holds_no_balance_of_ours_that_would_prove_it(root: Path, tmp_path: Path):
+    cunwu(
+        "import", month(tmp_path, 3, ("付电费", 330)), "--root", root, "--dry-run", "--mark", tmp_path / "改"
+    )
+
+    again = cunwu("import", *(tmp_path / "改").iterdir(), "--root", root)
+
+    assert "未核对" in again.stdout
+
+
 def test_the_line_that_the_command_proposes_for_the_register_passes_the_check(root: Path, tmp_path: Path):
     done = cunwu("import", month(tmp_path, 3, ("付电费", 330)), "--root", root)
     with (root / "content/dong/xi/publications.csv").open("a", encoding="utf-8") as register:

@@ -270,10 +270,14 @@ def test_a_first_receipt_close_to_last_month_s_balance_is_asked_about_whatever_i
     assert errors(sheet(LEDGER, PLAIN[0], first, *PLAIN[1:])) == ["C3:sheet-row-doubt"]
 
 
-def test_the_opening_of_a_second_account_is_no_receipt():
-    rows = ("10-01|上月结余|130396.47|", "10-01|村委会的款|16348.06|")
+@pytest.mark.parametrize(
+    ("label", "amount"), [("村委会的款", Decimal("16348.06")), ("库存现金", Decimal(1260))]
+)
+def test_the_opening_of_a_second_account_is_no_receipt(label: str, amount: Decimal):
+    rows = ("10-01|上月结余|130396.47|", f"10-01|{label}|{amount}|")
+    total = f"|合计|{Decimal('136396.47') + amount}|3100"
 
-    assert errors(sheet(LEDGER, PLAIN[0], *rows, *PLAIN[1:])) == ["C4:sheet-row-doubt"]
+    assert errors(sheet(LEDGER, PLAIN[0], *rows, *PLAIN[1:], total)) == ["C4:sheet-row-doubt"]
 
 
 def test_undated_rows_below_the_total_are_asked_about():

@@ -55,14 +55,15 @@ def _judge(
     """Judge a line with a balance, and the ``others`` without one before it; False if nothing fits."""
     changes = {sign * ((line.balance or _ZERO) - balance) for balance in balances}
     flow = sum((other.flow for other in others), _ZERO)
+    is_odd = all(other.is_bare or other.lacks_mark for other in others) and not line.is_bare
     if flow + line.flow in changes:
         chain.moving.update(one for one in (*others, line) if one.flow)
+    elif line.flow in changes and is_odd:
+        chain.moving.add(line)
+        chain.still.update(others)
     elif flow in changes:
         chain.moving.update(others)
         chain.still.add(line)
-    elif line.flow in changes and all(other.is_bare or other.lacks_mark for other in others):
-        chain.moving.add(line)
-        chain.still.update(others)
     else:
         return False
     return True

@@ -63,7 +63,7 @@ def _read(search: LineSearch) -> Structure:
         doubts = {
             line: role
             for line, role in doubts.items()
-            if line not in summed or role in (Role.OPENING, Role.CLOSING)
+            if line not in summed or role in (Role.OPENING, Role.CLOSING, Role.BALANCE)
         }
     doubts |= {line: Role.TOTAL for line in totals.missed if line not in search.worded}
     return Structure(roles, totals, doubts, frozenset({*holding, *totals.fitting}))

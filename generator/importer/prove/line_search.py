@@ -44,7 +44,8 @@ class LineSearch:
     def _is_suspect(self, line: FigureLine) -> bool:
         if self.is_marked(line):
             return True
-        return line.likeness < Likeness.CELLS and bool(line.hint or (line.is_bare and not line.likeness))
+        is_lacking = line.is_bare or (line.lacks_mark and not self.facts.sides)
+        return line.likeness < Likeness.CELLS and bool(line.hint or (is_lacking and not line.likeness))
 
     def is_marked(self, line: FigureLine) -> bool:
         """Return whether a line has, whatever its words, a mark that entries do not have."""

@@ -73,7 +73,7 @@ def _is_odd_suspect(
         return bool(line.label) and not (line.likeness and search.has_both_sides(line))
     if line.hint in (Role.OPENING, Role.CLOSING, Role.BALANCE):
         return line in search.edges or is_balance
-    if line.hint or line in search.edges:
+    if line.hint or (line in search.edges and (line.is_bare or line.figure == column.largest)):
         return True
     is_largest = line.figure == column.largest and 2 * column.largest > column.total
     return is_balance or (search.is_odd(line) and (has_totals or is_largest or not search.facts.sides))

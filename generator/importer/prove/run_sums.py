@@ -91,7 +91,7 @@ class RunSums:
     def pass_by(self, line: FigureLine, role: Role) -> None:
         """Note a line that is no entry: the next run may begin behind it."""
         sides, figure = self._facts.sides, line.sole_figure
-        if role in (Role.OPENING, Role.CLOSING) and sides and figure is not None:
+        if role in (Role.OPENING, Role.CLOSING) and sides and figure and line.figure:
             is_opening = role is Role.OPENING
             self._extras[role] = {sides[not is_opening]: figure, NET: figure if is_opening else -figure}
         if role in (Role.OPENING, Role.CARRIED) and not self._entries and line.amounts:

@@ -21,7 +21,7 @@ from generator.webapp.fate_view import GridMarks, fates_of, marks_of
 from generator.webapp.following_view import upload_notices
 from generator.webapp.form_input import CELL_LIMIT, BadFormError, parse_table_hints, text_field
 from generator.webapp.import_cache import ImportedUpload
-from generator.webapp.proof_view import headline, reckoned_balances, withheld_balances, without_cells
+from generator.webapp.proof_view import headline, withheld_balances, without_cells
 from generator.webapp.receipt_views import tables_with
 from generator.webapp.routes.document_routes import document_page
 from generator.webapp.routes.home_routes import download
@@ -227,9 +227,7 @@ def marked(key: str, number: int) -> Response:
     if book is None or not book.grids:
         raise BadFormError(_("这个文件读不出来，没有可以标的。"))
     findings = [remark for file, remark in imported.remarks if file == name]
-    # Balances of ours would come back in her sheet, and seem to prove it.
-    grids = tuple(without_cells(grid, reckoned_balances(imported, name, grid.name)) for grid in book.grids)
-    copy = marked_copy(content, replace(book, grids=grids), findings)
+    copy = marked_copy(content, imported.report.book_to_mark(name), findings)
     return download(copy, _("待修改-{name}.xlsx").format(name=name.rpartition(".")[0] or name))
 
 
