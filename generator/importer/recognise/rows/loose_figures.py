@@ -76,7 +76,14 @@ class LooseFigures:
         """Take a row whose figures stand beside labels and not in their columns; False for any other."""
         line = found.line
         assert line is not None
-        has_own = bool(line.amounts) or line.balance is not None
+        numeric = (
+            column.field.name
+            for column in block.columns
+            if column.field.is_numeric and column.index not in self._context.added
+        )
+        has_own = bool(line.amounts) or (
+            found.record is not None and any(map(found.record.cells.get, numeric))
+        )
         if (line.day and (has_own or not line.worded)) or not (line.worded or line.hint or found.problems):
             return False
         if self.answers.of_row(line.row, block) is Role.ENTRY:

@@ -96,6 +96,8 @@ def total_readings(
     figure, by_side = filled[0], dict(zip(("income", "expense"), sides, strict=True))
     if named := side_in(label):
         return ({by_side[named]: abs(figure)}, {by_side[named]: figure})
+    if len(amounts) > 1:
+        return (amounts,)
     own = [{by_side[side]: figure}] if side else [amounts]
     if is_mixed and not side:
         own += [*({name: abs(figure)} for name in sides), {NET: -figure}]
@@ -110,7 +112,8 @@ class LineMaker:
         self._sides, self._series = ledger_sides(item), series_columns(item)
         own = [column for column in block.columns if column.index not in context.added]
         self._places = {column.field.name: column.index for column in reversed(own)}
-        self._names = [column.name for column in added_up(item)]
+        said = context.constants.keys() - self._places.keys()
+        self._names = [column.name for column in added_up(item) if column.name not in said]
         self._role = {
             role: item.schema.name_of(role) or ""
             for role in ("date", "voucher", "category", "group", "person", "lead", "balance")
