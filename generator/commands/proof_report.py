@@ -68,6 +68,8 @@ def read_back_lines(table: ImportedTable) -> Iterator[str]:
     """Yield a table's sums and whether they are proved; nothing for a document or a table held back."""
     if table.state == HELD or table.draft.item.is_document:
         return
+    if table.verdict.is_proved and not table.is_proved:
+        return
     yield from table.verdict.lines()
     if table.verdict.wants_figure and not any(t.witnesses or t.given for t in table.verdict.tallies):
         yield _("请和存折或付款单对一下；加 --against 数目，由程序来对")

@@ -41,7 +41,9 @@ class ImportedTable:
     @property
     def is_proved(self) -> bool:
         """Return whether the table is 已核对: its amounts are proved, and nothing holds it back."""
-        return self.state != HELD and self.verdict.is_proved
+        errors = (remark.finding.code for remark in self.remarks if remark.finding.is_error)
+        is_doubted = any(not code.startswith(("seal-", "sheet-differs")) for code in errors)
+        return self.state != HELD and not is_doubted and self.verdict.is_proved
 
     @property
     def sheets(self) -> tuple[tuple[str, str], ...]:

@@ -151,6 +151,7 @@ def import_tables(
             continue
         proved, verdict = prove_table(with_doubts(draft, pictures, report.skipped), closings)
         _add_table(file, proved, verdict, config, options, report)
+    _hold_unfinished(report)
     compare_given(report.placed, options.figures)
     drafts = [placed.draft for placed in report.placed]
     added = [columns for draft in drafts for columns in draft.added]
@@ -248,6 +249,14 @@ def _add_empty_period(
     if not entry.is_complete:
         shown = config.shown(register_path(draft, config))
         report.remarks.append((file, CellFinding(open_finding(entry, shown), draft.sheet)))
+
+
+def _hold_unfinished(report: ImportReport) -> None:
+    """Hold back the tables of a sheet of which another part has an error: it may hold their other half."""
+    broken = {(file, remark.sheet) for file, remark in report.remarks if remark.finding.is_error}
+    for table in report.placed:
+        if any((file, name) in broken for file, sheet in table.sheets for name in (sheet, "")):
+            table.state = HELD
 
 
 def _hold(table: ImportedTable, finding: Finding) -> None:

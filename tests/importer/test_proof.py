@@ -378,6 +378,12 @@ def test_a_figure_beside_a_total_that_is_none_of_its_sums_has_no_fate():
     assert errors(report) == ["E6:sheet-figure-unplaced"]
 
 
+def test_a_table_is_not_written_while_another_part_of_its_sheet_has_an_error():
+    report = sheet(LEDGER, *PLAIN, rows={("表.xlsx", "另一张", "D5"): Role.OTHER})
+
+    assert [table.is_sound for table in report.placed] == [False]
+
+
 def test_a_cell_that_no_reading_accounts_for_stops_the_import():
     grid = Grid("表", [[text_cell("收租"), text_cell("500")]])
 
@@ -386,6 +392,13 @@ def test_a_cell_that_no_reading_accounts_for_stops_the_import():
     found = without_fate(account, (), FindingFactory("表.xlsx", "表", bool))
     assert [(remark.cell, remark.finding.code) for remark in found] == [("B1", "sheet-cell-unplaced")]
     assert found[0].finding.is_error
+
+
+def test_the_filing_columns_of_a_bank_s_export_draw_no_reminder():
+    report = sheet(LEDGER, f"{PLAIN[0]}|交易渠道|对手信息", f"{PLAIN[1]}|网银|某养殖场")
+
+    assert "sheet-heading-left" not in [remark.finding.code for _file, remark in report.all_remarks()]
+    assert [span.cells for _file, span in report.account if span.fate is Fate.LEFT_OUT] == ["E3", "F3"]
 
 
 def test_a_sound_ledger_shows_no_reminder():

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Collection, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import date
 from decimal import Decimal
 from functools import cached_property
@@ -146,6 +146,12 @@ class BlockDraft:
         told = {"heading": heading, "typed": typed(heading), **facts}
         row = self.table.heading.row + label.down
         self.plan.remarks.append(self.reporter.remark(code, row, label.column, under=under, **told))
+
+    def say_left(self, label: HeadingLabel) -> None:
+        """Tell that a column has no place; a bank's export has its channel and time every month."""
+        self.say("sheet-heading-left", label)
+        if self.vocabulary.sides and label.text.startswith(("交易", "对手", "日志")):
+            self.plan.remarks[-1] = replace(self.plan.remarks[-1], is_routine=True)
 
     def ask(self, code: str, label: HeadingLabel, **facts: object) -> None:
         """Ask about a column, which is not read until the clerk has answered."""

@@ -57,10 +57,13 @@ def judge_dropped(draft: BlockDraft) -> None:
         elif holds := _what_matters(draft, label):
             draft.ask("sheet-column-matters", label, holds=holds)
         elif is_unshown:
-            draft.leave(label, _("经手、审批、票据等，网页上没有这一列"))
+            is_subject = "科目" in label.text and bool(draft.vocabulary.sides)
+            draft.leave(
+                label, _("科目，只用来定类别") if is_subject else _("经手、审批、票据等，网页上没有这一列")
+            )
         else:
             draft.leave(label, _("网页上没有这一列"))
-            draft.say("sheet-heading-left", label)
+            draft.say_left(label)
 
 
 def _is_count(draft: BlockDraft, label: HeadingLabel) -> bool:

@@ -264,7 +264,7 @@ def _settle_texts(draft: BlockDraft, column: Field, claims: list[HeadingLabel]) 
     _keep(draft, column, taken, claims)
     for label in claims:
         if label != taken:
-            draft.say("sheet-heading-left", label)
+            draft.say_left(label)
 
 
 def _report_two_entries(draft: BlockDraft, claims: Sequence[HeadingLabel]) -> None:
