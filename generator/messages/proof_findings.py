@@ -30,7 +30,7 @@ PROOFS: dict[str, Wording] = {
     ),
     "sheet-households": Wording(
         N_("这里写的是 {stated} 户，表里有 {counted} 行"),
-        N_("请核对是不是漏了行；这个户数说的不是这张表的，加 --row {cell}=不收"),
+        N_("请核对是不是漏了行；一户写了几行的，请合成一行；这个户数说的不是这张表的，加 --row {cell}=不收"),
     ),
     "sheet-half": Wording(
         N_("这张表写着还有下一页，后面的没有放进来"), N_("请把各页一起放进来；确实只有这一页的，请删去这一行")
@@ -46,6 +46,15 @@ PROOFS: dict[str, Wording] = {
         N_(
             "请把单位写进每一列的表头，例如「金额（万元）」，删去别处写的单位；只有这一行是这个单位的，请换算"
         ),
+    ),
+    "sheet-unit-open": Wording(
+        N_("别的列写着{unit}，「{column}」这一列没有写单位"),
+        N_(
+            "请在这一列的表头后面写明「（元）」或「（{unit}）」；全表都是{unit}的，在标题里写「单位：{unit}」"
+        ),
+    ),
+    "sheet-entries": Wording(
+        N_("这里写的是{side} {stated} 笔，表里有 {counted} 笔"), N_("请核对是不是漏了行，把不对的一处改正")
     ),
     "sheet-unit-applied": Wording(N_("表里的金额单位是{unit}，已换算成元"), N_("请核对"), "warning"),
     "sheet-given-differs": Wording(

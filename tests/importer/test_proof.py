@@ -302,6 +302,7 @@ def test_a_wrong_amount_in_capitals_stops_the_import(row: str):
     ("row", "told"),
     [
         ("合计|5户|880", "B5:sheet-households"),
+        ("合计|1户2人|880", "B5:sheet-households"),
         ("以上共5户，发放补贴880元。", "A5:sheet-households"),
         ("以上共2户，发放补贴2300元。", "A5:sheet-total"),
     ],
@@ -327,6 +328,53 @@ def test_rows_numbered_below_another_are_its_parts():
     report = sheet("石桥村村集体2027年工程项目公示", "序号|项目名称|预算|施工单位", *rows)
 
     assert column(report, "预算") == ["132000.00", "50000.00"]
+
+
+def test_a_column_without_a_unit_beside_one_in_ten_thousands_is_asked_about():
+    report = sheet(LEDGER, "日期|摘要|收入（万元）|支出", "10-09|收征地款|1.2|", "10-12|付电费||0.08")
+
+    assert errors(report) == ["D2:sheet-unit-open"]
+
+
+def test_a_payment_that_is_called_a_sum_is_not_dropped_for_adding_up():
+    assert errors(sheet(LEDGER, PLAIN[0], *PLAIN[2:], "|付1-9月电费合计||3100")) == ["D5:sheet-row-doubt"]
+
+
+@pytest.mark.parametrize(
+    ("note", "told"),
+    [
+        ("注：月底还剩133269.47元。", ["A6:sheet-figure-unplaced"]),
+        ("注：收支相抵后净增2800元。", ["A6:sheet-figure-unplaced"]),
+        ("注：月底还剩133296.47元。", []),
+        ("注：下月要付押金500元。", []),
+        ("注：本月收入1笔，支出3笔。", ["A6:sheet-entries"]),
+        ("注：本月收入1笔，支出2笔。", []),
+    ],
+)
+def test_a_note_stops_a_ledger_only_with_a_figure_that_contradicts_it(note: str, told: list[str]):
+    assert errors(sheet(LEDGER, *PLAIN, note)) == told
+
+
+def test_rows_of_one_day_that_add_up_to_the_payment_above_them_are_asked_about():
+    rows = ("10-12|付整治费||4400", "10-12|人工费||3000", "10-12|材料费||1400")
+
+    assert errors(sheet(LEDGER, PLAIN[0], *rows)) == ["D4:sheet-row-doubt", "D5:sheet-row-doubt"]
+
+
+def test_numbered_sections_with_their_sums_tell_the_sides():
+    rows = ("一||上月结余|130396.47", "二||本月收入|6000", "1|10-09|承包费|6000", "三||本月支出|3100")
+    payments = ("1|10-12|水泥|1500", "2|10-20|保洁|1600", f"四||本月结余|{CLOSING}")
+
+    report = sheet(LEDGER, "序号|日期|项目|金额", *rows, *payments)
+
+    assert column(report, "支出") == ["", "", "1500.00", "1600.00"]
+    assert report.placed[0].is_proved
+
+
+def test_two_sides_that_are_each_numbered_from_one_are_numbered_anew():
+    rows = ("序号|日期|收入项目|金额|序号|日期|支出项目|金额", "1|10-04|门面房租|3600|1|10-15|办公用品|215")
+
+    assert column(sheet(LEDGER, *rows), "序号") == ["001", "002"]
 
 
 def test_a_converted_unit_is_read_back():

@@ -75,7 +75,7 @@ def test_an_amount_is_read(text, number):
         "约5",
         "5元/亩",
         "$5",
-        "+5",
+        "+-5",
         ".5",
         "5.",
     ],

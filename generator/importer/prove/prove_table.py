@@ -47,12 +47,10 @@ def prove_table(draft: ParsedTable, closings: Closings) -> tuple[ParsedTable, Ta
 
 
 def _wrong_counts(draft: ParsedTable) -> Iterator[CellFinding]:
-    """Yield a finding for each number of households that is neither that of the rows nor of the names."""
-    person = draft.item.schema.name_of("person") or ""
-    counts = (len(draft.records), len({record.cells.get(person) for record in draft.records}))
+    """Yield a finding for each number of households that is not that of the rows, which pages count."""
     for claim in draft.claims:
-        if claim.amount not in counts:
-            facts: dict[str, Any] = {"stated": claim.amount, "counted": counts[0]}
+        if claim.amount != len(draft.records):
+            facts: dict[str, Any] = {"stated": claim.amount, "counted": len(draft.records)}
             place = answer_place(claim.sheet, claim.row, claim.column)
             reporter = FindingFactory(claim.file, claim.sheet, bool)
             yield reporter.remark("sheet-households", claim.row, claim.column, cell=place, **facts)
@@ -144,6 +142,8 @@ class _LedgerProof:
         if not scopes or any(self._holds(claim, scope) for scope in scopes) or self._holds_within(claim):
             return
         reporter = FindingFactory(claim.file, claim.sheet, bool)
+        if claim.is_aside and not self._is_near(claim, scopes[0]):
+            return
         if claim.role is None:
             place = answer_place(claim.sheet, claim.row, claim.column)
             yield reporter.remark("sheet-figure-unplaced", claim.row, claim.column, cell=place)
@@ -169,6 +169,14 @@ class _LedgerProof:
             code, claim.row, claim.column, under=column, column=column, counted=counted, **facts
         )
         yield with_likely_row(remark, claim.amount - counted, amounts)
+
+    def _is_near(self, claim: Claim, scope: Sequence[Series]) -> bool:
+        """Return whether a figure that is no entry's is within a tenth of the closing or of a sum."""
+        if any(abs(self._flow(record)) == claim.amount for record in self._draft.records):
+            return False
+        sums = [sum((self._sum(series, field) for series in scope), _ZERO) for field in (*self._sides, NET)]
+        sums.append(sum(map(self._closing, scope), _ZERO))
+        return any(0 < 10 * abs(abs(total) - claim.amount) < abs(total) for total in sums)
 
     def _holds(self, claim: Claim, scope: Sequence[Series]) -> bool:
         role = claim.role

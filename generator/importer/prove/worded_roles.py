@@ -4,12 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from decimal import Decimal
+from functools import partial
 from itertools import accumulate, takewhile
 
 from generator.importer.prove.balance_chain import BalanceChain
 from generator.importer.prove.check_totals import in_blocks
 from generator.importer.recognise.rows.figure_line import FigureLine, Likeness, TableFacts
-from generator.importer.recognise.rows.row_words import Role
+from generator.importer.recognise.rows.row_words import Role, side_by_verb
 
 Roles = dict[FigureLine, Role]
 _MOST_PARTS = 30
@@ -65,18 +66,23 @@ def _doubt_orphans(block: Sequence[FigureLine], roles: Roles, doubts: Roles) -> 
 def _find_parts(block: Sequence[FigureLine], roles: Roles, doubts: Roles, chain: BalanceChain) -> None:
     """Find the bare lines below a line that add up to it. Only 其中 makes them its parts for certain."""
 
-    def may_be_part(line: FigureLine) -> bool:
+    def may_be_part(line: FigureLine, whole: FigureLine) -> bool:
+        # 付整治费, and below it on the same day 人工费 and 材料费, without a verb or a voucher.
+        is_like_part = line.day == whole.day != "" and line.likeness is not Likeness.CELLS
+        is_like_part = is_like_part and bool(side_by_verb(whole.label)) and not side_by_verb(line.label)
         is_free = line.worded is None and line not in roles and line not in chain.moving
-        return bool(line.figure) and (roles.get(line) is Role.PART or (is_free and line.is_bare))
+        return bool(line.figure) and (
+            roles.get(line) is Role.PART or (is_free and (line.is_bare or is_like_part))
+        )
 
     for place, whole in enumerate(block[:-1]):
         figure, first = whole.figure or whole.balance, block[place + 1]
         is_worded = roles.get(first) is Role.PART
-        if not figure or roles.get(whole) is Role.PART or not may_be_part(first):
+        if not figure or roles.get(whole) is Role.PART or not may_be_part(first, whole):
             continue
         if not is_worded and (whole in roles or whole.is_bare or whole.is_summary):
             continue
-        below = list(takewhile(may_be_part, block[place + 1 : place + 1 + _MOST_PARTS]))
+        below = list(takewhile(partial(may_be_part, whole=whole), block[place + 1 : place + 1 + _MOST_PARTS]))
         sums = list(accumulate(abs(line.figure or Decimal(0)) for line in below))
         is_exact = abs(figure) in sums
         parts = [line for line, so_far in zip(below, sums, strict=True) if so_far <= abs(figure)]

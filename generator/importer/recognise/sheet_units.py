@@ -7,16 +7,19 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from decimal import Decimal
 
-from generator.importer.cell_findings import FindingFactory
+from generator.importer.cell_findings import CellFinding, FindingFactory
 from generator.importer.recognise.columns.header_rows import MappedColumn
 from generator.importer.recognise.columns.map_columns import ColumnPlan
 from generator.importer.recognise.split_tables import SheetTable
+from generator.readers.amounts import read_amount
 from generator.readers.grid import Grid, Kind
 from generator.readers.normalise_label import normalise_label, without_brackets
 from generator.readers.units import stated_factors, unit_called
 
 # A row with more cells than this is an entry, and a unit in it speaks for that entry alone.
 _NOTE_CELLS = 2
+# Figures more than so many times those headed 万元 are in 元.
+_SMALL = 100
 _TEN_THOUSANDS = re.compile(r"([0-9]+(?:\.[0-9]+)?)万")
 
 
@@ -71,8 +74,34 @@ def settle_unit(
     for one in [*clashing, *(one for one in in_entries if money and one.factor not in factors)]:
         facts = {"unit": unit_called(one.factor), "other": unit_called(factor)}
         plan.remarks.append(reporter.remark("sheet-units-differ", one.row, one.column, **facts))
+    plan.remarks += _beside_ten_thousands(grid, table, plan, reporter) if not general else ()
     rows = frozenset(one.row for one in own if one.row is not None)
     return SheetUnit(factor, rows, unit_called(factor) if factor != 1 and unbound else "")
+
+
+def _beside_ten_thousands(
+    grid: Grid, table: SheetTable, plan: ColumnPlan, reporter: FindingFactory
+) -> Iterator[CellFinding]:
+    """Ask about each column of money without a unit whose figures are as small as those headed 万元."""
+    own = [column for block in plan.blocks for column in block.columns if column.index not in plan.added]
+    money = [column for column in own if column.field.unit == "元" and column.field.role != "standard"]
+    headed = [column for column in money if column.factor not in (None, 1)]
+    # A ledger's own balances would not add up in the wrong unit.
+    if not headed or {"income", "expense", "balance"} <= {column.field.role for column in own}:
+        return
+
+    def largest(column: MappedColumn) -> Decimal:
+        amounts = (read_amount(grid.rows[row][column.index].text) for row in table.rows)
+        return max(
+            (abs(found.number) for found in amounts if found and not found.has_unit), default=Decimal(0)
+        )
+
+    limit = _SMALL * max(map(largest, headed))
+    for column in money:
+        if column.factor is None and "元" not in column.heading and 0 < largest(column) < limit:
+            facts = {"column": column.field.name, "unit": unit_called(headed[0].factor or Decimal(1))}
+            row = table.heading.row + table.heading.depth - 1
+            yield reporter.remark("sheet-unit-open", row, column.index, **facts)
 
 
 def _mentions(grid: Grid, rows: Sequence[int]) -> Iterator[_Mention]:

@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 from datetime import date
+from itertools import pairwise
 
 from generator.importer.cell_findings import FindingFactory
+from generator.importer.recognise.columns.header_rows import BY_CAPTION
 from generator.importer.recognise.columns.map_columns import ColumnPlan
 from generator.importer.recognise.last_balances import series_columns
 from generator.importer.recognise.rows.row_records import Record, TableRows
@@ -34,10 +36,14 @@ def put_in_order(
             openings[0].cells[day] = ""
     _date_openings(records, day, item)
     serial = plan.serial
-    if serial is not None and any(one is not other for one, other in zip(before, records, strict=True)):
-        numbers = [record.cells[serial.name].zfill(9) for record in records]
-        for record in records if numbers != sorted(numbers) else ():
-            record.cells[serial.name] = ""
+    # Income and expense that are listed apart are each numbered from 1.
+    is_apart = len(plan.blocks) > 1 or plan.blocks[0].sides == BY_CAPTION
+    is_moved = any(one is not other for one, other in zip(before, records, strict=True))
+    if serial is not None and (is_apart or is_moved):
+        numbers = [record.cells[serial.name] for record in records]
+        if not all(map(str.isdecimal, numbers)) or any(int(a) >= int(b) for a, b in pairwise(numbers)):
+            for record in records:
+                record.cells[serial.name] = ""
 
 
 def _lacking_account(opening: Record, entry: Record, item: DisclosureItem) -> dict[str, str]:

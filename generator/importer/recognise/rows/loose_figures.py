@@ -27,7 +27,8 @@ _CHECKED = (Role.OPENING, Role.CLOSING, Role.BALANCE, Role.TOTAL)
 class LooseFigures:
     """The figures outside a table's entries.
 
-    ``totals`` are lines for the search; ``balances`` and ``unknown`` figures wait for the finished table.
+    ``totals`` are lines for the search; ``balances`` and ``unknown`` figures wait for the finished table,
+    as do those that a note has only ``mentioned``.
     ``table_above`` are rows above the heading that look like a table of their own.
     """
 
@@ -38,6 +39,7 @@ class LooseFigures:
         self.lines: list[FigureLine] = []
         self.balances: list[tuple[int, StatedFigure]] = []
         self.unknown: list[tuple[int, StatedFigure]] = []
+        self.mentioned: list[tuple[int, StatedFigure]] = []
         self.table_above: list[int] = []
         self.rows: set[int] = set()
 
@@ -128,6 +130,8 @@ class LooseFigures:
                 role is None and asks and figure.is_money
             ):
                 self.unknown.append((row, figure))
+            elif role is None and figure.is_money and self._sides:
+                self.mentioned.append((row, figure))
             if role in _CHECKED or (role is None and figure.is_cell and self._sides):
                 self.rows.add(row)
 

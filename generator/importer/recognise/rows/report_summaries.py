@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from dataclasses import replace
 from decimal import Decimal
 from typing import Any
 
@@ -15,11 +15,10 @@ from generator.importer.recognise.columns.header_rows import TableBlock
 from generator.importer.recognise.rows.figure_line import FigureLine, TableFacts
 from generator.importer.recognise.rows.loose_figures import LooseFigures
 from generator.importer.recognise.rows.make_lines import SheetRow
-from generator.importer.recognise.rows.row_answers import RowAnswers
-from generator.importer.recognise.rows.row_kinds import RowKind, closing_word, shown_total, total_word
+from generator.importer.recognise.rows.row_kinds import closing_word, shown_total, total_word
 from generator.importer.recognise.rows.row_records import ReadContext
 from generator.importer.recognise.rows.row_words import Role, answer_word
-from generator.importer.recognise.rows.stated_figures import amount_in_words, stated_households
+from generator.importer.recognise.rows.stated_figures import amount_in_words
 from generator.messages import N_, _
 from generator.readers.grid import Kind, cell_name, column_name, parse_cell_name
 from generator.readers.quoting import typed
@@ -101,29 +100,6 @@ def _check_other_columns(
                     "sheet-total", line.row, place, word=word, column=column, **facts
                 )
                 context.reading.remarks.append(remark)
-
-
-def note_households(
-    context: ReadContext,
-    rows: Sequence[SheetRow],
-    titles: Sequence[int],
-    structure: Structure,
-    answers: RowAnswers,
-) -> None:
-    """Keep each number of households that a list states and that is not that of the rows it speaks of."""
-    if context.item.schema.name_of("person") is None:
-        return
-    others = [SheetRow(row, 0, RowKind.NOTE) for row in titles]
-    others += [found for found in rows if found.line is None or found.line in structure.roles]
-    for found in others:
-        stated = stated_households(context.grid.rows[found.row], is_total=found.kind is RowKind.TOTAL)
-        runs = [run for line, run in structure.totals.fitting.items() if line.row == found.row]
-        if (
-            stated
-            and answers.of_cell(found.row, stated[0]) is not Role.OTHER
-            and stated[1] not in (len(context.reading.records), *(run.size for run in runs))
-        ):
-            _claim(context, found.row, stated[0], Role.TOTAL, Decimal(stated[1]), "", _("合计"))
 
 
 def _claim_strays(context: ReadContext, line: FigureLine, block: TableBlock, structure: Structure) -> None:
@@ -221,6 +197,9 @@ def note_loose_figures(
     for row, figure in loose.balances:
         word = _("上期结余") if figure.role is Role.OPENING else _("本期结余")
         _claim(context, row, figure.column, figure.role, figure.amount, figure.label, word)
+    for row, figure in loose.mentioned:
+        _claim(context, row, figure.column, None, figure.amount, figure.label, "")
+        context.reading.claims[-1] = replace(context.reading.claims[-1], is_aside=True)
     for row, figure in loose.unknown:
         if facts.sides:
             _claim(context, row, figure.column, None, figure.amount, figure.label, "")

@@ -7,6 +7,7 @@ from collections.abc import Collection, Sequence
 from enum import StrEnum
 
 from generator.importer.recognise.footers import is_footer
+from generator.importer.recognise.rows.row_words import side_by_verb
 from generator.messages import _
 from generator.readers.amounts import read_amount
 from generator.readers.grid import Cell, Kind
@@ -60,6 +61,7 @@ _CAPTION = re.compile(
 _SIDE = re.compile(
     r"(?:\(?[一二三四五1-5][、.)]\)?)?(?:本[月期])?总?(?:收入|支出|开支)(?:部分|情况|明细|项目|类)?:?"
 )
+_NUMERAL = re.compile(r"\(?[一二三四五][、.)]?")
 _PAGE = re.compile(r"第[0-9]+页(?:[,，]?共[0-9]+页)?|[0-9]+/[0-9]+页|-[0-9]+-")
 
 
@@ -106,7 +108,8 @@ def total_word(cells: Sequence[Cell]) -> str:
         words = normalise_label(first.text)
         if _IN_WORDS.fullmatch(words):
             return _("合计（大写）")
-        if _ANY_TOTAL.fullmatch(words):
+        # 付1-9月电费合计 is a payment.
+        if _ANY_TOTAL.fullmatch(words) and not side_by_verb(words):
             return words
     return ""
 
@@ -165,6 +168,8 @@ def role_of(cells: Sequence[Cell], headed: int, kept_totals: Collection[str]) ->
 def caption_side(row: Sequence[Cell]) -> str:
     """Return "income" or "expense" for a caption such as 一、收入, with or without its sum, else ""."""
     filled = [cell for cell in row if not cell.is_blank]
+    if len(filled) > 1 and _NUMERAL.fullmatch(normalise_label(filled[0].text)):
+        del filled[0]
     if not filled or len(filled) > 2 or filled[0].kind is not Kind.TEXT:
         return ""
     words = normalise_label(filled[0].text)

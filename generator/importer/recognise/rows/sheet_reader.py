@@ -16,7 +16,6 @@ from generator.importer.recognise.rows.bank_sides import settle_sides
 from generator.importer.recognise.rows.figure_line import TableFacts
 from generator.importer.recognise.rows.loose_figures import LooseFigures
 from generator.importer.recognise.rows.make_lines import LineMaker, SheetRow, table_facts
-from generator.importer.recognise.rows.report_summaries import note_households
 from generator.importer.recognise.rows.row_answers import RowAnswers
 from generator.importer.recognise.rows.row_kinds import (
     RowKind,
@@ -34,6 +33,7 @@ from generator.importer.recognise.rows.row_records import (
 )
 from generator.importer.recognise.rows.row_words import Role
 from generator.importer.recognise.rows.settle_rows import settle_rows
+from generator.importer.recognise.rows.stated_counts import check_counts
 from generator.importer.recognise.split_tables import SheetTable, row_texts
 from generator.messages import _
 from generator.model.item import DisclosureItem
@@ -78,7 +78,7 @@ def read_sheet_table(
             lines = [row.line for row in rows if row.line is not None]
     structure = find_structure([*(lines[::-1] if reading.is_backwards else lines), *loose.lines], facts)
     settle_rows(context, plan.blocks, rows, loose, structure, facts)
-    note_households(context, rows, table.title_rows, structure, answers)
+    check_counts(context, rows, table.title_rows, structure, answers)
     return reading
 
 

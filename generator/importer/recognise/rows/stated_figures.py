@@ -30,7 +30,8 @@ _QUALIFIED = re.compile(
     r"其中|含|专项|预算|计划|[应欠]|定期|同期|[人户]均|每|标准|上[月期年].{0,2}(?:收入|支出)|本页"
 )
 _COUNT = re.compile("(?<!全村)(?<!本村)(?:共计?|[合总小]计|以上):?([0-9]+)(户|人|名)")
-_HOUSEHOLDS = re.compile("共?([0-9]+)户")
+_HOUSEHOLDS = re.compile("共?([0-9]+)户(?:[,、/]?[0-9]+人)?")
+_ENTRIES = re.compile("(?<!累计)(收入|支出)(?:共计?|[合总]计)?:?([0-9]+)笔")
 _COUNTED = re.compile("[年月日号页笔户人名张亩]份?")
 _MONEY = re.compile(r"[元万,]|(?<!20[0-9]{2})\.[0-9]{2}")
 # An account's or a telephone's number.
@@ -112,6 +113,14 @@ def stated_households(cells: Sequence[Cell], *, is_total: bool) -> tuple[int, in
         if is_total and (alone := _HOUSEHOLDS.fullmatch(text)):
             return column, int(alone[1])
     return None
+
+
+def stated_entries(cells: Sequence[Cell]) -> Iterator[tuple[int, str, int]]:
+    """Yield the column, the side and the number of each count of entries in a text: 支出3笔."""
+    for column, cell in enumerate(cells):
+        text = normalise_label(cell.text) if "笔" in cell.text else ""
+        if not (_QUALIFIED.search(text) or "累计" in text):
+            yield from ((column, found[1], int(found[2])) for found in _ENTRIES.finditer(text))
 
 
 def _amount(text: str, factor: Decimal) -> Decimal | None:
