@@ -76,7 +76,7 @@ def test_what_is_filled_in_by_rule_is_read_back_and_is_no_reminder(clerk: Clerk)
 
 def test_our_balance_is_nowhere_on_the_page_until_she_has_given_hers(clerk: Clerk):
     page = put_in(clerk)
-    assert "存折上月底的余额是多少元" in page.text
+    assert "这个月的月底，存折上的余额是多少元" in page.text
     assert "都对上了" not in page.text
     assert "这张表没有发现问题" not in page.text
     for shown in (page, clerk.get(f"{work_of(page)}?row=4")):
@@ -155,7 +155,7 @@ def test_a_figure_whose_account_is_gone_holds_nothing_back(clerk: Clerk):
     page = give(clerk, put_in(clerk, "2026-10-01,,上月结转,村集体,银行,612903.18,", *ROWS), amount="1")
     days = {"A3": "2026-11-01", "A4": "2026-11-05", "A5": "2026-11-09"}
     page = clerk.mend(page, {"A1": TITLE.replace("10月", "11月"), **days})
-    assert "存折上月底的余额是多少元" in page.text
+    assert "这个月的月底，存折上的余额是多少元" in page.text
     assert hand_in(clerk, page).status == 302
 
 

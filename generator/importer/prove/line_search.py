@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from decimal import Decimal
+from itertools import islice
 
 from generator.importer.prove.balance_chain import BalanceChain
 from generator.importer.prove.check_totals import in_blocks
@@ -12,6 +13,8 @@ from generator.importer.recognise.rows.figure_line import FigureLine, Likeness, 
 from generator.importer.recognise.rows.row_words import Role, side_by_verb
 
 _ZERO = Decimal(0)
+# A table has no more kinds of summary than these, and no more of them at one end.
+_KINDS, _EDGE = 8, 4
 
 
 class LineSearch:
@@ -40,6 +43,9 @@ class LineSearch:
             for line in entries
             if line.is_bare and not line.hint and (line.likeness or line in chain.moving)
         }
+        bare = {line for line in entries if line.is_bare and not line.hint}
+        if facts.sides and len({line.label for line in bare}) > _KINDS:
+            self._bare_entries = bare
 
     def _is_suspect(self, line: FigureLine) -> bool:
         if self.is_marked(line):
@@ -67,7 +73,7 @@ class LineSearch:
         """Add the lines that have come to stand at an edge."""
         for block in self.blocks:
             for order in (block, block[::-1]):
-                for line in (line for line in order if line not in self.roles):
+                for line in islice((line for line in order if line not in self.roles), _EDGE):
                     self.edges.add(line)
                     if line not in self.suspects:
                         break
