@@ -39,6 +39,15 @@ BOOKS: dict[str, Wording] = {
     "sheet-subject-sides": Wording(
         N_("借方、贷方记的是收入和支出科目，贷方按收入、借方按支出读了"), N_("请核对收入和支出"), "warning"
     ),
+    "sheet-summary-state": Wording(
+        N_("这一行写着「{state}」，公开出去却会算作已经收付"),
+        N_("钱没有收付的，请删去这一行，合计跟着改；确实收付了的，加 --row {cell}=记录"),
+    ),
+    "sheet-transfer-alone": Wording(
+        N_("这一笔按「{value}」填了，表里却没有另一个账户对应的一笔；网页上它不算收入，也不算支出"),
+        N_("另一个账户的账请一起交；不是在村里的现金和银行账户之间转的，请写明类别"),
+        "warning",
+    ),
     "sheet-transfer-paired": Wording(
         N_("同一天另一个账户有一笔金额相同、方向相反的，按「{value}」填了"),
         N_("不是同一笔钱的，请写明类别"),

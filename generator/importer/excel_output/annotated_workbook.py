@@ -58,6 +58,7 @@ _HINTS: Mapping[str, str] = {
     "sheet-column-matters": N_("要用这一列的，请把表头改成本表的列名；可以不收的，删去这一列"),
     "sheet-amount-meaning": N_("请加一列写明这个数；这一列就是的，把表头改成本表的列名"),
     "sheet-state": N_("钱没有收付的，请删去这一行，合计跟着改；确实收付了的，改正这一格"),
+    "sheet-summary-state": N_("钱没有收付的，请删去这一行，合计跟着改；确实收付了的，改正这一格"),
     "sheet-side-unknown": N_("请把表头改成「收入」或「支出」；两样都有的，把支出写成负数"),
     "sheet-debit-unknown": N_("请把这一列的「借」「贷」改写成「收入」「支出」"),
     "sheet-column-missing": N_("表的右边已经加上这一列，请填写；有下拉的，从里面选"),

@@ -131,7 +131,7 @@ def draft_table(
         filled = with_whole_days(filled, table.rows, plan.blocks, span)
     if "running_balance" in item.laws:
         filled, of_minuses = with_plain_payments(filled, table.rows, plan.blocks, reporter)
-        filled = with_signed_balances(filled, table.rows, plan.blocks)
+        filled = with_signed_balances(filled, table.rows, plan.blocks, (*titles, *table.heading.texts))
         plan.remarks += of_minuses
     filled, of_signs = meant_figures(filled, table.rows, plan.blocks, reporter)
     plan.remarks += of_signs

@@ -21,12 +21,13 @@ from generator.importer.recognise.columns.header_rows import (
     is_serial_heading,
     is_village,
 )
-from generator.importer.recognise.columns.payment_states import report_states
+from generator.importer.recognise.columns.payment_states import report_states, report_summary_states
 from generator.importer.recognise.columns.rate_columns import doubt_amounts, place_rates
 from generator.importer.recognise.columns.rival_columns import settle_rivals
 from generator.importer.recognise.columns.section_labels import join_sides, read_sections
 from generator.importer.recognise.columns.side_by_side import blocks_of
 from generator.importer.recognise.columns.single_amount import place_amount
+from generator.importer.recognise.columns.sums_in_words import compare_sums_in_words
 from generator.importer.recognise.columns.terms import FIRST, LAST, WORDS
 from generator.importer.recognise.columns.village_columns import village_column
 from generator.importer.recognise.columns.voucher_lists import reduce_vouchers
@@ -150,6 +151,8 @@ def _finish(draft: BlockDraft, areas: set[int]) -> None:
     for label in draft.labels:
         if vocabulary.is_left_out(label.upper, label.lower):
             report_states(draft, label, "sheet-state-passed")
+    report_summary_states(draft)
+    compare_sums_in_words(draft)
     bounds = (draft.first, draft.last)
     _report_unheaded(draft.grid, draft.table, bounds, set(by_place), draft.reporter, draft.plan)
 

@@ -1,4 +1,4 @@
-"""Reports the rows of which a column that no page shows says that the money was not paid."""
+"""Reports the rows of which a state, a remark or the summary says that the money was not paid."""
 
 from __future__ import annotations
 
@@ -9,6 +9,7 @@ from decimal import Decimal
 
 from generator.importer.recognise.columns.column_plan import BlockDraft
 from generator.importer.recognise.columns.header_rows import HeadingLabel
+from generator.importer.recognise.rows.red_figures import says_reversal
 from generator.messages import _
 from generator.readers.grid import cell_name
 from generator.readers.quoting import quoted_heading, typed
@@ -24,9 +25,16 @@ _UNPAID = re.compile(
     r"|(?:下个?[月季期次批]度?|待|另行|以后)再?(?:一并)?[补重]?发放?|停发|缓发|(?:^|(?<=[,;。(已]))(?:退出|停保|取消|清退)"
 )
 _UNBOOKED = re.compile(
-    r"(?:^|(?<=[,;。(:]))(?:款项?)?[暂尚还]?(?:[未待](?:支付|付款?|收[款到]?|到[账帐])"
-    r"|挂[账帐]|欠付|作废)(?=$|[,(:;。)])"
+    r"(?:^|(?<=[,;。(:、—-]))(?:[此本该这]一?[笔行条项单]|款项?|钱)?(?:实际|[暂尚还仍先])?"
+    r"(?:(?:[未待]|没有?)(?:支付|付[款钱]?|收[款到]?|到[账帐]|[交缴][款钱纳]?|给钱?|结[账帐算]?|兑?现?付|发放?)"
+    r"|挂[账帐]|欠[付着]|(?<=[尚暂仍还])欠|赊[账帐欠购销]?的?|应[收付](?:未[收付])?|打?[欠白]条"
+    r"|(?:下个?月|年底|以后)再?(?:支付|[付交给收]|结[账帐算]?))(?=$|[,(:;。)、])"
 )
+_VOID = re.compile(
+    r"(?:^|(?<=[,;。(:、—\[【-]))(?:[此本该这]一?[笔行条项单张])?已?(?:作废|无效|不算)(?=$|[,(:;。)、\]】-])"
+    r"|[此本该这]一?[笔行条]已?作废|(?<![票据证])作废$"
+)
+_FIRST_CLAUSE = re.compile("^[^,;。(]*")
 # The remark is about other money than the row's, or the matter has been put right.
 _OF_OTHER_MONEY = re.compile(
     "上[月季期年次批]|去年|含|余款|尾款|其余|剩余|已经?(?:[补重]发|[补重]打|领|到[账帐]|发|付|代领)|下[月季]度?起"
@@ -55,7 +63,9 @@ def report_states(draft: BlockDraft, label: HeadingLabel, code: str = "sheet-sta
         states = {}  # 退回 in a ledger's remark is what the entry is for
     loose = _UNBOOKED if draft.vocabulary.sides else _UNPAID
     for text in set(texts.values()) - set(states):
-        if (match := loose.search(text)) and not _OF_OTHER_MONEY.search(text):
+        if ((match := loose.search(text)) and not _OF_OTHER_MONEY.search(text)) or (
+            draft.vocabulary.sides and (match := _VOID.search(text))
+        ):
             states[text] = match[0]
     blank: list[int] = []
     if _OF_FAILURE.search(label.text):
@@ -82,6 +92,26 @@ def report_states(draft: BlockDraft, label: HeadingLabel, code: str = "sheet-sta
         facts["cell"] = typed(f"{draft.reporter.sheet}:{cell_name(row, label.column)}")
         draft.plan.remarks.append(draft.reporter.remark(code, row, label.column, under=None, **facts))
     return bool(rows)
+
+
+def report_summary_states(draft: BlockDraft) -> None:
+    """Report each entry of a ledger whose summary calls it void or unpaid; a reversal may say so."""
+    label = draft.in_role("lead")
+    if label is None or not draft.vocabulary.sides:
+        return
+    money = [own for role in ("income", "expense") if (own := draft.in_role(role))]
+    for row, text in draft.cells.texts(label).items():
+        # 付上月电费（未付） is about the row's own money.
+        is_own = not _OF_OTHER_MONEY.search(_FIRST_CLAUSE.sub("", text))
+        match = _VOID.search(text) or (_UNBOOKED.search(text) if is_own else None)
+        if match is None or row in draft.plan.passed or row in draft.setting.answered:
+            continue
+        figures = [draft.cells.figures(own).get(row, 0) for own in money]
+        if any(figures) and not (min(figures) < 0 and says_reversal(text)):
+            cell = typed(f"{draft.reporter.sheet}:{cell_name(row, label.column)}")
+            draft.plan.remarks.append(
+                draft.reporter.remark("sheet-summary-state", row, label.column, state=match[0], cell=cell)
+            )
 
 
 def _blank_among_paid(draft: BlockDraft, texts: Mapping[int, str]) -> list[int]:

@@ -34,7 +34,8 @@ def settle_sides(
 ) -> TableBlock | None:
     """Return the block with income and expense swapped where that is meant; ask where nothing tells.
 
-    The balances decide. Without them, the kind of form and the words of the summaries must not disagree.
+    The balances decide, but not against both the kind of form and the words of the summaries. Without
+    balances, these two must not disagree.
     """
     block = plan.blocks[0]
     pair = [column for column in block.columns if column.field.name in (facts.sides or ())]
@@ -56,11 +57,14 @@ def settle_sides(
     words = _by_words(lines, context.item)
     subjects = _by_subjects(context, table, lines) if words else 0
     subjects = subjects if subjects == words else 0
-    if as_mapped != swapped:
+    is_answered = bool(answers.headings & {column.heading for column in pair})
+    if form == words and form * (as_mapped - swapped) < 0:
+        vote = int(is_answered)  # a deficit without its sign runs like the bank's balance
+    elif as_mapped != swapped:
         vote = as_mapped - swapped
     elif form == words != 0:
         vote = form
-    elif answers.headings & {column.heading for column in pair}:
+    elif is_answered:
         vote = 1
     else:
         vote = subjects or (0 if form and words else form or words)

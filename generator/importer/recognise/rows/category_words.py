@@ -51,6 +51,9 @@ WIDE_ACCOUNTS = tuple(name for side in _ACCOUNTS.values() for name, kinds in sid
 _TRANSFER = "内部转账"
 _FIXED_DEPOSIT = lazy_regex("[转存]入?定期|定期(?:存款)?(?:到期|转|支取)|定期存款$")
 _PAID_IN = lazy_regex("存入|缴存|存现")
+_LOAN = lazy_regex("[借贷]款|还[贷本]|付息")
+_OF_INTEREST = lazy_regex("[利贴]息")
+_CADRE_INSURANCE = lazy_regex("(?:干部|书记|支书|主任|两委).{0,8}(?:保险|社保|医保|养老金)")
 _AND = lazy_regex("[及和与、]")
 _PARTS = lazy_regex(r"[\W\d_]+")
 
@@ -102,6 +105,10 @@ def doubtful_category(summary: str, keywords: Keywords, side: str) -> str:
     text = normalise_label(summary)
     if (pay := _CADRE_PAY.search(text)) and _AND.search(text[: pay.end()]) and _OTHER_PAYEES.search(text):
         return category_of_the_rest(keywords)  # 村干部及保洁员工资
+    is_loan = _LOAN.search(text) and not (side == "income" and _OF_INTEREST.search(text))
+    if (is_loan or (side == "expense" and _CADRE_INSURANCE.search(text))) and told_category(text, keywords):
+        # 归还修路借款 mends no road, and a cadre's pension is no gift to the old.
+        return category_of_the_rest(keywords)
     if side == "income" and _PAID_IN.search(text) and told_category(text, keywords) == _TRANSFER:
         # Rent that a tenant pays in at the bank is income, unless the cash book shows the other half.
         return told_category(text, {kind: words for kind, words in keywords.items() if kind != _TRANSFER})

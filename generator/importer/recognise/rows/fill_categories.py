@@ -162,6 +162,7 @@ class _CategoryChooser:
             return guess, False
         told = told_category(summary + self._text(record, self.place(record)), keywords, among)
         if told or (span and span.usual):
+            record.inferred.add(self._kind)
             return told or (span.usual if span else ""), True
         proposed = self._answers.proposal(topic, wording) or told_category(summary, keywords)
         is_fit = proposed in keywords and not accuses(proposed)

@@ -7,6 +7,7 @@ from dataclasses import replace
 
 from generator.importer.cell_findings import CellFinding, FindingFactory
 from generator.importer.recognise.columns.header_rows import BY_CAPTION, BY_SIGN, MappedColumn, TableBlock
+from generator.importer.recognise.rows.balance_directions import deficits
 from generator.importer.recognise.rows.red_figures import figure_of, says_reversal, signs_by_balance
 from generator.importer.recognise.rows.row_kinds import caption_side, closing_word, total_word
 from generator.readers.grid import Cell, Grid
@@ -37,23 +38,17 @@ def with_plain_payments(
     return grid, remarks
 
 
-def with_signed_balances(grid: Grid, rows: Sequence[int], blocks: Sequence[TableBlock]) -> Grid:
-    """Return ``grid`` with a minus for each balance marked 贷 that the entries above show to be negative."""
-    cells = {}
-    for block in blocks:
-        places = {column.field.role: column.index for column in block.columns}
-        if not all(places.get(role, 0) for role in ("income", "expense", "balance")):
-            continue
-        place, before = places["balance"], None
-        for row in rows:
-            own = grid.rows[row]
-            if (stated := figure_of(own[place])) is None:
-                continue
-            if before is not None and stated > 0 and own[place - 1].text.strip() == "贷":
-                flow = (figure_of(own[places["income"]]) or 0) - (figure_of(own[places["expense"]]) or 0)
-                if -stated in (before + flow, before):
-                    cells[row, place], stated = _turned(own[place]), -stated
-            before = stated
+def with_signed_balances(
+    grid: Grid, rows: Sequence[int], blocks: Sequence[TableBlock], texts: Sequence[str] = ()
+) -> Grid:
+    """Return ``grid`` with a minus for each balance that is marked 贷 as a deficit."""
+    cells = {
+        (row, column.index): _turned(grid.rows[row][column.index])
+        for block in blocks
+        for column in block.columns
+        if column.field.role == "balance"
+        for row in deficits(grid, rows, block, texts)
+    }
     return grid.with_cells(cells) if cells else grid
 
 

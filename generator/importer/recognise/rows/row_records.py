@@ -29,7 +29,8 @@ class Record:
     """One record: its cells by column, its row in the sheet, and its village if the row names one.
 
     ``added`` names the columns that the sheet lacks, by their index right of the sheet. A summed record is
-    part of a total that holds; one that ``has_balance`` has it from the sheet.
+    part of a total that holds; one that ``has_balance`` has it from the sheet. ``inferred`` names the
+    columns whose values were told from other words of the row, and not given by the clerk.
     """
 
     cells: dict[str, str]
@@ -42,6 +43,7 @@ class Record:
     is_opening: bool = False
     is_summed: bool = False
     has_balance: bool = False
+    inferred: set[str] = field(default_factory=set)
 
 
 @dataclass(slots=True)

@@ -1,0 +1,97 @@
+"""A cash book's own words and marks decide what its figures mean."""
+
+from __future__ import annotations
+
+import pytest
+
+from generator.importer.import_results import ImportReport
+from generator.importer.recognise.rows.row_words import Role
+from tests.importer.test_proof import column, sheet
+
+BOOK = "石桥村村集体2026年10月银行存款日记账"
+PLAIN = "日期|摘要|收入|支出"
+
+
+def lines(report: ImportReport, code: str) -> list[int | None]:
+    return [r.finding.place.line for _file, r in report.all_remarks() if r.finding.code == code]
+
+
+def cells(report: ImportReport, name: str) -> list[str]:
+    return [record.cells[name] for record in report.placed[0].draft.records]
+
+
+@pytest.mark.parametrize("heading", ["借或贷", "余额方向", "借/贷"])
+@pytest.mark.parametrize("sides", ["借方|贷方", "收入|支出"])
+def test_a_balance_that_is_credit_in_every_row_is_a_deficit(heading: str, sides: str):
+    rows = ("10-01|期初余额|||贷|3200", "10-05|付办公费||600|贷|3800", "10-20|付保洁费||3500|贷|7300")
+
+    report = sheet(BOOK, f"日期|摘要|{sides}|{heading}|余额", *rows)
+
+    assert cells(report, "支出") == ["", "600.00", "3500.00"]
+    assert cells(report, "结余") == ["-3200.00", "-3800.00", "-7300.00"]
+
+
+def test_a_deposit_that_the_bank_marks_as_credit_is_no_deficit():
+    rows = ("10-05|收承包费||600|贷|130996.47", "10-20|付保洁费|3500||贷|127496.47")
+
+    report = sheet(BOOK, "日期|摘要|借方|贷方|借或贷|余额", *rows)
+
+    assert column(report, "结余")[-1] == "127496.47"
+
+
+def test_balances_against_both_the_form_and_the_words_are_a_question():
+    rows = ("10-05|付办公费||600|130996.47", "10-20|付保洁费||3500|134496.47")
+
+    assert lines(sheet(BOOK, "日期|摘要|借方|贷方|余额", *rows), "sheet-sides-open")
+
+
+@pytest.mark.parametrize("summary", ["付工资（此笔作废）", "付上月电费（未付）", "购肥，赊账", "付工资作废"])
+def test_a_summary_that_calls_its_row_void_or_unpaid_is_asked_about(summary: str):
+    rows = (BOOK, PLAIN, "10-05|收承包费|600|", f"10-08|{summary}||800")
+
+    assert lines(sheet(*rows), "sheet-summary-state") == [4]
+    assert column(sheet(*rows, rows={("表.xlsx", "", "B4"): Role.ENTRY}), "支出")[-1] == "800.00"
+
+
+@pytest.mark.parametrize("remark", ["赊账，下月付", "尚欠", "应收，还没交", "此笔作废"])
+def test_a_remark_that_the_money_is_still_owed_is_asked_about(remark: str):
+    report = sheet(BOOK, f"{PLAIN}|备注", "10-05|收承包费|600||", f"10-08|购纸||800|{remark}")
+
+    assert lines(report, "sheet-state") == [4]
+
+
+@pytest.mark.parametrize("words", ["付欠款", "还欠款", "付去年赊账", "付工程款（尚欠2000元）", "付应付款"])
+def test_a_payment_of_arrears_is_an_ordinary_entry(words: str):
+    report = sheet(BOOK, f"{PLAIN}|备注", "10-05|收承包费|600||", f"10-08|{words}||800|{words}")
+
+    assert column(report, "支出")[-1] == "800.00"
+
+
+def test_a_sum_in_words_that_contradicts_its_figure_is_an_error():
+    report = sheet(BOOK, f"{PLAIN}|金额大写", "10-05|收承包费|1200||壹万贰仟元整", "10-08|购纸||800|捌佰元整")
+
+    assert lines(report, "sum-in-words") == [3]
+
+
+def test_two_deposits_of_cash_pair_with_their_sum_at_the_bank():
+    rows = ("10-06|收租金|4000||现金", "10-09|送存信用社||3000|现金", "10-09|送存信用社||1000|现金")
+
+    report = sheet("石桥村村集体2026年10月收支明细", f"{PLAIN}|账户", *rows, "10-09|现金缴存|4000||银行")
+
+    assert cells(report, "类别").count("内部转账") == 3
+    assert lines(report, "sheet-transfer-alone") == []
+
+
+def test_a_transfer_that_no_account_receives_gets_a_reminder_unless_the_sheet_calls_it_so():
+    ours = sheet(BOOK, PLAIN, "10-05|收承包费|600|", "10-12|转存定期||4000")
+    hers = sheet(BOOK, f"{PLAIN}|类别", "10-05|收承包费|600||", "10-12|转存定期||4000|内部转账")
+
+    assert [lines(report, "sheet-transfer-alone") for report in (ours, hers)] == [[4], []]
+
+
+@pytest.mark.parametrize("summary", ["归还修路借款", "付修路借款利息", "付村干部养老保险"])
+def test_a_loan_or_a_cadre_s_insurance_is_not_sorted_by_its_other_words(summary: str):
+    report = sheet(BOOK, PLAIN, "10-05|收承包费|600|", f"10-12|{summary}||400")
+
+    assert column(report, "类别")[-1] == "其他支出"
+    assert "sheet-category-unsure" in [remark.finding.code for remark in report.placed[0].draft.remarks]
