@@ -6,6 +6,7 @@ import pytest
 
 from generator.importer.import_results import ImportReport
 from generator.importer.recognise.rows.row_words import Role
+from generator.readers.header_names import ColumnMapping
 from tests.importer.test_proof import column, sheet
 
 BOOK = "石桥村村集体2026年10月银行存款日记账"
@@ -95,3 +96,13 @@ def test_a_loan_or_a_cadre_s_insurance_is_not_sorted_by_its_other_words(summary:
 
     assert column(report, "类别")[-1] == "其他支出"
     assert "sheet-category-unsure" in [remark.finding.code for remark in report.placed[0].draft.remarks]
+
+
+def test_columns_of_categories_that_take_turns_are_one_side_once_the_clerk_says_so():
+    head = (BOOK, "日期|摘要|承包|办公费|保洁费", "10-05|鱼塘|600||", "10-08|纸张||80|")
+    told = ColumnMapping({"承包": "收入", "办公费": "支出", "保洁费": "支出"})
+
+    report = sheet(*head, "10-12|十月份|||360", "|合计|600|80|360", confirmed=told)
+
+    assert column(report, "支出") == ["", "80.00", "360.00"]
+    assert lines(sheet(*head, "10-12|十月份||20|360", confirmed=told), "sheet-heading-twice")

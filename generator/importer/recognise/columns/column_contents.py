@@ -64,6 +64,11 @@ class ColumnCells:
             self._figures[label.column] = found if 2 * len(found) >= len(texts) else {}
         return self._figures[label.column]
 
+    def join(self, label: HeadingLabel, others: Sequence[HeadingLabel]) -> None:
+        """Count the figures of ``others`` as those of ``label`` from now on."""
+        columns = [self.figures(own) for own in (label, *others)]
+        self._figures[label.column] = {row: f for figures in columns for row, f in figures.items() if f}
+
 
 def figure_in(cell: Cell, factor: Decimal = Decimal(1)) -> Decimal | None:
     """Return the number in a cell, times ``factor`` unless it has a unit of its own; None for no number."""

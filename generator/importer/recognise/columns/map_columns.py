@@ -9,6 +9,7 @@ from itertools import pairwise
 
 from generator.importer.cell_findings import FindingFactory
 from generator.importer.recognise.columns.area_units import read_areas
+from generator.importer.recognise.columns.category_columns import join_category_columns
 from generator.importer.recognise.columns.column_contents import has_content, holds_figures_alone, is_foot_row
 from generator.importer.recognise.columns.column_plan import BlockDraft, ColumnPlan, TableSetting
 from generator.importer.recognise.columns.dropped_columns import judge_dropped
@@ -91,6 +92,7 @@ def _plan_block(draft: BlockDraft) -> TableBlock:
     _leave_idle(draft)
     join_sides(draft)
     place_rates(draft)
+    join_category_columns(draft)
     settle_rivals(draft)
     take_guesses(draft)
     place_rates(draft)  # a guess may be a rate too
