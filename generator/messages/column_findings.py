@@ -29,6 +29,23 @@ COLUMN_CONTENTS: dict[str, Wording] = {
         N_("请核对；钱没有收付的，请删去这一行"),
         "warning",
     ),
+    "sheet-not-household": Wording(
+        N_("{doubt}；网页把一行算作一户，户数会不对"),
+        N_(
+            "请一户写一行：同一户的几行合成一行，金额相加，几户合写的分开；确实各是一户的，加 --row {cell}=记录"
+        ),
+    ),
+    "sheet-debt-side": Wording(
+        N_("「{kind}」公开出去是{means}，{source}说的却相反"),
+        N_(
+            "请改正种类：别人欠村里的写「应收款」或「其他债权」，村里欠别人的写「借款」「应付款」或「其他债务」；种类没有错的，加 --row {cell}=记录"
+        ),
+    ),
+    "sheet-loan-is-claim": Wording(
+        N_("这笔「借款」列在债权下面，按别人欠村里的收，记作「其他债权」"),
+        N_("请核对；是村里欠别人的，请移到债务下面"),
+        "warning",
+    ),
     "sheet-side-unknown": Wording(
         N_("看不出「{heading}」这一列是收入还是支出"),
         N_(

@@ -17,10 +17,8 @@ _HINTS: Mapping[str, str] = {
     "sheet-village-unknown": N_("请核对村名；本县有的村，在「这张表是」里选"),
     "sheet-village-absent": N_("请在「这张表是」里选村"),
     "sheet-village-several": N_("请在「这张表是」里选村"),
-    **dict.fromkeys(
-        ("sheet-period-absent", "sheet-period-other"),
-        N_("请在「这张表是」里写期间，例如 2026-03、2026Q1 或 2026"),
-    ),
+    "sheet-period-absent": N_("请在「这张表是」里写期间，例如 2026-03、2026Q1 或 2026"),
+    "sheet-period-other": N_("请在「这张表是」里写期间，例如 {example}"),
     "sheet-period-conflict": N_("请改正标题，或在「这张表是」里写是哪一期"),
     "sheet-by-dates": N_("请核对；整张表是一期的，在「这张表是」里写期间"),
     "sheet-header-absent": N_("请核对表头的叫法；这一项的列名是：{rest}"),
@@ -32,6 +30,12 @@ _HINTS: Mapping[str, str] = {
     "sheet-state": N_("钱没有收付的，请删去这一行，合计跟着改；确实收付了的，点一下它是记录，或改正这一格"),
     "sheet-summary-state": N_(
         "钱没有收付的，请删去这一行，合计跟着改；确实收付了的，点一下它是记录，或改正这一格"
+    ),
+    "sheet-not-household": N_(
+        "请一户写一行再放进来：同一户的几行合成一行，金额相加，几户合写的分开；确实各是一户的，点一下它是记录"
+    ),
+    "sheet-debt-side": N_(
+        "请改正这一格：别人欠村里的是「应收款」或「其他债权」，其余是村里欠别人的；没有错的，点一下它是记录"
     ),
     "sheet-side-unknown": N_("全是收入或全是支出的，在「对上列名」里选；两样都有的，请把支出写成负数"),
     "sheet-debit-unknown": N_(

@@ -32,7 +32,14 @@ HEADING_QUESTIONS = (
     *("sheet-side-unknown", "sheet-debit-unknown", "sheet-amount-meaning"),
 )
 # Findings that are answered by saying what a row is.
-ROW_QUESTIONS = ("sheet-row-doubt", "sheet-figure-unplaced", "sheet-state", "sheet-summary-state")
+ROW_QUESTIONS = (
+    "sheet-row-doubt",
+    "sheet-figure-unplaced",
+    "sheet-state",
+    "sheet-summary-state",
+    "sheet-not-household",
+    "sheet-debt-side",
+)
 SIDES_QUESTION, FIGURE_DIFFERS = "sheet-sides-open", "sheet-given-differs"
 _QUESTIONS = ("sheet-column-missing", SIDES_QUESTION, *HEADING_QUESTIONS)
 _CacheKey = tuple[str, int, tuple[ReceiptChange, ...], int, date]

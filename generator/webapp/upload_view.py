@@ -230,10 +230,12 @@ def mapping_view(
     upload = imported.upload
     questions = [remark for remark in tab.remarks if remark.finding.code in HEADING_QUESTIONS]
     states = [remark for remark in tab.remarks if remark.finding.code == "sheet-state"]
-    texts = (_heading_in(imported, tab, remark) for remark in (*questions, *states))
+    missing = [r.finding.place.column or "" for r in tab.remarks if r.finding.code == "sheet-column-missing"]
+    # A column that was left out may be the one that is missing.
+    left = [remark for remark in tab.remarks if missing and remark.finding.code == "sheet-heading-left"]
+    texts = (_heading_in(imported, tab, remark) for remark in (*questions, *states, *left))
     headings = {text: upload.columns.get(text) for text in texts if text}
     headings |= {text: name for text, name in upload.columns.items() if _has_heading(tab.grid, text)}
-    missing = [r.finding.place.column or "" for r in tab.remarks if r.finding.code == "sheet-column-missing"]
     names = [*missing, *(name for name in upload.constants if name not in missing)]
     fields = {column.name: column for table in placed for column in table.draft.item.schema.fields}
     spellings: dict[tuple[str, str], str] = {}

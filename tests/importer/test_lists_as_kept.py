@@ -25,7 +25,7 @@ def test_an_asset_list_needs_no_more_than_names_and_values():
 
 
 def test_a_contract_list_tells_owner_term_and_unit_in_its_own_words():
-    heading = ["发包方", "承包人", "承包项目", "面积", "承包期限", "承包费"]
+    heading = ["发包方", "承包人", "承包项目", "面积", "承包期限", "年承包费"]
     owner = "竹园村股份经济合作社"
 
     row, odd = found(
@@ -38,7 +38,7 @@ def test_a_contract_list_tells_owner_term_and_unit_in_its_own_words():
 
 
 def test_a_term_in_years_alone_stays_as_it_is_written():
-    heading = ["甲方", "乙方", "合同名称", "承包年限", "承包费"]
+    heading = ["甲方", "乙方", "合同名称", "承包年限", "年承包费"]
 
     row, odd = found("竹园村2026年合同台账", heading, ["竹园村民委员会", "养殖户", "水塘", "5年", 3400])
 

@@ -240,7 +240,7 @@ def test_a_summary_is_not_rewritten_from_a_ledger_that_it_never_agreed_with(root
 
 
 def test_more_than_9999_rows_go_in(root):
-    report = put(root, persons(*["田某甲"] * 10_001))
+    report = put(root, persons(*(f"田某{chr(0x4E00 + n)}" for n in range(10_001))))
 
     assert not report.has_errors
     assert report.placed[0].rows()[-1]["编号"] == "10001"
@@ -252,7 +252,7 @@ def test_a_county_whose_schema_has_four_digits_is_told_so_once(root):
     schema.unlink()
     schema.write_text(narrow, "utf-8")
 
-    report = put(root, persons(*["田某甲"] * 10_050))
+    report = put(root, persons(*(f"田某{chr(0x4E00 + n)}" for n in range(10_050))))
 
     errors = [remark.finding.code for _file, remark in report.all_remarks() if remark.finding.is_error]
     assert errors == ["sheet-too-many-rows"]

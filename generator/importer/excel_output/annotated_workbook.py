@@ -59,6 +59,8 @@ _HINTS: Mapping[str, str] = {
     "sheet-amount-meaning": N_("请加一列写明这个数；这一列就是的，把表头改成本表的列名"),
     "sheet-state": N_("钱没有收付的，请删去这一行，合计跟着改；确实收付了的，改正这一格"),
     "sheet-summary-state": N_("钱没有收付的，请删去这一行，合计跟着改；确实收付了的，改正这一格"),
+    "sheet-not-household": N_("请一户写一行：同一户的合成一行，几户合写的分开；确实各是一户的，交表时说明"),
+    "sheet-debt-side": N_("请改正种类：别人欠村里的是「应收款」或「其他债权」，其余是村里欠别人的"),
     "sheet-side-unknown": N_("请把表头改成「收入」或「支出」；两样都有的，把支出写成负数"),
     "sheet-debit-unknown": N_("请把这一列的「借」「贷」改写成「收入」「支出」"),
     "sheet-column-missing": N_("表的右边已经加上这一列，请填写；有下拉的，从里面选"),
@@ -287,4 +289,5 @@ def sheet_hint(finding: Finding, hints: Mapping[str, str] = _HINTS) -> str:
     template = hints.get(finding.code)
     if template is None:
         return finding.hint
-    return _(template).format(rest=finding.hint.rpartition("：")[2].partition("；")[0])
+    rest = finding.hint.rpartition("：")[2].partition("；")[0]
+    return _(template).format(rest=rest, example=finding.facts.get("example", ""))

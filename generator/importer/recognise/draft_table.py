@@ -9,6 +9,8 @@ from decimal import Decimal
 from generator.importer.account.cell_fates import CellSpan, account_for, without_fate
 from generator.importer.cell_findings import CellFinding, FindingFactory, SkippedCells
 from generator.importer.recognise.columns.added_columns import widened
+from generator.importer.recognise.columns.debt_sides import settle_debt_sides
+from generator.importer.recognise.columns.household_rows import ListRows, ask_about_households
 from generator.importer.recognise.columns.map_columns import ColumnPlan, plan_table
 from generator.importer.recognise.columns.section_labels import with_told_cells
 from generator.importer.recognise.columns.table_setting import setting_of
@@ -159,6 +161,10 @@ def draft_table(
     usual = sheet.context.usual(village, item.name)
     surroundings = Surroundings(nearby_texts, closings, opening, earlier, sources, usual, confirmed.constants)
     fill_gaps(reading, plan, item, surroundings, options.spellings, heading, reporter)
+    listed = ListRows(grid, table.heading.labels, plan, reading.records, setting.answered, reporter)
+    if not options.keeps_plain:  # the rows of our own export are records already
+        reading.remarks += ask_about_households(listed, item.schema, slug)
+    reading.remarks += settle_debt_sides(listed, item.schema, titles)
     origin = TableContext(item, village, time, slug, heading, opening, unit.name)
     try:
         result.drafts.extend(

@@ -7,6 +7,7 @@ from generator.importer.read.open_file import holds_anything
 from generator.importer.recognise.recognise_item import TITLE_ROWS
 from generator.importer.recognise.rows.row_kinds import is_empty, says_nothing
 from generator.importer.recognise.split_tables import row_texts
+from generator.importer.recognise.summary_sheets import sums_up
 from generator.importer.recognise.table_identity import GivenIdentity
 from generator.messages import _
 from generator.readers.grid import Grid, Workbook
@@ -16,10 +17,12 @@ def reason_to_pass(book: Workbook, grid: Grid, given: GivenIdentity) -> str:
     """Return why a sheet is skipped, or ""; a sheet of plain text beside others only explains them."""
     if reason := _own_reason(grid, given):
         return reason
+    others = [other for other in book.grids if other is not grid and not _own_reason(other, given)]
+    if others and sums_up(grid, others):
+        return _("各组的汇总，金额与各组的名单相符")
     is_table = any(len(row_texts(grid, row)) > 1 for row in range(len(grid.rows)))
     if is_table or row_of_nothing(grid) is not None:
         return ""
-    others = [other for other in book.grids if other is not grid and not _own_reason(other, given)]
     return _("只有说明文字，没有表") if others else ""
 
 

@@ -71,7 +71,7 @@ def over_sentence(start: date, end: date) -> str:
 def commitment_values(seal: ListCommitment) -> tuple[tuple[str, ...], ...]:
     """Return for each number of a list commitment all wordings that the list's page may use.
 
-    A commitment does not record which of its columns are money.
+    A commitment does not record which of its columns are money, nor whether a zero is of an empty column.
     """
     rows = ngettext("{title}共 {count} 户（人）", seal.rows).format(title="", count=seal.rows).strip()
     sums = (
@@ -85,6 +85,7 @@ def commitment_values(seal: ListCommitment) -> tuple[tuple[str, ...], ...]:
             )
         )
         for name, total in seal.totals.items()
+        if total
     )
     return ((rows,), *sums)
 
@@ -98,6 +99,8 @@ def totals_sentence(resource: Resource, totals: Totals) -> str:
     ]
     for name, total in totals.sums.items():
         field = resource.item.schema.field_named(name)
+        if not total and field.role != "amount":
+            continue  # nobody was counted: the column is empty
         unit = field.unit or ("元" if field.role == "amount" else "")
         shown = amount(total) if field.role == "amount" else f"{total:,}"
         parts.append(

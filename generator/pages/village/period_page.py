@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from datetime import date, timedelta
-from decimal import Decimal
 from typing import Any
 
 from markupsafe import Markup
@@ -213,8 +212,9 @@ def _sentences(
     ):
         yield list_sentence(resource, table)
     elif resource.item.layout == "statement" and (name := table.schema.name_of("amount")):
-        total = sum((value for value in table.column(name) if value is not None), Decimal(0))
-        yield _("合计 {total}。").format(total=in_unit(amount(total), table.schema.field_named(name).unit))
+        money, values = table.schema.field_named(name), [v for v in table.column(name) if v is not None]
+        if values:
+            yield _("合计 {total}。").format(total=in_unit(amount(sum(values)), money.unit))
 
 
 def _facts(resource: Resource) -> tuple[tuple[str, str], ...]:

@@ -174,7 +174,7 @@ def _totals(resource: Resource, table: Table) -> Iterator[str]:
     if "running_balance" in checks or "period_balance" in checks:
         return
     for field in schema.fields:
-        if field.role == "amount" and field.is_numeric:
+        if field.role == "amount" and field.is_numeric and set(table.column(field.name)) != {None}:
             total = sum(map(Decimal, table.amounts(field.name)), ZERO)
             shown = _("{name}合计 {total} {unit}").format(
                 name=field.name, total=amount(total), unit=field.unit or _("元")

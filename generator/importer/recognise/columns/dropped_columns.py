@@ -36,6 +36,8 @@ _MONTH = re.compile(r"(?:([12][0-9]{3})[-./年]?)?(0?[1-9]|1[0-2])(月份?)?")
 # Money that changes none of a register's figures.
 _BESIDE = re.compile("押金|保证金|质保金|残值|[年月]折旧")
 _DAY_OF_PAYING = re.compile("(?:发放|支付|打[款卡]|领取|到[账帐]|兑付|拨付)?(?:日期|时间|日)")
+# What was paid too much or too little at another time is settled with this payment.
+_SETTLED_NOW = re.compile("^(?!.*(?:累计|已)).*(?:扣[回除减款]|[抵代应]扣|追回|补发)")
 _DAYS_OF_A_ROUND = 45
 
 
@@ -227,7 +229,9 @@ def _has_other_months(draft: BlockDraft, label: HeadingLabel) -> bool:
 def _is_unexplained_money(draft: BlockDraft, label: HeadingLabel) -> bool:
     cells, vocabulary = draft.cells, draft.vocabulary
     money = [own for role in ("amount", "income", "expense") if (own := draft.in_role(role))]
-    if not money or not cells.figures(label) or OTHER_TIME.search(label.text):
+    if not money or not cells.figures(label):
+        return False
+    if OTHER_TIME.search(label.text) and not (draft.is_of_payments and _SETTLED_NOW.search(label.text)):
         return False
     amounts = {row: figure for own in money for row, figure in cells.figures(own).items() if figure}
     if vocabulary.is_unshown(label.upper, label.lower) or not is_money_column(label, cells, amounts):

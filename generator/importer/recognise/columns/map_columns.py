@@ -23,7 +23,7 @@ from generator.importer.recognise.columns.header_rows import (
     is_village,
 )
 from generator.importer.recognise.columns.payment_states import report_states, report_summary_states
-from generator.importer.recognise.columns.rate_columns import doubt_amounts, place_rates
+from generator.importer.recognise.columns.rate_columns import doubt_amounts, place_monthly_sum, place_rates
 from generator.importer.recognise.columns.rival_columns import settle_rivals
 from generator.importer.recognise.columns.section_labels import join_sides, read_sections
 from generator.importer.recognise.columns.side_by_side import blocks_of
@@ -96,6 +96,7 @@ def _plan_block(draft: BlockDraft) -> TableBlock:
     settle_rivals(draft)
     take_guesses(draft)
     place_rates(draft)  # a guess may be a rate too
+    place_monthly_sum(draft)
     doubt_amounts(draft)
     areas = read_areas(draft)
     captions = read_sections(draft)
@@ -129,8 +130,10 @@ def _place_by_heading(draft: BlockDraft, label: HeadingLabel) -> bool:
 
 
 def _leave_idle(draft: BlockDraft) -> None:
+    # The label of a section stands alone in its row, in the column of the running numbers.
+    rows = [row for row in draft.table.rows if sum(not cell.is_blank for cell in draft.grid.rows[row]) > 1]
     for label in list(draft.unplaced):
-        if is_serial_heading(label) and holds_figures_alone(draft.grid, draft.table.rows, label.column):
+        if is_serial_heading(label) and holds_figures_alone(draft.grid, rows, label.column):
             draft.leave(label, _("只是行次，本项没有这一列"))
         elif not has_content(draft.grid, draft.table.rows, label.column):
             draft.leave(label, _("有表头，没有内容"))

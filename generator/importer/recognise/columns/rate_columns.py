@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from decimal import Decimal
 
 from generator.importer.recognise.columns.column_plan import BlockDraft
 from generator.importer.recognise.columns.header_rows import HeadingLabel
@@ -19,6 +20,11 @@ _NOT_YEARLY = re.compile(
     "|(?<![0-9〇零二])(?:[两二三四五六七八九十2-9]|[1-9][0-9])年(?:一[付交缴]|共|合计|的?(?:租金|承包[费金款]))"
 )
 _YEARLY = re.compile("[每按/]年|(?<![半两二三四五六七八九十0-9])年[付租]|当年|本年|押金|保证金")
+_BY_YEAR = re.compile("[每按/]年|一年一|(?<![半两二三四五六七八九十0-9])年[付租交缴]")
+_YEARS = re.compile("(?<![0-9])(?:[2-9两二三四五六七八九十]|[1-9][0-9])年")
+_BY_SIZE = re.compile("(?:[/每]|元一)(平方米|平米|公顷|[亩间台])")
+_PRICE = re.compile(r"(?:(?<=[亩米间台年])|(?=[0-9.]+(?:元|/)))([0-9]+(?:\.[0-9]+)?)(?![0-9年月%])")
+_MONTHLY_SUM = re.compile(r"月保障金额?(?:\(元\))?")
 _REMAINS = re.compile("余|尚|未|末|现")
 
 
@@ -39,17 +45,42 @@ def place_rates(draft: BlockDraft) -> None:
             _doubt_rate(draft, label, column, pers)
 
 
+def place_monthly_sum(draft: BlockDraft) -> None:
+    """Read 月保障金 as the amount of a list for one month that has no other."""
+    label, schema = draft.in_role("standard"), draft.vocabulary.schema
+    if label is None or not draft.is_of_payments or draft.setting.span_word != "月":
+        return
+    if draft.in_role("amount") or draft.in_role("quantity") or not _MONTHLY_SUM.fullmatch(label.text):
+        return
+    heads = {
+        n
+        for own in draft.labels
+        if re.search("人[数口]", own.text)
+        for n in draft.cells.figures(own).values()
+    }
+    # The same figure for families of any size is a rate by the head.
+    may_be_rate = bool(heads - {1}) and len(set(draft.cells.figures(label).values())) == 1
+    if not may_be_rate and not draft.vocabulary.is_confirmed(label.upper, label.lower):
+        column = schema.field_named(str(schema.name_of("amount")))
+        draft.take(label, column)
+        draft.say("sheet-heading-likely", label, column.name, column=column.name)
+
+
 def doubt_amounts(draft: BlockDraft) -> None:
     """Ask about each amount whose meaning another column puts in doubt."""
     _doubt_product(draft)
     _doubt_remainder(draft)
     for label, column in _money(draft):
-        if not column.name.startswith("年租") or re.search("[年月]", label.text) or _pers(label):
+        if not column.name.startswith("年租") or draft.vocabulary.is_confirmed(label.upper, label.lower):
             continue
-        if draft.vocabulary.is_confirmed(label.upper, label.lower):
+        if unit := _rate_in_rows(draft, label):
+            _doubt_rate(draft, label, column, {unit})
+        elif re.search("[年月]", label.text) or _pers(label):
             continue
-        if word := _other_span(draft):
+        elif word := _other_span(draft):
             _doubt(draft, label, column, _("没有写明是一年的，表里又写着「{word}」").format(word=word))
+        elif _may_be_of_term(draft, label):
+            _doubt(draft, label, column, _("没有写明是一年的，还是整个合同期的（那是「合同总额」）"))
         elif draft.in_role("standard") is None and label.text != column.name:
             draft.say("sheet-heading-likely", label, column.name, column=column.name)
 
@@ -128,6 +159,45 @@ def _other_span(draft: BlockDraft) -> str:
     texts = (normalise_label(cell.text) for cells in rows for cell in cells)
     found = (_NOT_YEARLY.search(text) for text in texts if not _YEARLY.search(text))
     return next((match[0] for match in found if match), "")
+
+
+def _rate_in_rows(draft: BlockDraft, label: HeadingLabel) -> str:
+    """Return the unit by which another cell of its row says that a rent is counted, or ""."""
+    quantity = draft.in_role("quantity")
+    counts = draft.cells.figures(quantity) if quantity else {}
+    for row, figure in draft.cells.figures(label).items() if draft.in_role("standard") is None else ():
+        for text in (draft.cells.texts(own).get(row, "") for own in draft.labels if own != label):
+            # 每亩600元 beside 12000 only explains the rent.
+            prices = set(map(Decimal, _PRICE.findall(text)))
+            if (match := _BY_SIZE.search(text)) and counts.get(row) != 1 and (not prices or figure in prices):
+                return match[1]
+    return ""
+
+
+def _may_be_of_term(draft: BlockDraft, label: HeadingLabel) -> bool:
+    """Return whether a contract runs for years, and nothing in the sheet says that its rent is yearly."""
+    cells, rents = draft.cells, draft.cells.figures(label)
+    if draft.in_role("standard") or draft.labels_of("合同总额") or any(map(_BY_YEAR.search, draft.above)):
+        return False
+    of_a_year = [cells.figures(own) for own in draft.labels if re.search("[本当]年|年度", own.text)]
+    terms = [own for name in ("期限", "开始日", "到期日") for own in draft.labels_of(name)]
+    for row, rent in rents.items():
+        if any(figures.get(row) == rent for figures in of_a_year):
+            return False
+        if any(_BY_YEAR.search(cells.texts(own).get(row, "")) for own in draft.labels):
+            return False
+    return any(_runs_for_years(" ".join(cells.texts(own).get(row, "") for own in terms)) for row in rents)
+
+
+def _runs_for_years(term: str) -> bool:
+    years = [int(year) for year in re.findall("(?<![0-9])(?:19|20)[0-9]{2}", term)]
+    if len(set(years)) > 1:
+        # A year from one summer to the next has two numbers as well.
+        is_two_years = (
+            re.search("12[-./月]31", term) is not None and re.search("[-./年]0?1[-./月]", term) is not None
+        )
+        return max(years) - min(years) > 1 or is_two_years
+    return _YEARS.search(term) is not None
 
 
 def _doubt_remainder(draft: BlockDraft) -> None:

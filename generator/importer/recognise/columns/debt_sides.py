@@ -1,0 +1,52 @@
+"""Keeps a claim of the village from being published as its debt, and a debt as a claim."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Sequence
+
+from generator.importer.cell_findings import CellFinding
+from generator.importer.recognise.columns.household_rows import ListRows
+from generator.importer.recognise.rows.row_records import Record
+from generator.messages import _
+from generator.model.item import TableSchema
+
+_LOAN, _OTHER_CLAIM = "借款", "其他债权"
+_IS_CLAIM = {"应收款": True, _OTHER_CLAIM: True, _LOAN: False, "应付款": False, "其他债务": False}
+_OF_DIRECTION = re.compile("方向|借.?贷|债权.?债务|应收.?应付|性质")
+_DIRECTIONS = {
+    **dict.fromkeys(("借", "借方", "借出", "应收", "债权"), True),
+    **dict.fromkeys(("贷", "贷方", "借入", "应付", "债务"), False),
+}
+
+
+def settle_debt_sides(rows: ListRows, schema: TableSchema, titles: Sequence[str]) -> Iterator[CellFinding]:
+    """Make a loan in the section of claims a claim; ask about any other kind that the sheet contradicts."""
+    kind = schema.name_of("category")
+    if kind is None or _OTHER_CLAIM not in schema.field_named(kind).constraints.get("enum", ()):
+        return
+    for record in rows.records:
+        word = record.cells.get(kind, "")
+        if word not in _IS_CLAIM or record.row in rows.answered:
+            continue
+        section = rows.plan.told.get((record.row, rows.plan.blocks[record.block].first), {}).get(kind, "")
+        if word == _LOAN and _IS_CLAIM.get(section):
+            # 借款 is the word for money lent as well as borrowed.
+            word = record.cells[kind] = _OTHER_CLAIM
+            yield rows.ask("sheet-loan-is-claim", record, kind)
+        sides = _sides(rows, record, section, titles)
+        if source := next((own for own, is_claim in sides if is_claim != _IS_CLAIM[word]), ""):
+            means = _("别人欠村里的") if _IS_CLAIM[word] else _("村里欠别人的")
+            yield rows.ask("sheet-debt-side", record, kind, kind=word, means=means, source=source)
+
+
+def _sides(rows: ListRows, record: Record, section: str, titles: Sequence[str]) -> Iterator[tuple[str, bool]]:
+    """Yield each part of the sheet that says who owes, and whether it makes the row a claim."""
+    for text in rows.texts(record, _OF_DIRECTION).values():
+        if text in _DIRECTIONS:
+            yield _("这一行的「{word}」").format(word=text), _DIRECTIONS[text]
+    named = [word for word in ("债权", "债务") if any(word in title for title in titles)]
+    if section in _IS_CLAIM:
+        yield _("上面的小标题"), _IS_CLAIM[section]
+    elif len(named) == 1:
+        yield _("标题"), _DIRECTIONS[named[0]]

@@ -1,0 +1,124 @@
+"""Asks about the rows of a list that are not one household each: the pages count rows as households."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from dataclasses import dataclass
+
+from generator.importer.cell_findings import CellFinding, FindingFactory
+from generator.importer.recognise.columns.column_plan import ColumnPlan
+from generator.importer.recognise.columns.header_rows import HeadingLabel
+from generator.importer.recognise.rows.report_summaries import answer_place
+from generator.importer.recognise.rows.row_records import Record
+from generator.messages import _
+from generator.model.item import TableSchema
+from generator.readers.grid import Grid
+from generator.readers.normalise_label import normalise_label
+
+_COUNT = "[0-9一二两三四五六七八九十百]+"
+_MANY = re.compile(
+    rf"..等(?:{_COUNT}[户人名家]?|农?户|人)?\)?$|(?<![0-9一])(?!1户|一户){_COUNT}户\)?$|^(?:全[村组]|其[他余它]|各农?户)"
+)
+_GROUP = re.compile(rf"(?:.*村)?第?{_COUNT}[社队]|.+(?:组|生产队)")
+_OF_KINSHIP = re.compile("关系|称谓|成员身份")
+# Who fetched the money, or looks after the person, is no row of the list.
+_OF_A_PROXY = re.compile("代|领[取款]|监护|联系|照料|干部|持卡|开户")
+_KIN = re.compile("配偶|[夫妻子女儿媳婿孙父母兄弟姐妹]|成员|家属")
+_IDENTIFIES = re.compile("身份证|证件号|[账帐卡折]号|一[卡折]通|户号|户编[号码]")
+_MASKED = re.compile("[*×]|某$")
+# These are paid to a person, whoever heads the household.
+_PERSONAL_SCHEMES = ("elderly",)
+
+
+@dataclass(frozen=True, slots=True)
+class ListRows:
+    """The records of a list with the sheet they are from; the clerk has confirmed those ``answered``."""
+
+    grid: Grid
+    labels: Sequence[HeadingLabel]
+    plan: ColumnPlan
+    records: Sequence[Record]
+    answered: Collection[int]
+    reporter: FindingFactory
+
+    def texts(self, record: Record, heading: re.Pattern[str]) -> dict[HeadingLabel, str]:
+        """Return what the sheet says of a record under each heading that matches."""
+        block, cells = self.plan.blocks[record.block], self.grid.rows[record.row]
+        own = (label for label in self.labels if block.first <= label.column <= block.last)
+        return {
+            label: normalise_label(cells[label.column].text) for label in own if heading.search(label.text)
+        }
+
+    def ask(self, code: str, record: Record, name: str, **facts: object) -> CellFinding:
+        """Return a question at a record's cell in the column ``name``, or at its first if that was added."""
+        block = self.plan.blocks[record.block]
+        column = block.column_of(name)
+        place = column.index if column is not None and column.index <= block.last else block.first
+        cell = answer_place(self.reporter.sheet, record.row, place)
+        return self.reporter.remark(code, record.row, place, under=None, cell=cell, **facts)
+
+
+def ask_about_households(rows: ListRows, schema: TableSchema, scheme: str) -> list[CellFinding]:
+    """Return a question for the members of families, for each row of many, and for each repeated name."""
+    person = schema.name_of("person")
+    if person is None or schema.name_of("amount") is None:
+        return []
+    measure = schema.name_of("measure") or ""
+    members = [r for r in rows.records if r.cells.get(measure) != "人" and _is_member(rows, r)]
+    if scheme in _PERSONAL_SCHEMES or any(record.row in rows.answered for record in members):
+        members = []
+    doubts = dict(_repeated(rows, schema, person))
+    groups = []
+    for record in rows.records:
+        name = normalise_label(record.cells.get(person, ""))
+        if _GROUP.fullmatch(name):
+            groups.append(record)
+        elif _MANY.search(name):
+            doubts[record.row, record.block] = _("这一行写的像是好几户")
+    if members:
+        doubts = {
+            _place(members[0]): _("这一行是户主的家人（这样的共 {count} 行）").format(count=len(members))
+        }
+    if groups and not any(record.row in rows.answered for record in groups):
+        doubts = {key: doubt for key, doubt in doubts.items() if key not in set(map(_place, groups))}
+        doubts[_place(groups[0])] = _("这一行写的是组，不是户主（这样的共 {count} 行）").format(
+            count=len(groups)
+        )
+    return [
+        rows.ask("sheet-not-household", record, person, doubt=doubts[_place(record)])
+        for record in rows.records
+        if _place(record) in doubts and record.row not in rows.answered
+    ]
+
+
+def _place(record: Record) -> tuple[int, int]:
+    return record.row, record.block
+
+
+def _is_member(rows: ListRows, record: Record) -> bool:
+    texts = rows.texts(record, _OF_KINSHIP)
+    return any(_KIN.search(text) for label, text in texts.items() if not _OF_A_PROXY.search(label.text))
+
+
+def _repeated(rows: ListRows, schema: TableSchema, person: str) -> Iterator[tuple[tuple[int, int], str]]:
+    """Yield each row that repeats the name of an earlier one, unless the sheet tells the two apart."""
+    apart = [name for role in ("group", "category") if (name := schema.name_of(role))]
+    seen: dict[tuple[str, ...], list[Record]] = {}
+    for record in rows.records:
+        name = normalise_label(record.cells.get(person, ""))
+        if not name or _MASKED.search(name):
+            continue
+        village = record.village or rows.plan.villages.get(record.row, "")
+        earlier = seen.setdefault((name, village, *(record.cells.get(own, "") for own in apart)), [])
+        numbers = rows.texts(record, _IDENTIFIES) if earlier else {}
+        same = next((r for r in earlier if not _differ(numbers, rows.texts(r, _IDENTIFIES))), None)
+        if same is None:
+            earlier.append(record)
+        else:
+            yield _place(record), _("这一行和第 {line} 行是同一个姓名").format(line=same.row + 1)
+
+
+def _differ(one: Mapping[HeadingLabel, str], other: Mapping[HeadingLabel, str]) -> bool:
+    pairs = [pair for pair in zip(one.values(), other.values(), strict=False) if all(pair)]
+    return bool(pairs) and all(left != right for left, right in pairs)

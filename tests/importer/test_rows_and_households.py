@@ -1,0 +1,113 @@
+"""A row goes in as one household, one claim or one year's rent only where the sheet leaves no doubt."""
+
+from __future__ import annotations
+
+from io import BytesIO
+
+import pytest
+from openpyxl import Workbook
+
+from generator.importer.recognise.rows.row_words import Role
+from tests.importer.making import xlsx
+from tests.importer.test_clerks_sheets import put, told
+from tests.importer.test_columns_by_contents import LAND, LIST, column, imported, rows_of, stops
+
+WELFARE = "石桥村2026年10月低保公示名单"
+DEBTS = "石桥村村集体2026年第四季度债权债务明细表"
+CONTRACTS = "石桥村村集体2026年承包租赁合同台账"
+TERM = "标的,承包方,开始日,到期日,面积（亩）,承包费,备注;鱼塘,某养殖场,2026-01-01,"
+
+
+@pytest.mark.parametrize(
+    ("title", "sheet"),
+    [
+        (WELFARE, "姓名,组,与户主关系,金额;田某甲,一组,户主,420;李某乙,一组,配偶,400;田某丙,一组,子,300"),
+        (LAND, "户主,金额;田某甲,550;李某乙等12户,3300"),
+        (LAND, "户主,地块,金额;田某甲,东坡,550;田某甲,河滩,330"),
+    ],
+)
+def test_a_row_that_is_not_one_household_stops_until_the_clerk_confirms_it(title: str, sheet: str):
+    file = ("表.xlsx", xlsx([[title], *rows_of(sheet)]))
+
+    assert stops(put(file)) == ["A4:sheet-not-household"]
+    assert stops(put(file, rows={("表.xlsx", "Sheet1", "A4"): Role.ENTRY})) == []
+
+
+@pytest.mark.parametrize(
+    ("title", "sheet"),
+    [
+        (LAND, "组,户主,金额;一组,田某甲,550;二组,田某甲,330"),
+        (LAND, "户主,一卡通账号,金额;田某甲,尾号1234,550;田某甲,尾号5678,330"),
+        (LAND, "户主,代领人关系,金额;田某甲,,550;李某乙,子,330"),
+        (LIST, "姓名,与户主关系,金额;田某甲,户主,550;李某乙,母亲,330"),
+        (WELFARE, "组,户主,保障人数,月保障金额;一组,田某甲,2,550;一组,李某乙,1,330"),
+    ],
+)
+def test_a_list_of_one_row_for_each_recipient_goes_in_unasked(title: str, sheet: str):
+    report = imported(title, sheet)
+
+    assert stops(report) == []
+    assert column(report, "金额") == ["550.00", "330.00"]
+
+
+def test_groups_in_the_column_of_names_are_asked_about_once():
+    report = imported(LAND, "序号,姓名,面积,金额;1,一组,50,5500;2,二组,30,3300;,合计,80,8800")
+
+    assert stops(report) == ["B3:sheet-not-household"]
+
+
+@pytest.mark.parametrize(("stated", "is_passed"), [(880, True), (990, False)])
+def test_a_summary_sheet_is_passed_only_if_it_agrees_with_the_lists(stated: int, is_passed: bool):
+    book, content = Workbook(), BytesIO()
+    sheets = {
+        "一组": "户主,面积,金额;田某甲,5,550;李某乙,3,330",
+        "汇总": f"组别,户数,面积,金额;一组,2,8,{stated}",
+    }
+    for name, rows in sheets.items():
+        sheet = book.create_sheet(name)
+        for row in [[LAND], *rows_of(rows)]:
+            sheet.append(row)
+    book.save(content)
+
+    assert (stops(put(("表.xlsx", content.getvalue()))) == []) is is_passed
+
+
+def test_a_loan_in_the_section_of_claims_is_a_claim():
+    sheet = "序号,种类,对方,事由,余额;一、债权;1,借款,某养殖场,周转,8000;二、债务;1,借款,信用社,修路,20000"
+    report = imported(DEBTS, sheet)
+
+    assert stops(report) == []
+    assert column(report, "种类") == ["其他债权", "借款"]
+    assert "sheet-loan-is-claim" in told(report)
+    assert "sheet-heading-left" not in told(report)
+
+
+@pytest.mark.parametrize(
+    "sheet",
+    [
+        "种类,对方,事由,方向,余额;应收款,某养殖场,承包款,借,8000;应收款,某公司,承包款,贷,3000",
+        "种类,对方,事由,余额;二、债务;应收款,某公司,承包款,3000",
+    ],
+)
+def test_a_kind_of_debt_that_the_sheet_contradicts_is_asked_about(sheet: str):
+    assert stops(imported(DEBTS, sheet)) == ["A4:sheet-debt-side"]
+
+
+@pytest.mark.parametrize(
+    ("rest", "is_asked"),
+    [
+        ("2026-12-31,20,600,元/亩/年", True),
+        ("2026-12-31,20,600,每亩每年600元", True),
+        ("2030-12-31,20,60000,", True),
+        ("2030-12-31,20,12000,每亩每年600元", False),
+        ("2026-12-31,20,12000,", False),
+    ],
+)
+def test_a_rent_that_may_be_a_rate_or_for_the_whole_term_is_asked_about(rest: str, is_asked: bool):
+    assert stops(imported(CONTRACTS, TERM + rest)) == ["F2:sheet-amount-meaning"] * is_asked
+
+
+def test_money_taken_back_for_last_year_is_asked_about():
+    report = imported(LAND, "户主,补贴金额,扣回上年多发;田某甲,550,50;李某乙,330,30")
+
+    assert stops(report) == ["C2:sheet-column-matters"]

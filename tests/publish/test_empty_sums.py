@@ -1,0 +1,29 @@
+"""A column that is empty in every row has no sum."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from decimal import Decimal
+from pathlib import Path
+
+from generator.config.county_config import load_config
+from generator.model.list_commitment import ListCommitment
+from generator.pages.public_table import Totals
+from generator.pages.village.expired_list import commitment_values, totals_sentence
+from generator.readers.find_files import walk_county
+from generator.readers.package_reader import PackageReader
+from tests.counties import ROOT, county_at
+
+
+def test_a_list_without_a_count_of_persons_states_none_and_still_agrees_with_its_seal(tmp_path: Path):
+    config = load_config(county_at(tmp_path))
+    villages = walk_county(config).villages
+    (resource,) = (found for village in villages for found in PackageReader(config).read_lists(village))
+    resource = replace(resource, item=load_config(ROOT).catalogue.versions["welfare_list"][-1])
+    sums = {"保障人数": Decimal(0), "金额": Decimal("1260.00")}
+
+    said = totals_sentence(resource, Totals(3, sums, {}, {}))
+
+    assert "保障人数" not in said and "金额合计 1,260.00 元" in said
+    seal = ListCommitment(3, sums, "a" * 64)
+    assert all(any(words in said for words in spellings) for spellings in commitment_values(seal))
