@@ -19,7 +19,7 @@ from generator.readers.amounts import (
     read_amount,
     written,
 )
-from generator.readers.damaged_text import FORMULA, UNSEEN, damage_of, holds_numbers
+from generator.readers.damaged_text import FORMULA, UNSEEN, damage_of, has_traces, holds_numbers
 from generator.readers.date_parser import YearMissingError, day_of_serial, read_day, read_month
 from generator.readers.grid import Cell, Kind
 from generator.readers.header_names import digits_asked
@@ -94,7 +94,7 @@ def read_cell(cell: Cell, column: Field, manner: ParseOptions, factor: Decimal |
             return CellProblem("sheet-exponent", cell.text)
         if is_lost(cell.text):
             return CellProblem("sheet-number-lost")
-        damage = damage_of(cell.text.strip(), column)
+        damage = damage_of(cell.text.strip(), column) if has_traces(cell.text.strip()) else None
         if damage is not None and damage.refusal:
             return CellProblem(damage.refusal, cell.text)
         if cell.stored is not None and not cell.text:

@@ -12,6 +12,7 @@ from generator.importer.documents.document_yaml import field_name
 from generator.importer.documents.text_blocks import Paragraph
 from generator.messages import N_, _
 from generator.readers.numerals import read_sum
+from generator.system.lazy_regex import lazy_regex
 
 _NUMBER = "[0-9０-９〇零一二三四五六七八九十百]{1,5}"
 # Numbering styles of articles. The first style that matches any line is used for the whole text.
@@ -21,11 +22,11 @@ _STYLES = (
     re.compile(r"([0-9]{1,3})\s*[、.．)）](?![0-9])\s*(.*)", re.DOTALL),
     re.compile(rf"[(（]({_NUMBER})[)）]\s*(.*)", re.DOTALL),
 )
-_CHAPTER = re.compile(rf"第\s*{_NUMBER}\s*[章节][^，。；]{{0,20}}")
-_HEADED = re.compile(r"(?:【([^】]{1,30})】|([^，。；：:！？\s]{1,12})[：:\s])\s*(\S.*)", re.DOTALL)
+_CHAPTER = lazy_regex(rf"第\s*{_NUMBER}\s*[章节][^，。；]{{0,20}}")
+_HEADED = lazy_regex(r"(?:【([^】]{1,30})】|([^，。；：:！？\s]{1,12})[：:\s])\s*(\S.*)", re.DOTALL)
 _HEADING_LENGTH = 15
-_HALF_DAY = re.compile("[自于在从]?[0-9年月日]+$")
-_CLAUSE = re.compile(r"[，。；,;()（）\n]")
+_HALF_DAY = lazy_regex("[自于在从]?[0-9年月日]+$")
+_CLAUSE = lazy_regex(r"[，。；,;()（）\n]")
 # What the township most often strikes from rules that it reviews. Words only raise the question.
 _QUESTIONABLE = (
     (

@@ -11,23 +11,24 @@ from generator.importer.documents.other_events import is_of_other_event, words_b
 from generator.importer.documents.text_blocks import Paragraph
 from generator.messages import _
 from generator.model.item import Field, TableSchema
+from generator.system.lazy_regex import lazy_regex
 
 POST = "副主任|主任|妇女委员|委员|副?理事长|副?监事长|理事|监事"
-_OF_POST = re.compile(rf"(?:(?:当选)?(?:村委会|村民委员会)?({POST})(?!会)(?:候选人)?\s*[:：]?\s*)?(.+)")
-_CANDIDATE = re.compile(
+_OF_POST = lazy_regex(rf"(?:(?:当选)?(?:村委会|村民委员会)?({POST})(?!会)(?:候选人)?\s*[:：]?\s*)?(.+)")
+_CANDIDATE = lazy_regex(
     r"(?P<candidate>[\u4e00-\u9fff·]{2,4}?)(?:同志)?\s*[(（，,:：]?\s*"
     r"(?P<verb>(?:获得|[得获以])?(?:赞成票?)?|得票数?)[:：]?\s*(?P<votes>[0-9][0-9,]*)\s*票"
     r"(?:[，,、\s]*反对票?\s*(?P<against>[0-9]+)\s*票)?(?:[，,、\s]*弃权票?\s*(?P<abstained>[0-9]+)\s*票)?[)）]?"
     rf"(?:[，,(（\s]*(?:(?P<lost>(?:未能?|没有?|没能|不能)当选|落选)|(?P<won>当选)为?(?:村委会|村民委员会)?(?P<post>{POST})?)"
     r"(?=\W|$))?"
 )
-_NO_NAME = re.compile(
+_NO_NAME = lazy_regex(
     "票|反对|弃权|赞成|同意|有效|无效|收回|发出|其中|合计|其他|另选|分别|候选|当选|[均各共]$"
 )
-_VOTES_WON = re.compile(
+_VOTES_WON = lazy_regex(
     r"(?:[得获以]|得票数?[:：为]?|得赞成票?)\s*([0-9][0-9,]*)\s*[票张]|([0-9]+)\s*票\W*[未没有能]*[当落]选"
 )
-_WINNERS = re.compile("当选(?:人员|人)?(?:名单|结果)?(?:公[布告])?如下|当选(?:人员)?名单")
+_WINNERS = lazy_regex("当选(?:人员|人)?(?:名单|结果)?(?:公[布告])?如下|当选(?:人员)?名单")
 _CAPTION_LENGTH = 30
 
 

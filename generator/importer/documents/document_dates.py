@@ -13,11 +13,12 @@ from generator.messages import _
 from generator.model.item import Field
 from generator.readers.date_parser import read_day
 from generator.readers.normalise_label import normalise_label, without_brackets
+from generator.system.lazy_regex import lazy_regex
 
 _PART = r"\s*[0-9０-９一二三四五六七八九十廿]{1,3}\s*"
 _YEAR = r"[12１２一二][0-9０-９〇零○OΟО一二三四五六七八九]{3}\s*"
 DAY = re.compile(rf"{_YEAR}[年./-]{_PART}[月./-]{_PART}[日号]?|{_PART}月{_PART}[日号]")
-_ENDING = re.compile("(?:日期|时间|名称|单位|地点|日|人|数)$")
+_ENDING = lazy_regex("(?:日期|时间|名称|单位|地点|日|人|数)$")
 _SENTENCE, _CLAUSE = re.compile(r"[。；;\n]"), re.compile(r"[，,()（）]")
 # The words by which a clause dates an event, where the name of its field would match too much.
 _EVENTS = {
@@ -26,13 +27,13 @@ _EVENTS = {
     "通过": re.compile("通过|表决"),
     "施行": re.compile("施行|实施|执行|生效"),
 }
-_CITING = re.compile("(?:根据|依据|按照|通报了?|传达了?)[^《于]{0,12}$")
-_ORGANISATION = re.compile(
+_CITING = lazy_regex("(?:根据|依据|按照|通报了?|传达了?)[^《于]{0,12}$")
+_ORGANISATION = lazy_regex(
     r"(?![报送到经可应并再])[^，。；：:的报找由请]{0,28}"
     r"(?:委员会|委会|两委|支部|总支|党委|政府|办事处|合作社|联合社|经济组织|服务站|中心|办公室|理事会|监事会|小组)"
 )
-_SEAL = re.compile(r"\(?(?:盖章|公章|签章|代章|章)\)?$|^(?:落款)?(?:日期|时间):")
-_SIGNERS = re.compile(
+_SEAL = lazy_regex(r"\(?(?:盖章|公章|签章|代章|章)\)?$|^(?:落款)?(?:日期|时间):")
+_SIGNERS = lazy_regex(
     r"(?:(?:记录|记录员|监票|总监票|计票|唱票|制表|填表|编制|审核|复核|负责|单位负责|财务负责|会计|会计主管|主管会计|出纳|"
     r"报账员|理事长|监事长|签字|签名)人?(?:\(?签[字名章]\)?)?:[^:，,。0-9]{0,14}?)+"
 )

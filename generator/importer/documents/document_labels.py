@@ -14,11 +14,12 @@ from generator.importer.documents.other_events import is_of_other_event
 from generator.importer.documents.text_blocks import Paragraph
 from generator.messages import _
 from generator.model.item import DisclosureItem, Field
+from generator.system.lazy_regex import lazy_regex
 
-_LABELLED = re.compile(r"([^:：，。；\s]{1,14}|\w\s+\w)\s*[:：]\s*(.+)", re.DOTALL)
+_LABELLED = lazy_regex(r"([^:：，。；\s]{1,14}|\w\s+\w)\s*[:：]\s*(.+)", re.DOTALL)
 # Where the next label of a line begins. A label has no digits: 9:30 is a time.
-_NEXT = re.compile(r"[\s;；，,]+(?=[^\W\d]{1,8}\s*[:：])|(?<=\w)(?=记录[人员]?[:：])")
-_CLOCK = re.compile(r"(?:星期.|周.|[上中下]午|晚上?|[0-9时点分半整至:：()（）\s。-])*")
+_NEXT = lazy_regex(r"[\s;；，,]+(?=[^\W\d]{1,8}\s*[:：])|(?<=\w)(?=记录[人员]?[:：])")
+_CLOCK = lazy_regex(r"(?:星期.|周.|[上中下]午|晚上?|[0-9时点分半整至:：()（）\s。-])*")
 
 
 def _fields_by_label(item: DisclosureItem) -> dict[str, Field]:

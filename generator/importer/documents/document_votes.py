@@ -15,6 +15,7 @@ from generator.importer.documents.vote_doubts import CountMention, Mentions, dou
 from generator.messages import _
 from generator.model.item import TableSchema
 from generator.readers.numerals import read_sum
+from generator.system.lazy_regex import lazy_regex
 
 # A text must state at least this many counts to fill a list of votes.
 _LEAST_COUNTS = 2
@@ -33,7 +34,7 @@ _BETWEEN = "(?:的|[村居选]民|代表|党员|成员|会议?|人员|副?主任
 _COUNT = r"[0-9]{1,3}(?:[,，\s][0-9]{3})+|[0-9]+|[零一二两三四五六七八九十百千]+"
 _BARE = r"(?:[0-9]{1,3}(?:,[0-9]{3})+|[0-9]+)(?![0-9%]|[.,，\s][0-9])"
 # What may be left of a line whose counts were taken, without anything being lost.
-_FILLING = re.compile(r"(?:参[加会]|出席|到会|表决|投票)(?:人员|人数|情况|结果)|其中|[\W_]")
+_FILLING = lazy_regex(r"(?:参[加会]|出席|到会|表决|投票)(?:人员|人数|情况|结果)|其中|[\W_]")
 
 
 def take_votes(reading: DocumentReading) -> None:

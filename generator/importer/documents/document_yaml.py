@@ -10,11 +10,12 @@ from dataclasses import dataclass
 
 from generator.config.yaml_document import read_yaml
 from generator.model.item import DisclosureItem
+from generator.system.lazy_regex import lazy_regex
 
-_TITLE = re.compile(r"\w{1,100}")
+_TITLE = lazy_regex(r"\w{1,100}")
 # No YAML parser takes a text that starts like this for a date, a number or syntax.
-_PLAIN_SCALAR = re.compile(r"[\u4e00-\u9fff（《“][^\n]*")
-_UNPRINTED = re.compile(r"[\x00-\x08\x0b-\x1f\x7f-\x9f\u2028\u2029\ufeff]")
+_PLAIN_SCALAR = lazy_regex(r"[\u4e00-\u9fff（《“][^\n]*")
+_UNPRINTED = lazy_regex(r"[\x00-\x08\x0b-\x1f\x7f-\x9f\u2028\u2029\ufeff]")
 
 
 @dataclass(frozen=True, slots=True)

@@ -19,6 +19,7 @@ from generator.importer.recognise.table_identity import (
 from generator.model.period import Period
 from generator.model.village import Village
 from generator.readers.grid import Workbook
+from generator.system.lazy_regex import lazy_regex
 
 # Title words that identify a document besides its item's title, the most specific first.
 _TITLE_WORDS: Mapping[str, tuple[str, ...]] = {
@@ -29,9 +30,9 @@ _TITLE_WORDS: Mapping[str, tuple[str, ...]] = {
 }
 _FIRST_LINES = 6
 _WORD, _PLAIN = (".docx", ".docm", ".doc", ".wps"), (".txt", ".md")
-_RESULT = re.compile(r"得票|赞成票|当选为|有效票|收回选票|\d\s*票")
-_OF_TABLES = re.compile("金额|收入|支出|元|姓名|户主|数量")
-_DELIMITED = re.compile(r"(?<!\d)[,;|]|[,;|](?!\d{3}\D)")
+_RESULT = lazy_regex(r"得票|赞成票|当选为|有效票|收回选票|\d\s*票")
+_OF_TABLES = lazy_regex("金额|收入|支出|元|姓名|户主|数量")
+_DELIMITED = lazy_regex(r"(?<!\d)[,;|]|[,;|](?!\d{3}\D)")
 
 
 def identify_document(

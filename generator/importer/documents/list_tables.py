@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from decimal import Decimal
@@ -20,10 +19,11 @@ from generator.model.item import DisclosureItem, Field, TableSchema
 from generator.readers.amounts import read_amount
 from generator.readers.header_names import ColumnMapping, Vocabulary
 from generator.readers.normalise_label import normalise_label
+from generator.system.lazy_regex import lazy_regex
 
 _WHETHER = "是否"
 _SERIAL = ("序号", "编号", "名次", "序")
-_OF_POST = re.compile(rf"({POST})(候选人(?:姓名)?|姓名)")
+_OF_POST = lazy_regex(rf"({POST})(候选人(?:姓名)?|姓名)")
 
 
 @dataclass(slots=True)

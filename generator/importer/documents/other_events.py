@@ -6,13 +6,14 @@ import re
 
 from generator.importer.documents.document_reading import DocumentReading
 from generator.importer.documents.text_blocks import Paragraph
+from generator.system.lazy_regex import lazy_regex
 
 # 比上届增加 and 上届任期届满 are said of this election.
-_OTHER = re.compile(
+_OTHER = lazy_regex(
     r"(?<![比较与和同以])(?:[上前下]一?[次届]|上回)(?![^，。；]{0,8}(?:任期|届满))"
     r"|(?:去年|上年|上月|此前|之前|以前|曾经?)[^，。；]{0,12}(?:会议|大会|表决|选举|投票)|原定|预选|海选"
 )
-_OWN = re.compile("[本这此][次届]|今天|今日|现在|改[为在到]|正式(?:选举|投票)")
+_OWN = lazy_regex("[本这此][次届]|今天|今日|现在|改[为在到]|正式(?:选举|投票)")
 
 
 def is_of_other_event(before: str) -> bool:

@@ -32,10 +32,11 @@ from generator.messages import _
 from generator.model.item import DisclosureItem
 from generator.model.period import Period
 from generator.readers.normalise_label import normalise_label
+from generator.system.lazy_regex import lazy_regex
 
 _TITLE_LENGTH = 60
-_ISSUE = re.compile(r"[(（]?\s*第\s*\w{1,4}\s*号\s*[)）]?")
-_PERSONS = re.compile("姓名|户主|身份证")
+_ISSUE = lazy_regex(r"[(（]?\s*第\s*\w{1,4}\s*号\s*[)）]?")
+_PERSONS = lazy_regex("姓名|户主|身份证")
 
 
 @dataclass(frozen=True, slots=True)

@@ -12,12 +12,13 @@ from generator.importer.documents.document_reading import DocumentReading
 from generator.importer.documents.other_events import is_of_other_event, words_before
 from generator.messages import _
 from generator.model.item import TableSchema
+from generator.system.lazy_regex import lazy_regex
 
-_FAILED = re.compile("(?:未|没有?|不)(?:能|予以?|获得?|被|有){0,2}(?:表决|审议)?通过|否决(?!权)")
+_FAILED = lazy_regex("(?:未|没有?|不)(?:能|予以?|获得?|被|有){0,2}(?:表决|审议)?通过|否决(?!权)")
 # 通过 also means "by means of", but not at the end of a clause or behind a word of voting.
-_PASSED = re.compile(r"通过(?=[，。；,;）)\s]|$)|(?:表决|审议|一致|全票|举手|鼓掌)通过")
-_UNANIMOUS = re.compile("(?:一致|全票|全体|全部)(?:表决|举手)?(?:通过|同意|赞成)|无异议")
-_MOTION = re.compile(
+_PASSED = lazy_regex(r"通过(?=[，。；,;）)\s]|$)|(?:表决|审议|一致|全票|举手|鼓掌)通过")
+_UNANIMOUS = lazy_regex("(?:一致|全票|全体|全部)(?:表决|举手)?(?:通过|同意|赞成)|无异议")
+_MOTION = lazy_regex(
     r"(?:议题|议案|事项)\s*[一二三四五六七八九十\d]|[(（]?[一二三四五六七八九十\d]{1,2}[、.．)）](?!\d)"
 )
 

@@ -17,6 +17,7 @@ from generator.importer.documents.word_numbering import (
 )
 from generator.messages import N_, _
 from generator.privacy.extractors.zip_reader import ZipMembers
+from generator.system.lazy_regex import lazy_regex
 
 BODY = "word/document.xml"
 _OFF = (None, "0", "false", "off")
@@ -27,7 +28,7 @@ _MARKS = {"tab": " ", "ptab": " ", "br": "\n", "cr": "\n", "noBreakHyphen": "-"}
 _SYMBOLS = {"F0FC": "√", "F0FB": "×", "F0FE": "☑", "F052": "☑", "0052": "☑", "F0A8": "□", "00A3": "□"}
 _STRUCK, _HIDDEN, _DELETED = N_("划掉的字"), N_("隐藏的字"), N_("修订时删去的字")
 _WHITE_WORDS = N_("白色的字")
-_WHITE = re.compile("#?(?:F[0-9A-F]){3}|white", re.IGNORECASE)
+_WHITE = lazy_regex("#?(?:F[0-9A-F]){3}|white", re.IGNORECASE)
 
 
 @dataclass(slots=True)

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Mapping, Sequence
 from typing import Any
 
@@ -24,6 +23,7 @@ from generator.importer.excel_output.workbook import (
 from generator.messages import N_, _
 from generator.model.finding import Finding
 from generator.readers import grid
+from generator.system.lazy_regex import lazy_regex
 
 _MARKER = "cunwu import"
 _FILLS = {
@@ -31,7 +31,7 @@ _FILLS = {
     False: PatternFill("solid", fgColor="FFFFEB9C"),
 }
 _SEVERITIES = {True: N_("错误"), False: N_("提醒")}
-_PLACE = re.compile(r"([A-Z]*)([0-9]*)")
+_PLACE = lazy_regex(r"([A-Z]*)([0-9]*)")
 _HEADINGS: tuple[tuple[str, int], ...] = (
     (N_("轻重"), 8),
     (N_("工作表"), 16),

@@ -9,8 +9,9 @@ from decimal import Decimal
 
 from generator.model.item import DisclosureItem, Field
 from generator.readers.amounts import is_plain_decimal, written
+from generator.system.lazy_regex import lazy_regex
 
-_LAST_DIGITS = re.compile(r"(.*?)([0-9]+)([^0-9]*)")
+_LAST_DIGITS = lazy_regex(r"(.*?)([0-9]+)([^0-9]*)")
 _CODE_ALPHABET = "0123456789ABCDEFGHJKLMNPQRTUWXY"
 _NEXT = str.maketrans("甲乙丙丁一二三四东西南北", "乙丙丁戊二三四五西东北南")
 

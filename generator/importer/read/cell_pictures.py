@@ -8,8 +8,9 @@ from dataclasses import replace
 from generator.importer.cell_findings import CellFinding
 from generator.model.finding import Finding, Place
 from generator.readers.grid import BLANK, Grid, Kind, Workbook, cell_name
+from generator.system.lazy_regex import lazy_regex
 
-_PICTURE = re.compile(r"=?@?(?:_xlfn\.)?(?:DISPIMG|IMAGE)\(", re.IGNORECASE)
+_PICTURE = lazy_regex(r"=?@?(?:_xlfn\.)?(?:DISPIMG|IMAGE)\(", re.IGNORECASE)
 
 
 def without_cell_pictures(book: Workbook) -> tuple[Workbook, list[CellFinding]]:

@@ -10,6 +10,7 @@ from decimal import ROUND_DOWN, ROUND_HALF_UP, ROUND_UP, Decimal
 
 from generator.readers.amounts import is_plain_decimal
 from generator.readers.grid import parse_cell_name
+from generator.system.lazy_regex import lazy_regex
 
 # A cell by sheet, row and column.
 Address = tuple[str, int, int]
@@ -18,7 +19,7 @@ CellValue = Decimal | str | bool | None
 Lookup = Callable[[Address], CellValue]
 
 _LONGEST = 2_000
-_TOKEN = re.compile(
+_TOKEN = lazy_regex(
     r"""\s*(?:(?:(?:'(?P<quoted>(?:[^']|'')+)'|(?P<sheet>[\w.]+))!)?"""
     r"""(?P<first>\$?[A-Z]{1,3}\$?[0-9]+)(?::(?P<last>\$?[A-Z]{1,3}\$?[0-9]+))?(?![\w(])"""
     r"""|(?P<number>[0-9]+(?:\.[0-9]*)?|\.[0-9]+)|"(?P<text>[^"]*)"|(?P<sign>[A-Z]+\(|<>|<=|>=|[-+*/%(),=<>]))"""

@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-import re
 from decimal import Decimal
 
 from generator.readers.number_format import holds_condition, is_red_colour
+from generator.system.lazy_regex import lazy_regex
 
 _NUMBER_STYLES = ("number-style", "currency-style", "percentage-style", "date-style", "text-style")
-_CONDITION = re.compile(r"value\(\)(<=|>=|!=|<|>|=)(-?[0-9]+(?:\.[0-9]+)?)")
+_CONDITION = lazy_regex(r"value\(\)(<=|>=|!=|<|>|=)(-?[0-9]+(?:\.[0-9]+)?)")
 
 
 class OdsColours:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterable
 from dataclasses import dataclass, field, replace
 from datetime import date
@@ -28,6 +27,7 @@ from generator.readers.grid import (
     text_cell,
 )
 from generator.readers.number_format import ShownNumber, shown_in
+from generator.system.lazy_regex import lazy_regex
 
 _NUMBERS = ("float", "currency", "percentage")
 _HIDDEN_ROWS = ("collapse", "filter")
@@ -36,8 +36,8 @@ _EMBEDDED = ("annotation", "frame", "shapes", "custom-shape", "detective")
 # LibreOffice repeats some attributes in its own namespace, and marks errors only there.
 _EXTENSION = "calcext:"
 _EXTENSION_TYPE = f"{_EXTENSION}value-type"
-_SHEET_NAME = re.compile(r"('[^']*'|[^.: ]*)\.")
-_DAY = re.compile(r"(-?[0-9]{4,})-([0-9]{2})-([0-9]{2})")
+_SHEET_NAME = lazy_regex(r"('[^']*'|[^.: ]*)\.")
+_DAY = lazy_regex(r"(-?[0-9]{4,})-([0-9]{2})-([0-9]{2})")
 _NO_LINE = ("none", "")
 _WHITE = "#ffffff"
 

@@ -6,11 +6,12 @@ import re
 from collections.abc import Iterator, Mapping
 
 from generator.readers.grid import column_name, parse_cell_name
+from generator.system.lazy_regex import lazy_regex
 
 # Quoted texts and sheet names come first, so that nothing inside them is taken for a reference.
-_REFERENCE = re.compile(r""""[^"]*"|'[^']*'|(?<![\w.$])(\$?)([A-Z]{1,3})(\$?)([1-9][0-9]{0,6})(?![\w(!])""")
-_OPEN_PART = re.compile(r'"[^"]*"|\[([^\[\]]*)\]|;')
-_OPEN_PREFIX = re.compile(r"^(?:\w+:)?=")
+_REFERENCE = lazy_regex(r""""[^"]*"|'[^']*'|(?<![\w.$])(\$?)([A-Z]{1,3})(\$?)([1-9][0-9]{0,6})(?![\w(!])""")
+_OPEN_PART = lazy_regex(r'"[^"]*"|\[([^\[\]]*)\]|;')
+_OPEN_PREFIX = lazy_regex(r"^(?:\w+:)?=")
 
 
 class SheetFormulas(Mapping[tuple[int, int], str]):

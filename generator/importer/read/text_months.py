@@ -2,11 +2,10 @@
 
 from __future__ import annotations
 
-import re
-
 from generator.readers.grid import Grid, number_cell
+from generator.system.lazy_regex import lazy_regex
 
-_FIRST_OR_TENTH = re.compile(r"[12][0-9]{3}\.10?")
+_FIRST_OR_TENTH = lazy_regex(r"[12][0-9]{3}\.10?")
 
 
 def with_doubtful_months(grid: Grid) -> Grid:

@@ -19,12 +19,13 @@ from generator.readers.grid import (
     parse_cell_name,
 )
 from generator.readers.number_format import plain_places, shows_red
+from generator.system.lazy_regex import lazy_regex
 
 _HIDDEN_STATES = ("hidden", "veryHidden")
 _PLAIN = CellStyle()
 _TEXTS = ("s", "str", "inlineStr")
-_NUMBER = re.compile(r"-?[0-9]+(?:\.[0-9]+)?")
-_NOTES = re.compile(r"comments?[0-9]*\.xml$", re.IGNORECASE)
+_NUMBER = lazy_regex(r"-?[0-9]+(?:\.[0-9]+)?")
+_NOTES = lazy_regex(r"comments?[0-9]*\.xml$", re.IGNORECASE)
 _COUNTS_FROM_1904 = re.compile(rb"""\sdate1904\s*=\s*["'](?:1|true)["']""")
 _AWAITS_COMPUTING = re.compile(rb"""\s(?:fullCalcOnLoad|calcMode)\s*=\s*["'](?:1|true|manual)["']""")
 

@@ -8,6 +8,7 @@ from dataclasses import dataclass
 
 from generator.privacy.extractors.xml_parts import parse_xml
 from generator.readers.number_format import is_red_colour
+from generator.system.lazy_regex import lazy_regex
 
 # Built-in formats, which a workbook names by number alone. Calamine knows the date formats, so only those
 # without a year are listed: Chinese versions show them as 3月5日.
@@ -25,7 +26,7 @@ _BUILT_IN = {
     "39": "#,##0.00_);(#,##0.00)",
     "40": "#,##0.00_);[Red](#,##0.00)",
 } | dict.fromkeys(("16", "28", "29", "51", "54", "58"), "m月d日")
-_WHITE = re.compile(r"(?:FF)?FFFFFF", re.IGNORECASE)
+_WHITE = lazy_regex(r"(?:FF)?FFFFFF", re.IGNORECASE)
 
 
 @dataclass(frozen=True, slots=True)

@@ -9,6 +9,7 @@ from datetime import date
 
 from generator.readers.date_parser import read_day
 from generator.readers.normalise_label import normalise_label
+from generator.system.lazy_regex import lazy_regex
 
 _PREPARED = "制表人|制表|填表人|编制人|编制|报账员|会计|出纳|文书|经办人"
 _REVIEWED = "村务监督委员会主任|村务监督委员会|监委会主任|监委会|审核人|审核|复核人|复核"
@@ -22,19 +23,19 @@ _OTHER = (
     "负责人|单位负责人|统计负责人|民主理财小组|理财小组|审批人|审批|签字|盖章|公章|报出日期|填报日期|填表日期|制表日期|"
     "打印日期|日期|证明人|经手人|村民代表"
 )
-_LABEL = re.compile(
+_LABEL = lazy_regex(
     rf"(?P<reviewed_on>{_REVIEWED_ON})|(?P<posted>{_POSTED})|(?P<place>{_PLACE})|(?P<other>{_OTHER})"
     rf"|(?P<reviewed>{_REVIEWED})|(?P<prepared>{_PREPARED})"
 )
-_LABELLED = re.compile(rf"(?:{_LABEL.pattern})(?:\([^()]*\))?:")
+_LABELLED = lazy_regex(rf"(?:{_LABEL.pattern})(?:\([^()]*\))?:")
 # Offices that sign. Only a full match is kept, because any other text may be a person's name.
-_OFFICE = re.compile(
+_OFFICE = lazy_regex(
     r"(?:[\u4e00-\u9fff]{1,6}(?:村|社区|镇|乡|街道))?(?:村|社区|镇|乡|街道|驻村)?"
     r"(?:报账员|会计|出纳|文书|文书员|民政专干|民政员|专干|农经员|农经站|财政所|经管站|代理记账中心|三资(?:管理|代理|服务)中心"
     r"|(?:村务|居务)?监督委员会|监委会|监督小组|(?:村民|居民)委员会|村委会|居委会|(?:党)?支部|党总支|党委"
     r"|(?:民主)?理财小组|民主监督小组|(?:股份)?经济合作社|监事会|理事会)(?:主任|组长|书记)?"
 )
-_TO = re.compile(r"[-—–~至到]+")
+_TO = lazy_regex(r"[-—–~至到]+")
 
 
 @dataclass(frozen=True, slots=True)

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Sequence
 from typing import Any
 
@@ -34,10 +33,11 @@ from generator.messages import _
 from generator.model.village import Village
 from generator.readers.grid import Grid, Workbook
 from generator.readers.header_names import Vocabulary, side_in
+from generator.system.lazy_regex import lazy_regex
 
 __all__ = ["RecognisedWorkbook", "recognise_tables"]
 _HEADING_CELLS = 4
-_LABEL_OR_DATE = re.compile("[0-9:：]|(?:村|社区|委会|委员会|合作社)$")
+_LABEL_OR_DATE = lazy_regex("[0-9:：]|(?:村|社区|委会|委员会|合作社)$")
 
 
 def recognise_tables(book: Workbook, given: GivenIdentity, context: ImportContext) -> RecognisedWorkbook:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from decimal import Decimal
@@ -15,12 +14,13 @@ from generator.readers.amounts import read_amount
 from generator.readers.grid import Grid, Kind
 from generator.readers.normalise_label import normalise_label, without_brackets
 from generator.readers.units import stated_factors, unit_called
+from generator.system.lazy_regex import lazy_regex
 
 # A row with more cells than this is an entry, and a unit in it speaks for that entry alone.
 _NOTE_CELLS = 2
 # Figures more than so many times those headed 万元 are in 元.
 _SMALL = 100
-_TEN_THOUSANDS = re.compile(r"([0-9]+(?:\.[0-9]+)?)万")
+_TEN_THOUSANDS = lazy_regex(r"([0-9]+(?:\.[0-9]+)?)万")
 
 
 @dataclass(frozen=True, slots=True)

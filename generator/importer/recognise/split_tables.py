@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
 
@@ -14,13 +13,14 @@ from generator.model.item import TableSchema
 from generator.readers.grid import Cell, Grid, Kind
 from generator.readers.normalise_label import normalise_label
 from generator.readers.units import stated_factor
+from generator.system.lazy_regex import lazy_regex
 
 _TITLE_CELLS = 3
-_PAGE_LABEL = re.compile(
+_PAGE_LABEL = lazy_regex(
     r"[-—(,/]*(?:(?:页[码次]:?)?[第共][0-9一二三四五六七八九十]+页|页[码次]:?[0-9]+(?:/[0-9]+)?|[0-9]+/[0-9]+页?$"
     r"|(?:续[上前]?[表页]|接[上前][表页]|(?<=\()续)[0-9一二三四五六七八九十]*|Page[0-9]+(?:of[0-9]+)?|^[-—][0-9]+[-—]$)[-—)]*"
 )
-_SAVED_DAY = re.compile(r"[12][0-9]{3}/[0-9]{1,2}/[0-9]{1,2}")
+_SAVED_DAY = lazy_regex(r"[12][0-9]{3}/[0-9]{1,2}/[0-9]{1,2}")
 
 
 @dataclass(slots=True)

@@ -13,13 +13,14 @@ from generator.model.item import DisclosureItem
 from generator.model.period import Period
 from generator.model.village import Village
 from generator.readers.normalise_label import normalise_label
+from generator.system.lazy_regex import lazy_regex
 
-_EXPORTED = re.compile(
+_EXPORTED = lazy_regex(
     r"(?:(?P<item>[a-z0-9-]+?)-)?(?P<period>[12]\d{3}(?:-\d{2}(?:-\d{2})?|[qh][1-4])?)(?:--?(?P<slug>[a-z0-9][a-z0-9-]*))?",
     re.IGNORECASE,
 )
-_SOME_VILLAGE = re.compile(r"[\u4e00-\u9fff]{2,6}?(?:村|社区)(?=民?委员会|[^民务级集]|$)")
-_IN_VILLAGE = re.compile(
+_SOME_VILLAGE = lazy_regex(r"[\u4e00-\u9fff]{2,6}?(?:村|社区)(?=民?委员会|[^民务级集]|$)")
+_IN_VILLAGE = lazy_regex(
     r"(.{2,}?(?:村|社区))(?:村?民?委员?会|居民?委员?会|[-/,、]?.{1,8}[组社队屯](?<!合作社)(?:[0-9]+号)?)?"
 )
 # Layouts that show the state on one day: 截至2026年12月31日 means the period that contains the day.

@@ -11,11 +11,12 @@ from functools import partial
 
 from generator.model.period import Period
 from generator.readers.normalise_label import normalise_label
+from generator.system.lazy_regex import lazy_regex
 
 _FIGURES = str.maketrans("〇○零一二三四五六七八九", "000123456789")
 _TO = r"(?:[-—–~至到]+)"
-_YEAR_WORDS = re.compile(r"[〇○零一二三四五六七八九]{4}(?=年)")
-_MONTH_WORDS = re.compile(r"(十[一二]?|[一二三四五六七八九])(?=月)")
+_YEAR_WORDS = lazy_regex(r"[〇○零一二三四五六七八九]{4}(?=年)")
+_MONTH_WORDS = lazy_regex(r"(十[一二]?|[一二三四五六七八九])(?=月)")
 _DAYS = re.compile(
     rf"([12]\d{{3}})[年./-](\d{{1,2}})[月./-](\d{{1,2}})[日号]?{_TO}"
     r"(?:([12]\d{3})[年./-])?(\d{1,2})[月./-](\d{1,2})[日号]?"
@@ -26,14 +27,14 @@ _QUARTER = re.compile(r"([12]\d{3})年?度?(?:第?([一二三四1-4])季度?|[Qq
 _HALF = re.compile(r"([12]\d{3})年?度?(?:([上下])半年|[Hh]([12]))")
 _MONTH = re.compile(r"([12]\d{3})(?:年(\d{1,2})月份?|[./-](\d{1,2})(?!\d))")
 # 资产登记表2026 names a year as well.
-_YEAR = re.compile(r"([12]\d{3})(?:年度?|(?<=[表账帐簿册单细示开]\d{4})$)")
-_BARE_MONTH = re.compile(r"(?<!\d)(\d{1,2})月份?(?!\d*[日号])")
-_BARE_QUARTER = re.compile(r"第?([一二三四1-4])季度")
-_BARE_HALF = re.compile(r"([上下])半年")
+_YEAR = lazy_regex(r"([12]\d{3})(?:年度?|(?<=[表账帐簿册单细示开]\d{4})$)")
+_BARE_MONTH = lazy_regex(r"(?<!\d)(\d{1,2})月份?(?!\d*[日号])")
+_BARE_QUARTER = lazy_regex(r"第?([一二三四1-4])季度")
+_BARE_HALF = lazy_regex(r"([上下])半年")
 # A date after these labels is the date of posting or signing, never the table's period.
-_OTHER_DATES = re.compile(r"(?:公示|公开|张贴|填报|填表|制表|编制|审核|报出|打印|监督|举报)[^:]{0,6}:")
+_OTHER_DATES = lazy_regex(r"(?:公示|公开|张贴|填报|填表|制表|编制|审核|报出|打印|监督|举报)[^:]{0,6}:")
 # 9月结余：5000 above October's table dates a figure, not the table.
-_DATED_BALANCE = re.compile(r"(?<![0-9年])[0-9]{1,2}月份?[底末]?(?:结余|余额|结转|结存)(?=[:为¥0-9]|$)")
+_DATED_BALANCE = lazy_regex(r"(?<![0-9年])[0-9]{1,2}月份?[底末]?(?:结余|余额|结转|结存)(?=[:为¥0-9]|$)")
 
 
 @dataclass(frozen=True, slots=True)

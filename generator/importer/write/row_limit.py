@@ -2,15 +2,15 @@
 
 from __future__ import annotations
 
-import re
 from dataclasses import replace
 
 from generator.importer.cell_findings import CellFinding
 from generator.importer.recognise.parsed_table import ParsedTable
 from generator.model.finding import Finding, Place
 from generator.readers.header_names import is_serial
+from generator.system.lazy_regex import lazy_regex
 
-_NUMBERS_END = re.compile(r"\[0-9\]\{(?:[0-9]+,)?([0-9])\}$")
+_NUMBERS_END = lazy_regex(r"\[0-9\]\{(?:[0-9]+,)?([0-9])\}$")
 
 
 def with_row_limit(draft: ParsedTable, file: str) -> ParsedTable:

@@ -18,6 +18,7 @@ from generator.importer.documents.statements.statement_rows import (
     understand,
 )
 from generator.messages import _
+from generator.system.lazy_regex import lazy_regex
 
 _COLUMNS = (CLOSING, OPENING)
 # The lists in the order of the form, each with the name of its total and the labels that end it.
@@ -26,9 +27,9 @@ _SECTIONS = (
     ("负债", "负债合计", re.compile("负债[总合]计|负债总额")),
     ("所有者权益", "所有者权益合计", re.compile("(?:所有者|成员)权益[总合]计")),
 )
-_BOTH = re.compile("负债[和及与](?:所有者|成员)权益[总合]计")
-_SUBTOTAL = re.compile("[小合总]计$")
-_NET = re.compile("净值$|净额$|账面价值$")
+_BOTH = lazy_regex("负债[和及与](?:所有者|成员)权益[总合]计")
+_SUBTOTAL = lazy_regex("[小合总]计$")
+_NET = lazy_regex("净值$|净额$|账面价值$")
 # The rows that the head of the document repeats.
 _REPEATED = {"应收款项": "应收款", "应收款": "应收款"} | {
     label: label for label in ("货币资金", "固定资产净值", "未分配收益")

@@ -31,17 +31,18 @@ from generator.messages import _
 from generator.model.period import Period
 from generator.readers.normalise_label import normalise_label
 from generator.readers.units import money_factor
+from generator.system.lazy_regex import lazy_regex
 
 BALANCE, INCOME = "balance_sheet", "distribution"
 # The item of each statement for a part of the year.
 INTERIM = {BALANCE: "interim_balance", INCOME: "interim_income"}
 _TITLES = {BALANCE: re.compile("资产负债表"), INCOME: re.compile("收益及?(?:收益)?分配表|收益表")}
-_UNIT = re.compile(r"(?:单位:?|\()(?:人民币)?([十百千万亿]{0,2}元)")
-_OWNER_LABEL = re.compile(r"(?:编制|填报|编报)单位[^:：]{0,5}[:：]")
-_OTHER_DAY = re.compile("。|通过|公布|发放")
+_UNIT = lazy_regex(r"(?:单位:?|\()(?:人民币)?([十百千万亿]{0,2}元)")
+_OWNER_LABEL = lazy_regex(r"(?:编制|填报|编报)单位[^:：]{0,5}[:：]")
+_OTHER_DAY = lazy_regex("。|通过|公布|发放")
 # What the head of a form may have in digits: its number and its date.
-_FORM_DIGITS = re.compile(r"\d+表|\d{4}[-./\d]*|[\d\-—~至]+[年月日季组]")
-_OWNER = re.compile(
+_FORM_DIGITS = lazy_regex(r"\d+表|\d{4}[-./\d]*|[\d\-—~至]+[年月日季组]")
+_OWNER = lazy_regex(
     r"(?:编制|填报|编报)单位(?:\(盖?章\))?:([^\d:|]+?)(?:\(盖?章\))?(?=\d|\||(?:金额)?单位|$)"
 )
 

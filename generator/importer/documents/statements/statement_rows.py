@@ -15,6 +15,7 @@ from generator.messages import _
 from generator.readers.amounts import is_nothing, read_amount
 from generator.readers.normalise_label import normalise_label, without_brackets
 from generator.readers.units import money_factor, unit_of_heading
+from generator.system.lazy_regex import lazy_regex
 
 CLOSING, OPENING, BEGINNING = "closing", "opening", "beginning"
 YEAR, PERIOD, EARLIER = "year", "period", "earlier"
@@ -31,7 +32,7 @@ _HEADINGS = {
     YEAR: "(?:本年度?(?:累计|实际)?|累计)(?:金额|数|发生额)?",
     PERIOD: "本(?:期|季|季度|月)(?:金额|数|发生额)?|金额",
 }
-_PREFIX = re.compile(
+_PREFIX = lazy_regex(
     r"(?:[一二三四五六七八九十]+[、.]|\d+[、.)]|\([一二三四五六七八九十\d]+\))?(?:(加|减|其中):?)?(.*)"
 )
 _FEN = Decimal("0.01")

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from decimal import Decimal
 
 from generator.importer.recognise.columns.column_contents import figure_in
@@ -14,6 +13,7 @@ from generator.readers.amounts import written
 from generator.readers.grid import BLANK, text_cell
 from generator.readers.normalise_label import normalise_label
 from generator.readers.units import measure_in, unit_of_heading
+from generator.system.lazy_regex import lazy_regex
 
 _IN_MU = {
     "亩": Decimal(1),
@@ -23,11 +23,11 @@ _IN_MU = {
     "平方公里": Decimal(1500),
 }
 _UNIT = "平方公里|平方米|平米|平方|[hk]?m2|公顷|万?亩"
-_UNITS = re.compile(rf"(?<![0-9/每])(?<!平方)(?:{_UNIT})")
-_STATED = re.compile(
+_UNITS = lazy_regex(rf"(?<![0-9/每])(?<!平方)(?:{_UNIT})")
+_STATED = lazy_regex(
     rf"(?<![制报填工算])单位[^。;]{{0,24}}|\((?:{_UNIT})\)|[以按](?:{_UNIT})[计为填]|面积[均都]?[为是:](?:{_UNIT})"
 )
-_OF_ROW = re.compile(rf"\(?(?:面积)?(?:单位)?[:为是按以]?({_UNIT})计?\)?")
+_OF_ROW = lazy_regex(rf"\(?(?:面积)?(?:单位)?[:为是按以]?({_UNIT})计?\)?")
 # A row with more cells than this is an entry.
 _NOTE_CELLS = 2
 

@@ -2,15 +2,16 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterable
 
-_OF_BANKS = re.compile(
+from generator.system.lazy_regex import lazy_regex
+
+_OF_BANKS = lazy_regex(
     "对方(?:户名|账号|帐号|账户|行名|开户)|对手|交易(?:金额|流水|渠道|明细)|流水号"
     "|对账单|银行流水|账户明细|起息日"
 )
-_OF_BANKS_ALONE = re.compile("借贷标[志识]")
-_OF_BOOKS = re.compile("日记账|明细账|序时|科目|凭证字")
+_OF_BANKS_ALONE = lazy_regex("借贷标[志识]")
+_OF_BOOKS = lazy_regex("日记账|明细账|序时|科目|凭证字")
 
 
 def is_bank_export(texts: Iterable[str]) -> bool:

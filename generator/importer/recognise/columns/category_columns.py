@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Sequence
 
 from generator.importer.recognise.columns.column_contents import figure_in
@@ -11,9 +10,10 @@ from generator.importer.recognise.columns.header_rows import HeadingLabel
 from generator.messages import _
 from generator.readers.amounts import is_nothing
 from generator.readers.grid import Cell, column_name, text_cell
+from generator.system.lazy_regex import lazy_regex
 
 # Such columns differ in whose money they hold, or in its unit: joined, they would lose that.
-_OF_OTHER_MONEY = re.compile("现金|银行|存款|信用社|村委|集体|合作社|[千万]元")
+_OF_OTHER_MONEY = lazy_regex("现金|银行|存款|信用社|村委|集体|合作社|[千万]元")
 
 
 def join_category_columns(draft: BlockDraft) -> None:

@@ -11,13 +11,14 @@ from generator.importer.recognise.columns.header_rows import Heading
 from generator.readers.grid import Grid, Kind
 from generator.readers.header_names import Vocabulary
 from generator.readers.normalise_label import normalise_label
+from generator.system.lazy_regex import lazy_regex
 
 _OUTLINE = r"(?:\(?[一二三四五六七八九十0-9]{1,2}[、.)])?"
 _SUMS = [
     re.compile(rf"{_OUTLINE}(?:本[月期季]度?)?(?:总|各项)?{side}(?:[合总小]计|总额)?:?")
     for side in ("收入", "支出")
 ]
-_DAY = re.compile(r"[0-9]{1,4}[-/年月][0-9]{1,2}|日期|时间|^日$")
+_DAY = lazy_regex(r"[0-9]{1,4}[-/年月][0-9]{1,2}|日期|时间|^日$")
 _MOST_ROWS = 100
 
 

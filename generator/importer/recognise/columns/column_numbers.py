@@ -2,16 +2,16 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Sequence
 
 from generator.readers.amounts import is_nothing
 from generator.readers.grid import Cell
 from generator.readers.normalise_label import normalise_label
+from generator.system.lazy_regex import lazy_regex
 
-_LETTER = re.compile(r"栏[次号目]?|列[次号]|\(?[甲乙丙丁戊己庚辛壬癸A-Za-z]\)?(?:=.+)?")
+_LETTER = lazy_regex(r"栏[次号目]?|列[次号]|\(?[甲乙丙丁戊己庚辛壬癸A-Za-z]\)?(?:=.+)?")
 # A spreadsheet turns (1) into -1.
-_NUMBER = re.compile(r"[-(]?([0-9]{1,2})\)?栏?(?:\(?[=≥≤].+)?")
+_NUMBER = lazy_regex(r"[-(]?([0-9]{1,2})\)?栏?(?:\(?[=≥≤].+)?")
 _LEAST_FIGURES = 3
 
 

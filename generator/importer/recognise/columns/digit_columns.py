@@ -2,18 +2,18 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from decimal import Decimal
 
 from generator.readers.grid import BLANK, Cell, Grid, Kind, text_cell
 from generator.readers.normalise_label import normalise_label
+from generator.system.lazy_regex import lazy_regex
 
 _PLACES = "千百十亿千百十万千百十元角分"
 _CAPITALS = str.maketrans("仟佰拾圆", "千百十元")
 _LEAST_PLACES = 4
-_DIGITS = re.compile(r"_*(?:¥_*)?(-?)([0-9]+)([0-9]{2}|__)")
+_DIGITS = lazy_regex(r"_*(?:¥_*)?(-?)([0-9]+)([0-9]{2}|__)")
 
 
 def with_joined_digits(grid: Grid) -> Grid:

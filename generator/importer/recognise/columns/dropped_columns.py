@@ -30,14 +30,15 @@ from generator.importer.recognise.title_dates import find_dates
 from generator.messages import _
 from generator.readers.grid import text_cell
 from generator.readers.units import MEASURES, measure_in, money_factor
+from generator.system.lazy_regex import lazy_regex
 
-_CURRENCY = re.compile("美元|港[币元]|欧元|日元|英镑|USD|HKD|EUR|JPY|GBP")
-_MONTH = re.compile(r"(?:([12][0-9]{3})[-./年]?)?(0?[1-9]|1[0-2])(月份?)?")
+_CURRENCY = lazy_regex("美元|港[币元]|欧元|日元|英镑|USD|HKD|EUR|JPY|GBP")
+_MONTH = lazy_regex(r"(?:([12][0-9]{3})[-./年]?)?(0?[1-9]|1[0-2])(月份?)?")
 # Money that changes none of a register's figures.
-_BESIDE = re.compile("押金|保证金|质保金|残值|[年月]折旧")
-_DAY_OF_PAYING = re.compile("(?:发放|支付|打[款卡]|领取|到[账帐]|兑付|拨付)?(?:日期|时间|日)")
+_BESIDE = lazy_regex("押金|保证金|质保金|残值|[年月]折旧")
+_DAY_OF_PAYING = lazy_regex("(?:发放|支付|打[款卡]|领取|到[账帐]|兑付|拨付)?(?:日期|时间|日)")
 # What was paid too much or too little at another time is settled with this payment.
-_SETTLED_NOW = re.compile("^(?!.*(?:累计|已)).*(?:扣[回除减款]|[抵代应]扣|追回|补发)")
+_SETTLED_NOW = lazy_regex("^(?!.*(?:累计|已)).*(?:扣[回除减款]|[抵代应]扣|追回|补发)")
 _DAYS_OF_A_ROUND = 45
 
 

@@ -2,21 +2,20 @@
 
 from __future__ import annotations
 
-import re
-
 from generator.importer.recognise.columns.column_plan import BlockDraft
 from generator.importer.recognise.columns.column_sums import is_in_ratio, is_product
 from generator.importer.recognise.columns.header_rows import HeadingLabel
 from generator.importer.recognise.columns.heading_hints import DEDUCTED, is_money_column
 from generator.model.item import Field
 from generator.readers.normalise_label import normalise_label, without_brackets
+from generator.system.lazy_regex import lazy_regex
 
 # What may stand beside a field's name without making it another figure.
-_IDLE = re.compile(
+_IDLE = lazy_regex(
     "(?:已|共|总|[合小共]计|金额|[数额款值价的]|工程|项目|资产|资源|合同|本[年季期次]度?|实际|面积|补[贴助]|资金|[年期]末|账面)*"
 )
-_OF_A_PART = re.compile("未|余|剩|差|单|每|均|其中|自筹|自付|销售|上限|最[高低]|标准")
-_OF_A_FIGURE = re.compile("[合小总共]计|[数额款费]$|面积|人口")
+_OF_A_PART = lazy_regex("未|余|剩|差|单|每|均|其中|自筹|自付|销售|上限|最[高低]|标准")
+_OF_A_FIGURE = lazy_regex("[合小总共]计|[数额款费]$|面积|人口")
 _MOST_GROUPS = 99
 
 

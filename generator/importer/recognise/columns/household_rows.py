@@ -15,18 +15,19 @@ from generator.messages import _
 from generator.model.item import TableSchema
 from generator.readers.grid import Grid
 from generator.readers.normalise_label import normalise_label
+from generator.system.lazy_regex import lazy_regex
 
 _COUNT = "[0-9一二两三四五六七八九十百]+"
-_MANY = re.compile(
+_MANY = lazy_regex(
     rf"..等(?:{_COUNT}[户人名家]?|农?户|人)?\)?$|(?<![0-9一])(?!1户|一户){_COUNT}户\)?$|^(?:全[村组]|其[他余它]|各农?户)"
 )
-_GROUP = re.compile(rf"(?:.*村)?第?{_COUNT}[社队]|.+(?:组|生产队)")
+_GROUP = lazy_regex(rf"(?:.*村)?第?{_COUNT}[社队]|.+(?:组|生产队)")
 _OF_KINSHIP = re.compile("关系|称谓|成员身份")
 # Who fetched the money, or looks after the person, is no row of the list.
-_OF_A_PROXY = re.compile("代|领[取款]|监护|联系|照料|干部|持卡|开户")
-_KIN = re.compile("配偶|[夫妻子女儿媳婿孙父母兄弟姐妹]|成员|家属")
+_OF_A_PROXY = lazy_regex("代|领[取款]|监护|联系|照料|干部|持卡|开户")
+_KIN = lazy_regex("配偶|[夫妻子女儿媳婿孙父母兄弟姐妹]|成员|家属")
 _IDENTIFIES = re.compile("身份证|证件号|[账帐卡折]号|一[卡折]通|户号|户编[号码]")
-_MASKED = re.compile("[*×]|某$")
+_MASKED = lazy_regex("[*×]|某$")
 # These are paid to a person, whoever heads the household.
 _PERSONAL_SCHEMES = ("elderly",)
 

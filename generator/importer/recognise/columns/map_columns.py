@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Sequence
 from dataclasses import replace
 from itertools import pairwise
@@ -38,13 +37,14 @@ from generator.readers.grid import Grid, text_cell
 from generator.readers.header_names import ColumnMapping, Vocabulary, is_serial
 from generator.readers.normalise_label import normalise_label, without_brackets
 from generator.readers.units import unit_counted, unit_of_heading
+from generator.system.lazy_regex import lazy_regex
 
 __all__ = ["ColumnPlan", "plan_table"]
 
-_YEAR = re.compile(r"([12]\d{3})年?")
-_VOUCHER_KIND = re.compile("(?:记账)?(?:凭证|凭单)?(?:字|种类|类别|类型|字别)")
-_VOUCHER_NUMBER = re.compile("(?:记账)?(?:凭证|凭单)?(?:号[数码]?|编号)")
-_KIND_OF_VOUCHER = re.compile("[记收付转现银]{1,2}字?|(?:记账|收款|付款|转账)(?:凭证)?")
+_YEAR = lazy_regex(r"([12]\d{3})年?")
+_VOUCHER_KIND = lazy_regex("(?:记账)?(?:凭证|凭单)?(?:字|种类|类别|类型|字别)")
+_VOUCHER_NUMBER = lazy_regex("(?:记账)?(?:凭证|凭单)?(?:号[数码]?|编号)")
+_KIND_OF_VOUCHER = lazy_regex("[记收付转现银]{1,2}字?|(?:记账|收款|付款|转账)(?:凭证)?")
 
 
 def plan_table(

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Sequence
 
 from generator.importer.cell_findings import CellFinding, FindingFactory
@@ -13,9 +12,10 @@ from generator.readers.amounts import read_amount
 from generator.readers.grid import Grid
 from generator.readers.header_names import Vocabulary
 from generator.readers.normalise_label import without_brackets
+from generator.system.lazy_regex import lazy_regex
 
-_SUBSIDY = re.compile("..+(?:补贴|津贴|补助|直补)(?:资?金|款|金额)?")
-_TOTAL = re.compile("[合小总共]计")
+_SUBSIDY = lazy_regex("..+(?:补贴|津贴|补助|直补)(?:资?金|款|金额)?")
+_TOTAL = lazy_regex("[合小总共]计")
 _MONEY = ("income", "expense", "balance")
 
 

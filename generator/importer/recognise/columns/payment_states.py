@@ -13,9 +13,10 @@ from generator.importer.recognise.rows.red_figures import says_reversal
 from generator.messages import _
 from generator.readers.grid import cell_name
 from generator.readers.quoting import quoted_heading, typed
+from generator.system.lazy_regex import lazy_regex
 
 _PAYING = "(?:发放|支付|打款|打卡|到[账帐]|领取|兑付|交易|入账|付款|转账|汇款|代发|拨付|结算|审核|处理)"
-_FAILED = re.compile(
+_FAILED = lazy_regex(
     rf"(?:^|(?<=[,;。(:]))(?:银行)?(?:已经?|被|暂)?(?:{_PAYING}?(?:失败|不成功|未成功|异常|未通过|不通过)|作废|退[回汇票]|停发|缓发|暂[停缓]{_PAYING}?"
     rf"|取消(?:资格|发放)?|撤销|冲正|驳回|[未待不](?:予?{_PAYING}|[发付领]))(?=$|[,(:;。])"
 )
@@ -30,25 +31,25 @@ _UNBOOKED = re.compile(
     r"|挂[账帐]|欠[付着]|(?<=[尚暂仍还])欠|赊[账帐欠购销]?的?|应[收付](?:未[收付])?|打?[欠白]条"
     r"|(?:下个?月|年底|以后)再?(?:支付|[付交给收]|结[账帐算]?))(?=$|[,(:;。)、])"
 )
-_VOID = re.compile(
+_VOID = lazy_regex(
     r"(?:^|(?<=[,;。(:、—\[【-]))(?:[此本该这]一?[笔行条项单张])?已?(?:作废|无效|不算)(?=$|[,(:;。)、\]】-])"
     r"|[此本该这]一?[笔行条]已?作废|(?<![票据证])作废$"
 )
-_FIRST_CLAUSE = re.compile("^[^,;。(]*")
+_FIRST_CLAUSE = lazy_regex("^[^,;。(]*")
 # The remark is about other money than the row's, or the matter has been put right.
-_OF_OTHER_MONEY = re.compile(
+_OF_OTHER_MONEY = lazy_regex(
     "上[月季期年次批]|去年|含|余款|尾款|其余|剩余|已经?(?:[补重]发|[补重]打|领|到[账帐]|发|付|代领)|下[月季]度?起"
 )
-_DONE = re.compile(
+_DONE = lazy_regex(
     rf"(?:已经?)?{_PAYING}?(?:成功|完成|完毕|正常|通过|是|√|✓|有效)|已(?:{_PAYING}|[发付领审]|[记过复][账核])"
 )
-_OF_STATE = re.compile(
+_OF_STATE = lazy_regex(
     rf"(?:状态|结果)$|{_PAYING}(?:情况|标[志识记]|进度|与?否)|是否已?(?:{_PAYING}|成功|有效)"
 )
 # Under these a mark or any word at all says that something is wrong.
-_OF_FAILURE = re.compile("作废|冲正|抹账|(?:失败|退回|未发放?|停发)原因")
-_OF_PERSONS = re.compile("婚姻|就业|健康|身体|参保|政治|户|居住|在校")
-_REVERSAL = re.compile("退[回汇票]|冲正")
+_OF_FAILURE = lazy_regex("作废|冲正|抹账|(?:失败|退回|未发放?|停发)原因")
+_OF_PERSONS = lazy_regex("婚姻|就业|健康|身体|参保|政治|户|居住|在校")
+_REVERSAL = lazy_regex("退[回汇票]|冲正")
 _NO = ("否", "×", "✗", "N", "未")
 _LONGEST_STATE = 6
 

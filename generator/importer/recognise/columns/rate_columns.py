@@ -11,21 +11,22 @@ from generator.messages import _
 from generator.model.item import Field
 from generator.readers.normalise_label import normalise_label
 from generator.readers.units import unit_counted, unit_of_heading
+from generator.system.lazy_regex import lazy_regex
 
 _UNITS = "平方米|平米|m2|公顷|公斤|小时|工日|[亩人户台间个件套辆头株吨份次年季月日天]"
-_PER = re.compile(rf"(?:[/每]|(?<=/.)[·.*•]?)({_UNITS})|([人户亩月])均")
+_PER = lazy_regex(rf"(?:[/每]|(?<=/.)[·.*•]?)({_UNITS})|([人户亩月])均")
 _SAME = {"平米": "平方米", "m2": "平方米"}
-_NOT_YEARLY = re.compile(
+_NOT_YEARLY = lazy_regex(
     "一次性|一次[付交缴]|趸[交缴]|总[额价]|总(?:租金|承包)|[每按/][月季]|[月季][付租]|(?<![上下])半年"
     "|(?<![0-9〇零二])(?:[两二三四五六七八九十2-9]|[1-9][0-9])年(?:一[付交缴]|共|合计|的?(?:租金|承包[费金款]))"
 )
-_YEARLY = re.compile("[每按/]年|(?<![半两二三四五六七八九十0-9])年[付租]|当年|本年|押金|保证金")
-_BY_YEAR = re.compile("[每按/]年|一年一|(?<![半两二三四五六七八九十0-9])年[付租交缴]")
-_YEARS = re.compile("(?<![0-9])(?:[2-9两二三四五六七八九十]|[1-9][0-9])年")
-_BY_SIZE = re.compile("(?:[/每]|元一)(平方米|平米|公顷|[亩间台])")
-_PRICE = re.compile(r"(?:(?<=[亩米间台年])|(?=[0-9.]+(?:元|/)))([0-9]+(?:\.[0-9]+)?)(?![0-9年月%])")
-_MONTHLY_SUM = re.compile(r"月保障金额?(?:\(元\))?")
-_REMAINS = re.compile("余|尚|未|末|现")
+_YEARLY = lazy_regex("[每按/]年|(?<![半两二三四五六七八九十0-9])年[付租]|当年|本年|押金|保证金")
+_BY_YEAR = lazy_regex("[每按/]年|一年一|(?<![半两二三四五六七八九十0-9])年[付租交缴]")
+_YEARS = lazy_regex("(?<![0-9])(?:[2-9两二三四五六七八九十]|[1-9][0-9])年")
+_BY_SIZE = lazy_regex("(?:[/每]|元一)(平方米|平米|公顷|[亩间台])")
+_PRICE = lazy_regex(r"(?:(?<=[亩米间台年])|(?=[0-9.]+(?:元|/)))([0-9]+(?:\.[0-9]+)?)(?![0-9年月%])")
+_MONTHLY_SUM = lazy_regex(r"月保障金额?(?:\(元\))?")
+_REMAINS = lazy_regex("余|尚|未|末|现")
 
 
 def place_rates(draft: BlockDraft) -> None:

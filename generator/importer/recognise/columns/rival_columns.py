@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Sequence
 
 from generator.importer.recognise.columns.column_contents import take_turns
@@ -26,12 +25,13 @@ from generator.model.item import Field
 from generator.readers.grid import column_name, text_cell
 from generator.readers.header_names import side_in
 from generator.readers.normalise_label import without_brackets
+from generator.system.lazy_regex import lazy_regex
 
 # A bank's own summary says how the money went, and the remark beside it what for.
-_WAY_OF_PAYING = re.compile(
+_WAY_OF_PAYING = lazy_regex(
     "(?:网银|跨行|行内|超网|电子|手机)?(?:转[存支账入出]|汇[入出款兑]|[来往]账|现[存支]|代[发付扣收])"
 )
-_MEASURED = re.compile("(?:种植|补贴|补助|面积|亩数|数量|标准|金额|资金)+$")
+_MEASURED = lazy_regex("(?:种植|补贴|补助|面积|亩数|数量|标准|金额|资金)+$")
 
 
 def settle_rivals(draft: BlockDraft) -> None:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from decimal import Decimal
@@ -13,9 +12,10 @@ from generator.importer.recognise.rows.row_kinds import total_word
 from generator.messages import _
 from generator.readers.grid import BLANK, Grid, column_name, text_cell
 from generator.readers.normalise_label import normalise_label, without_brackets
+from generator.system.lazy_regex import lazy_regex
 
-_OUTLINE = re.compile(r"[一二三四五六七八九十]{1,2}(?:[、.,]|$)|\([一二三四五六七八九十]{1,2}\)、?")
-_AROUND = re.compile(
+_OUTLINE = lazy_regex(r"[一二三四五六七八九十]{1,2}(?:[、.,]|$)|\([一二三四五六七八九十]{1,2}\)、?")
+_AROUND = lazy_regex(
     r"^[0-9]{1,2}[、.]|^(?:农村|城市|城镇)|(?:类|部分|情况|明细|日记账|账户?|对象|人员|名单|户|资产|[小合]计)*:?$"
 )
 # Which kind of claim or debt it is, such a label does not say.

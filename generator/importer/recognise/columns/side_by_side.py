@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Sequence
 
 from generator.importer.recognise.columns.header_rows import (
@@ -12,8 +11,9 @@ from generator.importer.recognise.columns.header_rows import (
     split_blocks,
 )
 from generator.readers.header_names import Vocabulary
+from generator.system.lazy_regex import lazy_regex
 
-_OF_ONE_PAYMENT = re.compile("领|代|监护|户名|应|实|申")
+_OF_ONE_PAYMENT = lazy_regex("领|代|监护|户名|应|实|申")
 _NAMES = {"lead", "person"}
 _MONEY = {"amount", "income", "expense"}
 _OPENERS = {"serial", "date", "voucher", "group"}

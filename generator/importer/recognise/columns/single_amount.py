@@ -15,6 +15,7 @@ from generator.importer.recognise.rows.row_kinds import caption_side
 from generator.messages import _
 from generator.readers.grid import text_cell
 from generator.readers.header_names import side_in
+from generator.system.lazy_regex import lazy_regex
 
 DEBIT, CREDIT = "借", "贷"
 _MARKS = {
@@ -25,7 +26,7 @@ _MARKS = {
 }
 _WORDS = {"income": "收入", "expense": "支出"}
 _SIGNED = "signed"
-_REVERSAL = re.compile("冲|退|红字|更正|记错|多记")
+_REVERSAL = lazy_regex("冲|退|红字|更正|记错|多记")
 _SIGNS = {"income": 1, "expense": -1}
 
 

@@ -2,17 +2,17 @@
 
 from __future__ import annotations
 
-import re
 from datetime import date
 
 from generator.model.period import Period
 from generator.readers.date_parser import read_day, read_month
 from generator.readers.normalise_label import normalise_label, without_brackets
+from generator.system.lazy_regex import lazy_regex
 
 # The part of a cell that a column takes: the first day, the last day, or the text if it has no dates.
 FIRST, LAST, WORDS = "first", "last", "words"
-_TO = re.compile(r"[-—–~―]+|至|到")
-_YEAR = re.compile(r"([12][0-9]{3})年?")
+_TO = lazy_regex(r"[-—–~―]+|至|到")
+_YEAR = lazy_regex(r"([12][0-9]{3})年?")
 
 
 def part_of_term(text: str, part: str) -> str:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Collection
 
 from generator.importer.cell_findings import CellFinding, FindingFactory
@@ -15,9 +14,10 @@ from generator.readers.grid import Grid
 from generator.readers.header_names import Vocabulary, is_serial
 from generator.readers.normalise_label import normalise_label
 from generator.readers.quoting import typed
+from generator.system.lazy_regex import lazy_regex
 
 _MONEY = ("income", "expense", "amount", "balance")
-_VOUCHER = re.compile(r"[^\W\d_]{0,3}[-第]?[0-9]{1,6}号?")
+_VOUCHER = lazy_regex(r"[^\W\d_]{0,3}[-第]?[0-9]{1,6}号?")
 
 
 def unplaced_heading(

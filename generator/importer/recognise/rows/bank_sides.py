@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Sequence
 from dataclasses import replace
 
@@ -19,9 +18,10 @@ from generator.messages import _
 from generator.model.item import DisclosureItem
 from generator.readers.header_names import side_in
 from generator.readers.quoting import typed
+from generator.system.lazy_regex import lazy_regex
 
-_BANK = re.compile("交易明细|对账单|账户明细|银行流水|户名|对方账[号户]|交易日期|交易时间|对手|附言|交易渠道")
-_BOOK = re.compile("日记账|明细账|现金|凭证|科目")
+_BANK = lazy_regex("交易明细|对账单|账户明细|银行流水|户名|对方账[号户]|交易日期|交易时间|对手|附言|交易渠道")
+_BOOK = lazy_regex("日记账|明细账|现金|凭证|科目")
 
 
 def settle_sides(

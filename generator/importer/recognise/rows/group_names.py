@@ -2,15 +2,15 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator, Sequence
 
 from generator.importer.cell_findings import CellFinding, FindingFactory
 from generator.model.item import TableSchema
 from generator.readers.grid import Cell
 from generator.readers.normalise_label import normalise_label
+from generator.system.lazy_regex import lazy_regex
 
-_NAME = re.compile(
+_NAME = lazy_regex(
     r"(?:第?[一二三四五六七八九十0-9]{1,3}|[\u3400-\u9fff]{1,4})(?:村民小组|居民小组|小组|组|社|队|屯|湾|院落)"
 )
 

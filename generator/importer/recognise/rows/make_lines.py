@@ -29,12 +29,13 @@ from generator.readers.cell_parser import read_cell
 from generator.readers.grid import Kind, column_name
 from generator.readers.header_names import digits_asked, is_serial, side_in
 from generator.readers.normalise_label import normalise_label
+from generator.system.lazy_regex import lazy_regex
 
 _ZERO = Decimal(0)
 _HALF_FEN = Decimal("0.005")
-_NOT_ADDED = re.compile("标准|单价|比例|率$|年限|月数|年份|年度|[人户]均")
-_REFERENCE = re.compile(r"([A-Z]{1,3})\$?[0-9]+")
-_NUMBERING = re.compile("[0-9A-Za-z甲乙丙丁戊己庚辛壬癸]+$")
+_NOT_ADDED = lazy_regex("标准|单价|比例|率$|年限|月数|年份|年度|[人户]均")
+_REFERENCE = lazy_regex(r"([A-Z]{1,3})\$?[0-9]+")
+_NUMBERING = lazy_regex("[0-9A-Za-z甲乙丙丁戊己庚辛壬癸]+$")
 _LONGEST_NAME = 4
 # Tables whose own sums are records.
 _OWN_SUMS = ("total", "of_which", "period_balance")

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Collection, Sequence
 from enum import StrEnum
 
@@ -13,6 +12,7 @@ from generator.readers.amounts import read_amount
 from generator.readers.grid import Cell, Kind
 from generator.readers.header_names import side_in
 from generator.readers.normalise_label import normalise_label
+from generator.system.lazy_regex import lazy_regex
 
 
 class RowKind(StrEnum):
@@ -31,41 +31,41 @@ class RowKind(StrEnum):
     LONE = "lone"  # a single filled cell, where a record has several
 
 
-_TOTAL = re.compile(
+_TOTAL = lazy_regex(
     r"(?:(?:本|全|当|上|下|第?[一二三四五六七八九十0-9]+)?(?:页|月份?|季度?|期|年度?|半年|村|镇|县|组|表|社|户)?)?"
     r"(?:发生额|收入|支出|收支)?(?:及余额|及结余)?(?:小计|合计|总计|共计|累计|总合计)(?:\(.*\))?:?"
 )
-_IN_WORDS = re.compile(
+_IN_WORDS = lazy_regex(
     r"(?:小计|合计|总计|共计)?(?:金额|人民币|\(?大写\)?|[:：])*[零壹贰叁肆伍陆柒捌玖拾佰仟万亿元圆角分整正]{3,}(?:[(¥￥:].*)?"
 )
-_CARRIED = re.compile(r"(?:承|接)(?:前|上)页(?:余额|结转)?|(?:过|转|结转)(?:次|下)页")
+_CARRIED = lazy_regex(r"(?:承|接)(?:前|上)页(?:余额|结转)?|(?:过|转|结转)(?:次|下)页")
 # These words close a ledger; in a statement they label records.
-_CLOSING = re.compile(
+_CLOSING = lazy_regex(
     r"(?:本|当)?[月期季年](?:末|底)?(?:累计)?(?:结余|余额|结存)|期末(?:结余|余额|结存)|(?:结转|转入?|转到|过)(?:下|次)[月期季年]"
 )
-_ANY_TOTAL = re.compile(
+_ANY_TOTAL = lazy_regex(
     r".{1,12}(?:小计|合计|总计|共计)(?:\(.*\))?:?|(?:以上|合计|总计|共计|总共|共):?[0-9]+(?:人|户|名|笔|项|件|份|亩).*"
 )
 _DASHES = ("-", "--", "—", "——", "–")
 _FOOTER_CELLS = 3
 _LONGEST_NAME = 8
-_EXAMPLE = re.compile(r"\(?(?:示例|样例|填写示例|例)\)?(?:行|[:].*)?")
-_NOTE = re.compile(r"(?:注|备注|说明|附注|附|填表说明|编制说明)[:0-9]|※")
-_SIGNATURE = re.compile(
+_EXAMPLE = lazy_regex(r"\(?(?:示例|样例|填写示例|例)\)?(?:行|[:].*)?")
+_NOTE = lazy_regex(r"(?:注|备注|说明|附注|附|填表说明|编制说明)[:0-9]|※")
+_SIGNATURE = lazy_regex(
     r".{0,20}(?:盖章|公章|签章|签字)\)?:?|(?:[12][0-9]{3})年[0-9]{1,2}月[0-9]{1,2}日"
     r"|.{2,20}(?:村|社区|村委会|居委会|委员会|监委会|合作社|人民政府|办事处|小组)"
 )
-_CAPTION = re.compile(
+_CAPTION = lazy_regex(
     r"(?:[一二三四五六七八九十]{1,2}|[0-9]{1,2})[、.]?(?:[^0-9:]{0,6})(?:收入|支出|开支|部分|情况|补贴|类):?|\((?:[一二三四五六七八九十]{1,2})\)[^0-9:]{1,10}"
 )
-_SIDE = re.compile(
+_SIDE = lazy_regex(
     r"(?:\(?[一二三四五1-5][、.)]\)?)?(?:本[月期])?总?(?:收入|支出|开支)(?:部分|情况|明细|项目|类)?:?"
 )
-_NUMERAL = re.compile(r"\(?[一二三四五][、.)]?")
-_PAGE = re.compile(r"第[0-9]+页(?:[,，]?共[0-9]+页)?|[0-9]+/[0-9]+页|-[0-9]+-")
+_NUMERAL = lazy_regex(r"\(?[一二三四五][、.)]?")
+_PAGE = lazy_regex(r"第[0-9]+页(?:[,，]?共[0-9]+页)?|[0-9]+/[0-9]+页|-[0-9]+-")
 
 
-_NOTHING = re.compile(
+_NOTHING = lazy_regex(
     r"\(?(?:本|当|该|此)?(?:村|社区)?(?:本|当|该)?(?:期|月份?|季度?|年度?|半年)?(?:暂时?|均|都)?(?:无|没有)"
     r"(?:(?:任何|新增|新的|此项|该项|相关|财务|集体|发生|产生)*"
     r"(?:收支|收入|支出|补贴|发放|业务|内容|变化|变动|记录|数据|发生额?|事项|情况|账目|资金|往来|和|、|及|与|的)*)?\)?[。.]?"

@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-import re
 from enum import StrEnum
+
+from generator.system.lazy_regex import lazy_regex
 
 
 class Role(StrEnum):
@@ -29,29 +30,29 @@ ANSWERS = {
     "不收": Role.OTHER,
 }
 _LONGEST_LABEL = 20
-_INCOME_VERB = re.compile(r"收(?![入支款付购])|存入")
-_EXPENSE_VERB = re.compile(r"付(?!款|出)|支付|购|买|报销|发放|缴纳")
-_VERB = re.compile(
+_INCOME_VERB = lazy_regex(r"收(?![入支款付购])|存入")
+_EXPENSE_VERB = lazy_regex(r"付(?!款|出)|支付|购|买|报销|发放|缴纳")
+_VERB = lazy_regex(
     rf"{_INCOME_VERB.pattern}|{_EXPENSE_VERB.pattern}|缴|交|发(?!生)|拨|退|还|结[算清息]|提取|收购"
 )
-_PAYMENT = re.compile(r"费|款$|工资|补[贴助]|利息|结息|租金|报酬|收益|.收入$|捐|慰问|维修|分红|备用金")
-_BALANCE = re.compile(
+_PAYMENT = lazy_regex(r"费|款$|工资|补[贴助]|利息|结息|租金|报酬|收益|.收入$|捐|慰问|维修|分红|备用金")
+_BALANCE = lazy_regex(
     r"余额|结[余存转]|剩|余款|滚存|转来|实存|余$|(?<![转缴取])存$|^(?:期|月|年)[初末底]数?$|^[承接]?上[月期季]$"
 )
 # Where money lies: as a summary of its own, it names a balance.
-_HOLDING = re.compile(r"(?<!定期)存款$|^(?:库存)?现金$|库存现金$|^存(?:信用社|银行|农商)")
-_EARLIER = re.compile(r"上[个一]?[月期季年]|初|前|原有|^[承接]|转来|去年")
-_LATER = re.compile(r"本|末|底|下|当|现有|截")
-_MONTH = re.compile(r"([0-9]{1,2})月")
-_YEAR_TO_DATE = re.compile(
+_HOLDING = lazy_regex(r"(?<!定期)存款$|^(?:库存)?现金$|库存现金$|^存(?:信用社|银行|农商)")
+_EARLIER = lazy_regex(r"上[个一]?[月期季年]|初|前|原有|^[承接]|转来|去年")
+_LATER = lazy_regex(r"本|末|底|下|当|现有|截")
+_MONTH = lazy_regex(r"([0-9]{1,2})月")
+_YEAR_TO_DATE = lazy_regex(
     r"(?:年|季|历).{0,4}累计|年初[至到]|年累|^本?年计|月累计.*年|[0-9][-—~至][0-9]+月累计"
 )
-_TOTAL = re.compile(
+_TOTAL = lazy_regex(
     r"[小合总共累]计|[月日页]计$|^计$|总[额数共和收支]|总金额|汇总|[月日]结$|一共|发生额"
     r"|^(?:本|当)?[月期]?共?(?:收入|支出|开支)$|^全[村组]$"
 )
-_PART = re.compile(r"[(]?(?:其中|内含)")
-_WHOLE = re.compile(r"(?:本[月期季表]|全[村月]|总)?(?:收入|支出|收支|发生额)?[合总共]计(?:\(.*\))?:?")
+_PART = lazy_regex(r"[(]?(?:其中|内含)")
+_WHOLE = lazy_regex(r"(?:本[月期季表]|全[村月]|总)?(?:收入|支出|收支|发生额)?[合总共]计(?:\(.*\))?:?")
 
 
 def answer_word(role: Role) -> str:

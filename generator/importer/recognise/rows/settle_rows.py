@@ -22,6 +22,7 @@ from generator.importer.recognise.split_tables import row_texts
 from generator.messages import N_, _
 from generator.readers.grid import Cell
 from generator.readers.normalise_label import normalise_label
+from generator.system.lazy_regex import lazy_regex
 
 _PASSED = {
     RowKind.NUMBERED: N_("只有序号的空行"),
@@ -29,8 +30,8 @@ _PASSED = {
     RowKind.PAGE: N_("页码"),
 }
 # A note with a figure or one of these words may change what the rows mean.
-_QUALIFIES = re.compile("[0-9](?:元|万|行|户|人|笔)|[未另除]|不[含包计是在]|作废|暂|退")
-_PAGES = re.compile("第([0-9]+)页.?共([0-9]+)页")
+_QUALIFIES = lazy_regex("[0-9](?:元|万|行|户|人|笔)|[未另除]|不[含包计是在]|作废|暂|退")
+_PAGES = lazy_regex("第([0-9]+)页.?共([0-9]+)页")
 
 
 def settle_rows(

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator, Sequence
 from datetime import date
 
@@ -11,11 +10,12 @@ from generator.model.period import Period
 from generator.readers.date_parser import STOPS, read_day
 from generator.readers.grid import Cell, Grid, Kind, day_cell
 from generator.readers.normalise_label import normalise_label
+from generator.system.lazy_regex import lazy_regex
 
-_MONTH_AND_DAY = re.compile(r"([0-9]{1,2})([./-])([0-9]{1,2})[日号]?")
+_MONTH_AND_DAY = lazy_regex(r"([0-9]{1,2})([./-])([0-9]{1,2})[日号]?")
 # 26.10.9 and, as spreadsheets set to English write it, 10/9/2026.
-_SHORT_YEAR = re.compile(r"([0-9]{1,2})([./-])([0-9]{1,2})\2([0-9]{4}|[0-9]{2}|[0-9])")
-_DAY = re.compile(r"([0-9]{1,2})[日号]?")
+_SHORT_YEAR = lazy_regex(r"([0-9]{1,2})([./-])([0-9]{1,2})\2([0-9]{4}|[0-9]{2}|[0-9])")
+_DAY = lazy_regex(r"([0-9]{1,2})[日号]?")
 
 
 def with_whole_days(

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 import unicodedata
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
@@ -13,31 +12,32 @@ from generator.readers.amounts import read_amount
 from generator.readers.grid import Cell, Kind, text_cell
 from generator.readers.normalise_label import normalise_label
 from generator.readers.numerals import read_sum
+from generator.system.lazy_regex import lazy_regex
 
 _NUMBER = r"-?(?:[0-9]{1,3}(?:,[0-9]{3})+|[0-9]+)(?:\.[0-9]+)?"
-_PAIR = re.compile(
+_PAIR = lazy_regex(
     rf"(?P<label>(?:[0-9]{{1,2}}月(?:[0-9]{{1,2}}日)?)?[^0-9,;。、\s]{{2,18}}?)(?:[0-9]+[笔户人名项][,、]?\s*)?"
     rf"[:为是\s]*(?P<total>[共合总]?计|共)?\s*¥?\s*(?P<amount>(?>{_NUMBER})\s*(?:万元|万|元)?)(?![年月日号页笔户人名张项亩份次%./-])"
 )
-_GAP = re.compile(r"(?<=[^0-9元万\s])\s+(?=[^0-9\s])")
-_IN_WORDS = re.compile(r"[壹贰叁肆伍陆柒捌玖拾][零壹贰叁肆伍陆柒捌玖拾佰仟万亿元圆角分整正]{2,}")
-_ENDING = re.compile(r"(?:\([^()]*\)|[:为是¥]|人民币|小写|大写)+$")
-_STATES = re.compile(
+_GAP = lazy_regex(r"(?<=[^0-9元万\s])\s+(?=[^0-9\s])")
+_IN_WORDS = lazy_regex(r"[壹贰叁肆伍陆柒捌玖拾][零壹贰叁肆伍陆柒捌玖拾佰仟万亿元圆角分整正]{2,}")
+_ENDING = lazy_regex(r"(?:\([^()]*\)|[:为是¥]|人民币|小写|大写)+$")
+_STATES = lazy_regex(
     r"(?:余额?|结[存转]|转来|[下上][月期]|[合总共小]计|收入|支出|开支|总额|总金额|总数|[期月][初末])(?:金额|数|资金)?$"
 )
 # Such a figure is a part of something, or of another time.
-_QUALIFIED = re.compile(
+_QUALIFIED = lazy_regex(
     r"其中|含|专项|预算|计划|[应欠]|定期|同期|[人户]均|每|标准|上[月期年].{0,2}(?:收入|支出)|本页"
 )
-_COUNT = re.compile("(?<!全村)(?<!本村)(?:共计?|[合总小]计|以上):?([0-9]+)(户|人|名)")
-_HOUSEHOLDS = re.compile("共?([0-9]+)户(?:[,、/]?[0-9]+人)?")
-_ENTRIES = re.compile("(?<!累计)(收入|支出)(?:共计?|[合总]计)?:?([0-9]+)笔")
-_COUNTED = re.compile("[年月日号页笔户人名张亩]份?")
-_MONEY = re.compile(r"[元万,]|(?<!20[0-9]{2})\.[0-9]{2}")
+_COUNT = lazy_regex("(?<!全村)(?<!本村)(?:共计?|[合总小]计|以上):?([0-9]+)(户|人|名)")
+_HOUSEHOLDS = lazy_regex("共?([0-9]+)户(?:[,、/]?[0-9]+人)?")
+_ENTRIES = lazy_regex("(?<!累计)(收入|支出)(?:共计?|[合总]计)?:?([0-9]+)笔")
+_COUNTED = lazy_regex("[年月日号页笔户人名张亩]份?")
+_MONEY = lazy_regex(r"[元万,]|(?<!20[0-9]{2})\.[0-9]{2}")
 # An account's or a telephone's number.
 _TOO_LARGE = 10**10
-_OF_THE_YEAR = re.compile("年初|上年|去年")
-_NO_MONEY = re.compile(
+_OF_THE_YEAR = lazy_regex("年初|上年|去年")
+_NO_MONEY = lazy_regex(
     r"年|月份|日期|时间|期间|页|号|码|电话|人口|[户人笔张条]数|[户人笔张]$|面积|亩|标准|科目|币种"
 )
 
