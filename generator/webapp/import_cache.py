@@ -37,6 +37,8 @@ ROW_QUESTIONS = (
     "sheet-figure-unplaced",
     "sheet-state",
     "sheet-summary-state",
+    "sheet-paid-differs",
+    "sheet-below-note",
     "sheet-not-household",
     "sheet-debt-side",
 )

@@ -23,7 +23,8 @@ _FAILED = lazy_regex(
 # Words that say so anywhere in a remark on a person, and as a clause of a remark in a ledger.
 _UNPAID = re.compile(
     r"(?:[未没]有?能?|无法|暂不)(?:发放|支付|打[款卡]|到[账帐]|领取?|兑付|发(?![生现])|付)|退[回汇票]|(?:发放|打[款卡]|转账|代发)失败"
-    r"|(?:下个?[月季期次批]度?|待|另行|以后)再?(?:一并)?[补重]?发放?|停发|缓发|(?:^|(?<=[,;。(已]))(?:退出|停保|取消|清退)"
+    r"|(?:下个?[月季期次批]度?|待|另行|以后)再?(?:一并)?[补重]?发放?|停发|缓发|(?:^|(?<=[,;。(已起]))(?:退出|停保|取消|清退)"
+    r"|(?:停止|不再|不予)(?:发放?|享受|补贴)"
 )
 _UNBOOKED = re.compile(
     r"(?:^|(?<=[,;。(:、—-]))(?:[此本该这]一?[笔行条项单]|款项?|钱)?(?:实际|[暂尚还仍先])?"
@@ -35,6 +36,7 @@ _VOID = lazy_regex(
     r"(?:^|(?<=[,;。(:、—\[【-]))(?:[此本该这]一?[笔行条项单张])?已?(?:作废|无效|不算)(?=$|[,(:;。)、\]】-])"
     r"|[此本该这]一?[笔行条]已?作废|(?<![票据证])作废$"
 )
+_PAID = lazy_regex(r"实际?[发付领]放?:?([0-9]+(?:\.[0-9]+)?)(?:元|$|[,;。)](?![0-9]))")
 _FIRST_CLAUSE = lazy_regex("^[^,;。(]*")
 # The remark is about other money than the row's, or the matter has been put right.
 _OF_OTHER_MONEY = lazy_regex(
@@ -75,6 +77,8 @@ def report_states(draft: BlockDraft, label: HeadingLabel, code: str = "sheet-sta
         states = {text: text for text in _unusual(texts)} | states
         blank = _blank_among_paid(draft, texts)
     found = {row: states[text] for row, text in texts.items() if text in states} | dict.fromkeys(blank, "")
+    differing = {row: said for row, said in _other_amounts(draft, texts).items() if row not in found}
+    found = dict(sorted((found | differing).items())) if differing else found
     if draft.in_role("balance") is not None:
         # Money that came back, or a reversal, moved the balance like any other entry.
         found = {row: state for row, state in found.items() if not _REVERSAL.search(state)}
@@ -91,7 +95,8 @@ def report_states(draft: BlockDraft, label: HeadingLabel, code: str = "sheet-sta
             continue
         facts = {"heading": heading, "typed": typed(heading), "state": _quoted(draft, found[row])}
         facts["cell"] = typed(f"{draft.reporter.sheet}:{cell_name(row, label.column)}")
-        draft.plan.remarks.append(draft.reporter.remark(code, row, label.column, under=None, **facts))
+        own_code = "sheet-paid-differs" if row in differing else code
+        draft.plan.remarks.append(draft.reporter.remark(own_code, row, label.column, under=None, **facts))
     return bool(rows)
 
 
@@ -113,6 +118,14 @@ def report_summary_states(draft: BlockDraft) -> None:
             draft.plan.remarks.append(
                 draft.reporter.remark("sheet-summary-state", row, label.column, state=match[0], cell=cell)
             )
+
+
+def _other_amounts(draft: BlockDraft, texts: Mapping[int, str]) -> dict[int, str]:
+    """Return the remarks of a list that say that another amount than the row's was paid: 实发400元."""
+    amount = draft.in_role("amount") if draft.is_of_payments else None
+    said = {row: match for row, text in texts.items() if (match := _PAID.search(text))}
+    figures = draft.cells.figures(amount) if amount and said else {}
+    return {row: said[row][0] for row in said if row in figures and Decimal(said[row][1]) != figures[row]}
 
 
 def _blank_among_paid(draft: BlockDraft, texts: Mapping[int, str]) -> list[int]:

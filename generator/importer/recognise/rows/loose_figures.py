@@ -13,7 +13,7 @@ from generator.importer.recognise.rows.row_answers import RowAnswers
 from generator.importer.recognise.rows.row_kinds import RowKind
 from generator.importer.recognise.rows.row_records import ReadContext
 from generator.importer.recognise.rows.row_words import Role
-from generator.importer.recognise.rows.stated_figures import StatedFigure, stated_figures
+from generator.importer.recognise.rows.stated_figures import StatedFigure, has_unread_figure, stated_figures
 from generator.importer.recognise.split_tables import row_texts
 from generator.readers.date_parser import read_day
 from generator.readers.grid import BLANK, Cell
@@ -30,6 +30,7 @@ class LooseFigures:
     ``totals`` are lines for the search; ``balances`` and ``unknown`` figures wait for the finished table,
     as do those that a note has only ``mentioned``.
     ``table_above`` are rows above the heading that look like a table of their own.
+    ``unread`` are the cells with a figure that cannot be read to its end.
     """
 
     def __init__(self, context: ReadContext, answers: RowAnswers) -> None:
@@ -41,6 +42,7 @@ class LooseFigures:
         self.unknown: list[tuple[int, StatedFigure]] = []
         self.mentioned: list[tuple[int, StatedFigure]] = []
         self.table_above: list[int] = []
+        self.unread: set[tuple[int, int]] = set()
         self.rows: set[int] = set()
 
     @property
@@ -67,12 +69,14 @@ class LooseFigures:
         for row in rows:
             if row not in self.table_above:
                 self._take(row, figures[row], asks=True)
+                self._note_unread(row)
 
     def read_text(self, found: SheetRow, block: TableBlock) -> None:
         """Take the figures of a note, a footer or a lone cell."""
         if found.kind in (RowKind.NOTE, RowKind.FOOTER, RowKind.LONE):
             figures = self._figures(found.row, block)
             self._take(found.row, figures, asks=found.kind is not RowKind.NOTE)
+            self._note_unread(found.row)
 
     def read_statement(self, found: SheetRow, block: TableBlock) -> bool:
         """Take a row whose figures stand beside labels and not in their columns; False for any other."""
@@ -96,6 +100,7 @@ class LooseFigures:
         is_beside = bool(self._sides) and not has_own and any(one.is_cell and one.label for one in figures)
         if len(stating) > has_own or (is_beside and len(figures) == 1 and not line.day):
             self._take(line.row, figures, asks=True)
+            self._note_unread(line.row)
             return True
         own = (*line.amounts.values(), line.balance)
         # An amount in capitals beside its figure is checked like the figure, unless it only repeats it.
@@ -106,6 +111,11 @@ class LooseFigures:
         ]
         self._take(line.row, others, asks=True)
         return bool(others) and not has_own
+
+    def _note_unread(self, row: int) -> None:
+        for column, cell in enumerate(self._context.grid.rows[row]):
+            if has_unread_figure(cell, self._month) and self.answers.of_cell(row, column) is not Role.OTHER:
+                self.unread.add((row, column))
 
     def _figures(self, row: int, block: TableBlock | None = None) -> list[StatedFigure]:
         """Return the figures that ``block`` has in a row; above the heading, labels may stand over them."""

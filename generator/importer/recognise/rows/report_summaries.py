@@ -191,6 +191,8 @@ def note_loose_figures(
 ) -> None:
     """Check the totals in titles and notes, and keep their other figures for the finished table."""
     context.reading.opening = loose.opening
+    for row, column in sorted(loose.unread):
+        context.reading.remarks.append(context.reporter.remark("sheet-figure-unread", row, column))
     for line in loose.lines:
         if line in structure.totals.missed:
             _report_total(context, line, structure, facts, _("合计"))

@@ -19,6 +19,14 @@ _PAIR = lazy_regex(
     rf"(?P<label>(?:[0-9]{{1,2}}月(?:[0-9]{{1,2}}日)?)?[^0-9,;。、\s]{{2,18}}?)(?:[0-9]+[笔户人名项][,、]?\s*)?"
     rf"[:为是\s]*(?P<total>[共合总]?计|共)?\s*¥?\s*(?P<amount>(?>{_NUMBER})\s*(?:万元|万|元)?)(?![年月日号页笔户人名张项亩份次%./-])"
 )
+# What follows a figure of which only the start was read: 3万2千, 3万多, 43 210.80, 43.210,80, 12元5角.
+_GOES_ON = lazy_regex(
+    r"(?<=万)[0-9零一二两三四五六七八九半]|[千百亿多几kKwW]|余(?![额款])|[块,'][0-9]+(?![0-9]*[年月日号笔户人、])"
+    r"|(?<=元)[0-9][角毛]|(?<=[0-9]\s)[0-9]{3,4}(?![0-9年/-])"
+)
+_BEFORE_FIGURE = lazy_regex(
+    r"(?:结[余转存]|余额)[:为是\s¥]*(?=[-−(]?[0-9][0-9,.]*+(?![年月日号笔户/-])|[一二两三四五六七八九十]+[万千百])"
+)
 _GAP = lazy_regex(r"(?<=[^0-9元万\s])\s+(?=[^0-9\s])")
 _IN_WORDS = lazy_regex(r"[壹贰叁肆伍陆柒捌玖拾][零壹贰叁肆伍陆柒捌玖拾佰仟万亿元圆角分整正]{2,}")
 _ENDING = lazy_regex(r"(?:\([^()]*\)|[:为是¥]|人民币|小写|大写)+$")
@@ -86,6 +94,22 @@ def stated_figures(
                 if role is None and is_money and _COUNT.search(label):
                     role = Role.TOTAL  # 共5户，发放补贴2300元
                 yield StatedFigure(column, words, amount, role, is_cell=False, is_money=is_money)
+
+
+def has_unread_figure(cell: Cell, month: int | None) -> bool:
+    """Return whether a text states a balance or a total that cannot be read to its end."""
+    if cell.kind is not Kind.TEXT:
+        return False
+    text = _GAP.sub("", unicodedata.normalize("NFKC", cell.text))
+    pairs = list(_PAIR.finditer(text))
+    if any(
+        _role(match["label"].rpartition(":")[2], month) not in (None, Role.OTHER)
+        and _GOES_ON.match(text, match.end())
+        for match in pairs
+    ):
+        return True
+    starts = {match.start("amount") for match in pairs}
+    return any(match.end() not in starts for match in _BEFORE_FIGURE.finditer(text))
 
 
 def opening_in(titles: Iterable[str]) -> Decimal | None:

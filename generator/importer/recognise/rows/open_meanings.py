@@ -1,0 +1,92 @@
+"""Asks about what no total can settle: an opening that may be a deficit, and entries below a note."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from generator.importer.prove.find_structure import Structure
+from generator.importer.recognise.rows.figure_line import TableFacts
+from generator.importer.recognise.rows.loose_figures import LooseFigures
+from generator.importer.recognise.rows.make_lines import SheetRow, ledger_sides
+from generator.importer.recognise.rows.report_summaries import answer_place
+from generator.importer.recognise.rows.row_kinds import RowKind
+from generator.importer.recognise.rows.row_records import ReadContext
+from generator.importer.recognise.rows.row_words import Role
+from generator.importer.recognise.split_tables import SheetTable, row_texts
+from generator.readers.normalise_label import normalise_label
+from generator.system.lazy_regex import lazy_regex
+
+_DEFICIT = lazy_regex("赤字|[超透]支|亏|倒挂|红字|负(?![责债担])|(?<![应未尚])欠|垫[支付]")
+_POINTS_DOWN = lazy_regex("^附|[以如]下|下[列面]")
+# What the rows under such words list was not paid: in any table, and in a ledger.
+_WITHHELD = lazy_regex("不予|[停缓未]发|取消|作废")
+_UNBOOKED = lazy_regex("未[付收到]|应[付收]|欠|计划|预[算计](?!单位)|拟(?![制稿])|待[付收]|下[月期季]")
+
+
+def ask_about_deficits(
+    context: ReadContext,
+    rows: Sequence[SheetRow],
+    loose: LooseFigures,
+    structure: Structure,
+    facts: TableFacts,
+) -> None:
+    """Report an opening that is called a deficit, or stands among the expenses, where no balance tests it."""
+    lines = [row.line for row in rows if row.line is not None]
+    openings = [line for line in lines if structure.roles.get(line) is Role.OPENING]
+    is_tested = any(
+        line.balance is not None or (structure.roles.get(line) is Role.CLOSING and line.figure is not None)
+        for line in lines
+        if line not in openings
+    )
+    if facts.sides is None or is_tested or facts.stated_closings:
+        return
+    stated = [(row, one.column, one.amount, False) for row, one in loose.balances if one.role is Role.OPENING]
+    for line in openings:
+        is_expense = line.balance is None and bool(line.amounts.get(facts.sides[1]))
+        if line.sole_figure:
+            stated.append((line.row, line.column, line.sole_figure, is_expense))
+    for row, column, amount, is_expense in stated:
+        is_called = amount > 0 and _DEFICIT.search(_text(context, row)) is not None
+        if amount not in facts.closings and (is_expense or is_called):
+            remark = context.reporter.remark("sheet-opening-sign", row, column, amount=abs(amount))
+            context.reading.remarks.append(remark)
+
+
+def ask_below_notes(
+    context: ReadContext, rows: Sequence[SheetRow], structure: Structure, table: SheetTable
+) -> None:
+    """Report the first entry below each note that stands among the entries of one block.
+
+    A note above a repeated heading ends a page, a caption opens a section and a later title goes on with the
+    sheet, unless its words set the following rows apart.
+    """
+    is_later = bool(table.title_rows) and any(_text(context, row) for row in range(table.title_rows[0]))
+    note = next((row for row in table.title_rows if is_later and _is_unpaid(context, row)), None)
+    has_entries = ends_page = False
+    for found in rows:
+        line = found.line
+        if line is None and found.kind in (RowKind.NOTE, RowKind.CAPTION):
+            is_apart = _is_unpaid(context, found.row) or bool(_POINTS_DOWN.search(_text(context, found.row)))
+            if has_entries and (is_apart or (note is None and found.kind is RowKind.NOTE)):
+                note, ends_page = found.row, not is_apart
+        elif line is not None and line not in structure.roles:
+            is_settled = line.worded is Role.ENTRY or line in structure.doubts
+            if note is not None and ends_page and any(note < row < line.row for row in table.repeated):
+                note = None
+            if note is not None and not is_settled:
+                cell = answer_place(context.reporter.sheet, line.row, line.column)
+                context.reading.remarks.append(
+                    context.reporter.remark(
+                        "sheet-below-note", line.row, line.column, above=note + 1, cell=cell
+                    )
+                )
+            note, has_entries = None, True
+
+
+def _is_unpaid(context: ReadContext, row: int) -> bool:
+    text = _text(context, row)
+    return bool(_WITHHELD.search(text) or (ledger_sides(context.item) and _UNBOOKED.search(text)))
+
+
+def _text(context: ReadContext, row: int) -> str:
+    return normalise_label("".join(row_texts(context.grid, row)))
