@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import io
+import re
 import warnings
 import zipfile
 from collections.abc import Sequence
@@ -15,8 +16,6 @@ from openpyxl.comments import Comment
 from openpyxl.styles import Alignment, Border, Font, PatternFill, Protection, Side
 from openpyxl.worksheet.datavalidation import DataValidation
 from openpyxl.worksheet.hyperlink import Hyperlink
-
-from generator.system.lazy_regex import lazy_regex
 
 __all__ = [
     "LIST_LIMIT",
@@ -41,8 +40,8 @@ __all__ = [
 LIST_LIMIT = 255
 _EPOCH = (1980, 1, 1, 0, 0, 0)
 _MOMENT = datetime(1980, 1, 1)
-_MODIFIED = lazy_regex(rb"(<dcterms:modified[^>]*>)[^<]*(</dcterms:modified>)")
-_FORBIDDEN = lazy_regex(r"[\[\]:*?/\\']")
+_MODIFIED = re.compile(rb"(<dcterms:modified[^>]*>)[^<]*(</dcterms:modified>)")
+_FORBIDDEN = re.compile(r"[\[\]:*?/\\']")
 _NAME_LIMIT = 31
 _AUTHOR = "cunwu"
 

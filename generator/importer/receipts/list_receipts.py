@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 
@@ -13,9 +14,8 @@ from generator.model.village import Village
 from generator.readers.find_files import County, list_files
 from generator.readers.package_reader import PackageReader
 from generator.readers.receipt_store import ReceiptStore, look_up, store_of
-from generator.system.lazy_regex import lazy_regex
 
-_DIGEST = lazy_regex(rb" sha256:([0-9a-f]{64})")
+_DIGEST = re.compile(rb" sha256:([0-9a-f]{64})")
 
 
 @dataclass(frozen=True, slots=True)
