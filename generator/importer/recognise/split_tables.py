@@ -74,6 +74,11 @@ def row_texts(grid: Grid, row: int) -> list[str]:
     return [cell.text for cell in grid.rows[row] if not cell.is_blank]
 
 
+def whole_row_text(grid: Grid, row: int) -> str:
+    """Return all that a row says as one normalised text."""
+    return normalise_label("".join(row_texts(grid, row)))
+
+
 def is_export(grid: Grid, table: SheetTable, schema: TableSchema) -> bool:
     """Return whether a CSV file was written by cunwu, so that its cells are kept verbatim.
 

@@ -12,8 +12,7 @@ from generator.importer.recognise.rows.report_summaries import answer_place
 from generator.importer.recognise.rows.row_kinds import RowKind
 from generator.importer.recognise.rows.row_records import ReadContext
 from generator.importer.recognise.rows.row_words import Role
-from generator.importer.recognise.split_tables import SheetTable, row_texts
-from generator.readers.normalise_label import normalise_label
+from generator.importer.recognise.split_tables import SheetTable, whole_row_text
 from generator.system.lazy_regex import lazy_regex
 
 _DEFICIT = lazy_regex("赤字|[超透]支|亏|倒挂|红字|负(?![责债担])|(?<![应未尚])欠|垫[支付]")
@@ -31,6 +30,8 @@ def ask_about_deficits(
     facts: TableFacts,
 ) -> None:
     """Report an opening that is called a deficit, or stands among the expenses, where no balance tests it."""
+    if facts.sides is None or facts.stated_closings:
+        return
     lines = [row.line for row in rows if row.line is not None]
     openings = [line for line in lines if structure.roles.get(line) is Role.OPENING]
     is_tested = any(
@@ -38,7 +39,7 @@ def ask_about_deficits(
         for line in lines
         if line not in openings
     )
-    if facts.sides is None or is_tested or facts.stated_closings:
+    if is_tested:
         return
     stated = [(row, one.column, one.amount, False) for row, one in loose.balances if one.role is Role.OPENING]
     for line in openings:
@@ -46,7 +47,7 @@ def ask_about_deficits(
         if line.sole_figure:
             stated.append((line.row, line.column, line.sole_figure, is_expense))
     for row, column, amount, is_expense in stated:
-        is_called = amount > 0 and _DEFICIT.search(_text(context, row)) is not None
+        is_called = amount > 0 and _DEFICIT.search(whole_row_text(context.grid, row)) is not None
         if amount not in facts.closings and (is_expense or is_called):
             remark = context.reporter.remark("sheet-opening-sign", row, column, amount=abs(amount))
             context.reading.remarks.append(remark)
@@ -60,13 +61,15 @@ def ask_below_notes(
     A note above a repeated heading ends a page, a caption opens a section and a later title goes on with the
     sheet, unless its words set the following rows apart.
     """
-    is_later = bool(table.title_rows) and any(_text(context, row) for row in range(table.title_rows[0]))
-    note = next((row for row in table.title_rows if is_later and _is_unpaid(context, row)), None)
+    grid, titles = context.grid, table.title_rows
+    is_later = bool(titles) and any(whole_row_text(grid, row) for row in range(titles[0]))
+    note = next((row for row in titles if is_later and _is_unpaid(context, whole_row_text(grid, row))), None)
     has_entries = ends_page = False
     for found in rows:
         line = found.line
         if line is None and found.kind in (RowKind.NOTE, RowKind.CAPTION):
-            is_apart = _is_unpaid(context, found.row) or bool(_POINTS_DOWN.search(_text(context, found.row)))
+            text = whole_row_text(grid, found.row)
+            is_apart = _is_unpaid(context, text) or bool(_POINTS_DOWN.search(text))
             if has_entries and (is_apart or (note is None and found.kind is RowKind.NOTE)):
                 note, ends_page = found.row, not is_apart
         elif line is not None and line not in structure.roles:
@@ -83,10 +86,5 @@ def ask_below_notes(
             note, has_entries = None, True
 
 
-def _is_unpaid(context: ReadContext, row: int) -> bool:
-    text = _text(context, row)
+def _is_unpaid(context: ReadContext, text: str) -> bool:
     return bool(_WITHHELD.search(text) or (ledger_sides(context.item) and _UNBOOKED.search(text)))
-
-
-def _text(context: ReadContext, row: int) -> str:
-    return normalise_label("".join(row_texts(context.grid, row)))

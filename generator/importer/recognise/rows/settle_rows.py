@@ -18,7 +18,7 @@ from generator.importer.recognise.rows.report_summaries import ask_about, note_l
 from generator.importer.recognise.rows.row_kinds import RowKind, is_empty, is_sentence, is_signature
 from generator.importer.recognise.rows.row_records import ReadContext, opening_record
 from generator.importer.recognise.rows.row_words import Role, proposed_role
-from generator.importer.recognise.split_tables import row_texts
+from generator.importer.recognise.split_tables import row_texts, whole_row_text
 from generator.messages import N_, _
 from generator.readers.grid import Cell
 from generator.readers.normalise_label import normalise_label
@@ -133,7 +133,7 @@ def _pass_text(
     elif kind is RowKind.LONE and is_below and is_signature(cells):
         context.skip(row, _("落款"), block=block)
     elif kind is RowKind.NOTE or (kind is RowKind.LONE and is_below and is_sentence(cells)):
-        is_plain = not _QUALIFIES.search(normalise_label("".join(row_texts(grid, row))))
+        is_plain = not _QUALIFIES.search(whole_row_text(grid, row))
         reading.remarks.append(replace(context.reporter.remark("sheet-note", row), is_routine=is_plain))
         context.skip(row, _("说明文字"), block=block, is_understood=False)
     else:
@@ -151,8 +151,7 @@ def _note_last_page(context: ReadContext, rows: Sequence[SheetRow]) -> None:
     pages = [
         (found.row, match)
         for found in rows
-        if found.kind is RowKind.PAGE
-        and (match := _PAGES.search(normalise_label("".join(row_texts(context.grid, found.row)))))
+        if found.kind is RowKind.PAGE and (match := _PAGES.search(whole_row_text(context.grid, found.row)))
     ]
     last = figures[-1].line if figures else None
     if last is not None and last.worded is Role.CARRIED and re.search("[次下]页", last.label):
