@@ -29,7 +29,7 @@ START = "打开填报台.cmd"
 READ_ME = "请先看这里.txt"
 MODELS = "models"
 # What the extra ``ocr`` takes beside run.lock; test.lock holds its hashes.
-PICTURE_READING = ("flatbuffers", "numpy", "onnxruntime", "protobuf")
+PICTURE_READING = ("flatbuffers", "numpy", "onnxruntime", "protobuf", "zxing-cpp")
 # No page shows these icons: 6,900 files that a virus scanner would read one by one.
 _ICONS = tuple(f"material/templates/.icons/{family}" for family in ("fontawesome", "octicons", "simple"))
 # These make models; nothing that reads pictures asks for them.
