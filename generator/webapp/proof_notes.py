@@ -26,6 +26,8 @@ def notes_on(table: ImportedTable, upload: Upload) -> Iterator[tuple[str, str]]:
     yield PROVED if table.is_proved else UNPROVED, status_of(table, upload)
     for sums in table.verdict.tallies:
         yield SUMS, sums.sentence()
+        if sums.transfers_note():
+            yield SUMS, sums.transfers_note()
         if sums.outstanding():
             yield OUTSTANDING, sums.outstanding()
     made = [choice for sheet in table.sheets for choice in choices_made(upload, *sheet)]

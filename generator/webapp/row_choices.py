@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 
 from generator.importer.import_results import ImportedTable
@@ -30,9 +30,11 @@ class RowChoice:
     title: str
 
 
-def answer_titles() -> dict[str, str]:
-    """Return the title of each answer by its word."""
-    return {word: _(_TITLES[role]) for word, role in ANSWERS.items()}
+def answer_titles(tables: Sequence[ImportedTable] = ()) -> dict[str, str]:
+    """Return the title of each answer by its word; no balances where none of ``tables`` keeps one."""
+    has_balance = not tables or any("running_balance" in table.draft.item.laws for table in tables)
+    unfit = () if has_balance else (Role.OPENING, Role.CLOSING)
+    return {word: _(_TITLES[role]) for word, role in ANSWERS.items() if role not in unfit}
 
 
 def row_of(cell: str) -> int:

@@ -231,11 +231,11 @@ def test_a_cell_that_the_check_cannot_read_keeps_the_table_from_being_written(
     assert tree(root) == before
 
 
-def test_two_sheets_of_one_month_are_told_and_the_second_is_not_written(root):
+def test_two_sheets_of_one_month_are_told_and_neither_is_written(root):
     report = put(root, xlsx(SHEET), xlsx(changed(SHEET, 4, 3, "收别的租金")))
 
     assert ":sheet-twice" in told(report)
-    assert (root / MARCH).read_text(encoding="utf-8") == WRITTEN
+    assert not (root / MARCH).exists()
 
 
 def test_a_list_of_persons_goes_to_the_private_root_alone(root):
@@ -345,13 +345,8 @@ def test_what_was_confirmed_is_remembered_for_the_next_month(root):
     put(root, xlsx(renamed), confirmed=confirmed)
     report = put(root, xlsx(changed(april, 4, 6, "林地租金")), writes=False)
 
-    assert (
-        (root / "mappings/dong/xi.yaml")
-        .read_text(encoding="utf-8")
-        .endswith(
-            'finance:\n  columns:\n    "借": "收入"\n  values:\n    "类别":\n      "林地租金": "租赁收入"\n'
-        )
-    )
+    public = (root / "mappings/dong/xi.yaml").read_text(encoding="utf-8")
+    assert public.endswith('finance:\n  columns:\n    "借": "收入"\n')
     assert [placed.rows()[2]["收入"] for placed in report.placed] == ["1800.00"]
     assert [placed.rows()[2]["类别"] for placed in report.placed] == ["租赁收入"]
 

@@ -4,7 +4,10 @@ from __future__ import annotations
 
 import pytest
 
+from generator.importer.import_results import ImportReport
 from generator.importer.recognise.rows.row_words import Role
+from tests.importer.making import xlsx
+from tests.importer.test_clerks_sheets import errors, put
 from tests.importer.test_proof import column, sheet
 from tests.importer.test_what_books_mean import BOOK, PLAIN, lines
 
@@ -87,3 +90,60 @@ def test_a_remark_against_a_households_amount_is_asked_about(remark: str, code: 
 
 def test_a_remark_that_repeats_a_households_amount_is_no_question():
     assert column(sheet(*LIST, "2|一组|李小河|450|实发450元"), "金额") == ["300.00", "450.00"]
+
+
+def test_totals_do_not_prove_an_opening_that_nothing_else_bears_out():
+    (table,) = sheet(FIRST, PLAIN, "10-01|上月结转|3200|", *ENTRIES, TOTAL).placed
+
+    assert table.is_sound
+    assert table.verdict.status() == "未核对：各笔与表上的合计相符，但上月结余没有别的数可以对"
+
+
+@pytest.mark.parametrize(
+    "rows",
+    [
+        (FIRST, PLAIN, "10-01|上月结转|3200|", *ENTRIES, TOTAL, "本月结余：14340元"),
+        (BOOK, PLAIN, "10-01|上月结转|130396.47|", *ENTRIES, TOTAL),
+    ],
+)
+def test_a_closing_or_last_month_s_balance_proves_the_opening(rows: tuple[str, ...]):
+    assert sheet(*rows).placed[0].is_proved
+
+
+def test_the_read_back_names_the_transfers_that_the_page_does_not_count():
+    (table,) = sheet(BOOK, PLAIN, *ENTRIES, "10-20|提取备用金||3000").placed
+
+    assert "其中内部转账收 0.00、支 3,000.00，网页上不算收入和支出" in table.verdict.lines()
+
+
+def test_money_that_is_only_held_takes_no_category_from_its_other_words():
+    report = sheet(
+        BOOK,
+        "日期|摘要|对方科目|收入|支出",
+        "10-03|收征地补偿款|专项应付款|80000|",
+        "10-04|收县拨修路补助|专项应付款|5000|",
+        "10-05|收门面租赁押金||2000|",
+        "10-09|退还工程投标保证金|||20000",
+        "10-10|付书记员工资|||600",
+    )
+
+    assert column(report, "类别")[-5:] == ["其他收入", "财政补助", "其他收入", "其他支出", "其他支出"]
+
+
+def lists_named(*names: str) -> ImportReport:
+    people = (("张大山", "李小河"), ("王树林", "赵田生"))
+    title = ["石桥村2026年第四季度补贴发放名单"]
+    sheets = ([title, ["序号", "姓名", "金额"], [1, one, 300], [2, other, 80]] for one, other in people)
+    return put(*((f"{name}.xlsx", xlsx(rows)) for name, rows in zip(names, sheets, strict=True)))
+
+
+def test_lists_that_are_named_after_two_subsidies_are_not_joined():
+    report = lists_named("独生子女奖励", "残疾人两项补贴")
+
+    assert errors(report) == [":sheet-twice"]
+    assert [table.state for table in report.placed] == ["held", "held"]
+
+
+@pytest.mark.parametrize("names", [("一组", "二组"), ("名单", "名单(2)"), ("第1页", "第2页")])
+def test_the_numbered_parts_of_one_list_are_joined(names: tuple[str, str]):
+    assert len(column(lists_named(*names), "金额")) == 4

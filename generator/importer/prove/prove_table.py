@@ -98,7 +98,8 @@ class _LedgerProof:
             for name in names
             for word in draft.item.schema.field_named(name).constraints.get("enum", ())
         }
-        self._opened = {series for series in self._accounts if last.get(series) == self._opening(series)}
+        self._continued = {series for series in self._accounts if last.get(series) == self._opening(series)}
+        self._opened = set(self._continued)
         self._closed: set[Series] = set()
         self._summed: set[tuple[Series, str]] = set()
 
@@ -228,6 +229,8 @@ class _LedgerProof:
         """Yield the sums of each account, with what proves all its entries."""
         for series, records in self._accounts.items():
             income, expense = ([a for r in records if (a := _amount(r, side))] for side in self._sides)
+            witnesses = self._witnesses(series)
+            is_lone = bool(witnesses) and not self._is_opening_proved(series)
             yield TableSums(
                 series,
                 self._closing(series),
@@ -236,8 +239,21 @@ class _LedgerProof:
                 len(income),
                 sum(expense, _ZERO),
                 len(expense),
-                self._witnesses(series),
+                () if is_lone else witnesses,
+                transfers=self._transfers(records),
+                has_lone_opening=is_lone,
             )
+
+    def _transfers(self, records: Sequence[Record]) -> tuple[Decimal, Decimal]:
+        kinds = self._draft.item.laws["running_balance"].get("transfers", {})
+        moved = [r for r in records if any(r.cells[name] in words for name, words in kinds.items())]
+        income, expense = (sum((_amount(r, side) for r in moved), _ZERO) for side in self._sides)
+        return income, expense
+
+    def _is_opening_proved(self, series: Series) -> bool:
+        """Return whether a second balance bears out the opening's sign and size; no total can."""
+        is_followed = any(r.has_balance and not r.is_opening for r in self._accounts[series])
+        return is_followed or series in self._continued | self._closed or not self._opening(series)
 
     def _witnesses(self, series: Series) -> tuple[Witness, ...]:
         records = self._accounts[series]

@@ -43,7 +43,9 @@ class GivenFigure:
 class TableSums:
     """The sums of one account of a ledger, or of a whole list; ``result`` is its closing or its total.
 
-    A list has no ``opening``, and counts its rows as ``incomes``.
+    A list has no ``opening``, and counts its rows as ``incomes``. ``transfers`` are the parts of income and
+    expense that only moved between the village's accounts. With ``has_lone_opening`` the entries equal their
+    totals, but nothing bears out the opening, and so the closing.
     """
 
     names: tuple[str, ...]
@@ -56,6 +58,8 @@ class TableSums:
     witnesses: tuple[Witness, ...] = ()
     given: GivenFigure | None = None
     counts: str = ""
+    transfers: tuple[Decimal, Decimal] = (Decimal(0), Decimal(0))
+    has_lone_opening: bool = False
 
     @property
     def differs(self) -> bool:
@@ -79,6 +83,13 @@ class TableSums:
             expense=money(self.expense),
             closing=money(self.result),
         )
+
+    def transfers_note(self) -> str:
+        """Return by how much the page's income and expense will differ from these, or ""."""
+        if not any(self.transfers):
+            return ""
+        text = _("其中内部转账收 {income}、支 {expense}，网页上不算收入和支出")
+        return text.format(income=money(self.transfers[0]), expense=money(self.transfers[1]))
 
     def outstanding(self) -> str:
         """Return the difference from the figure from outside with its reason, or ""."""
@@ -121,6 +132,8 @@ class TableVerdict:
             return _("已核对：与{witnesses}相符").format(witnesses=by)
         if any(tally.differs for tally in self.tallies):
             return _("未核对：与您给的数不同")
+        if self.tallies and all(tally.witnesses or tally.has_lone_opening for tally in self.tallies):
+            return _("未核对：各笔与表上的合计相符，但上月结余没有别的数可以对")
         return (
             _("未核对：表上没有可以核对每一笔的合计或结余")
             if self.tallies
@@ -129,7 +142,7 @@ class TableVerdict:
 
     def lines(self) -> Iterator[str]:
         """Yield the read-back: the sums, each explained difference, and the status."""
-        yield from (tally.sentence() for tally in self.tallies)
+        yield from (text for t in self.tallies for text in (t.sentence(), t.transfers_note()) if text)
         yield from filter(None, (tally.outstanding() for tally in self.tallies))
         yield self.status()
 

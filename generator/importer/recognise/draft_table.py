@@ -165,7 +165,7 @@ def draft_table(
     if not options.keeps_plain:  # the rows of our own export are records already
         reading.remarks += ask_about_households(listed, item.schema, slug)
     reading.remarks += settle_debt_sides(listed, item.schema, titles)
-    origin = TableContext(item, village, time, slug, heading, opening, unit.name)
+    origin = TableContext(item, village, time, slug, heading, opening, unit.name, nearby_texts)
     try:
         result.drafts.extend(
             drafts_of(reading, plan, origin, county_index, given, reporter, sheet.context.earlier)

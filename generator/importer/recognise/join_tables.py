@@ -26,8 +26,11 @@ from generator.model.period import Period
 from generator.model.village import Village
 from generator.readers.amounts import written
 from generator.readers.header_names import is_serial
+from generator.system.lazy_regex import lazy_regex
 
 _ZERO = Decimal(0)
+_SIGNED = lazy_regex("(?:人|长|日期|时间)[:：]")
+_COUNTING = lazy_regex(r"[\W\da-zA-Z_]|工作表|村民小|[第一二三四五六七八九十组社队页续]")
 
 
 def joined_tables(
@@ -95,7 +98,17 @@ def completes(one: ParsedTable, other: ParsedTable) -> bool:
     if person is None or group is None:
         return False
     people = [_cells(draft, (group, person)) for draft in (one, other)]
-    return people[0].isdisjoint(people[1])
+    return people[0].isdisjoint(people[1]) and _subject(one, group) == _subject(other, group)
+
+
+def _subject(draft: ParsedTable, group: str) -> set[str]:
+    """Return what tells a list from one of another subsidy, and is the same on all its parts."""
+    if draft.slug in draft.item.schemes:
+        return set()
+    text = " ".join(name for name in draft.names if not _SIGNED.search(name))
+    for (name,) in sorted(_cells(draft, (group,)), key=lambda cells: -len(cells[0])):
+        text = text.replace(name, "")
+    return set(_COUNTING.sub(" ", text).split())
 
 
 def _cells(draft: ParsedTable, names: Sequence[str]) -> set[tuple[str, ...]]:

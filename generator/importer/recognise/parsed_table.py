@@ -35,6 +35,7 @@ class ParsedTable:
     sheet lacks. ``opening`` is the balance brought forward that a title states. ``parts`` are the file and
     sheet of each joined table. A draft that ``says_nothing`` has no records and becomes only a register line.
     ``claims`` and ``ends_early`` are those of ``TableRows``; ``unit`` is the sheet's unless it is 元.
+    ``names`` are its titles and the names of its sheet and file.
     """
 
     sheet: str
@@ -54,6 +55,7 @@ class ParsedTable:
     claims: tuple[Claim, ...] = ()
     ends_early: int | None = None
     unit: str = ""
+    names: tuple[str, ...] = ()
 
     @property
     def stem(self) -> str:
@@ -83,6 +85,7 @@ class TableContext:
     heading: int = 0
     opening: Decimal | None = None
     unit: str = ""
+    names: tuple[str, ...] = ()
 
 
 def drafts_of(
@@ -148,6 +151,7 @@ def drafts_of(
             claims=_claims(reading.claims, group, is_first=number == 0, is_last=number == len(groups) - 1),
             ends_early=reading.ends_early,
             unit=origin.unit,
+            names=origin.names,
         )
     if not groups:
         raise NoDraftError(shared, tuple(reading.skipped))

@@ -18,9 +18,6 @@ from generator.system.lazy_regex import lazy_regex
 
 # The topics under which the private answers hold the parts of a mapping that may name a person.
 _HEADINGS, _SPELLINGS = "表头", "写法:"
-# A text of more characters is a sentence, in which no list of surnames finds every name.
-_LONGEST_TERM = 4
-_OF_A_SUMMARY = lazy_regex("^[付收发给支还借]|工资|报酬|的")
 _OF_ONE_SHEET = ("lead", "person", "group", "voucher", "receipts", "date")
 _OF_ONE_TIME = lazy_regex("日|期|时间|[年月季]|起止|批次|号$|备注|说明|事由|状态|状况|进度|阶段|结果")
 _TOLD_BY_SHEETS = ("entity", "account", "category")
@@ -116,10 +113,8 @@ class SavedMappings:
         for (name, spelling), word in self._new.values.items():
             if name not in fields or wording_of(spelling) in summaries:
                 continue
-            is_sentence = len(spelling) > _LONGEST_TERM or _OF_A_SUMMARY.search(spelling)
-            if not (is_sentence and self._latest(item).suggested and name == kind) and not _may_name(
-                spelling
-            ):
+            # Any wording of a ledger's category may hold a name, however short: 老张工钱.
+            if not (self._latest(item).suggested and name == kind) and not _may_name(spelling):
                 public[name, spelling] = word
             elif not any(match.severity == "error" for match in detect(spelling)):
                 answers.learn(f"{_SPELLINGS}{name}", spelling, word)

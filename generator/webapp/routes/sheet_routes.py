@@ -79,7 +79,7 @@ def show(key: str) -> str:
         by_rule=filled_by_rule(tab) if tab else [],
         has_tables=bool(tables),
         is_proved=bool(tables) and all(table.is_proved for table in tables),
-        answer_titles=answer_titles(),
+        answer_titles=answer_titles(tables),
         answered=choices_made(upload, tab.file, tab.sheet) if tab else [],
         open_row=_number("row"),
         row_parts=row_parts(tables, _number("row")) if _number("row") else [],

@@ -32,7 +32,7 @@ _ACCOUNTS: Mapping[str, Mapping[str, tuple[str, ...]]] = {
         "经营收入": ("经营收入", "发包收入", "租赁收入"),
         "发包及上交收入": ("发包收入", "租赁收入"),
         "补助收入": ("财政补助",),
-        "专项应付款": ("财政补助",),
+        "专项应付款": ("", "财政补助"),
         "公积公益金": ("", "社会捐赠", "财政补助"),
         "其他收入": ("其他收入", "利息", "社会捐赠", "租赁收入"),
     },
@@ -52,6 +52,8 @@ _TRANSFER = "内部转账"
 _FIXED_DEPOSIT = lazy_regex("[转存]入?定期|定期(?:存款)?(?:到期|转|支取)|定期存款$")
 _PAID_IN = lazy_regex("存入|缴存|存现")
 _LOAN = lazy_regex("[借贷]款|还[贷本]|付息")
+# Money that the village only holds, or hands on, is not what its other words say.
+_HELD = lazy_regex("(?<!质量)保证金|押金|征[地收用]|拆迁|代[收缴扣]|暂[收存付]")
 _OF_INTEREST = lazy_regex("[利贴]息")
 _CADRE_INSURANCE = lazy_regex("(?:干部|书记|支书|主任|两委).{0,8}(?:保险|社保|医保|养老金)")
 _AND = lazy_regex("[及和与、]")
@@ -106,7 +108,8 @@ def doubtful_category(summary: str, keywords: Keywords, side: str) -> str:
     if (pay := _CADRE_PAY.search(text)) and _AND.search(text[: pay.end()]) and _OTHER_PAYEES.search(text):
         return category_of_the_rest(keywords)  # 村干部及保洁员工资
     is_loan = _LOAN.search(text) and not (side == "income" and _OF_INTEREST.search(text))
-    if (is_loan or (side == "expense" and _CADRE_INSURANCE.search(text))) and told_category(text, keywords):
+    is_insurance = side == "expense" and _CADRE_INSURANCE.search(text)
+    if (is_loan or is_insurance or _HELD.search(text)) and told_category(text, keywords):
         # 归还修路借款 mends no road, and a cadre's pension is no gift to the old.
         return category_of_the_rest(keywords)
     if side == "income" and _PAID_IN.search(text) and told_category(text, keywords) == _TRANSFER:
