@@ -18,6 +18,7 @@ from generator.builder.config_cache import LoadedConfig, cached_config, cached_v
 from generator.builder.digests import engine_version
 from generator.builder.executors import BuildExecutor, ProcessPool
 from generator.builder.find_changes import find_changed_villages, open_roots
+from generator.builder.forget_purged import forget_purged
 from generator.builder.jobs import (
     BlockedByPrivacy,
     BuildContext,
@@ -117,6 +118,7 @@ def run_build(
 
     with build_lock(places.states, patience=patience, tell=tell):
         require_own_output(root, (places.site, places.audit, places.states.parent))
+        forget_purged(root, places)
         try:
             return run_steps()
         except DamagedCacheError:

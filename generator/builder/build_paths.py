@@ -31,3 +31,8 @@ class BuildPaths:
     def overview(self) -> Path:
         """Return the empty file without which the next build hashes every page, as ``--whole`` does."""
         return self.states / "pages-trusted"
+
+    @property
+    def posters(self) -> Path:
+        """Return where posters are written unless another folder is named."""
+        return self.states.parent / "posters"

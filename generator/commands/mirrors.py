@@ -12,6 +12,7 @@ import click
 
 from generator.config.county_config import CountyConfig
 from generator.messages import N_, _
+from generator.publish.known_mirrors import KnownMirror, note_mirror
 from generator.publish.web_server import languages_below, passing_lists, temporary_pages_pattern
 
 if TYPE_CHECKING:
@@ -50,6 +51,8 @@ class MirrorTargets:
     bucket: Bucket | None
     machine: str
     ssh: str
+    address: str = ""
+    endpoint: str = ""
 
 
 def mirror_options(command: Callable[..., Any]) -> Callable[..., Any]:
@@ -65,18 +68,21 @@ def mirror_targets(address: str, endpoint: str, machine: str, ssh: str) -> Mirro
         return MirrorTargets(None, machine, ssh)
     from generator.publish.bucket_client import Bucket
 
-    return MirrorTargets(Bucket(address, endpoint), machine, ssh)
+    return MirrorTargets(Bucket(address, endpoint), machine, ssh, address, endpoint)
 
 
 def copy_to_mirrors(folder: Path, onward: MirrorTargets, config: CountyConfig) -> None:
     """Copy the release in ``folder`` to each mirror and print what was sent; raises SetupError."""
     if onward.bucket is not None:
         _copy_to_bucket(folder, onward.bucket, config)
+        if onward.address:
+            note_mirror(folder, KnownMirror(bucket=onward.address, endpoint=onward.endpoint))
     if onward.machine:
         from generator.git.rsync import rsync_release
 
         started = time.monotonic()
         sent = rsync_release(folder, onward.machine, folder.name, onward.ssh)
+        note_mirror(folder, KnownMirror(machine=onward.machine, ssh=onward.ssh))
         message = _("{machine}：传了 {count} 个文件（{size:.1f} MB），已切换，用时 {seconds:.1f} 秒")
         click.echo(
             message.format(

@@ -38,8 +38,9 @@ class _PrivacyGroup(click.Group):
         from generator.commands.privacy_hooks import install_hook
         from generator.commands.privacy_purge import purge
         from generator.commands.privacy_seal import expire, seal, withhold
+        from generator.commands.privacy_sweep import sweep
 
-        for command in (seal, expire, withhold, purge, install_hook):
+        for command in (seal, expire, withhold, purge, sweep, install_hook):
             self.add_command(command)
 
 
@@ -119,8 +120,27 @@ def _git_leaks(
     if history:
         return top, scan_history(top, tally=tally)
     if pushed is not None:
-        return top, scan_range(top, pushed, tally=tally)
+        return top, scan_range(top, _without_erased(top, pushed), tally=tally)
     return top, scan_staged(top, tally=tally)
+
+
+def _without_erased(top: Path, pushed: str) -> str:
+    """Return the range to scan; exit 1 where the push brings back what a purge took out."""
+    from generator.git.run_git import git_output
+
+    # Most counties have no purge, and every push waits for these imports.
+    tips = ("HEAD", pushed.rpartition("..")[2])
+    if not any(git_output(top, "ls-tree", "--end-of-options", tip, "purges", in_hook=True) for tip in tips):
+        return pushed
+    from generator.git.purge.erased_history import judge_push
+
+    new_commits, findings = judge_push(top, pushed)
+    if findings:
+        from generator.reports.finding_text import line_with_file
+
+        click.echo("\n".join(map(line_with_file, findings)), err=True)
+        raise SystemExit(1)
+    return new_commits
 
 
 def _allowances_pushed(top: Path, pushed: str | None) -> Allowlist:

@@ -4,11 +4,13 @@ from __future__ import annotations
 
 import sys
 from collections.abc import Iterator, Mapping
-from datetime import date
+from dataclasses import replace
 from pathlib import Path
 
 import click
 
+from generator.commands.common_options import effective_date
+from generator.commands.purge_push import finish_here, open_remote, push_purge
 from generator.git.purge.find_value import SearchResult, survey
 from generator.git.purge.purge_history import (
     PurgeRefusedError,
@@ -30,6 +32,7 @@ from generator.privacy.leak_scanner import LeakScanner
 from generator.privacy.scan_git import scan_message
 
 _SHOWN_COMMITS = 8
+_PUSH = ("git push --force --all", "git push --force --tags")
 _NO_KIND = ("unreadable", "allowance-unused")
 _KINDS = (*(kind for kind in KINDS if kind not in _NO_KIND), "name", "other")
 
@@ -57,6 +60,12 @@ _KINDS = (*(kind for kind in KINDS if kind not in _NO_KIND), "name", "other")
 )
 @click.option("--unsigned", is_flag=True, help=N_("记录不签名；别人无法确认是谁清除的"))
 @click.option("--yes", is_flag=True, help=N_("真的改写历史；不能撤销"))
+@click.option(
+    "--push",
+    "pushes",
+    is_flag=True,
+    help=N_("先取齐远端的内容，清除以后推送上去，并看服务器是不是已经换好网站"),
+)
 def purge(
     root: Path,
     files: tuple[str, ...],
@@ -68,6 +77,7 @@ def purge(
     key: Path | None,
     unsigned: bool,
     yes: bool,
+    pushes: bool = False,
 ) -> None:
     """Explain what a purge would do, or with --yes do it and leave a record."""
     try:
@@ -77,10 +87,15 @@ def purge(
         obstacle = _obstacle(root, patterns)
         if obstacle and (yes or git_output(root, "rev-parse", "--is-inside-work-tree") != "true"):
             raise PurgeRefusedError(obstacle)
+        if pushes and unsigned:
+            raise PurgeRefusedError(_("服务器不收没有签名的清除记录：--push 不能和 --unsigned 一起写"))
+        remote = open_remote(root, key) if pushes and yes else None
         matches = survey(root, patterns, paths, embedded_texts)
         if matches.is_empty and not paths:
             _print_lines(_unread_lines(matches))
             click.echo(_("仓库的历史、提交说明和 git 自己的文件里都没有找到，什么也没有改"))
+            if not finish_here(root, patterns):
+                raise SystemExit(1)
             return
         _print_lines(_found_lines(matches))
         if not yes:
@@ -88,13 +103,23 @@ def purge(
             return
         require_reachable(matches)
         request = _purge_request(patterns, paths, kind, role, reason)
+        request = replace(request, onto=remote.tracking if remote else "")
         signer = None if unsigned else find_signer(root, key, root / ALLOWED)
         outcome = purge_history(root, request, matches, embedded_texts, signer)
     except PurgeRefusedError as refusal:
         click.echo(_("没有执行，什么也没有改：{problem}").format(problem=refusal), err=True)
         raise SystemExit(1) from None
-    _print_lines(_outcome_lines(root, outcome, signer))
-    if not outcome.is_clean:
+    _print_lines(_outcome_lines(outcome, signer))
+    is_done = finish_here(root, patterns)
+    if remote is not None:
+        is_done &= push_purge(root, remote, outcome.record)
+    else:
+        click.echo(
+            _("还没有推送：服务器和网站上现在还有。管理员强制推送（暂时放开分支保护），所有远端都要推：")
+        )
+        _print_lines(f"       {command}" for command in push_commands(root) or _PUSH)
+    _print_lines(_afterwards())
+    if not (outcome.is_clean and is_done):
         raise SystemExit(1)
 
 
@@ -160,7 +185,7 @@ def _purge_request(
     statement = f"{role}\n{reason}"
     if patterns.stand_in_text(statement) or any(leak.is_error for leak in scan_message(statement)):
         raise PurgeRefusedError(_("--role 或 --reason 里有个人信息；记录是公开的，请换个说法"))
-    return PurgeRequest(patterns, paths, kind, role, reason, date.today())
+    return PurgeRequest(patterns, paths, kind, role, reason, effective_date(None, None))
 
 
 def _print_lines(lines: Iterator[str]) -> None:
@@ -186,6 +211,9 @@ def _found_lines(matches: SearchResult) -> Iterator[str]:
         yield "  " + _("不在任何分支上、但仍留在仓库里的旧内容：{count} 处").format(count=matches.loose)
     if matches.notes:
         yield "  " + _("git 自己的文件：{files}").format(files="、".join(matches.notes))
+    if matches.chained:
+        line = _("公开日志或以前的清除记录里也有（多半是文件名），改了就无法核对，所以不改：{files}")
+        yield "  " + line.format(files="、".join(matches.chained))
     if matches.shared:
         yield "  " + _("与要移除的文件内容相同、会留下来的：{files}").format(files="、".join(matches.shared))
     yield from _unread_lines(matches)
@@ -227,6 +255,7 @@ def _plan_lines(matches: SearchResult, obstacle: str) -> Iterator[str]:
         "  3. 提交一份签名的记录 purges/日期-序号.json：何时、由哪个角色、为什么、哪些文件、新旧提交号对照"
     )
     yield _("     记录里没有被清除的内容；受影响的提交编号都会改变，提交和标签上原有的签名会失效")
+    yield _("  4. 写了 --push，就强制推送；服务器随即重新发布，删去留着的网站、缓存和旧的提交")
     if matches.packed:
         yield _("  还差一步：上面要整个移除的文件，先各加一项 --file")
     if obstacle:
@@ -234,23 +263,20 @@ def _plan_lines(matches: SearchResult, obstacle: str) -> Iterator[str]:
     for file in matches.missing:
         yield _("  注意：历史中没有 {path}").format(path=file)
     yield ""
-    yield _("执行以前：请所有人先把改动推送上来、停止提交，并运行 git fetch --all 取齐全部分支")
+    yield _("执行以前：请所有人先推送改动、停止提交；不写 --push 的，先用 git fetch --all 取齐分支")
     yield from _afterwards()
 
 
-def _afterwards(commands: tuple[str, ...] = ()) -> Iterator[str]:
+def _afterwards() -> Iterator[str]:
     yield _("执行以后，还要由人做：")
-    yield _("  1. 管理员强制推送（暂时放开分支保护），所有远端都要推：")
-    for command in commands or ("git push --force --all", "git push --force --tags"):
-        yield f"       {command}"
-    yield _("  2. 所有人删掉旧的克隆重新克隆；不要在旧克隆里合并或推送，否则会把它带回来")
-    yield _("  3. 请托管平台清理缓存、合并请求和已关闭的分支；复刻（fork）、镜像和备份要逐个清除")
-    yield _("  4. 重新生成并发布网站，删去 site、build 等文件夹里的旧网页，刷新 CDN 和搜索引擎的缓存")
-    yield _("  5. 告知当事人并按规定报告：内容公开过就可能有人存下，仍要当作已经泄露来处理")
-    yield _("  6. 运行 cunwu privacy scan --history，看还有没有别的")
+    yield _("  1. 所有人（包括填报台）删掉旧的克隆重新克隆：旧克隆里还有，它的推送会被服务器拒绝")
+    yield _("  2. 请托管平台清理缓存、合并请求和已关闭的分支；复刻（fork）、别的远端和备份要逐个清除")
+    yield _("  3. 刷新 CDN 和搜索引擎的缓存，揭下印有它的张贴页；票据图像上有的，从票据库里删去")
+    yield _("  4. 告知当事人并按规定报告：内容公开过就可能有人存下，仍要当作已经泄露来处理")
+    yield _("  5. 运行 cunwu privacy scan --history，看还有没有别的")
 
 
-def _outcome_lines(root: Path, outcome: PurgeResult, signer: Signer | None) -> Iterator[str]:
+def _outcome_lines(outcome: PurgeResult, signer: Signer | None) -> Iterator[str]:
     yield ""
     if outcome.is_clean:
         yield _("已清除：改写了 {count} 个提交；重新查过全部内容，没有再找到").format(
@@ -266,4 +292,3 @@ def _outcome_lines(root: Path, outcome: PurgeResult, signer: Signer | None) -> I
     else:
         yield _("记录已签名并提交：{path}（签名人 {name}）").format(path=outcome.record, name=signer.name)
     yield ""
-    yield from _afterwards(tuple(push_commands(root)))

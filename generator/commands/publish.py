@@ -29,6 +29,7 @@ from generator.config.county_config import CountyConfig
 from generator.git.copy_to_branch import BranchCopy, copy_to_branch
 from generator.messages import N_, _
 from generator.publish.check_release import ReleaseProblems
+from generator.publish.known_mirrors import KnownMirror, note_mirror
 from generator.publish.publish_site import (
     PublishOptions,
     PublishResult,
@@ -206,4 +207,5 @@ def put_on_branch(
     copy = copy_to_branch(root, release, list_files, branch, remote, message, known=tree_ids, forgets=forgets)
     for tree in trees:
         tree.keep_git_names(copy.folders)
+    note_mirror(release, KnownMirror(branch=branch, remote=remote))
     return copy

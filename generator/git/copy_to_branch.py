@@ -11,6 +11,8 @@ from pathlib import Path
 from generator.git.run_git import feed_git, git_output, must_git
 from generator.messages import _
 from generator.model.finding import SetupError
+from generator.model.publication_log import NAME as LOG
+from generator.model.publication_log import PURGE
 
 _BRANCH = re.compile(r"[A-Za-z0-9][A-Za-z0-9._/-]{0,99}")
 # This file stops hosts from running Jekyll over the site.
@@ -45,8 +47,9 @@ def copy_to_branch(
     ``known`` holds the tree ids of unchanged folders, by path. If the branch has the same tree
     there, and it is complete, the folder is not read; ``files`` lists the files outside such
     folders. Each publication adds a commit. With ``forgets`` the new commit replaces the branch's
-    history, provided that the remote has not moved meanwhile. The working tree and the index are
-    not touched. Raises SetupError if git or the remote refuses.
+    history, provided that the remote has not moved meanwhile; so does the first commit after a purge.
+    The working tree and the index are not touched.
+    Raises SetupError if git or the remote refuses.
     """
     ref = f"refs/heads/{branch}"
     if not _BRANCH.fullmatch(branch) or git_output(root, "check-ref-format", ref) is None:
@@ -56,6 +59,7 @@ def copy_to_branch(
     before = _branch_head(root, ref, remote)
     if before and git_output(root, "cat-file", "-e", f"{before}:site_config/county.yaml") is not None:
         raise SetupError(_("「{branch}」上是记录，不是网站").format(branch=branch))
+    forgets = forgets or (bool(before) and _is_purged_since(root, before, folder))
     same = complete_trees(root, before, known) if before and known else {}
     blobs = hash_files(root, folder, files(same))
     blobs[_NO_JEKYLL] = must_git(root, "hash-object", "-w", "--stdin")
@@ -76,6 +80,13 @@ def copy_to_branch(
         # An empty old value means that the branch must not exist yet.
         must_git(root, "update-ref", ref, commit, before)
     return BranchCopy(commit, changed, folders)
+
+
+def _is_purged_since(root: Path, commit: str, folder: Path) -> bool:
+    """Return whether the log of the site in ``folder`` tells of a purge that the one in ``commit`` lacks."""
+    mark = f'"kind":"{PURGE}"'.encode()
+    purges = (folder / LOG).read_bytes().count(mark) if (folder / LOG).is_file() else 0
+    return purges > 0 and purges > feed_git(root, "cat-file", "blob", f"{commit}:{LOG}").stdout.count(mark)
 
 
 def _branch_head(root: Path, ref: str, remote: str) -> str:

@@ -25,6 +25,10 @@ PERMISSIONS: dict[str, Wording] = {
         N_("清除记录不能证明这次改写得到了授权：{problem}"),
         N_("请由 site_config/allowed_signers 里获准清除的人签名，再推送一次"),
     ),
+    "push-erased": Wording(
+        N_("提交 {commit} 带回了 {day} 已经清除的内容"),
+        N_("这份克隆或这个文件是清除以前的：请删掉它，重新克隆，再把自己的改动重新做一遍"),
+    ),
     "commit-unsigned": Wording(
         N_("提交 {commit} 没有签名，或签名的钥匙不在名单里"),
         N_("本县要求每个提交都签名：git commit -S，公钥写进 site_config/allowed_signers"),

@@ -10,6 +10,7 @@ from itertools import islice
 from pathlib import Path
 
 from generator.config.county_config import CountyConfig
+from generator.git.purge.purge_record import record_digests
 from generator.messages import _
 from generator.model.finding import SetupError
 from generator.model.publication_log import ROLLBACK, state_after
@@ -76,7 +77,8 @@ def stay_back(
     with file_lock(target / LOCK, terms.waiting):
         log = open_logbook(config.root, served)
         number = log_line_number(served)
-        if log.entries[number - 1].kind != ROLLBACK:
+        is_purged = not record_digests(config.root).keys() <= {entry.record for entry in log.entries}
+        if log.entries[number - 1].kind != ROLLBACK or is_purged:
             return None
         # Restore any served line that the repository's log lacks.
         log.write(config.root)

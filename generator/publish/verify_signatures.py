@@ -2,12 +2,11 @@
 
 from __future__ import annotations
 
-import hashlib
 from collections.abc import Callable, Iterator, Sequence
 from datetime import UTC, datetime, time, timedelta
 from pathlib import Path
 
-from generator.git.purge.purge_record import ALLOWED, FOLDER, list_records, read_purge_record, verify_record
+from generator.git.purge.purge_record import ALLOWED, FOLDER, read_purge_record, record_digests, verify_record
 from generator.git.rfc3161 import read_timestamp, verify_timestamp
 from generator.git.ssh_signatures import verify_signature
 from generator.messages import _
@@ -111,11 +110,9 @@ def verify_purges(
     lists no signers.
     """
     numbers = {entry.record: entry.number for entry in entries if entry.kind == PURGE}
-    for path in list_records(root) if numbers else ():
-        digest = hashlib.sha256(path.read_bytes()).hexdigest()
-        number = numbers.get(digest)
-        if number is None:
-            continue
+    for digest, path in record_digests(root).items():
+        # A record that is not logged yet counts too: the history is verified before the next publication.
+        number = numbers.get(digest, len(entries) + 1)
         purged[digest] = None
         try:
             record = read_purge_record(path)

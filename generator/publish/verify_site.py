@@ -4,12 +4,14 @@ from __future__ import annotations
 
 import hashlib
 import json
+import math
 import re
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
 from functools import partial
 
+from generator.git.purge.purge_record import is_named
 from generator.history.public_versions import is_record
 from generator.model.finding import Finding, Place
 from generator.model.manifest import NAME as MANIFEST
@@ -221,16 +223,17 @@ def verify_history(
     ``versions`` are the SHA-256 of every version that each path ever had; ``purged`` the paths that each
     purge record (by its own SHA-256) says it touched, None where the record's signature does not hold.
     """
-    explained: set[str] = set()
-    for entry in entries:
-        if entry.kind == PURGE:
-            paths = purged.get(entry.record)
-            if paths is None:
-                yield Finding.of("purge-unproved", Place(shown, entry.number), number=entry.number)
-            explained |= paths or frozenset()
+    lines = {entry.record: entry.number for entry in entries if entry.kind == PURGE}
+    for record, number in lines.items():
+        if purged.get(record) is None:
+            yield Finding.of("purge-unproved", Place(shown, number), number=number)
     for entry in entries:
         for path, digest in sorted(entry.changes.items()):
-            if digest is not None and path not in explained and digest not in versions.get(path, ()):
+            if digest is None or digest in versions.get(path, ()):
+                continue
+            # A purge explains only what was published before it.
+            later = (names for record, names in purged.items() if lines.get(record, math.inf) > entry.number)
+            if not any(is_named(path, name) for names in later for name in names or ()):
                 yield Finding.of("history-rewritten", Place(path), number=entry.number)
 
 

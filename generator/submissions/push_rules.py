@@ -12,7 +12,7 @@ from generator.config.people import FILE as PEOPLE
 from generator.config.people import folders_without_permission
 from generator.config.permissions import Permissions, load_rules
 from generator.git.git_log import Commit, list_commits
-from generator.git.purge.purge_record import FOLDER, read_purge_record, verify_record
+from generator.git.purge.purge_record import FOLDER, is_named, read_purge_record, verify_record
 from generator.git.repository import Repository
 from generator.git.run_git import git_output, lines_of_git, run_git
 from generator.messages import _
@@ -68,7 +68,9 @@ def check_push(
     if user and is_listed:
         findings += _forbidden_changes(repository, commits, (base, tip), rules, user, allowed)
     if rules.needs_signed_commits:
-        findings += _unsigned(repository, commits, prefix)
+        # A commit that only adds a purge record is covered by the record's own signature.
+        others = [c for c in commits if not c.changes or any(one.path not in allowed for one in c.changes)]
+        findings += _unsigned(repository, others, prefix)
     if rules.needs_sign_off and not is_proposed:
         findings += unsigned_changes(repository, commits, rules)
     return findings
@@ -211,7 +213,7 @@ def _after_purge(
 
 
 def _is_named(path: str, named: set[str]) -> bool:
-    return any(path == name or path.startswith(f"{name.rstrip('/')}/") for name in named)
+    return any(is_named(path, name) for name in named)
 
 
 def require_sound_setup(top: Path, old: str, new: str, *, prefix: str = "") -> None:

@@ -22,12 +22,15 @@ _OPTIONS = ("--force", "--partial", "--quiet", "--prune-empty", "never", "--prun
 _STATE_FOLDER = "filter-repo"
 
 
-def rewrite(root: Path, spellings: ValuePatterns, files: tuple[str, ...]) -> dict[str, str]:
+def rewrite(
+    root: Path, spellings: ValuePatterns, files: tuple[str, ...], spared: tuple[str, ...] = ()
+) -> dict[str, str]:
     """Rewrite every ref of the repository at ``root`` and return its commits, old id → new id.
 
     The values are replaced in texts, names and messages; ``files``, or all below a folder, are dropped.
+    The blobs ``spared`` stay as they are.
     """
-    request = json.dumps({"values": spellings.values, "files": files})
+    request = json.dumps({"values": spellings.values, "files": files, "spared": spared})
     # -P: nothing of the repository itself is ever imported.
     command = [sys.executable, "-P", "-m", "generator.git.purge.filter_repo"]
     state_folder = Path(git_output(root, "rev-parse", "--absolute-git-dir") or root) / _STATE_FOLDER
@@ -80,11 +83,11 @@ class _Names:
         return new.encode("utf-8", "surrogateescape")
 
 
-def _filter(patterns: ValuePatterns, files: tuple[str, ...]) -> None:
+def _filter(patterns: ValuePatterns, files: tuple[str, ...], spared: frozenset[str]) -> None:
     import git_filter_repo  # type: ignore[import-untyped]
 
     def tweak(blob: Any, _metadata: Any) -> None:
-        if is_text(blob.data):
+        if is_text(blob.data) and blob.original_id.decode() not in spared:
             blob.data = patterns.removed_from(blob.data)
 
     options = git_filter_repo.FilteringOptions.parse_args(list(_OPTIONS))
@@ -101,4 +104,4 @@ def _filter(patterns: ValuePatterns, files: tuple[str, ...]) -> None:
 
 if __name__ == "__main__":
     given = json.load(sys.stdin)
-    _filter(ValuePatterns(tuple(given["values"])), tuple(given["files"]))
+    _filter(ValuePatterns(tuple(given["values"])), tuple(given["files"]), frozenset(given["spared"]))

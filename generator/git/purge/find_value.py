@@ -7,14 +7,16 @@ from dataclasses import dataclass, field
 from pathlib import Path
 
 from generator.git.cat_file import next_object
+from generator.git.purge.erased_history import site_refs
 from generator.git.purge.filter_repo import is_below
+from generator.git.purge.purge_record import FOLDER
 from generator.git.purge.value_patterns import ValuePatterns, is_text
 from generator.git.queries import AddedBlob, list_all_blobs, list_changes
 from generator.git.run_git import git_output, lines_of_git, start_git
+from generator.model.publication_log import is_log_file
 
 # Yields the texts packed into a file (a workbook, a PDF, an image), None for a part that cannot be read.
 Look = Callable[[str, bytes], Iterator[str | None]]
-_EVERYTHING = ("--all",)
 _SHORT = 7
 
 
@@ -27,7 +29,9 @@ class SearchResult:
     commits, and ``missing`` those that never existed. ``names`` are paths that contain a value.
     ``loose`` counts unreachable objects, and ``notes`` are git's own files. ``unread`` are packed
     files with an unreadable part. ``shared`` are other paths with the same content as ``files``;
-    ``gone`` are the blob ids of ``files`` that are not shared.
+    ``gone`` are the blob ids of ``files`` that are not shared. ``edited`` are the blob ids of ``texts``.
+    ``chained`` are the log and earlier purge records where they hold a value, and ``spared`` their blob ids:
+    hashes and signatures prove them, so they are never edited.
     """
 
     texts: Mapping[str, tuple[str, ...]]
@@ -41,13 +45,16 @@ class SearchResult:
     unread: tuple[str, ...]
     shared: tuple[str, ...]
     gone: frozenset[str]
+    edited: frozenset[str] = frozenset()
+    chained: tuple[str, ...] = ()
+    spared: frozenset[str] = frozenset()
 
     @property
     def is_empty(self) -> bool:
         """Return whether there is nothing to remove."""
         return not (
             *(self.texts or self.packed or self.files or ()),
-            *(*self.names, *self.messages, *self.notes),
+            *(*self.names, *self.messages, *self.notes, *self.chained),
             *range(self.loose),
         )
 
@@ -60,25 +67,30 @@ class SearchResult:
 
 def survey(root: Path, spellings: ValuePatterns, files: tuple[str, ...], look: Look) -> SearchResult:
     """Return where the values, and the paths ``files``, occur in the repository at ``root``."""
-    changes = list_changes(root, _EVERYTHING)
-    committed_blobs = {change.blob for change in changes}
+    everything = (*(f"--exclude={ref}" for ref in site_refs(root)), "--all")
+    reachable = frozenset(lines_of_git(root, "rev-list", "--objects", *everything, "--no-object-names"))
+    changes = list_changes(root, everything)
+    uncommitted = reachable - {change.blob for change in changes}
     changes += [
-        AddedBlob("", blob, path, False) for blob, path in list_all_blobs(root) if blob not in committed_blobs
+        AddedBlob("", blob, path, False) for blob, path in list_all_blobs(root) if blob in uncommitted
     ]
     paths: dict[str, set[str]] = {}
     for change in changes:
         paths.setdefault(change.blob, set()).add(change.path)
     matches = _search(root, spellings, paths, look)
-    reachable = frozenset(
-        line.partition(" ")[0]
-        for line in lines_of_git(root, "rev-list", "--objects", "--all", "--no-object-names")
-    )
     staying = [change for change in changes if not is_below(change.path, files)]
     leaving = [change for change in changes if is_below(change.path, files)]
     shared = {change.blob for change in leaving} & {change.blob for change in staying}
+    chained = [
+        change
+        for change in staying
+        if change.blob in matches.texts and (is_log_file(change.path) or is_below(change.path, (FOLDER,)))
+    ]
+    spared = frozenset(change.blob for change in chained)
+    edited = frozenset(change.blob for change in staying if change.blob in matches.texts) - spared
     redact = spellings.removed_from_text
     return SearchResult(
-        texts=_by_path(staying, matches.texts, redact),
+        texts=_by_path(staying, edited, redact),
         packed=_by_path(staying, matches.packed, redact),
         files=_by_path(leaving, frozenset(paths), redact),
         missing=tuple(redact(f) for f in files if not any(is_below(c.path, (f,)) for c in leaving)),
@@ -89,6 +101,9 @@ def survey(root: Path, spellings: ValuePatterns, files: tuple[str, ...], look: L
         unread=tuple(sorted({redact(change.path) for change in staying if change.blob in matches.unread})),
         shared=tuple(sorted({redact(change.path) for change in staying if change.blob in shared})),
         gone=frozenset(change.blob for change in leaving) - shared,
+        edited=edited,
+        chained=tuple(sorted({change.path for change in chained})),
+        spared=spared,
     )
 
 

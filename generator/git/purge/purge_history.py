@@ -2,23 +2,25 @@
 
 from __future__ import annotations
 
+import hashlib
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from datetime import date
 from pathlib import Path
 
+from generator.git.cat_file import BlobReader
+from generator.git.purge.erased_history import git_folder, prune, site_refs
 from generator.git.purge.filter_repo import rewrite
 from generator.git.purge.find_value import Look, SearchResult, survey
-from generator.git.purge.purge_record import FOLDER, PurgeRecord, write_record
+from generator.git.purge.purge_record import FOLDER, PurgeRecord, line_digests, write_record
 from generator.git.purge.value_patterns import ValuePatterns
-from generator.git.run_git import git_output, has_git, lines_of_git, must_git, run_git
+from generator.git.remote_sync import refs_below
+from generator.git.run_git import feed_git, git_output, has_git, lines_of_git, must_git, run_git
 from generator.git.ssh_signatures import PURGE, Signer
 from generator.messages import _
 from generator.model.finding import SetupError
 
-# Git's drafts and bookmarks: they quote messages and hold on to commits that are to go.
-_DRAFTS = ("COMMIT_EDITMSG", "MERGE_MSG", "SQUASH_MSG", "TAG_EDITMSG", "NOTES_EDITMSG", "EDIT_DESCRIPTION")
-_BOOKMARKS = ("ORIG_HEAD", "FETCH_HEAD", "AUTO_MERGE", "description.old")
+_NO_HOOKS = ("-c", "core.hooksPath=/dev/null", "-c", "commit.gpgSign=false")
 _UNFINISHED = ("MERGE_HEAD", "CHERRY_PICK_HEAD", "REVERT_HEAD", "rebase-merge", "rebase-apply", "BISECT_LOG")
 
 
@@ -28,7 +30,10 @@ class PurgeRefusedError(Exception):
 
 @dataclass(frozen=True, slots=True)
 class PurgeRequest:
-    """What to remove, and the kind, role and reason to state in the purge record."""
+    """What to remove, and the kind, role and reason to state in the purge record.
+
+    ``onto`` is a remote's branch whose commits the record must follow, "" for none.
+    """
 
     spellings: ValuePatterns
     files: tuple[str, ...]
@@ -36,6 +41,7 @@ class PurgeRequest:
     role: str
     reason: str
     day: date
+    onto: str = ""
 
 
 @dataclass(frozen=True, slots=True)
@@ -66,7 +72,7 @@ def _gaps(root: Path) -> Iterator[str]:
         yield _("这是浅克隆，历史不完整；请先运行 git fetch --unshallow")
     if lines_of_git(root, "config", "--get-regexp", r"^(extensions\.partialclone|remote\..*\.promisor)$"):
         yield _("这是部分克隆，历史不完整；请重新完整克隆")
-    if (_git_folder(root) / "objects" / "info" / "alternates").exists():
+    if (git_folder(root) / "objects" / "info" / "alternates").exists():
         yield _("这个仓库借用了别的仓库的内容（alternates），清除不到那里；请重新完整克隆")
 
 
@@ -76,7 +82,7 @@ def _unfinished_work(root: Path) -> Iterator[str]:
         yield _("当前不在任何分支上；请先 git switch 到一个分支")
     if git_output(root, "rev-parse", "--verify", "--quiet", "HEAD") is None:
         yield _("这个仓库里还没有提交")
-    if any((_git_folder(root) / name).exists() for name in _UNFINISHED):
+    if any((git_folder(root) / name).exists() for name in _UNFINISHED):
         yield _("有没做完的合并、变基或拣选；请先做完或放弃")
     if git_output(root, "status", "--porcelain", "--untracked-files=all"):
         yield _("有没提交的改动或没纳入版本的文件；请先提交、移走或删去")
@@ -116,8 +122,16 @@ def purge_history(
 ) -> PurgeResult:
     """Rewrite the history at ``root``, rescan it, and commit a purge record; raises SetupError."""
     head_before = must_git(root, "rev-parse", "HEAD")
-    commits = {old: new for old, new in rewrite(root, order.spellings, order.files).items() if old != new}
-    _prune(root)
+    versions, lines = _digests(root, before.edited, order.spellings)
+    for ref in site_refs(root):
+        run_git(root, "update-ref", "--no-deref", "-d", ref)
+    tags = set(refs_below(root, "refs/tags/").values())
+    rewritten = rewrite(root, order.spellings, order.files, tuple(before.spared))
+    commits = {old: new for old, new in rewritten.items() if old != new}
+    tags -= {*refs_below(root, "refs/tags/").values(), *commits}
+    if order.onto and feed_git(root, *_NO_HOOKS, "rebase", "--quiet", order.onto).returncode:
+        feed_git(root, "rebase", "--abort")
+    prune(root)
     left = survey(root, order.spellings, order.files, look)
     stored = set(lines_of_git(root, "cat-file", "--batch-all-objects", "--batch-check=%(objectname)"))
     is_clean = left.is_empty and not (before.gone & stored)
@@ -136,6 +150,9 @@ def purge_history(
         head_after=must_git(root, "rev-parse", "HEAD"),
         commits=commits,
         signer=signer.name if signer else "",
+        versions=versions,
+        lines=tuple(sorted(lines)),
+        objects=tuple(sorted(before.gone | before.edited | tags)),
     )
     try:
         written = write_record(root, record, signer)
@@ -165,23 +182,21 @@ def push_commands(root: Path) -> list[str]:
     return commands
 
 
-def _prune(root: Path) -> None:
-    """Delete the remains of the old history: reflogs, message drafts and unreachable objects."""
-    folder = _git_folder(root)
-    for name in (*_DRAFTS, *_BOOKMARKS):
-        (folder / name).unlink(missing_ok=True)
-    # Where git fails here, the rescan finds what is left.
-    git_output(root, "reflog", "expire", "--expire=now", "--expire-unreachable=now", "--all")
-    git_output(root, "-c", "gc.bigPackThreshold=0", "gc", "--quiet", "--prune=now")
+def _digests(root: Path, blobs: frozenset[str], patterns: ValuePatterns) -> tuple[dict[str, str], set[str]]:
+    """Return the SHA-256 of ``blobs``, old → new, and the digests of the lines that lose a value."""
+    versions: dict[str, str] = {}
+    lines: set[str] = set()
+    with BlobReader(root, most=None) as reader:
+        for blob in sorted(blobs):
+            old = reader.read(blob) or b""
+            new = patterns.removed_from(old)
+            versions[hashlib.sha256(old).hexdigest()] = hashlib.sha256(new).hexdigest()
+            lines |= set(line_digests(old)) - set(line_digests(new))
+    return versions, lines
 
 
 def _commit(root: Path, names: list[str]) -> None:
     # The county's own hooks and settings must not keep the record out: the history is rewritten already.
     run_git(root, "add", "--force", "--", *names)
     message = _("清除历史中的个人信息，记录见 {name}").format(name=names[0])
-    no_hooks = ("-c", "core.hooksPath=/dev/null", "-c", "commit.gpgSign=false")
-    run_git(root, *no_hooks, "commit", "--quiet", "--no-verify", "--message", message, "--", *names)
-
-
-def _git_folder(root: Path) -> Path:
-    return Path(git_output(root, "rev-parse", "--absolute-git-dir") or root)
+    run_git(root, *_NO_HOOKS, "commit", "--quiet", "--no-verify", "--message", message, "--", *names)

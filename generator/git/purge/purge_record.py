@@ -1,18 +1,22 @@
 """Purge records state who rewrote a history and why, but never the removed value.
 
-A record keeps the old commit ids, which distinguish an authorised rewrite from an unexplained one. A person
-who knows the rest of a commit can test guesses against its old id, so a leaked value stays leaked.
+A record keeps the old commit ids, which distinguish an authorised rewrite from an unexplained one, and the
+digests of the old files and lines. A person who knows the rest of a line can test guesses against its
+digest, as against the log's, so a leaked value stays leaked.
 """
 
 from __future__ import annotations
 
+import hashlib
 import json
+import re
 from collections.abc import Iterator, Mapping
-from dataclasses import asdict, dataclass, fields
+from dataclasses import asdict, dataclass, field, fields
 from datetime import date, datetime
 from pathlib import Path
 from typing import Any
 
+from generator.git.purge.value_patterns import REMOVED
 from generator.git.ssh_signatures import PURGE, Signer, Verdict, verify_signature
 from generator.messages import _
 from generator.model.finding import SetupError
@@ -21,6 +25,8 @@ FOLDER = "purges"
 ALLOWED = "site_config/allowed_signers"
 _FORMAT = "cunwu-purge/1"
 _SIGNATURE = ".sig"
+# Earlier releases wrote records without these.
+_OPTIONAL = ("versions", "lines", "objects")
 
 
 @dataclass(frozen=True, slots=True)
@@ -30,6 +36,9 @@ class PurgeRecord:
     ``paths`` are the files in which a value was replaced, ``removed`` those that were dropped whole,
     ``unread`` those that no program could look into. ``is_clean`` says that the rescan found nothing left.
     ``commits`` maps every rewritten commit's old id to its new one. ``signer`` is "" if unsigned.
+    ``versions`` maps the SHA-256 of each rewritten file to its new one. ``lines`` are the digests of the
+    lines that held a value, ``objects`` git's ids of the files and tags that are gone: by these a server
+    refuses to take them again.
     """
 
     day: date
@@ -45,6 +54,30 @@ class PurgeRecord:
     head_after: str
     commits: Mapping[str, str]
     signer: str
+    versions: Mapping[str, str] = field(default_factory=dict)
+    lines: tuple[str, ...] = ()
+    objects: tuple[str, ...] = ()
+
+    def names(self, path: str) -> bool:
+        """Return whether the purge changed or dropped ``path``, which may itself have held the value."""
+        return any(is_named(path, name) for name in (*self.paths, *self.removed))
+
+
+def is_named(path: str, name: str) -> bool:
+    """Return whether ``path`` is, or lies below, what a record calls ``name``."""
+    pattern = ".+".join(map(re.escape, name.rstrip("/").split(REMOVED)))
+    return re.fullmatch(f"{pattern}(/.+)?", path) is not None
+
+
+def line_digests(content: bytes) -> list[str]:
+    """Return a short digest of each line, whatever its line break."""
+    lines = content.removeprefix(b"\xef\xbb\xbf").split(b"\n")
+    return [hashlib.sha256(line.strip()).hexdigest()[:16] for line in lines]
+
+
+def record_digests(root: Path) -> dict[str, Path]:
+    """Return the records below ``root`` in order, by the SHA-256 under which the log names them."""
+    return {hashlib.sha256(path.read_bytes()).hexdigest(): path for path in list_records(root)}
 
 
 def write_record(root: Path, record: PurgeRecord, signer: Signer | None) -> list[Path]:
@@ -56,6 +89,7 @@ def write_record(root: Path, record: PurgeRecord, signer: Signer | None) -> list
         number += 1
     path = folder / f"{record.day.isoformat()}-{number}.json"
     facts = {"format": _FORMAT} | asdict(record) | {"day": record.day.isoformat()}
+    facts = {name: value for name, value in facts.items() if value or name not in _OPTIONAL}
     content = (json.dumps(facts, ensure_ascii=False, indent=1) + "\n").encode()
     path.write_bytes(content)
     if signer is None:
@@ -102,7 +136,7 @@ def _signature_of(path: Path) -> Path:
 
 
 def _record(facts: dict[str, Any]) -> PurgeRecord:
-    if set(facts) != {field.name for field in fields(PurgeRecord)}:
+    if {*facts, *_OPTIONAL} != {member.name for member in fields(PurgeRecord)}:
         raise ValueError
     return PurgeRecord(
         day=date.fromisoformat(facts["day"]),
@@ -118,4 +152,7 @@ def _record(facts: dict[str, Any]) -> PurgeRecord:
         head_after=str(facts["head_after"]),
         commits={str(old): str(new) for old, new in facts["commits"].items()},
         signer=str(facts["signer"]),
+        versions={str(old): str(new) for old, new in facts.get("versions", {}).items()},
+        lines=tuple(map(str, facts.get("lines", ()))),
+        objects=tuple(map(str, facts.get("objects", ()))),
     )

@@ -55,12 +55,28 @@ if command -v flock >/dev/null 2>&1; then
     flock 9
 fi
 
+# 清除过个人信息：不管这次发布得成发布不成，最后都清掉旧的提交、留着的网站和别处的副本。
+sweep() {
+    last_code=$?
+    run privacy sweep "$target" && printf '%s\n' "$swept" >"$store/cunwu-purges" || last_code=1
+    exit "$last_code"
+}
+swept=$(git rev-parse --verify --quiet HEAD:purges)
+if [ -n "$swept" ] && { [ -n "${CUNWU_NIGHT:-}" ] || [ "$swept" != "$(cat "$store/cunwu-purges" 2>/dev/null)" ]; }; then
+    trap sweep EXIT
+fi
+
 lists=$(private)
 if [ -n "$lists" ]; then
     if [ -n "${CUNWU_PRIVATE:-}" ]; then
         step "名单"
         if [ -d "$lists/../.git" ]; then
-            git -C "$lists/.." pull --quiet --ff-only || stop "名单的仓库取不到新的内容"
+            # 名单的仓库清除过，历史就接不上了：换成清除以后的。
+            git -C "$lists/.." pull --quiet --ff-only 2>/dev/null || {
+                git -C "$lists/.." fetch --quiet --prune &&
+                    git -C "$lists/.." diff --name-only --diff-filter=A HEAD '@{upstream}' -- purges | grep -q . &&
+                    git -C "$lists/.." reset --quiet --hard '@{upstream}' && trap sweep EXIT
+            } || stop "名单的仓库取不到新的内容"
         else
             git clone --quiet "$CUNWU_PRIVATE" "$lists/.." || stop "取不到名单的仓库"
         fi

@@ -1,0 +1,158 @@
+"""cunwu privacy sweep: clears the machine that publishes, and its mirrors, of what a purge took out."""
+
+from __future__ import annotations
+
+import os
+import shutil
+from collections.abc import Iterator, Sequence
+from pathlib import Path
+
+import click
+
+from generator.commands.common_options import root_option
+from generator.messages import N_, _
+from generator.model.finding import SetupError
+
+LEFT_OVER = "[purge-left]"
+_STAMP = "cunwu-swept"
+
+
+@click.command(
+    help=N_("清除以后，在发布的机器上删去旧的提交、缓存和留着的网站，并更新别处的副本；发布的脚本自己会运行")
+)
+@click.argument("target", type=click.Path(file_okay=False, resolve_path=True, path_type=Path))
+@root_option
+def sweep(target: Path, root: Path) -> None:
+    """Remove everything from before the purges of the county at ``root``; exit 1 where something stays."""
+    from generator.config.settings import load_settings
+    from generator.git.purge.purge_record import record_digests
+    from generator.git.queries import find_top
+
+    problems: list[str] = []
+    if purges := list(record_digests(root)):
+        forget_output(root)
+        branches: list[str] = []
+        problems += _sweep_sites(root, target, purges, branches)
+        store = _server_store(root)
+        for top in (root, *filter(None, [store])):
+            problems += _sweep_repository(top, [*purges, *branches], is_server=store is not None)
+    try:
+        private = load_settings(root, needs_private=False).private_content
+    except SetupError:
+        private = None  # the build has reported it
+    lists = find_top(private) if private is not None and private.is_dir() else None
+    if lists is not None and lists != find_top(root) and (own := list(record_digests(lists))):
+        problems += _sweep_repository(lists, own, is_server=False)
+    for problem in problems:
+        click.echo(_("没有清除干净：{problem}").format(problem=problem) + f" {LEFT_OVER}", err=True)
+    if problems:
+        raise SystemExit(1)
+
+
+def forget_output(root: Path) -> None:
+    """Delete the pages, caches and posters that the county at ``root`` made before its last purge."""
+    from generator.builder.build_lock import build_lock
+    from generator.builder.build_paths import BuildPaths
+    from generator.builder.forget_purged import forget_purged
+    from generator.builder.write_output import require_own_output
+
+    places = BuildPaths.below(root)
+    if places.states.parent.is_dir() or places.site.is_dir():
+        require_own_output(root, (places.site, places.audit, places.states.parent))
+        with build_lock(places.states):
+            forget_purged(root, places)
+
+
+def _sweep_sites(root: Path, target: Path, purges: Sequence[str], branches: list[str]) -> Iterator[str]:
+    """Remove the releases from before the purges and renew the mirrors; yield what is left.
+
+    ``branches`` receives the branches that hold no site from before.
+    """
+    from generator.commands.mirrors import copy_to_mirrors, mirror_targets
+    from generator.commands.publish import put_on_branch
+    from generator.config.county_config import load_config
+    from generator.model.publication_log import NAME as LOG
+    from generator.model.publication_log import read_log
+    from generator.publish.known_mirrors import NOTE, known_mirrors
+    from generator.publish.release_folders import LOCK, current_release, log_line_number, remove_older
+    from generator.publish.village_trees import garbage_collect
+    from generator.system.file_lock import file_lock
+
+    served = current_release(target)
+    if served is None:
+        return
+    lines = {entry.record: entry.number for entry in read_log((served / LOG).read_bytes())[0]}
+    if not lines.keys() >= set(purges):
+        with file_lock(target / LOCK, lambda process: None):
+            remove_older(target, 1, log_line_number(served))
+            garbage_collect(target)
+        yield _("正在公开的还是清除以前的网站。请改好上面说的问题，马上再发布")
+        return
+    last = max(lines[purge] for purge in purges)
+    for mirror, line in known_mirrors(target).items():
+        try:
+            if line < last and mirror.branch:
+                message = _("第 {number} 次公开").format(number=log_line_number(served))
+                put_on_branch(root, served, mirror.branch, mirror.remote, message, forgets=True)
+            elif line < last:
+                onward = mirror_targets(mirror.bucket, mirror.endpoint, mirror.machine, mirror.ssh)
+                copy_to_mirrors(served, onward, load_config(root, needs_private=False))
+        except SetupError as problem:
+            yield _(
+                "{name} 上还是清除以前的网站（{problem}）。请照平时的办法再往那里发布一次；"
+                "已经撤掉的副本，从 {note} 里删去那一行"
+            ).format(name=mirror.name, problem=problem, note=target / NOTE)
+        else:
+            branches += [mirror.name] if mirror.branch else []
+
+
+def _server_store(root: Path) -> Path | None:
+    """Return the bare repository whose hooks publish from the working clone ``root``, or None."""
+    from generator.git.run_git import git_output
+
+    origin = git_output(root, "config", "--get", "remote.origin.url")
+    if not origin or not (root / origin).is_dir():
+        return None
+    work = git_output(root / origin, "config", "--get", "cunwu.work")
+    return root / origin if work and Path(work).resolve() == root.resolve() else None
+
+
+def _sweep_repository(top: Path, purges: Sequence[str], *, is_server: bool) -> Iterator[str]:
+    """Delete the erased objects of one repository, once for each state of ``purges``; yield what is left.
+
+    A server also deletes the branches and tags that lead to them. Elsewhere they are somebody's work.
+    """
+    from generator.git.purge.erased_history import (
+        git_folder,
+        proved_records,
+        prune,
+        stale_refs,
+        stored_remains,
+    )
+    from generator.git.run_git import git_output, run_git
+
+    folder, state = git_folder(top), "\n".join(purges)
+    stamp = folder / _STAMP
+    if stamp.is_file() and stamp.read_text("utf-8") == state:
+        return
+    records = proved_records(top, "HEAD", "HEAD")
+    own = git_output(top, "symbolic-ref", "--quiet", "HEAD")
+    for ref in stale_refs(top, stored_remains(top, records)):
+        if ref != own and (is_server or ref.startswith("refs/remotes/")):
+            run_git(top, "update-ref", "--no-deref", "-d", ref)
+            if folder == top:
+                click.echo(_("删去了 {ref}：它还连着清除以前的历史").format(ref=ref))
+    prune(top)
+    if "CUNWU_NIGHT" not in os.environ:
+        # The last night's findings quote cells.
+        (folder / "cunwu-night.txt").unlink(missing_ok=True)
+    if any(record.removed for record in records):
+        from generator.ocr.reader import kept_folder
+
+        shutil.rmtree(kept_folder().parent, ignore_errors=True)
+    remains = stored_remains(top, records)
+    if any(not remains.isdisjoint(record.commits) for record in records):
+        yield _("{folder} 里还有清除以前的提交：请删去连着它们的分支和标签，再运行一次").format(folder=top)
+        return
+    stamp.write_text(state, "utf-8")
+    click.echo(_("已删去清除以前的提交：{folder}").format(folder=top))

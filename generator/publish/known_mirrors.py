@@ -1,0 +1,63 @@
+"""Notes where copies of the site were put, so that a purge can reach every one of them."""
+
+from __future__ import annotations
+
+import json
+from dataclasses import asdict, dataclass
+from pathlib import Path
+
+from generator.messages import _
+from generator.model.finding import SetupError
+from generator.publish.release_folders import RELEASES, log_line_number
+from generator.system.atomic_write import write_atomic
+
+# Below the target: one line of JSON for each mirror.
+NOTE = f"{RELEASES}/.mirrors"
+
+
+@dataclass(frozen=True, slots=True)
+class KnownMirror:
+    """A bucket, another machine or a branch, in the words of the options of ``cunwu publish``."""
+
+    bucket: str = ""
+    endpoint: str = ""
+    machine: str = ""
+    ssh: str = ""
+    branch: str = ""
+    remote: str = ""
+
+    @property
+    def name(self) -> str:
+        """Return what a message calls the mirror."""
+        return self.bucket or self.machine or f"{self.remote} {self.branch}".strip()
+
+
+def known_mirrors(target: Path) -> dict[KnownMirror, int]:
+    """Return the mirrors of ``target``, each with the log line of the release that it holds."""
+    path = target / NOTE
+    try:
+        lines = path.read_text("utf-8").splitlines() if path.is_file() else []
+        notes = [json.loads(line) for line in lines if line.strip()]
+        return {KnownMirror(**note["mirror"]): int(note["line"]) for note in notes}
+    except (ValueError, KeyError, TypeError):
+        raise SetupError(_("副本的清单读不懂：请删去写坏的那一行"), file=str(path)) from None
+
+
+def note_mirror(release: Path, mirror: KnownMirror) -> None:
+    """Note that ``mirror`` now holds ``release``; a folder that is no release has no notes."""
+    folder = release.resolve()
+    if not log_line_number(folder):
+        return
+    target = folder.parents[1]
+    # The way to a mirror may change (its port, its key); the mirror is the same.
+    mirrors = {
+        known: line
+        for known, line in known_mirrors(target).items()
+        if (known.name, known.endpoint) != (mirror.name, mirror.endpoint)
+    }
+    mirrors[mirror] = log_line_number(folder)
+    lines = (
+        json.dumps({"line": line, "mirror": {key: text for key, text in asdict(known).items() if text}})
+        for known, line in mirrors.items()
+    )
+    write_atomic(target / NOTE, "".join(f"{line}\n" for line in lines).encode(), mode=0o600)

@@ -1,0 +1,200 @@
+"""One command takes a name off a real server, through its hooks; the server goes on and keeps it out."""
+
+from __future__ import annotations
+
+import gzip
+import shutil
+import subprocess
+from collections.abc import Iterator
+from dataclasses import dataclass
+from pathlib import Path
+
+import pytest
+
+from generator.model.publication_log import NAME as LOG
+from generator.model.publication_log import read_log
+from tests.commands.conftest import cunwu
+from tests.counties import ROOT, changed, county_at, lean, written
+from tests.git.repositories import Repo, allow, left_alone, make_key
+from tests.publish.buckets import Store
+from tests.publish.machines import ssh_server
+
+NAME = "张某乙"
+LEDGER = "content/dong/xi/finance/2026-02.csv"
+PLAIN, NAMED = "修三组路灯", f"付{NAME}修路灯"
+
+
+@dataclass(frozen=True)
+class Server:
+    """A bare repository with its hooks, and a keeper's clone."""
+
+    folder: Path
+    clone: Repo
+
+    @property
+    def work(self) -> Path:
+        return self.folder / "srv/county-work/county"
+
+    @property
+    def www(self) -> Path:
+        return self.folder / "srv/www"
+
+    def push(self) -> str:
+        done = self.clone.attempt("push", "--set-upstream", "origin", "main")
+        assert done.returncode == 0, done.stderr
+        self.clone.git("pull", "--quiet", "--rebase")
+        return done.stderr
+
+    def erase(self, *more: str, root: Path | None = None) -> subprocess.CompletedProcess[str]:
+        told = ("--kind", "name", "--role", "县管理员", "--reason", "误写姓名", "--key", self.folder / "key")
+        words = ("--root", root or self.clone.root, "--value-from", self.folder / "name", *told, *more)
+        return cunwu("privacy", "purge", *words, "--yes", "--push")
+
+    def night(self) -> subprocess.CompletedProcess[str]:
+        script = self.folder / "srv/county.git/hooks/cunwu-night"
+        return subprocess.run(["sh", script], env=left_alone(), capture_output=True, text=True, check=False)
+
+
+def open_server(folder: Path) -> Server:
+    """Return a server whose clone holds, unpushed, a ledger and a commit message with the name."""
+    clone = Repo(folder / "clone")
+    lean(county_at(clone.root))
+    shutil.copy(ROOT / "mkdocs.yml", clone.root)
+    written(clone.root, ".gitignore", "/site/\n/site-audit/\n/build/\n/content_private/\n")
+    allow(clone.root / "site_config/allowed_signers", "admin", make_key(folder))
+    written(folder, "name", NAME)
+    changed(clone.root, LEDGER, (PLAIN, NAMED))
+    clone.commit(f"起点，付给{NAME}")
+    assert (
+        cunwu("install-server", folder / "srv/county.git", folder / "srv/www", "--no-night").returncode == 0
+    )
+    clone.git("remote", "add", "origin", folder / "srv/county.git")
+    return Server(folder, clone)
+
+
+def holders(folder: Path) -> list[str]:
+    """Return the files and repositories below ``folder`` that hold the name, unpacked."""
+    spellings = (NAME.encode(), NAME.encode("unicode_escape"))
+    contents = {path: path.read_bytes() for path in folder.rglob("*") if path.is_file()}
+    contents |= {path: gzip.decompress(text) for path, text in contents.items() if path.suffix == ".gz"}
+    for store in folder.rglob("*.git"):
+        command = ["git", "--git-dir", str(store), "cat-file", "--batch", "--batch-all-objects"]
+        contents[store] = subprocess.run(command, env=left_alone(), capture_output=True, check=True).stdout
+    return [str(path) for path, text in contents.items() if any(one in text for one in spellings)]
+
+
+@pytest.fixture(scope="module")
+def erased(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Server]:
+    server = open_server(tmp_path_factory.mktemp("erased"))
+    server.push()
+    changed(server.clone.root, LEDGER, (NAMED, PLAIN))
+    server.clone.commit("删去姓名")
+    server.clone.git("tag", "--annotate", "--message", "二月", "february", "HEAD~1")
+    server.clone.git("push", "origin", "february", "HEAD~1:refs/heads/draft", "main")
+    # The keeper's clone lacks the server's last commit of the log.
+    shutil.copytree(server.clone.root, server.folder / "stale")
+    assert holders(server.www)
+    done = server.erase()
+    assert done.returncode == 0, done.stdout + done.stderr
+    assert NAME not in done.stdout + done.stderr
+    yield server
+
+
+def test_the_name_is_nowhere_on_the_server_nor_in_the_keeper_s_clone(erased: Server):
+    assert holders(erased.folder / "srv") == []
+    assert holders(erased.clone.root) == []
+
+
+def test_other_branches_and_tags_stay_on_the_server(erased: Server):
+    listed = erased.clone.git("ls-remote", "origin")
+
+    assert "refs/heads/draft" in listed and "refs/tags/february" in listed
+
+
+def test_the_log_has_a_line_for_the_erasure_and_verifies(erased: Server):
+    kinds = [entry.kind for entry in read_log((erased.www / "current" / LOG).read_bytes())[0]]
+    verified = cunwu("verify", erased.www / "current", "--root", erased.work)
+
+    assert kinds == ["publication", "publication", "purge", "publication"]
+    assert verified.returncode == 0, verified.stdout
+
+
+def test_no_rollback_leads_to_before_the_erasure(erased: Server):
+    assert cunwu("rollback", erased.www, "--root", erased.work).returncode != 0
+
+
+def test_a_stale_clone_cannot_merge_the_name_back(erased: Server):
+    stale = Repo(erased.folder / "stale")
+    stale.git("fetch", "--quiet", "origin")
+    stale.git("merge", "--allow-unrelated-histories", "--strategy-option", "theirs", "origin/main")
+
+    for refspec in ("main", "main:refs/heads/other"):
+        done = stale.attempt("push", "origin", refspec)
+        assert done.returncode != 0 and "push-erased" in done.stderr, done.stderr
+    assert holders(erased.folder / "srv") == []
+
+
+def test_an_old_line_cannot_be_copied_into_a_new_clone(erased: Server, tmp_path: Path):
+    erased.clone.git("clone", "--quiet", erased.folder / "srv/county.git", tmp_path / "new")
+    new = Repo(tmp_path / "new")
+    changed(new.root, LEDGER, (PLAIN, NAMED), ("\n", "\r\n"))
+    new.commit()
+
+    done = new.attempt("push", "origin", "main")
+
+    assert done.returncode != 0 and "push-erased" in done.stderr and NAME not in done.stderr
+
+
+@pytest.mark.soak
+def test_an_erasure_ends_a_rollback_and_reaches_every_mirror(tmp_path: Path, store: Store):
+    server = open_server(tmp_path)
+    server.push()
+    changed(server.clone.root, LEDGER, (NAMED, PLAIN))
+    server.clone.commit("删去姓名")
+    server.push()
+    with ssh_server(tmp_path / "ssh") as (who, ssh):
+        mirrors = ("--bucket", f"s3://{store.name}", "--endpoint", store.service)
+        mirrors += ("--rsync", f"{who}:{tmp_path}/srv/far", "--ssh", ssh)
+        branch = ("--branch", "pages", "--remote", "origin", "--forget")
+        for words in (("publish", *mirrors, *branch, "--push"), ("rollback", "--push")):
+            done = cunwu(words[0], server.www, "--root", server.work, *words[1:])
+            assert done.returncode == 0, done.stderr
+        assert holders(tmp_path / "srv/far")
+        done = server.erase()
+
+    assert done.returncode == 0, done.stdout + done.stderr
+    assert holders(tmp_path / "srv") == []
+    assert [key for key, content in store.contents().items() if NAME.encode() in content] == []
+    assert server.night().returncode == 0
+
+
+@pytest.mark.soak
+def test_a_mirror_out_of_reach_is_named_until_it_is_renewed(tmp_path: Path):
+    server = open_server(tmp_path)
+    server.push()
+    with ssh_server(tmp_path / "ssh") as (who, ssh):
+        options = ("--rsync", f"{who}:{tmp_path}/far", "--ssh", ssh, "--push")
+        assert cunwu("publish", server.www, "--root", server.work, *options).returncode == 0
+
+    done, night = server.erase(), server.night()
+
+    assert done.returncode == 1 and f"{tmp_path}/far 上还是清除以前的网站" in done.stdout
+    assert night.returncode == 1 and "purge-left" in night.stdout
+    assert holders(tmp_path / "srv") == []
+
+
+@pytest.mark.soak
+def test_another_leak_in_the_history_does_not_keep_the_erasure_out(tmp_path: Path):
+    server = open_server(tmp_path)
+    written(server.clone.root, "notes.txt", "电话 13912345670\n")
+    server.clone.commit()
+    (server.clone.root / "notes.txt").unlink()
+    server.clone.commit()
+    # The history is older than the server's guard.
+    server.clone.git("-C", tmp_path / "srv/county.git", "fetch", server.clone.root, "main:main")
+    assert server.night().returncode == 0
+
+    done = server.erase()
+
+    assert done.returncode == 0, done.stdout + done.stderr
+    assert holders(tmp_path / "srv") == []
