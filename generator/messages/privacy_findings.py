@@ -53,6 +53,8 @@ REASONS: dict[str, str] = {
     "no-text": N_("是扫描的图片，没有文字"),
     "too-large": N_("太大，或解压后太大，没有读完"),
     "unclear": N_("图上有看不清的字"),
+    "unread-code": N_("有一个二维码读不出来"),
+    "no-code-reader": N_("这台电脑不会读图上的二维码和条形码（请重新安装 cunwu[ocr]）"),
 }
 
 # Places in a file other than a line or a cell.
@@ -79,6 +81,7 @@ PLACES: dict[str, str] = {
     "form-field": N_("表单"),
     "bookmark": N_("书签"),
     "property": N_("文件属性的名称"),
+    "code": N_("的二维码或条形码里"),
     "tag": N_("网页标签内"),
 }
 

@@ -8,7 +8,7 @@ from functools import lru_cache
 
 from generator.model.finding import Severity
 from generator.privacy.detect_personal_data import MaskStyles, detect, detect_row
-from generator.privacy.extractors.text_piece import UNCLEAR, UNSEEN, Extracted, Notice, Piece, Row
+from generator.privacy.extractors.text_piece import LEFT_TO_A_PERSON, UNSEEN, Extracted, Notice, Piece, Row
 from generator.privacy.leaks import UNREADABLE, Leak, Match
 from generator.privacy.person_names import is_person, is_person_heading
 
@@ -52,7 +52,9 @@ class LeakScanner:
                 self.unseen += 1
             elif isinstance(part, Notice):
                 # Only a warning: many receipts have faint writing, and a person reviews them.
-                is_error = part.kind != UNREADABLE or (is_content and not part.where.endswith(UNCLEAR))
+                is_error = part.kind != UNREADABLE or (
+                    is_content and not part.where.endswith(LEFT_TO_A_PERSON)
+                )
                 severity = Severity.ERROR if is_error else Severity.WARNING
                 found.append(Leak(shown, part.kind, severity, where=self._shown(part.where)))
             elif isinstance(part, Piece) and part.is_raw:

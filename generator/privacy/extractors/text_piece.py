@@ -15,6 +15,10 @@ LINK = "symlink"
 NO_TEXT = "no-text"
 TOO_LARGE = "too-large"
 UNCLEAR = "unclear"
+UNREAD_CODE = "unread-code"
+NO_CODE_READER = "no-code-reader"
+# What a person who looks at the picture can judge, and which therefore holds nothing back.
+LEFT_TO_A_PERSON = (UNCLEAR, UNREAD_CODE, NO_CODE_READER)
 # A picture whose text this machine cannot read.
 UNSEEN = "unseen"
 
