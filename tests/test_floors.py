@@ -52,6 +52,7 @@ DOORS = {
     "PIL": ("generator.privacy.extractors.image_metadata", "generator.privacy.clean_image", "generator.ocr"),
     "numpy": ("generator.ocr",),
     "onnxruntime": ("generator.ocr.read_text",),
+    "zxingcpp": ("generator.ocr.read_codes",),
     "pypdf": ("generator.privacy.extractors.pdf_text", "generator.privacy.clean_pdf"),
     "babel": ("generator.config.translations", "generator.config.po_export"),
     "brotli": ("generator.publish.precompress",),

@@ -1,6 +1,7 @@
 """Detects and recognises the lines of text in a picture, with two models of the PP-OCR family.
 
 The whole picture is straightened by one angle, that of its longest lines, so every line is an upright box.
+What cannot be read that way is read again, turned or set close together.
 """
 
 from __future__ import annotations
@@ -8,6 +9,7 @@ from __future__ import annotations
 import math
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
+from itertools import islice
 from pathlib import Path
 
 import numpy as np
@@ -16,6 +18,7 @@ from numpy.typing import NDArray
 from PIL import Image, ImageChops
 
 from generator.ocr.find_lines import Stretches, find_stretches
+from generator.ocr.spaced_marks import find_spaced, set_close
 from generator.ocr.text_lines import Box, PictureText, TextLine
 
 Pixels = NDArray[np.float32]
@@ -30,7 +33,9 @@ _BATCH, _BATCH_WIDTH_RATIO = 2, 1.15
 _PROVIDERS = [("CPUExecutionProvider", {"arena_extend_strategy": "kSameAsRequested"})]
 # In a stamp's ink red exceeds green by this much, and a stamp covers at least this share of a page.
 _RED, _STAMPED = 40, 0.002
-_WHITE = (255, 255, 255)
+# A line with a character below the first confidence is tried in other directions; there it needs the second.
+_CERTAIN, _LEGIBLE = 0.9, 0.6
+_OBLONG, _MOST_SLANTS = 1.3, 6
 
 
 class TextReader:
@@ -66,13 +71,72 @@ class TextReader:
         boxes = stretches.boxes(picture.size, straight.size, slant)
         black = without_red(straight)
         lines = list(self._read_boxes(black, boxes))
+        # Beside the straight view, each set of stretches with the picture on which it is read.
+        further = [(without_red(picture), aslant) for aslant in islice(stretches.aslant(), _MOST_SLANTS)]
         if black is not straight:
-            red = self._find(picture).boxes(picture.size, straight.size, slant)
-            red = [box for box in red if not any(map(box.overlaps, boxes))]
-            lines += (replace(line, is_red=True) for line in self._read_boxes(straight, red))
-        lines = [line for line in lines if line.text.strip()]
-        lines.sort(key=lambda line: (line.box.middle, line.box.left))
-        return PictureText(tuple(lines), width, height, quarters, slant, straight.size)
+            ink = _only_red(picture)
+            red = replace(self._find(ink), slant=slant)
+            # The edge of the paper is often taken for one huge line, which must not hide what it encloses.
+            taken = [line.box for line in lines if not _is_edge(line, straight)]
+            free = [
+                box
+                for box in red.boxes(picture.size, straight.size, slant)
+                if not any(map(box.overlaps, taken))
+            ]
+            lines += (replace(line, is_red=True) for line in self._read_boxes(straight, free))
+            further += ((ink, part) for part in (red, *islice(red.aslant(), _MOST_SLANTS)))
+        text = PictureText(tuple(lines), width, height, quarters, slant, straight.size)
+        upright, *turned = self._read_around(text, black)
+        for shown, part in further:
+            turned += self._read_aslant(text, shown, part)
+        return replace(upright, turned=tuple(view for view in turned if view.lines or view.spaced))
+
+    def _read_around(self, text: PictureText, black: Image.Image) -> list[PictureText]:
+        """Return the text of a straightened picture as it is, and after one, two and three quarter turns."""
+        lines: list[list[TextLine]] = [list(text.lines), [], [], []]
+        spaced: list[list[TextLine]] = [[], [], [], []]
+        for line in text.lines:
+            if not line.is_red and not _is_edge(line, black):
+                turn, best = self._best_turn(black, line)
+                if turn and best.sureness >= _LEGIBLE:
+                    lines[turn].append(best)
+        for marks in find_spaced(black):
+            readings = [(turn, self._read_spaced(black, marks.boxes, turn)) for turn in marks.turns]
+            turn, best = max(readings, key=lambda reading: _weight(reading[1]))
+            if best.sureness >= _LEGIBLE and sum(map(str.isdigit, best.text)) > len(marks.boxes) / 2:
+                spaced[turn].append(best)
+        return [replace(_view(text, lines[turn], turn), spaced=tuple(spaced[turn])) for turn in range(4)]
+
+    def _read_aslant(self, text: PictureText, picture: Image.Image, aslant: Stretches) -> list[PictureText]:
+        """Return the lines of one slant, each read in the direction in which it makes most sense."""
+        straight = _straightened(picture.convert("L"), aslant.slant)
+        lines: list[list[TextLine]] = [[], [], [], []]
+        boxes = aslant.boxes(picture.size, straight.size, aslant.slant)
+        # Single characters of a stamp's ring are many, and hold no number.
+        oblong = [box for box in boxes if max(box.width / box.height, box.height / box.width) > _OBLONG]
+        for line in self._read_boxes(straight, oblong):
+            turn, best = self._best_turn(straight, line)
+            if best.sureness >= _LEGIBLE:
+                lines[turn].append(best)
+        text = replace(text, slant=aslant.slant, straight=straight.size)
+        return [_view(text, lines[turn], turn) for turn in range(4)]
+
+    def _best_turn(self, straight: Image.Image, line: TextLine) -> tuple[int, TextLine]:
+        """Return the quarter turns after which a line makes most sense, and its reading there."""
+        box, readings = line.box, [(0, line)]
+        is_doubtful = box.width > _OBLONG * box.height and min(line.sure, default=0) < _CERTAIN
+        for turn in (1, 3) if box.height > _OBLONG * box.width else (2,) if is_doubtful else ():
+            part = _turned(straight.crop((box.left, box.top, box.right, box.bottom)), turn)
+            (read,) = self._read_boxes(part, [Box(0, 0, *part.size)])
+            place = box.turned(straight.size, turn)
+            readings.append(
+                (turn, replace(read, box=place, marks=tuple(place.left + at for at in read.marks)))
+            )
+        return max(readings, key=lambda reading: _weight(reading[1]))
+
+    def _read_spaced(self, picture: Image.Image, boxes: Sequence[Box], turn: int) -> TextLine:
+        strip = set_close(picture, boxes, turn)
+        return strip.line_of(next(self._read_boxes(strip.picture, [Box(0, 0, *strip.picture.size)])))
 
     def _find(self, picture: Image.Image) -> Stretches:
         longest, least = max(picture.size), min(picture.size)
@@ -144,10 +208,38 @@ def without_red(picture: Image.Image) -> Image.Image:
     return Image.merge("RGB", (light, light, light))
 
 
+def _only_red(picture: Image.Image) -> Image.Image:
+    """Return the red ink of a picture as black on white, without the print that it lies on."""
+    red = ImageChops.subtract(picture.getchannel("R"), picture.getchannel("G"))
+    paper = float(np.median(np.asarray(red.reduce(4)))) + _RED / 4
+    return red.point(lambda excess: 255 - min(255, max(0, 3 * (excess - paper)))).convert("RGB")
+
+
 def _straightened(picture: Image.Image, slant: float) -> Image.Image:
     if not slant:
         return picture
-    return picture.rotate(math.degrees(slant), Image.Resampling.BICUBIC, expand=True, fillcolor=_WHITE)
+    return picture.rotate(math.degrees(slant), Image.Resampling.BICUBIC, expand=True, fillcolor="white")
+
+
+def _turned(picture: Image.Image, quarters: int) -> Image.Image:
+    return picture.rotate(90 * quarters, expand=True) if quarters else picture
+
+
+def _view(text: PictureText, lines: Sequence[TextLine], turn: int) -> PictureText:
+    """Return ``lines`` as the text of a picture that is turned ``turn`` quarters further than ``text``."""
+    filled = [line for line in lines if line.text.strip()]
+    filled.sort(key=lambda line: (line.box.middle, line.box.left))
+    size = (text.straight[1], text.straight[0]) if turn % 2 else text.straight
+    return replace(text, lines=tuple(filled), quarters=(text.quarters + turn) % 4, straight=size)
+
+
+def _is_edge(line: TextLine, picture: Image.Image) -> bool:
+    return line.sureness < _LEGIBLE and min(line.box.width, line.box.height) > max(picture.size) / 4
+
+
+def _weight(line: TextLine) -> float:
+    """Return how much was read, and how surely: text in the wrong direction gives few and doubtful marks."""
+    return sum(sure**4 for mark, sure in zip(line.text, line.sure, strict=True) if not mark.isspace())
 
 
 def _mean(confidences: Sequence[float]) -> float:
@@ -165,5 +257,5 @@ def _piece(straight: Image.Image, box: Box) -> Image.Image:
 
 def _pixels(picture: Image.Image) -> Pixels:
     """Return a picture as the models take it: blue, green, red, from -1 to 1."""
-    pixels = np.asarray(picture, np.float32)[:, :, ::-1].transpose(2, 0, 1)
+    pixels = np.asarray(picture.convert("RGB"), np.float32)[:, :, ::-1].transpose(2, 0, 1)
     return pixels / 127.5 - 1

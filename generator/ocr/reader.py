@@ -16,6 +16,7 @@ import warnings
 from collections import OrderedDict
 from collections.abc import Callable, Sequence
 from contextlib import suppress
+from dataclasses import replace
 from functools import lru_cache
 from pathlib import Path
 from typing import TYPE_CHECKING
@@ -89,7 +90,7 @@ def read_picture(content: bytes, may_keep: Callable[[PictureText], bool] | None 
         cached = read_cache(path)
         text = picture_text_from(json.loads(cached)) if cached is not None else None
         if text is None:
-            text = _reader(*models).read(open_picture(content))
+            text = _read(open_picture(content), models)
             if may_keep is not None and may_keep(text):
                 # Without write access the picture is simply read again next time.
                 with suppress(HaltError, OSError):
@@ -98,6 +99,20 @@ def read_picture(content: bytes, may_keep: Callable[[PictureText], bool] | None 
     while len(_OcrState.read) > _CACHED_PICTURES:
         _OcrState.read.popitem(last=False)
     return text
+
+
+def _read(picture: Image.Image, models: tuple[Path, Path]) -> PictureText:
+    text = _reader(*models).read(picture)
+    if not reads_codes():
+        return replace(text, codes=None)
+    from generator.ocr.read_codes import read_codes
+
+    return replace(text, codes=read_codes(picture, text.slant))
+
+
+def reads_codes() -> bool:
+    """Return whether QR codes and barcodes can be read here; an older install of the extra cannot."""
+    return importlib.util.find_spec("zxingcpp") is not None
 
 
 def open_picture(content: bytes) -> Image.Image:
@@ -170,14 +185,14 @@ def _reader(finder: Path, reader: Path) -> TextReader:
 
 
 def kept_folder() -> Path:
-    """Return this user's OCR cache folder, which changes with the models and with the OCR code.
+    """Return this user's OCR cache folder, which changes with the models, the OCR code and its libraries.
 
     Call ``why_not`` first.
     """
     named = "LOCALAPPDATA" if sys.platform == "win32" else "XDG_CACHE_HOME"
     base = Path(os.environ.get(named) or Path.home() / ".cache")
     model_files = "".join(f"{path.name}:{path.stat().st_size};" for path in _models() or ())
-    return base / "cunwu" / "pictures" / _version(model_files)
+    return base / "cunwu" / "pictures" / _version(f"{model_files}{reads_codes()}")
 
 
 @lru_cache(maxsize=4)

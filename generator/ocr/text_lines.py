@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import math
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from dataclasses import asdict, dataclass
 from typing import Any
 
@@ -21,6 +21,12 @@ class Box:
     right: float
     bottom: float
 
+    @classmethod
+    def around(cls, boxes: Collection[Box]) -> Box:
+        """Return the smallest box that holds all ``boxes``."""
+        left, top = min(box.left for box in boxes), min(box.top for box in boxes)
+        return cls(left, top, max(box.right for box in boxes), max(box.bottom for box in boxes))
+
     @property
     def width(self) -> float:
         """Return the width in pixels."""
@@ -36,6 +42,13 @@ class Box:
         """Return the vertical centre."""
         return (self.top + self.bottom) / 2
 
+    def turned(self, size: tuple[int, int], quarters: int) -> Box:
+        """Return the box after its picture of ``size`` was turned to the left by ``quarters``."""
+        box, (wide, high) = self, size
+        for _turn in range(quarters):
+            box, wide, high = Box(box.top, wide - box.right, box.bottom, wide - box.left), high, wide
+        return box
+
     def overlaps(self, other: Box) -> bool:
         """Return whether two boxes share more than a quarter of the smaller one."""
         wide = min(self.right, other.right) - max(self.left, other.left)
@@ -49,7 +62,8 @@ class TextLine:
     """A stretch of text on one line.
 
     For each character, ``marks`` has its horizontal centre and ``sure`` its confidence from 0 to 1.
-    ``is_red`` means red ink: a stamp or a negative amount.
+    ``is_red`` means red ink: a stamp or a negative amount. In a line that ``stands``, the characters are
+    one below the other and ``marks`` are their vertical centres.
     """
 
     text: str
@@ -57,6 +71,7 @@ class TextLine:
     marks: tuple[float, ...]
     sure: tuple[float, ...]
     is_red: bool = False
+    stands: bool = False
 
     @property
     def sureness(self) -> float:
@@ -65,6 +80,10 @@ class TextLine:
 
     def part(self, start: int, end: int) -> Box:
         """Return the box of the characters from ``start`` to ``end``, with a small margin."""
+        if self.stands:
+            top = self.marks[start] - self.box.width * 0.6 if start else self.box.top
+            bottom = self.marks[end - 1] + self.box.width * 0.6 if end < len(self.marks) else self.box.bottom
+            return Box(self.box.left, top, self.box.right, bottom)
         margin = self.box.height * 0.4
         left = self.marks[start] - margin if start else self.box.left
         right = self.marks[end - 1] + margin if end < len(self.marks) else self.box.right
@@ -72,11 +91,21 @@ class TextLine:
 
 
 @dataclass(frozen=True, slots=True)
+class Code:
+    """A QR code or barcode with its corners in the original picture; ``text`` is "" if it was not read."""
+
+    text: str
+    corners: tuple[Corner, ...]
+    is_linear: bool = False
+
+
+@dataclass(frozen=True, slots=True)
 class PictureText:
     """The text recognised in a picture of ``width`` and ``height``.
 
     The boxes refer to the straightened picture of size ``straight``: the original, rotated about its centre
-    by ``quarters`` right angles and ``slant`` radians.
+    by ``quarters`` right angles and ``slant`` radians. ``spaced`` are second readings of characters that
+    stand apart, and ``turned`` holds what runs in other directions. ``codes`` is None where none can be read.
     """
 
     lines: tuple[TextLine, ...]
@@ -85,6 +114,9 @@ class PictureText:
     quarters: int = 0
     slant: float = 0.0
     straight: tuple[int, int] = (0, 0)
+    spaced: tuple[TextLine, ...] = ()
+    turned: tuple[PictureText, ...] = ()
+    codes: tuple[Code, ...] | None = ()
 
     def rows(self) -> list[list[TextLine]]:
         """Return the lines grouped into rows, each row from left to right."""
@@ -123,8 +155,21 @@ def picture_text_facts(text: PictureText) -> dict[str, Any]:
 
 def picture_text_from(facts: Mapping[str, Any]) -> PictureText:
     """Return the recognised text that ``picture_text_facts`` stored."""
-    lines = tuple(
-        TextLine(line["text"], Box(**line["box"]), tuple(line["marks"]), tuple(line["sure"]), line["is_red"])
-        for line in facts["lines"]
-    )
-    return PictureText(**{**facts, "lines": lines, "straight": tuple(facts["straight"])})
+    codes = facts.get("codes", ())
+    parts = {
+        "lines": tuple(map(_line_from, facts["lines"])),
+        "straight": tuple(facts["straight"]),
+        "spaced": tuple(map(_line_from, facts.get("spaced", ()))),
+        "turned": tuple(map(picture_text_from, facts.get("turned", ()))),
+        "codes": None if codes is None else tuple(map(_code_from, codes)),
+    }
+    return PictureText(**{**facts, **parts})
+
+
+def _line_from(facts: Mapping[str, Any]) -> TextLine:
+    parts = {"box": Box(**facts["box"]), "marks": tuple(facts["marks"]), "sure": tuple(facts["sure"])}
+    return TextLine(**{**facts, **parts})
+
+
+def _code_from(facts: Mapping[str, Any]) -> Code:
+    return Code(facts["text"], tuple((x, y) for x, y in facts["corners"]), facts["is_linear"])

@@ -4,14 +4,16 @@ from __future__ import annotations
 
 from generator.privacy.check_digits import is_card, is_credit_code, is_own_card
 from generator.privacy.digit_runs import NEAR, WEAK
-from generator.privacy.false_positives import is_coordinate, is_dated_serial, is_quantity
+from generator.privacy.false_positives import is_coordinate, is_dated_serial, is_invoice_number, is_quantity
 from generator.privacy.identity_numbers import Numbers
 from generator.privacy.number_labels import NumberLabel
+from generator.system.lazy_regex import lazy_regex
 
 _NO_CARD = (NumberLabel.DOCUMENT, NumberLabel.CREDIT, NumberLabel.PLACE)
 _LABELLED = {NumberLabel.ACCOUNT: "account", NumberLabel.SOCIAL: "social-card"}
 _FIRST = frozenset("234569")
 _BARE = range(15, 22)
+_ACCOUNT = lazy_regex("[账帐][号户]|卡|折|[转打汇]入|ACCOUNT|CARD")
 
 
 def claim_card(numbers: Numbers, at: int) -> bool:
@@ -53,6 +55,9 @@ def claim_account(numbers: Numbers, at: int) -> bool:
     label = numbers.label(at)
     kind = _LABELLED.get(label)
     groups = _fours(numbers, at) if length == 4 else 0
+    if is_invoice_number(numbers.marks(at, groups or length)) and not _is_called_account(numbers, at):
+        numbers.release(at, groups or length)
+        return False
     if groups and label not in _NO_CARD:
         return numbers.take(kind or "account", at, groups)
     if numbers.gap(at, length) != NEAR or _is_in_letters(numbers, at, length):
@@ -60,6 +65,15 @@ def claim_account(numbers: Numbers, at: int) -> bool:
     if kind is not None:
         return _is_labelled(numbers, at, length) and numbers.take(kind, at, length)
     return label not in _NO_CARD and _is_bare(numbers, at, length) and numbers.take("account", at, length)
+
+
+def _is_called_account(numbers: Numbers, at: int) -> bool:
+    """Return whether a number is called an account, and not only written after a payee or a bank."""
+    start = numbers.joined.span(at, 1)[0]
+    before = numbers.text[max(0, start - 24) : start]
+    if numbers.near(at) is NumberLabel.NONE:
+        return numbers.heading in _LABELLED
+    return numbers.near(at) in _LABELLED and _ACCOUNT.search(before) is not None
 
 
 def _is_labelled(numbers: Numbers, at: int, length: int) -> bool:

@@ -2,36 +2,57 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator, Sequence
 
 from generator.ocr.reader import read_picture
-from generator.ocr.text_lines import Box, PictureText
+from generator.ocr.text_lines import Box, Corner
 from generator.privacy.clean_image import Bar
-from generator.privacy.detect_personal_data import detect_row
+from generator.privacy.detect_personal_data import detect
 from generator.privacy.extractors.picture_text import holds_doubtful_number
+from generator.privacy.leaks import UNREADABLE
+from generator.privacy.picture_numbers import ShownRow, shown_rows, text_in
 
 
 def proposed_bars(content: bytes, offices: frozenset[str]) -> list[tuple[str, Bar]]:
     """Return the kind of each personal number in the picture ``content``, and the bar that covers it.
 
-    A line labelled as holding such a number that could not be read is covered whole, as ``unreadable``. Call
+    A labelled number or a QR code that could not be read is covered whole, as ``unreadable``. Call
     ``generator.ocr.reader.why_not`` first; raises PictureUnreadableError.
     """
     text = read_picture(content)
-    return [(kind, _bar(text, box)) for kind, box in _places(text, offices)]
+    places: dict[int, list[tuple[str, Box]]] = {}
+    for row in shown_rows(text):
+        places.setdefault(id(row.view), []).extend(_places(row, offices))
+    bars: list[tuple[str, Sequence[Corner]]] = []
+    for view in (text, *text.turned):
+        bars += ((kind, view.corners(box)) for kind, box in _merged(places.get(id(view), ())))
+    for code in text.codes or ():
+        kinds = [hit.kind for hit in detect(text_in(code), offices=offices) if hit.is_error]
+        if kinds or not code.text:
+            bars.append((kinds[0] if kinds else UNREADABLE, code.corners))
+    return [(kind, tuple((x / text.width, y / text.height) for x, y in corners)) for kind, corners in bars]
 
 
-def _places(text: PictureText, offices: frozenset[str]) -> Iterator[tuple[str, Box]]:
-    for row in text.rows():
-        covered = set()
-        for index, hit in detect_row([("", line.text) for line in row], offices=offices):
-            if hit.is_error:
-                covered.add(index)
-                yield hit.kind, row[index].part(hit.start, hit.end)
-        for index, line in enumerate(row):
-            if index not in covered and holds_doubtful_number(line):
-                yield "unreadable", line.box
+def _places(row: ShownRow, offices: frozenset[str]) -> Iterator[tuple[str, Box]]:
+    covered = set()
+    for index, hit, boxes in row.numbers(offices):
+        covered.add(index)
+        yield from ((hit.kind, box) for box in boxes)
+    for index, line in enumerate(row.lines):
+        if index not in covered and holds_doubtful_number(line):
+            yield UNREADABLE, line.box
 
 
-def _bar(text: PictureText, box: Box) -> Bar:
-    return tuple((x / text.width, y / text.height) for x, y in text.corners(box))
+def _merged(places: Iterable[tuple[str, Box]]) -> list[tuple[str, Box]]:
+    """Return one box for the groups and readings of a number that stand in one row."""
+    merged: list[tuple[str, Box]] = []
+    for kind, box in sorted(places, key=lambda place: place[1].left):
+        for index, (known, other) in enumerate(merged):
+            height = min(box.height, other.height, max(box.width, other.width))
+            is_near = box.left - other.right < (2 * height if kind == known else -height)
+            if is_near and abs(box.middle - other.middle) < height / 2:
+                merged[index] = (kind if known == UNREADABLE else known, Box.around((box, other)))
+                break
+        else:
+            merged.append((kind, box))
+    return sorted(merged, key=lambda place: place[1].middle)

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Sequence
 
-from generator.privacy.check_digits import is_credit_code
+from generator.privacy.check_digits import PROVINCES, is_credit_code
 from generator.privacy.digit_runs import DigitRun
 from generator.privacy.number_labels import NumberLabel
 from generator.system.lazy_regex import lazy_regex
@@ -63,6 +63,11 @@ def is_dated_serial(digits: str) -> bool:
 
 
 _MONTHS = frozenset(f"{month:02}" for month in range(1, 13))
+
+
+def is_invoice_number(digits: str) -> bool:
+    """Return whether digits are the number of a digital invoice: year, province, and sixteen more."""
+    return len(digits) == 20 and "21" <= digits[:2] <= "39" and digits[2:4] in PROVINCES
 
 
 def is_coordinate(text: str, start: int, end: int, label: NumberLabel) -> bool:

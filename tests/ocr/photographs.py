@@ -80,6 +80,13 @@ def photographed(page: Image.Image, rng: Random, *, turn: float = 5, stamped: bo
     return jpeg(page, rng.randrange(40, 90))
 
 
+def tilt_of(page: Image.Image, rng: Random, turn: float = 5) -> float:
+    """Return the degrees by which ``photographed`` turns a page, given an ``rng`` in the same state."""
+    if rng.random() < 0.5:
+        _stamped(page, rng)
+    return rng.uniform(-turn, turn)
+
+
 def jpeg(page: Image.Image, quality: int = 85) -> bytes:
     stream = io.BytesIO()
     page.save(stream, "JPEG", quality=quality)

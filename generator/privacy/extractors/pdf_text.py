@@ -29,6 +29,7 @@ from generator.privacy.extractors.text_piece import (
     unreadable,
     with_place,
 )
+from generator.privacy.joined_numbers import wrapped_numbers
 
 _GARBLED_SHARE = 0.3
 _ANNOTATION_KEYS = ("/Contents", "/T", "/V", "/DV", "/RC", "/Subj", "/TU", "/NM")
@@ -66,6 +67,7 @@ def _document(
         is_readable = _is_readable(text)
         if is_readable:
             yield from with_place(place, lines_of(text))
+            yield from (Piece(found, line, where=place) for line, found in wrapped_numbers(text))
         yield from with_place(place, _shown(page, is_readable=is_readable))
         for note in _resolved(page.get("/Annots")) or ():
             yield from with_place(place, _annotation(_resolved(note)))
@@ -84,7 +86,7 @@ def _document(
 def _shown(page: PageObject, *, is_readable: bool) -> Iterator[Extracted]:
     """Yield the text in the pictures of a page; on a scanned one there is nothing else."""
     is_scan = not is_readable and "/Contents" in page
-    pictures = list(page.images.keys()) if is_scan or not why_not() else []
+    pictures = list(page.images.keys())
     if why_not() or not pictures:
         if is_scan:
             yield unreadable(NO_TEXT)

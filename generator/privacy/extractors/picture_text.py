@@ -6,12 +6,14 @@ import re
 from collections.abc import Iterator
 
 from generator.ocr.reader import PictureUnreadableError, read_picture, why_not
-from generator.ocr.text_lines import PictureText, TextLine
+from generator.ocr.text_lines import Box, Corner, PictureText, TextLine
 from generator.privacy.detect_personal_data import detect_row
 from generator.privacy.extractors.text_piece import (
     DAMAGED,
+    NO_CODE_READER,
     TOO_LARGE,
     UNCLEAR,
+    UNREAD_CODE,
     UNSEEN,
     Extracted,
     Notice,
@@ -20,9 +22,11 @@ from generator.privacy.extractors.text_piece import (
     unreadable,
 )
 from generator.privacy.number_labels import NumberLabel, label_of_heading
+from generator.privacy.picture_numbers import ShownRow, blanked, shown_rows, text_in
 
 # Below these confidences, a line with digits may have been misread.
 _UNSURE, _DOUBTFUL, _FIGURES, _DIGITS = 0.7, 0.5, 6, 4
+_SURE = 0.9
 _BROKEN_OFF = re.compile(r"(?:手机|电话|身份证|账号|卡号)(?:号码|号)?[:：\s]*(?:[0-9][ -]?){1,6}(?![0-9 -])")
 _PERSONAL = (NumberLabel.ID, NumberLabel.SOCIAL, NumberLabel.ACCOUNT, NumberLabel.PASSPORT, NumberLabel.PHONE)
 
@@ -44,13 +48,50 @@ def read_shown_text(content: bytes) -> Iterator[Extracted]:
 
 
 def pieces_of(text: PictureText) -> Iterator[Extracted]:
-    """Yield each row of a picture's text, and one notice for all that could not be read."""
-    for row in text.rows():
-        pieces = tuple(Piece(line.text, where=_place(text, line)) for line in row)
+    """Yield the rows, laid-out numbers and codes of a picture, and notices of what could not be read."""
+    told: list[tuple[ShownRow, Box]] = []
+    unclear: list[str] = []
+    for row in shown_rows(text):
+        lines = list(row.lines)
+        for index, hit, boxes in row.numbers(frozenset()):
+            # One number is told once, however many readings show it.
+            area = _area(row.view, Box.around(boxes))
+            if any(other is not row and _is_same(area, known) for other, known in told):
+                lines[index] = blanked(lines[index], hit.start, hit.end)
+            told.append((row, area))
+        pieces = tuple(Piece(line.text, where=_place(row.view, line)) for line in lines)
         yield Row(pieces) if len(pieces) > 1 else pieces[0]
-    unclear = next((line for line in text.lines if is_unclear(line)), None)
-    if unclear is not None:
-        yield unreadable(f"{_place(text, unclear)};{UNCLEAR}")
+        is_unread = is_unclear if row.view is text else holds_doubtful_number
+        unclear += (_place(row.view, line) for line in lines if is_unread(line) and not _is_read(text, line))
+    if unclear:
+        yield unreadable(f"{unclear[0]};{UNCLEAR}")
+    if text.codes is None:
+        yield unreadable(NO_CODE_READER)
+    for code in text.codes or ():
+        place = _position(text, code.corners[0])
+        yield (
+            Piece(text_in(code), where=f"{place};code") if code.text else unreadable(f"{place};{UNREAD_CODE}")
+        )
+
+
+def _is_read(text: PictureText, line: TextLine) -> bool:
+    """Return whether a line that made no sense was read with confidence in another direction."""
+    area = _area(text, line.box)
+    others = ((view, other) for view in text.turned for other in view.lines if other.sureness > _SURE)
+    return line in text.lines and any(
+        not holds_doubtful_number(other) and _is_same(area, _area(view, other.box), 0.8)
+        for view, other in others
+    )
+
+
+def _area(view: PictureText, box: Box) -> Box:
+    return Box.around([Box(x, y, x, y) for x, y in view.corners(box)])
+
+
+def _is_same(one: Box, other: Box, share: float = 0.4) -> bool:
+    both = Box.around((one, other))
+    wide, high = one.width + other.width - both.width, one.height + other.height - both.height
+    return wide > 0 and high > 0 and wide * high > share * both.width * both.height
 
 
 def is_unclear(line: TextLine) -> bool:
@@ -69,7 +110,11 @@ def holds_doubtful_number(line: TextLine) -> bool:
 
 def _place(text: PictureText, line: TextLine) -> str:
     """Return where in the picture a line begins, in hundredths from the left and from the top."""
-    x, y = text.corners(line.box)[0]
+    return _position(text, text.corners(line.box)[0])
+
+
+def _position(text: PictureText, corner: Corner) -> str:
+    x, y = corner
     return f"across:{_hundredths(x, text.width)};down:{_hundredths(y, text.height)}"
 
 
@@ -79,5 +124,13 @@ def _hundredths(place: float, size: int) -> int:
 
 def _is_harmless(text: PictureText) -> bool:
     """Return whether an OCR result may be cached; personal data is never written to disk."""
-    rows = ([("", line.text) for line in row] for row in text.rows())
-    return not any(hit.is_error for row in rows for _index, hit in detect_row(row))
+    for part in pieces_of(text):
+        if isinstance(part, Notice):
+            # What is too faint to judge may be most of a number.
+            if part.where.endswith(UNCLEAR):
+                return False
+            continue
+        cells = [("", piece.text) for piece in (part.pieces if isinstance(part, Row) else (part,))]
+        if any(hit.is_error for _index, hit in detect_row(cells)):
+            return False
+    return True

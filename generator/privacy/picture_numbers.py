@@ -1,0 +1,245 @@
+"""Reads the numbers on a picture by its layout: beside or below their labels, in pieces, or in codes."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, replace
+from urllib.parse import unquote
+
+from generator.ocr.text_lines import Box, Code, PictureText, TextLine
+from generator.privacy.check_digits import is_mobile
+from generator.privacy.detect_personal_data import detect, detect_row
+from generator.privacy.joined_numbers import GROUP, MOST_DIGITS, is_proven, joined_number
+from generator.privacy.leaks import Match
+from generator.privacy.normalise import normalise
+from generator.privacy.number_labels import NumberLabel, label_before
+from generator.system.lazy_regex import lazy_regex
+
+# In heights of a line: the widest gap between groups of one number, and the farthest next line.
+_BESIDE, _BELOW = 2.5, 2.4
+_MOST_LINES, _LONGEST_LABEL, _LEAST_ALONE = 5, 14, 7
+_LEGIBLE = 0.6
+_NOT_PERSONAL = (NumberLabel.DOCUMENT, NumberLabel.CREDIT)
+# A line that is a label by itself; 收款人 and 开户行 head names, not numbers.
+_LABEL_END = lazy_regex(r"(?:[号码证卡折]|电话|手机|方式|[账帐]户|TEL|NO)[\s:.)]*$")
+_MISREAD = lazy_regex(r"(?<=[0-9]{2})[OIL|](?=[0-9]{2})")
+# An invoice's own code: version, kind, code, number, amount, day, check code, checksum.
+_INVOICE = lazy_regex(
+    r"01,[0-9]{2},(?:[0-9]{10}|[0-9]{12})?,(?:[0-9]{8}|[0-9]{20}),-?[0-9]{0,10}\.?[0-9]{0,2},20[0-9]{6},"
+    r"(?:[0-9]{5,6}|[0-9]{20})?(?:,[0-9A-F]{0,4}){0,2}"
+)
+# A code that is an address, or the record of a fiscal receipt, is full of serial numbers.
+_SERIALS = lazy_regex(r"[A-Z]{2,10}://|CZ-EI-")
+
+
+@dataclass(frozen=True, slots=True)
+class Group:
+    """Digits that stand together on a line, from ``start`` to ``end``."""
+
+    line: TextLine
+    start: int
+    end: int
+    digits: str
+    box: Box
+
+    @property
+    def is_as_read(self) -> bool:
+        """Return whether no letter in the group was taken for a digit."""
+        return self.digits == normalise(self.line.text[self.start : self.end])
+
+
+Phrase = tuple[Group, ...]
+
+
+@dataclass(frozen=True, slots=True)
+class ShownRow:
+    """Lines on one ``view`` of a picture that the detectors read together.
+
+    A number that was put together from ``groups`` is one line, which is not on the picture as such.
+    """
+
+    view: PictureText
+    lines: tuple[TextLine, ...]
+    groups: Phrase = ()
+
+    def numbers(self, offices: frozenset[str]) -> Iterator[tuple[int, Match, list[Box]]]:
+        """Yield each personal number with the index of its line, and the boxes that show it."""
+        for index, hit in detect_row([("", line.text) for line in self.lines], offices=offices):
+            if hit.is_error:
+                boxes = [group.box for group in self.groups]
+                yield index, hit, boxes or [self.lines[index].part(hit.start, hit.end)]
+
+
+def shown_rows(text: PictureText) -> list[ShownRow]:
+    """Return all that was read on a picture in any direction; numbers with a check digit come first."""
+    joined: list[ShownRow] = []
+    plain: list[ShownRow] = []
+    for view in (text, *text.turned):
+        rows = [*([line] for line in view.spaced), *view.rows()]
+        numbers = list(_laid_out(view, rows))
+        joined += numbers
+        groups = [group for number in numbers for group in number.groups]
+        for row in rows:
+            if not row[0].stands:
+                lines = (_without_serials(view, _without(line, groups)) for line in row)
+                plain.append(ShownRow(view, tuple(lines)))
+    return [*sorted(joined, key=lambda row: not row.lines[0].text[0].isdigit()), *plain]
+
+
+def blanked(line: TextLine, start: int, end: int) -> TextLine:
+    """Return a line with spaces for the characters from ``start`` to ``end``."""
+    return replace(line, text=line.text[:start] + " " * (end - start) + line.text[end:])
+
+
+def _without(line: TextLine, groups: Sequence[Group]) -> TextLine:
+    for group in groups:
+        if group.line.box == line.box:
+            line = blanked(line, group.start, group.end)
+    return line
+
+
+def _without_serials(view: PictureText, line: TextLine) -> TextLine:
+    """Return a line without its number if a neighbouring label calls that a document's."""
+    digits = re.sub("[ :：-]", "", line.text)
+    if len(digits) < _LEAST_ALONE or not (digits.isascii() and digits.isdigit()):
+        return line
+    if is_proven(digits) or is_mobile(digits) or _label_near(view, line) not in _NOT_PERSONAL:
+        return line
+    return blanked(line, 0, len(line.text))
+
+
+def _laid_out(view: PictureText, rows: Sequence[Sequence[TextLine]]) -> Iterator[ShownRow]:
+    """Yield the personal numbers in a view whose digits or labels stand on several lines."""
+    phrases = [phrase for row in rows for phrase in _phrases(row)]
+    found: list[tuple[str, Phrase]] = []
+    for phrase in phrases:
+        first = phrase[0]
+        words = normalise(first.line.text[: first.start])
+        label = label_before(words, len(words))
+        if label is NumberLabel.NONE and not any(map(str.isdigit, words)):
+            label = _label_near(view, first.line)
+        for lines in _continued((phrase,), phrases):
+            groups = tuple(group for part in lines for group in part)
+            is_prose = bool(words.strip()) and len(lines) == 2 and lines[1][0].box.right < first.box.left
+            is_running = is_prose or (first.line in view.spaced and len(lines) == 1)
+            # A whole number behind its label is the detectors' own business, with all the words around it.
+            if len(groups) == 1 and words.strip() and first.line not in view.spaced and first.is_as_read:
+                continue
+            if text := joined_number([_digits(part) for part in lines], label, is_running=is_running):
+                found.append((text, groups))
+    # A check digit outweighs a label, under which any further digits would pass as well.
+    found.sort(key=lambda number: (not number[0][0].isdigit(), -len(number[0])))
+    taken: set[Group] = set()
+    for text, groups in found:
+        if taken.isdisjoint(groups):
+            taken.update(groups)
+            yield ShownRow(view, (TextLine(text, groups[0].line.box, (), (1.0,) * len(text)),), groups)
+
+
+def _digits(phrase: Phrase) -> str:
+    return "".join(group.digits for group in phrase)
+
+
+def _phrases(row: Sequence[TextLine]) -> Iterator[Phrase]:
+    """Yield each group of digits in a row, and each sequence of groups with only space between them."""
+    sequences: list[list[Group]] = []
+    for line in row:
+        text = _MISREAD.sub(lambda mark: "0" if mark[0] == "O" else "1", normalise(line.text))
+        for match in GROUP.finditer(text):
+            group = Group(line, *match.span(), match[0], line.part(*match.span()))
+            if sequences and _follows(sequences[-1][-1], group):
+                sequences[-1].append(group)
+            else:
+                sequences.append([group])
+    for groups in sequences:
+        yield tuple(groups)
+        # A neighbouring cell's figure may have been taken into the sequence.
+        if len(groups) > 1:
+            yield from ((group,) for group in groups if len(group.digits) > 4)
+        if len(groups) > 2:
+            yield from (part for part in (tuple(groups[1:]), tuple(groups[:-1])) if is_proven(_digits(part)))
+
+
+def _follows(before: Group, group: Group) -> bool:
+    if before.line is group.line:
+        return not normalise(group.line.text[before.end : group.start]).strip(" -|[]·")
+    between = normalise(before.line.text[before.end :] + group.line.text[: group.start])
+    return not between.strip(" -|[]·") and group.box.left - before.box.right < _BESIDE * group.box.height
+
+
+def _continued(lines: tuple[Phrase, ...], phrases: Sequence[Phrase]) -> Iterator[tuple[Phrase, ...]]:
+    """Yield ``lines``, and ``lines`` with each way in which they may go on below."""
+    if sum(len(_digits(part)) for part in lines) > MOST_DIGITS:
+        return
+    yield lines
+    first, last = lines[-1][0], lines[-1][-1]
+    if len(lines) == _MOST_LINES or first.line.stands:
+        return
+    ends_line = not last.line.text[last.end :].strip(" -")
+    for phrase in phrases:
+        head = phrase[0]
+        height = max(head.box.height, last.box.height)
+        if head.line.stands or not 0.5 * height < head.box.middle - last.box.middle < _BELOW * height:
+            continue
+        is_under = head.box.left < last.box.right and phrase[-1].box.right > first.box.left
+        # Running text goes on at the left edge of its paragraph, which an indent may hide by two characters.
+        is_wrapped = ends_line and len(lines) == 1 and not head.line.text[: head.start].strip()
+        if is_under or (is_wrapped and head.box.left < last.box.right):
+            yield from _continued((*lines, phrase), phrases)
+
+
+def _label_near(view: PictureText, line: TextLine) -> NumberLabel:
+    """Return the label on the left of a line, or else the one that heads its column."""
+    box = line.box
+    size = box.width if line.stands else box.height
+    others = [other for other in view.lines if other.box != box and other.sureness > _LEGIBLE]
+    # The label of a cell of two lines stands between them.
+    left = [
+        other
+        for other in others
+        if other.box.left < box.left - size and abs(other.box.middle - box.middle) < 0.9 * size
+    ]
+    above = [
+        other
+        for other in others
+        if other.box.top < box.top - size / 2 and other.box.left < box.right and other.box.right > box.left
+    ]
+    if left and not line.stands:
+        beside = max(left, key=lambda other: other.box.right)
+        # A second reading of boxes lies on the first, which begins with the label.
+        words = beside.text.partition(next(filter(str.isdigit, beside.text), "\0"))[0]
+        if label := _label_of(words if beside.box.overlaps(box) else beside.text):
+            return label
+    top = box.top
+    for other in sorted(above, key=lambda other: -other.box.bottom):
+        if top - other.box.bottom > _BELOW * size:
+            break
+        if label := _label_of(other.text):
+            return label
+        if not re.fullmatch("[0-9X -]+", normalise(other.text)):
+            break
+        top = other.box.top
+    return NumberLabel.NONE
+
+
+def _label_of(text: str) -> NumberLabel | None:
+    words = normalise(text).replace(" ", "")[-_LONGEST_LABEL:]
+    label = label_before(words, len(words)) if _LABEL_END.search(words) else NumberLabel.NONE
+    return None if label is NumberLabel.NONE else label
+
+
+def text_in(code: Code) -> str:
+    """Return what a code says, without the numbers of invoices and orders that codes are made for."""
+    text = unquote(code.text)
+    normalised = normalise(text).strip()
+    if _INVOICE.fullmatch(normalised):
+        return ""
+    if not code.is_linear and not _SERIALS.match(normalised):
+        return text
+    for hit in detect(text):
+        is_labelled = label_before(normalise(text), hit.start) not in (NumberLabel.NONE, *_NOT_PERSONAL)
+        digits = text[hit.start : hit.end].upper()
+        if not (is_labelled or is_proven(digits) or hit.kind in ("mobile", "bank-card", "plate")):
+            text = text[: hit.start] + " " * (hit.end - hit.start) + text[hit.end :]
+    return text
