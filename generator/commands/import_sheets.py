@@ -78,6 +78,12 @@ from generator.system.atomic_write import write_atomic
 )
 @click.option("--outstanding", default="", help=N_("和 --against 的数不同的原因（未达账项），写进公开登记簿"))
 @click.option("--looked-at", "has_compared", is_flag=True, help=N_("照片里的表，我已逐个对照过照片"))
+@click.option(
+    "--mask-names",
+    "masks_names",
+    is_flag=True,
+    help=N_("和疾病、救助、孩子写在一起的姓名改成「某某」"),
+)
 @click.option("--replace", "replaces", is_flag=True, help=N_("已有的内容不同时，换成这一份"))
 @click.option("--dry-run", is_flag=True, help=N_("只说会写什么，不写"))
 @click.option(
@@ -116,6 +122,7 @@ def import_sheets(
     rows: tuple[str, ...] = (),
     figures: tuple[str, ...] = (),
     outstanding: str = "",
+    masks_names: bool = False,
 ) -> None:
     """Import ``files`` and print what became of them; exit 1 when anything is an error."""
     require_owner(root)
@@ -130,6 +137,7 @@ def import_sheets(
         rows=given_rows(rows, files),
         figures=given_figures(figures, outstanding),
         keeps_folders=True,
+        masks_names=masks_names,
     )
     files = files_in(files)
     names = distinct_names(files)

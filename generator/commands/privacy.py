@@ -36,11 +36,12 @@ class _PrivacyGroup(click.Group):
 
     def _add_other_commands(self) -> None:
         from generator.commands.privacy_hooks import install_hook
+        from generator.commands.privacy_mask import mask
         from generator.commands.privacy_purge import purge
         from generator.commands.privacy_seal import expire, seal, withhold
         from generator.commands.privacy_sweep import sweep
 
-        for command in (seal, expire, withhold, purge, sweep, install_hook):
+        for command in (seal, expire, withhold, mask, purge, sweep, install_hook):
             self.add_command(command)
 
 
@@ -74,7 +75,7 @@ def scan(
     if sum((history, pushed is not None, staged, message is not None)) > 1:
         raise click.UsageError(_("--history、--range、--staged、--message 只能选一个"))
     folder = path if path.is_dir() else path.parent
-    county = _county_around(folder.resolve())
+    county = county_around(folder.resolve())
     if county is not None:
         with suppress(SetupError):  # a county that cannot be built is scanned all the same
             use_models(load_settings(county, needs_private=False).ocr_models)
@@ -120,7 +121,9 @@ def _git_leaks(
     if history:
         return top, scan_history(top, tally=tally)
     if pushed is not None:
-        return top, scan_range(top, _without_erased(top, pushed), tally=tally)
+        # Hooks name the commit that is pushed; the publishing script asks up to HEAD, which is stored.
+        is_push = not pushed.endswith("..HEAD")
+        return top, scan_range(top, _without_erased(top, pushed), tally=tally, is_push=is_push)
     return top, scan_staged(top, tally=tally)
 
 
@@ -149,7 +152,7 @@ def _allowances_pushed(top: Path, pushed: str | None) -> Allowlist:
     return allowances_at(top, (pushed or "").rpartition("..")[2] or "HEAD")
 
 
-def _county_around(folder: Path) -> Path | None:
+def county_around(folder: Path) -> Path | None:
     """Return the nearest county at or above ``folder``."""
     for place in (folder, *folder.parents):
         if (place / "site_config" / "county.yaml").is_file():

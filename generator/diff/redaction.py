@@ -4,14 +4,19 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import replace
+from typing import TypeVar
 
+from generator.diff.file_diff import FileChanges
 from generator.diff.manual_changes import ManualChanges
 from generator.diff.table_diff import CellChange, RowAt, RowChange, TableDiff
 from generator.diff.text_table import Row, TextTable
-from generator.messages import _
+from generator.messages import N_, _
 from generator.privacy.detect_personal_data import detect
+from generator.privacy.named_facts import telling_cells
 
 NO_OFFICES: frozenset[str] = frozenset()
+_HIDDEN = N_("（像是个人信息，不显示）")
+_Rows = TypeVar("_Rows", TableDiff, ManualChanges)
 
 
 def redact_text(text: str, heading: str = "", offices: frozenset[str] = NO_OFFICES) -> str:
@@ -19,7 +24,50 @@ def redact_text(text: str, heading: str = "", offices: frozenset[str] = NO_OFFIC
 
     ``offices`` are telephones that are published anyway.
     """
-    return _("（像是个人信息，不显示）") if text and detect(text, heading, offices=offices) else text
+    return _(_HIDDEN) if text and detect(text, heading, offices=offices) else text
+
+
+def without_names(changes: FileChanges) -> FileChanges:
+    """Return changes without the cells, old or new, that tie a name to an illness, to welfare or to a child.
+
+    Both halves go, in both versions of a row: the half that a correction left is on today's page.
+    """
+    tables = []
+    for table in changes.tables:
+        names = table.difference.columns.names
+        difference, entered = _without_names(table.difference, names), _without_names(table.entered, names)
+        tables.append(replace(table, difference=difference, entered=entered))
+    return replace(changes, tables=tuple(tables)) if tables else changes
+
+
+def _without_names(rows: _Rows, names: Sequence[str]) -> _Rows:
+    return replace(
+        rows,
+        added=tuple(_hide(row, _telling(names, row.cells)) for row in rows.added),
+        removed=tuple(_hide(row, _telling(names, row.cells)) for row in rows.removed),
+        changed=tuple(_change_without_names(change, names) for change in rows.changed),
+    )
+
+
+def _change_without_names(change: RowChange, names: Sequence[str]) -> RowChange:
+    telling = _telling(names, change.before.cells) | _telling(names, change.after.cells)
+    if not telling:
+        return change
+    columns = {names[index] for index in telling}
+    cells = tuple(
+        CellChange(c.column, c.before and _(_HIDDEN), c.after and _(_HIDDEN)) if c.column in columns else c
+        for c in change.cells
+    )
+    return RowChange(_hide(change.before, telling), _hide(change.after, telling), cells)
+
+
+def _telling(names: Sequence[str], cells: Row) -> set[int]:
+    return telling_cells(list(zip(names, cells, strict=True)))
+
+
+def _hide(row: RowAt, places: set[int]) -> RowAt:
+    cells = tuple(_(_HIDDEN) if cell and n in places else cell for n, cell in enumerate(row.cells))
+    return RowAt(row.line, cells) if places else row
 
 
 def redact_difference(difference: TableDiff) -> TableDiff:
@@ -54,10 +102,12 @@ def _row(row: RowAt, names: Sequence[str]) -> RowAt:
 
 
 def _cells(cells: Row, names: Sequence[str]) -> Row:
+    cells = _hide(RowAt(0, cells), _telling(names, cells)).cells
     return tuple(redact_text(cell, name) for cell, name in zip(cells, names, strict=True))
 
 
 def _change(change: RowChange, names: Sequence[str]) -> RowChange:
+    change = _change_without_names(change, names)
     cells = tuple(
         CellChange(c.column, redact_text(c.before, c.column), redact_text(c.after, c.column))
         for c in change.cells

@@ -173,6 +173,29 @@ def blob_at(root: Path, commit: str, path: str) -> str | None:
     return _ask(root, "rev-parse", "--verify", "--quiet", "--end-of-options", f"{commit}:{path}")
 
 
+def blobs_before(root: Path, added: AddedBlob) -> list[str]:
+    """Return what stood at a file's path before its commit, and the files that the commit took away."""
+    compared: list[tuple[str, ...]]
+    if added.commit:
+        parents = (_ask(root, "rev-parse", f"{added.commit}^@") or "").split()
+        compared = [("diff-tree", "-r", parent, added.commit) for parent in parents]
+    else:
+        heads = (_ask(root, "rev-parse", "--verify", "--quiet", name) for name in ("HEAD", "MERGE_HEAD"))
+        parents = [head for head in heads if head]
+        compared = [("diff-index", "--cached", parent) for parent in parents]
+    blobs = [blob for parent in parents if (blob := blob_at(root, parent, added.path))]
+    for command in compared:
+        # A line is ":mode mode blob blob D", a tab and the path.
+        gone = _run(root, *command, "--raw", "--no-abbrev", "--no-renames", "--diff-filter=D", "--")
+        blobs += [line.split()[2].decode() for line in gone.splitlines()]
+    return blobs
+
+
+def list_commits(root: Path, revisions: Iterable[str]) -> frozenset[str]:
+    """Return the ids of the commits in ``revisions``."""
+    return frozenset(_run(root, "rev-list", *revisions, "--").decode().split())
+
+
 def refs_without(root: Path, commit: str) -> tuple[str, ...]:
     """Return the commits at which refs stand whose history does not hold ``commit``."""
     listed = _ask(root, "for-each-ref", f"--no-contains={commit}", "--format=%(objectname)") or ""

@@ -41,6 +41,7 @@ from generator.importer.recognise.table_identity import CountyIndex, GivenIdenti
 from generator.importer.write.follow_corrections import follow_corrections
 from generator.importer.write.import_target import DIFFERENT, NEW, is_outside, target_of
 from generator.importer.write.keep_numbers import with_kept_numbers
+from generator.importer.write.masked_wording import with_masked_names
 from generator.importer.write.register_entry import (
     entry_for,
     open_finding,
@@ -79,6 +80,7 @@ class ImportOptions:
     rows: Mapping[tuple[str, str, str], Role] = field(default_factory=dict)
     figures: Sequence[GivenFigure] = ()
     keeps_folders: bool = False  # in the names of files, where they tell namesakes apart
+    masks_names: bool = False  # that stand with an illness, with welfare or with a child
 
 
 def import_tables(
@@ -150,6 +152,7 @@ def import_tables(
             _add_empty_period(file, draft, config, report, hides)
             continue
         proved, verdict = prove_table(with_doubts(draft, pictures, report.skipped), closings)
+        proved = with_masked_names(proved, config, as_of) if options.masks_names else proved
         _add_table(file, proved, verdict, config, options, report)
     _hold_unfinished(report)
     compare_given(report.placed, options.figures)

@@ -7,6 +7,10 @@ from generator.messages.translate import N_, Wording, _
 _COLUMN = N_("请删去这一列；确需区分同名的人，用户主编号")
 _NUMBER = N_("请删去；公开的表上不需要它")
 _CONFIRM = N_("请删去；确需公开的，由负责人核对后写入 site_config/privacy_allow.yaml，写明理由和角色")
+_NO_NAME = N_(
+    "请把姓名写成「某某」：填报台按「遮住姓名」，导入时加 --mask-names，文件用 cunwu privacy mask 改写。"
+    "认错了或确需公开的，由负责人写入 site_config/privacy_allow.yaml"
+)
 _MASK = N_("请整列改用同一种写法，或删去这一列")
 
 # Every kind of leak: what it is, what to do. Its finding is called private-<kind>.
@@ -31,8 +35,9 @@ KINDS: dict[str, Wording] = {
     "masked-mixed": Wording(N_("遮盖的写法与别处不同，几处合起来可能看出全部"), _MASK),
     "masked-recombined": Wording(N_("同一人的号码在几处遮住的位置不同，合起来能看出更多"), _MASK),
     "address": Wording(N_("可能是住家的门牌地址"), N_("住址请只写到村民小组") + "；" + _CONFIRM, "warning"),
-    "health": Wording(N_("可能写明了某人的疾病或残疾"), _CONFIRM, "warning"),
-    "minor": Wording(N_("可能写明了某个未成年人"), N_("请删去；只写人数和金额") + "；" + _CONFIRM, "warning"),
+    "health": Wording(N_("可能写明了某人的疾病或残疾"), _NO_NAME, "warning"),
+    "welfare": Wording(N_("可能写明了谁在领低保、特困等救助"), _NO_NAME, "warning"),
+    "minor": Wording(N_("可能写明了某个未成年人"), _NO_NAME, "warning"),
     "birth-date": Wording(N_("可能是某人的出生日期"), _CONFIRM, "warning"),
     "gps": Wording(
         N_("照片里记有拍摄地点"), N_("请去掉照片的位置信息后再放入（手机相册的分享选项里可以去掉）")

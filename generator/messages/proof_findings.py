@@ -57,6 +57,7 @@ PROOFS: dict[str, Wording] = {
         N_("这里写的是{side} {stated} 笔，表里有 {counted} 笔"), N_("请核对是不是漏了行，把不对的一处改正")
     ),
     "sheet-unit-applied": Wording(N_("表里的金额单位是{unit}，已换算成元"), N_("请核对"), "warning"),
+    "sheet-names-masked": Wording(N_("已遮住，公开的写法是「{text}」"), N_("请核对"), "warning"),
     "sheet-given-differs": Wording(
         N_("{account}按表算出来是 {counted}，您给的数是 {given}，相差 {difference}"),
         N_("请核对是不是漏了一笔、写错了一笔；表和存折都没有错的（未达账项），用 --outstanding 写明原因"),

@@ -23,7 +23,8 @@ class Resource:
     ``path`` is relative to the root folder. ``table`` holds the rows (for a document, its head as one row),
     ``parts`` a document's lists. ``committed`` is None for a private resource, whose bytes never leave the
     private root; its list commitment (``seal``) is stored in the public root, its ``salt`` beside its rows.
-    Of an expired list (``is_forgotten``) only the commitment remains.
+    Of an expired list (``is_forgotten``) only the commitment remains. Of one that ``is_masked`` cells and
+    bytes are in their masked wording, and ``sha256`` is still that of the stored file.
     """
 
     village: Village
@@ -39,6 +40,7 @@ class Resource:
     seal: ListCommitment | None = None
     salt: str = ""
     is_forgotten: bool = False
+    is_masked: bool = False
 
     @property
     def stem(self) -> str:

@@ -3,15 +3,16 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import date
 
 from generator.checks.check_village import CheckedVillage, check_village
 from generator.checks.obligations import Obligation
 from generator.config.county_config import CountyConfig
+from generator.diff.redaction import without_names
 from generator.git.queries import LastCommits
 from generator.history.published_corrections import read_corrections, read_histories
-from generator.history.record_corrections import NO_CORRECTIONS, CorrectionHistory
+from generator.history.record_corrections import NO_CORRECTIONS, Correction, CorrectionHistory
 from generator.history.register_corrections import corrected_lines, with_register
 from generator.history.timeline import VillageHistory
 from generator.model.item import CADENCES, DisclosureItem
@@ -23,6 +24,8 @@ from generator.pages.ledger_summary import LedgerSummary, is_money_table, summar
 from generator.pages.public_table import Totals, public_table, totals_of_closed
 from generator.pages.village.question_replies import Reply, replies_in
 from generator.pages.village.thing_finder import ThingId, Things
+from generator.privacy.mask_records import masked_village
+from generator.privacy.named_facts import masked_text
 
 
 @dataclass(frozen=True, slots=True)
@@ -114,8 +117,11 @@ def village_data(
 ) -> VillageData:
     """Return the data of a checked village; ``receipts`` are the stored receipts by SHA-256.
 
-    The corrections in the village's register are added to ``corrections``.
+    The corrections in the village's register are added to ``corrections``. Here, for everything that is
+    shown, names with an illness, with welfare or with a child are masked.
     """
+    checked_village = masked_village(checked_village, config.root)
+    corrections = replace(corrections, entries=tuple(map(_without_names, corrections.entries)))
     resources = checked_village.package.resources
     obligations = {
         obligation.resource.path: obligation
@@ -143,6 +149,11 @@ def village_data(
         things=Things(resources, tables),
         corrections=with_register(corrections, corrected_lines(checked_village.package, config)),
     )
+
+
+def _without_names(correction: Correction) -> Correction:
+    changes, gone = without_names(correction.changes), without_names(correction.gone)
+    return replace(correction, changes=changes, gone=gone, reason=masked_text(correction.reason))
 
 
 def load_village(

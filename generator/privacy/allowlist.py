@@ -60,6 +60,12 @@ class Allowlist:
             if not covering:
                 yield leak
 
+    def of_file(self, file: str, day: date) -> Callable[[str, str], bool]:
+        """Return a test of whether a column of ``file`` may hold a kind of leak on ``day``."""
+        return lambda column, kind: (
+            not any(self.keep([Leak(file, kind, Severity.WARNING, column=column or None)], day))
+        )
+
     def unused(self) -> Iterator[Leak]:
         """Yield a warning for each unused entry, which could let a future leak through."""
         for number in range(len(self.entries)):
@@ -104,7 +110,7 @@ def _pattern(file: str) -> re.Pattern[str]:
 def ruleset_hash(phones: Iterable[str], allowances: Allowlist, day: date) -> str:
     """Return the SHA-256 of the detectors' source, the office ``phones`` and the allowlist on ``day``."""
     digest = hashlib.sha256()
-    for path in sorted(Path(__file__).parent.rglob("*.py")):
+    for path in sorted(file for end in ("*.py", "*.txt") for file in Path(__file__).parent.rglob(end)):
         digest.update(hashlib.sha256(path.read_bytes()).digest())
     allowed = [entry for entry in allowances.entries if entry.until is None or day <= entry.until]
     digest.update(f"{sorted(phones)!r}\0{allowed!r}".encode())

@@ -8,11 +8,13 @@ from functools import lru_cache
 
 from generator.privacy.bank_cards import claim_account, claim_card
 from generator.privacy.digit_runs import CELL
+from generator.privacy.fact_words import NAMED_KINDS
 from generator.privacy.false_positives import without_codes
 from generator.privacy.id_documents import paper_hits, plate_hits
 from generator.privacy.identity_numbers import Numbers, claim_identity
 from generator.privacy.leaks import Match
 from generator.privacy.masked_values import MaskStyles, mask_hits
+from generator.privacy.named_facts import Cells, hits_beside, named_hits
 from generator.privacy.normalise import normalise
 from generator.privacy.number_labels import NumberLabel, label_of_heading
 from generator.privacy.person_names import is_person, is_person_heading
@@ -44,14 +46,21 @@ def office_lines(phones: Sequence[str]) -> frozenset[str]:
     return frozenset(digits for phone in phones if (digits := re.sub("[^0-9]", "", normalise(phone))))
 
 
-def detect(text: str, heading: str = "", *, offices: frozenset[str] = frozenset()) -> list[Match]:
+def detect(
+    text: str, heading: str = "", *, offices: frozenset[str] = frozenset(), beside: Cells = ()
+) -> list[Match]:
     """Return what is personal in ``text``, in reading order.
 
     ``heading`` is its column or key; ``offices`` are public telephones, as :func:`office_lines` puts them.
+    ``beside`` are the other fields of its record.
     """
+    named = hits_beside(text, heading, beside)
     if not _needs_detectors(heading, text):
-        return []
-    return _detect(text, heading, offices, has_person=is_person_heading(heading))
+        return named
+    hits = _detect(text, heading, offices, has_person=is_person_heading(heading))
+    if not named:
+        return hits
+    return sorted([*named, *(hit for hit in hits if hit.kind not in NAMED_KINDS)], key=lambda hit: hit.start)
 
 
 def detect_row(
@@ -63,14 +72,17 @@ def detect_row(
     """
     row = CELL.join(text for _, text in cells)
     is_sensitive = any(_is_sensitive_by_heading(heading, text) for heading, text in cells)
+    named = named_hits(cells)
     if not is_sensitive and not may_match(row):
-        return []
+        return named
     has_person = any(is_person_heading(heading) and is_person(text) for heading, text in cells)
     found: list[tuple[int, Match]] = []
     for index, (heading, text) in enumerate(cells):
         if (has_person and text) or _needs_detectors(heading, text):
             hits = _detect(text, heading, offices, has_person=has_person or is_person_heading(heading))
             found.extend((index, hit) for hit in hits)
+    told = {index for index, _hit in named}
+    found = [*named, *(one for one in found if one[0] not in told or one[1].kind not in NAMED_KINDS)]
     whole = {index for index, hit in found if hit.is_error}
     found.extend((index, hit) for index, hit in split_hits(cells, offices) if index not in whole)
     return sorted(found, key=lambda place: (place[0], place[1].start))

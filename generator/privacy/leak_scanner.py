@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import replace
 from functools import lru_cache
 
 from generator.model.finding import Severity
@@ -11,6 +12,7 @@ from generator.privacy.detect_personal_data import MaskStyles, detect, detect_ro
 from generator.privacy.extractors.text_piece import LEFT_TO_A_PERSON, UNSEEN, Extracted, Notice, Piece, Row
 from generator.privacy.leaks import UNREADABLE, Leak, Match
 from generator.privacy.person_names import is_person, is_person_heading
+from generator.privacy.stored_names import IsNew, never_new
 
 # Not the 某 of 张某: it stands for a name in every example and newspaper, and hides no number.
 _MASK = re.compile("[*＊×xX•●]")
@@ -38,10 +40,13 @@ class LeakScanner:
         """Return whether any file held masked values, which ``judge_styles`` must compare."""
         return bool(self._styles)
 
-    def judge(self, file: str, lifted: Iterable[Extracted], *, is_content: bool) -> list[Leak]:
+    def judge(
+        self, file: str, lifted: Iterable[Extracted], *, is_content: bool, is_new: IsNew = never_new
+    ) -> list[Leak]:
         """Return the leaks in the pieces extracted from ``file``, in reading order.
 
-        An unreadable part is an error in the county's records and a warning elsewhere.
+        An unreadable part is an error in the county's records and a warning elsewhere. A name that can be
+        masked is an error in a text that ``is_new``, since git would never forget it.
         """
         shown = self.shown(file)
         found: list[Leak] = []
@@ -60,11 +65,13 @@ class LeakScanner:
             elif isinstance(part, Piece) and part.is_raw:
                 raw.append(part)
             elif isinstance(part, Row):
-                self._scan_part(part, shown, found, reported)
+                self._scan_part(part, shown, found, reported, is_new)
             else:
                 # Clean texts are remembered: a schema's texts recur in a hundred tables.
-                text_hash = hash((part.column, part.text))
-                if text_hash not in self._clean_hashes and not self._scan_part(part, shown, found, reported):
+                text_hash = hash((part.column, part.text, part.beside))
+                if text_hash not in self._clean_hashes and not self._scan_part(
+                    part, shown, found, reported, is_new
+                ):
                     self._clean_hashes.add(text_hash)
         if len(self._clean_hashes) > _MAX_CLEAN_HASHES:
             self._clean_hashes.clear()
@@ -96,19 +103,24 @@ class LeakScanner:
             )
 
     def _scan_part(
-        self, part: Piece | Row, shown: str, found: list[Leak], reported: set[tuple[str, str]]
+        self, part: Piece | Row, shown: str, found: list[Leak], reported: set[tuple[str, str]], is_new: IsNew
     ) -> bool:
         """Add the leaks in a piece or a row to ``found``; return whether it has a leak or a mask."""
         before = len(found)
         for piece, hit in self._hits(part):
             reported.add((hit.kind, _matched_value(piece, hit)))
-            found.append(self._leak(shown, piece, hit))
+            leak = self._leak(shown, piece, hit)
+            if hit.mask and is_new(piece.text):
+                leak = replace(leak, severity=Severity.ERROR)
+            # The names of one cell are mended together.
+            if not hit.mask or found[-1:] != [leak]:
+                found.append(leak)
         is_masked = self._collect(shown, part.pieces if isinstance(part, Row) else (part,))
         return is_masked or len(found) > before
 
     def _hits(self, part: Piece | Row) -> Iterator[tuple[Piece, Match]]:
         if isinstance(part, Piece):
-            for hit in detect(part.text, part.column or "", offices=self._offices):
+            for hit in detect(part.text, part.column or "", offices=self._offices, beside=part.beside):
                 yield part, hit
             return
         cells = [(piece.column or "", piece.text) for piece in part.pieces]

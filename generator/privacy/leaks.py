@@ -15,13 +15,16 @@ UNUSED = "allowance-unused"
 class Match:
     """A span of a text that looks personal, with its kind and severity.
 
-    A match carries no value, so that no message, log or report can repeat one.
+    A match carries no value, so that no message, log or report can repeat one. ``mask`` is what stands in
+    its place in the masked wording; only a name with an illness, with welfare or with a child has one. It is
+    an error where it comes in, and a warning where it is stored already and shown masked.
     """
 
     kind: str
     severity: Severity
     start: int
     end: int
+    mask: str = ""
 
     @property
     def is_error(self) -> bool:

@@ -9,7 +9,7 @@ from generator.system.lazy_regex import lazy_regex
 
 # With the rare characters that names are written with: 䶮, 𬱖.
 _HAN = "\u3400-\u4dbf\u4e00-\u9fff\U00020000-\U000323af"
-_SURNAMES = (
+SURNAMES = (
     "王李张刘陈杨黄赵吴周徐孙马朱胡郭何高林罗郑梁谢宋唐许韩冯邓曹彭曾肖田董袁潘于蒋蔡余杜叶程苏魏吕丁"
     "任沈姚卢姜崔钟谭陆汪范金石廖贾夏韦付方白邹孟熊秦邱江尹薛闫段雷侯龙史陶黎贺顾毛郝龚邵万钱严覃武戴"
     "莫孔向汤冉牟简游柏殷滕傅鲁郎詹屈祝柳翁蒲穆柯阮卓邢池盛焦巫甘敖左庞华康温骆阳欧倪葛岳齐颜庄梅童舒"
@@ -20,8 +20,10 @@ _SURNAMES = (
     "佟占苟楚闾佘符仝仉迟沐"
 )
 _DOUBLE = "欧阳|司马|上官|诸葛|东方|皇甫|尉迟|公孙|慕容|令狐|司徒|夏侯|长孙|端木|百里|呼延|南宫"
-_STEMS = "甲乙丙丁戊己庚辛壬癸子丑寅卯辰巳午未申酉戌亥"
-_GIVEN = rf"某[某{_STEMS}]?|[*]{{1,3}}[{_HAN}]?|[{_HAN}]{{1,2}}?"
+_RARE_DOUBLE = "独孤|闻人|赫连|澹台|申屠|钟离|宇文|鲜于|司空|闾丘|亓官|拓跋|轩辕|东郭|西门|完颜|纳兰|耶律"
+COMPOUND_SURNAMES = frozenset(f"{_DOUBLE}|{_RARE_DOUBLE}".split("|"))
+STEMS = "甲乙丙丁戊己庚辛壬癸子丑寅卯辰巳午未申酉戌亥"
+_GIVEN = rf"某[某{STEMS}]?|[*]{{1,3}}[{_HAN}]?|[{_HAN}]{{1,2}}?"
 # Words that begin like a name.
 _WORDS = (
     "周[一二三四五六日末边期转报]|方[案式向便法面]|金[额融属]|高[龄中效温压速]|白[云天]|江边|余[额款粮]|"
@@ -46,7 +48,7 @@ _AFTER = (
 )
 _PERSON = lazy_regex(
     rf"(?:^|(?<=[\s,;:。、()\x1f0-9])|(?:{_ROLES}) ?)(?!{_WORDS})"
-    rf"(?P<name>(?:{_DOUBLE}|[{_SURNAMES}])(?:{_GIVEN}))(?<![村镇乡县市组社区队会局站所院校店厂])(?={_AFTER})"
+    rf"(?P<name>(?:{_DOUBLE}|[{SURNAMES}])(?:{_GIVEN}))(?<![村镇乡县市组社区队会局站所院校店厂])(?={_AFTER})"
 )
 _CELL = lazy_regex(rf"(?:(?:{_DOUBLE}|[{_HAN}])(?:{_GIVEN})|[{_HAN}]{{2,8}}·[{_HAN}·]{{2,12}})")
 _NOT_NAMES = lazy_regex(
@@ -57,7 +59,7 @@ _HEADING = lazy_regex(
     "被救助|被帮扶|"
     "(?:补助|救助|保障|帮扶|慰问|补贴|发放|资助)(?:对象|人)$|^村民$|^居民$|^名字$"
 )
-_SURNAME = f"(?:{_DOUBLE}|[{_SURNAMES}])"
+_SURNAME = f"(?:{_DOUBLE}|[{SURNAMES}])"
 _OFFICE = "主任|书记|支书|会计|出纳|文书|组长|站长|所长|师傅|同志|先生|女士"
 _SIGNATURE = lazy_regex(
     rf"(?:.*(?:员|长|{_OFFICE}|干部|代表)[\s:、]*)?(?!{_WORDS})"

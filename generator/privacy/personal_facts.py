@@ -1,4 +1,4 @@
-"""Detects home addresses, health, minors and birth dates, as warnings for a person to review."""
+"""Detects home addresses, birth dates, and health or age in a list of persons, as warnings to review."""
 
 from __future__ import annotations
 
@@ -6,35 +6,15 @@ from bisect import bisect_right
 from collections.abc import Iterator
 from dataclasses import dataclass
 
+from generator.privacy.fact_words import WELFARE, stated_facts
 from generator.privacy.leaks import Match, warning
 from generator.privacy.person_names import named_persons
 from generator.system.lazy_regex import lazy_regex
 
-_HEALTH = lazy_regex(
-    "高血压|糖尿病|癌|肿瘤|白血病|尿毒症|精神病|精神障碍|精神分裂|精神疾病|抑郁|艾滋|HIV|乙肝|丙肝|肝炎|"
-    "肝硬化|肝病|肺结核|结核病|"
-    "脑梗|脑溢血|脑出血|脑瘫|中风|偏瘫|瘫痪|截瘫|截肢|心脏病|冠心病|心梗|肾衰|肾病|透析|残障|智障|弱智|"
-    "聋哑|失聪|失明|盲人|癫痫|"
-    "残疾(?!人(?:证|辅具|联合|就业|之家)|鉴定|预防)|"
-    "帕金森|老年痴呆|阿尔茨海默|重病|大病(?!保险|医保)|慢性病|患病|患有|身患|手术|住院|病故|病重|因病|"
-    "病退|怀孕|孕妇|流产|不孕|化疗|"
-    "放疗|失能|卧床|白内障|尘肺|狼疮|血友病|骨折|自闭|唐氏|先天性|哮喘|肺气肿|肺病|胃病|甲亢|类风湿|痛风|"
-    "梅毒|戒毒|吸毒|重疾|绝症|"
-    "病情|病史|确诊"
-)
-_PUBLIC_HEALTH = lazy_regex(
-    "防治|预防|筛查|宣传|知识|讲座|义诊|体检|科普|培训|疫苗|接种|政策|保险|医保|报销比例"
-)
-_AGE = lazy_regex(
-    r"(?<![0-9一二三四五六七八九十.])(?P<age>[0-9]{1,2}|[一二两三四五六七八九]|"
-    r"十[一二三四五六七八九]?)[ 周]{0,2}"
-    r"岁(?!以上|及以上|以下|至|到|-|~)"
-)
 _SCHOOL = lazy_regex(
     r"(?:小学|中学|初中|高中|幼儿园|学校|职中|附小|附中|一中|二中|三中|实小|完小)[^。;\n]{0,8}?"
     r"(?:[0-9一二三四五六七八九]{1,2}年级|[初高][一二三]|[大中小]班|[0-9一二三四五六七八九()]{1,5}班)"
 )
-_CHILD = lazy_regex("孤儿|困境儿童|留守儿童|事实无人抚养|未成年|辍学|幼儿|婴儿|新生儿|弃婴|服刑人员子女")
 _AGE_HEADING = lazy_regex("年龄|岁数")
 _CLASS_HEADING = lazy_regex("班级|年级|就读|学校")
 _CLASS = lazy_regex("[年初高][级一二三]|[大中小]班|小学|中学|幼儿园")
@@ -78,7 +58,6 @@ _PUBLIC_PLACE = lazy_regex(
 )
 # A word within this many characters of a name is taken to be about that person.
 _BESIDE = 40
-_NUMERALS = {"一": 1, "二": 2, "两": 2, "三": 3, "四": 4, "五": 5, "六": 6, "七": 7, "八": 8, "九": 9}
 
 
 def names_a_door(text: str) -> bool:
@@ -96,9 +75,7 @@ class _Persons:
 
     @classmethod
     def of(cls, text: str, *, everywhere: bool) -> _Persons:
-        return cls(
-            text, everywhere, [start for start in named_persons(text) if not _HEALTH.match(text, start)]
-        )
+        return cls(text, everywhere, named_persons(text))
 
     def are_beside(self, start: int) -> bool:
         """Return whether a person is named on the same line, within about a sentence of ``start``."""
@@ -119,13 +96,10 @@ def people_hits(text: str, heading: str, *, has_person: bool) -> Iterator[Match]
     yield from _birth_hits(text, heading)
     persons = _Persons.of(text, everywhere=has_person)
     yield from _address_hits(text, heading, persons)
-    if not persons.everywhere and not persons.places:
-        return
-    for match in _HEALTH.finditer(text):
-        is_public = _PUBLIC_HEALTH.search(text, match.start(), match.end() + 6)
-        if not is_public and persons.are_beside(match.start()):
-            yield warning("health", *match.span())
-    yield from _minor_hits(text, heading, persons)
+    # What running text says of those whom it names is found by named_facts.
+    if has_person:
+        yield from (fact for fact in stated_facts(text) if fact.kind != WELFARE)
+        yield from _pupil_hits(text, heading)
 
 
 def _birth_hits(text: str, heading: str) -> Iterator[Match]:
@@ -151,24 +125,11 @@ def _address_hits(text: str, heading: str, persons: _Persons) -> Iterator[Match]
                 yield warning("address", *match.span())
 
 
-def _minor_hits(text: str, heading: str, persons: _Persons) -> Iterator[Match]:
-    for match in _AGE.finditer(text):
-        if _value(match["age"]) < 18 and persons.are_beside(match.start()):
-            yield warning("minor", *match.span())
-    for pattern in (_SCHOOL, _CHILD):
-        for match in pattern.finditer(text):
-            if persons.are_beside(match.start()):
-                yield warning("minor", *match.span())
+def _pupil_hits(text: str, heading: str) -> Iterator[Match]:
+    for match in _SCHOOL.finditer(text):
+        yield warning("minor", *match.span())
     word = text.strip()
     is_age = bool(_AGE_HEADING.search(heading)) and word.isdigit() and len(word) < 3 and int(word) < 18
     is_class = bool(_CLASS_HEADING.search(heading)) and bool(_CLASS.search(word)) and not _SCHOOL.search(text)
-    if (is_age or is_class) and persons.everywhere:
+    if is_age or is_class:
         yield warning("minor", 0, len(text))
-
-
-def _value(numeral: str) -> int:
-    if numeral.isdigit():
-        return int(numeral)
-    if numeral.startswith("十"):
-        return 10 + _NUMERALS.get(numeral[1:], 0)
-    return _NUMERALS[numeral]

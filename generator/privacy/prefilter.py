@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 
+from generator.privacy.fact_words import may_state_facts
 from generator.privacy.id_documents import PLATE_PROVINCES
 from generator.privacy.personal_facts import names_a_door
 
@@ -151,4 +152,4 @@ def is_suspicious(text: str) -> bool:
 
     Meant for a whole file: when the answer is false, its cells need no scan.
     """
-    return "*" in text or may_match(text)
+    return "*" in text or may_match(text) or may_state_facts(text)

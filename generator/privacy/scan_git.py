@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from functools import cache, partial
 from pathlib import Path
 from tempfile import TemporaryDirectory
 from types import MappingProxyType
@@ -13,8 +14,10 @@ from generator.git.queries import (
     AddedBlob,
     MakerMessage,
     blob_at,
+    blobs_before,
     list_all_blobs,
     list_changes,
+    list_commits,
     list_messages,
     list_named_files,
     list_refs,
@@ -31,6 +34,7 @@ from generator.privacy.extractors.text_piece import Limits, joined, lines_of, wi
 from generator.privacy.leak_scanner import LeakScanner
 from generator.privacy.leaks import Leak
 from generator.privacy.scan_folder import NAMES, CountyContext, Tally, read_surroundings
+from generator.privacy.stored_names import IsNew, always_new, never_new, new_against
 
 _SHORT = 7
 # With more files than this, scanning them twice would cost more than reading the context first.
@@ -38,6 +42,8 @@ _FEW_FILES = 50
 _NONE_SEEN: Mapping[str, bytes] = MappingProxyType({})
 _MESSAGE, _REF = "commit-message", "ref-name"
 _EVERYTHING = ("--all",)
+# Whether a commit is coming in now; "" is the one about to be made.
+_IsComing = Callable[[str], bool]
 
 
 def scan_history(root: Path, *, tally: Tally | None = None) -> Iterator[Leak]:
@@ -62,11 +68,14 @@ def scan_history(root: Path, *, tally: Tally | None = None) -> Iterator[Leak]:
     yield from _scan_messages(list_refs(root), scanner, "ref", _REF)
 
 
-def scan_range(root: Path, pushed: str, *, tally: Tally | None = None) -> Iterator[Leak]:
+def scan_range(
+    root: Path, pushed: str, *, tally: Tally | None = None, is_push: bool = False
+) -> Iterator[Leak]:
     """Yield the leaks in all commits and messages of the range ``pushed``, written "old..new".
 
     Where the old commit is unknown (a new or rewritten branch), the range is every commit that no other ref
-    holds. Where a publication log only grew, only its new lines are read.
+    holds. Where a publication log only grew, only its new lines are read. With ``is_push``, a name that can
+    be masked is an error in the commits that no other ref holds; the first push of a history is stored text.
     """
     old, separator, new = pushed.rpartition("..")
     if new and not new.strip("0"):
@@ -79,14 +88,21 @@ def scan_range(root: Path, pushed: str, *, tally: Tally | None = None) -> Iterat
     revisions = [tip, *(f"^{commit}" for commit in excluded)]
     changes = list_changes(root, revisions)
     seen = _logs_at(root, base, changes) if base else {}
+
+    @cache
+    def coming() -> frozenset[str]:
+        known = {*excluded, *refs_without(root, tip)}
+        return list_commits(root, [tip, *(f"^{commit}" for commit in known)]) if known else frozenset()
+
+    messages = list(list_messages(root, revisions))
     yield from _scan_additions(
-        root, tip, changes, list(list_messages(root, revisions)), seen, tally or Tally()
+        root, tip, changes, messages, seen, tally or Tally(), lambda commit: is_push and commit in coming()
     )
 
 
 def scan_staged(root: Path, *, tally: Tally | None = None) -> Iterator[Leak]:
     """Yield the leaks in the next commit, read from the staging area."""
-    yield from _scan_additions(root, "", list_staged(root), (), _NONE_SEEN, tally or Tally())
+    yield from _scan_additions(root, "", list_staged(root), (), _NONE_SEEN, tally or Tally(), always_new)
 
 
 def _scan_additions(
@@ -96,6 +112,7 @@ def _scan_additions(
     messages: Sequence[MakerMessage],
     seen: Mapping[str, bytes],
     tally: Tally,
+    is_coming: _IsComing,
 ) -> Iterator[Leak]:
     """Yield the leaks in new files and messages; read the county's context at ``commit`` only if needed.
 
@@ -105,8 +122,8 @@ def _scan_additions(
 
     def scan(context: CountyContext, counts: Tally) -> Iterator[Leak]:
         scanner = LeakScanner(context.offices)
-        yield from _scan_files(root, changes, scanner, context, counts, seen)
-        yield from _scan_messages(messages, scanner, "commit", _MESSAGE)
+        yield from _scan_files(root, changes, scanner, context, counts, seen, is_coming)
+        yield from _scan_messages(messages, scanner, "commit", _MESSAGE, is_coming)
 
     if len(changes) <= _FEW_FILES:
         trial = Tally()
@@ -119,7 +136,7 @@ def _scan_additions(
 
 def scan_message(text: str, *, tally: Tally | None = None) -> list[Leak]:
     """Return the leaks in the message of a commit that is about to be made."""
-    leaks = LeakScanner().judge("", lines_of(text, _MESSAGE), is_content=False)
+    leaks = LeakScanner().judge("", lines_of(text, _MESSAGE), is_content=False, is_new=always_new)
     if tally is not None:
         tally.count(leaks)
     return leaks
@@ -186,6 +203,7 @@ def _scan_files(
     context: CountyContext,
     tally: Tally,
     seen: Mapping[str, bytes] = _NONE_SEEN,
+    is_coming: _IsComing = never_new,
 ) -> Iterator[Leak]:
     names: dict[str, AddedBlob] = {}
     for change in changes:
@@ -197,7 +215,10 @@ def _scan_files(
         name, place = printable(change.path), _place("commit", change.commit)
         extracted = read_file(name, _blank_scanned_lines(content, seen.get(change.path, b"")), limits)
         leaks = scanner.judge(
-            name, with_place(place, extracted) if place else extracted, is_content=context.holds(name)
+            name,
+            with_place(place, extracted) if place else extracted,
+            is_content=context.holds(name),
+            is_new=_new_in(root, change, is_coming),
         )
         tally.count(leaks)
         yield from leaks
@@ -205,12 +226,26 @@ def _scan_files(
     yield from scanner.judge_styles()
 
 
+def _new_in(root: Path, change: AddedBlob, is_coming: _IsComing) -> IsNew:
+    is_new = new_against(change.path, lambda: filter(None, _bytes_of(root, blobs_before(root, change))))
+    return lambda text: is_coming(change.commit) and is_new(text)
+
+
 def _scan_messages(
-    messages: Iterable[MakerMessage], scanner: LeakScanner, of: str, kind: str
+    messages: Iterable[MakerMessage],
+    scanner: LeakScanner,
+    of: str,
+    kind: str,
+    is_coming: _IsComing = never_new,
 ) -> Iterator[Leak]:
     for message in messages:
         place = joined(_place(of, message.commit) or of, kind)
-        yield from scanner.judge("", lines_of(message.text, place), is_content=False)
+        is_new = partial(_is_said_now, message.commit, is_coming)
+        yield from scanner.judge("", lines_of(message.text, place), is_content=False, is_new=is_new)
+
+
+def _is_said_now(commit: str, is_coming: _IsComing, _text: str) -> bool:
+    return is_coming(commit)
 
 
 def _place(of: str, commit: str) -> str | None:

@@ -17,8 +17,10 @@ from generator.privacy.detect_personal_data import detect, office_lines
 from generator.privacy.extractors.extract import read_file
 from generator.privacy.leak_scanner import LeakScanner
 from generator.privacy.leaks import Leak
+from generator.privacy.named_facts import masked_text
 from generator.privacy.person_names import names_person
 from generator.privacy.scan_git import scan_message
+from generator.privacy.stored_names import new_against_file
 from generator.readers.find_files import office_phones, walk_county
 from generator.submissions.record_roots import RecordRoots
 
@@ -52,6 +54,9 @@ def validate_line(text: str, what: str, *, longest: int = LONGEST) -> str:
         raise GitRefusedError(_("{what}太长，最多 {count} 个字").format(what=what, count=longest))
     if any(unicodedata.category(character) in ("Cc", "Cf", "Cs", "Co", "Zl", "Zp") for character in line):
         raise GitRefusedError(_("{what}里有换行或看不见的字符，请写成一行").format(what=what))
+    if (masked := masked_text(line)) != line and not detect(masked):
+        message = _("{what}里写了谁生病、受救助或是孩子，会永远留在历史里。可以改写成：{masked}")
+        raise GitRefusedError(message.format(what=what, masked=masked))
     if detect(line):
         raise GitRefusedError(
             _("{what}里有像姓名、电话或证件号的内容，会永远留在历史里。请换个说法，只写角色和事情。").format(
@@ -75,7 +80,8 @@ def reject_personal_data(
     candidates: list[Leak] = []
     for name, content in files.items():
         candidates += scanner.judge_name(name)
-        candidates += scanner.judge(name, read_file(name, content), is_content=True)
+        is_new = new_against_file(config.root / name)
+        candidates += scanner.judge(name, read_file(name, content), is_content=True, is_new=is_new)
     candidates += scan_message(message)
     leaks = [leak for leak in allowances.keep(candidates, day) if leak.is_error]
     if leaks:

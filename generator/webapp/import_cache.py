@@ -20,6 +20,7 @@ from generator.importer.recognise.table_identity import GivenIdentity
 from generator.importer.write.import_target import SAME
 from generator.model.period import read_stem
 from generator.model.village import Village
+from generator.privacy.fact_words import NAMED_KINDS
 from generator.readers.header_names import ColumnMapping
 from generator.webapp.county_cache import CountySnapshot, FileStats, village_stats
 from generator.webapp.source_account import account_of
@@ -101,6 +102,12 @@ class ImportedUpload:
     def errors(self) -> int:
         """Return how many errors there are."""
         return sum(remark.finding.is_error for _file, remark in self.remarks)
+
+    @property
+    def has_names(self) -> bool:
+        """Return whether an error is about a name that the masked wording would mend."""
+        codes = {f"private-{kind}" for kind in NAMED_KINDS}
+        return any(remark.finding.is_error and remark.finding.code in codes for _file, remark in self.remarks)
 
     @property
     def questions(self) -> int:
@@ -230,6 +237,7 @@ def _import_options(upload: Upload, snapshot: CountySnapshot) -> ImportOptions:
         replaces=True,
         writes=False,
         has_compared=upload.has_compared,
+        masks_names=upload.masks_names,
         rows={place: ANSWERS[word] for place, word in upload.rows.items()},
         figures=[figure for figure in upload.figures.values() if figure is not None],
     )

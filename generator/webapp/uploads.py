@@ -47,7 +47,8 @@ class Upload:
     confirms that the clerk has compared the OCR result with the pictures. ``left_out`` are the
     numbers of the lines of a document's text that she does not publish. ``rows`` are her answers
     about rows, by file, sheet and cell; ``figures`` are hers by account, None where she has none at
-    hand. An upload that ``is_taken_up`` again holds our own records, not her sheet.
+    hand. An upload that ``is_taken_up`` again holds our own records, not her sheet. With
+    ``masks_names`` its tables are submitted in their masked wording.
     """
 
     key: str
@@ -70,6 +71,7 @@ class Upload:
     rows: Mapping[tuple[str, str, str], str] = field(default_factory=dict)
     figures: Mapping[tuple[str, ...], GivenFigure | None] = field(default_factory=dict)
     is_taken_up: bool = False
+    masks_names: bool = False
 
     def said_of(self, file: str, sheet: str) -> TableHints:
         """Return a sheet's hints; its own override those for the whole upload."""
@@ -260,6 +262,7 @@ def _to_json(upload: Upload) -> dict[str, Any]:
             for names, given in upload.figures.items()
         ],
         "taken_up": upload.is_taken_up,
+        "masks_names": upload.masks_names,
     }
 
 
@@ -307,4 +310,5 @@ def _from_json(key: str, facts: dict[str, Any]) -> Upload:
             for names, amount, reason in facts.get("figures", ())
         },
         is_taken_up=facts.get("taken_up", False),
+        masks_names=facts.get("masks_names", False),
     )

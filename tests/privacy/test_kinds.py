@@ -68,6 +68,7 @@ EXAMPLES: dict[str, Callable[[Path], None]] = {
     ),
     "address": rows("户主,备注", "田某甲,住滨河路12号3栋2单元501室"),
     "health": rows("户主,备注", "田某甲,患有尿毒症"),
+    "welfare": rows("摘要,支出", "付田桂香低保金,420.00"),
     "minor": rows("户主,备注", "田某甲,其子8岁在中心小学三年级二班就读"),
     "birth-date": rows("户主,出生年月", "田某甲,1956年3月"),
     "gps": content("照片.jpg", files.photo(position=True)),

@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date
+from pathlib import Path
 
 from generator.checks.check_village import check_village
 from generator.config.county_config import CountyConfig
@@ -20,6 +21,7 @@ from generator.importer.prove.preview_checks import (
 )
 from generator.importer.recognise.parsed_table import ParsedTable
 from generator.importer.write.import_target import DIFFERENT, NEW, SAME, TargetFile, is_outside
+from generator.importer.write.masked_wording import masked_fields
 from generator.importer.write.register_entry import entry_for
 from generator.messages import _
 from generator.model.finding import Finding, Place
@@ -30,6 +32,7 @@ from generator.privacy.allowlist import load_allowances
 from generator.privacy.detect_personal_data import detect
 from generator.privacy.extractors.extract import read_file
 from generator.privacy.leak_scanner import LeakScanner
+from generator.privacy.stored_names import new_against_file
 from generator.readers.find_files import County
 from generator.readers.package_reader import PackageReader
 from generator.readers.quoting import quoted
@@ -80,6 +83,17 @@ def check_document(draft: DocumentDraft, config: CountyConfig, as_of: date, coun
     return ImportReport(placed=[imported])
 
 
+def masked_draft(draft: DocumentDraft, config: CountyConfig, day: date) -> DocumentDraft:
+    """Return a draft in its masked wording, but for what the county allows in its file."""
+    table = ParsedTable("", draft.item, draft.village, draft.period, draft.slug, (), ())
+    is_allowed = load_allowances(config.root).of_file(config.shown(_path(table, config)), day)
+    return replace(draft, fields=masked_fields(draft.fields, is_allowed))
+
+
+def _path(table: ParsedTable, config: CountyConfig) -> Path:
+    return config.settings.content / table.village.folder / table.item.name / f"{table.stem}.yaml"
+
+
 def _line_findings(
     lines: Sequence[SourceLine], target: TargetFile, offices: frozenset[str]
 ) -> Iterator[CellFinding]:
@@ -98,8 +112,7 @@ def _line_findings(
 
 
 def _target(table: ParsedTable, document: DocumentText, config: CountyConfig) -> TargetFile:
-    base = config.settings.content
-    path = base / table.village.folder / table.item.name / f"{table.stem}.yaml"
+    base, path = config.settings.content, _path(table, config)
     existing = path.read_bytes() if path.is_file() and not is_outside(path, base) else None
     state = NEW if existing is None else DIFFERENT
     if existing is not None and fields_of(table.item, existing) == fields_of(table.item, document.content):
@@ -115,8 +128,9 @@ def _leak_findings(
     config: CountyConfig,
     day: date,
 ) -> Iterator[CellFinding]:
+    pieces = read_file(target.shown, document.content)
     leaks = LeakScanner(offices).judge(
-        target.shown, read_file(target.shown, document.content), is_content=True
+        target.shown, pieces, is_content=True, is_new=new_against_file(target.path)
     )
     for leak in load_allowances(config.root).keep(leaks, day):
         finding = leak_finding(leak, Place(target.shown, leak.line, leak.column))

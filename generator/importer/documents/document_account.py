@@ -8,6 +8,7 @@ from dataclasses import dataclass, field, replace
 from generator.importer.documents.document_fields import is_long, tidy_cell
 from generator.messages import _
 from generator.model.item import DisclosureItem
+from generator.privacy.named_facts import masked_text
 from generator.readers.normalise_label import normalise_label
 
 TAKEN, UNDERSTOOD, LEFT_OUT, OPEN = "taken", "understood", "left_out", "open"
@@ -66,8 +67,8 @@ def _settled(
     item: DisclosureItem, line: SourceLine, held: Mapping[str, str], left_out: Collection[int]
 ) -> SourceLine:
     if line.fate == OPEN:
-        words = normalise_label(line.text)
-        name = next((name for name, text in held.items() if line.is_text and words in text), "")
+        wordings = [normalise_label(text) for text in (line.text, masked_text(line.text)) if line.is_text]
+        name = next((name for name, text in held.items() if any(words in text for words in wordings)), "")
         if name:
             return replace(line, fate=TAKEN, fields=(*line.fields, name), why="")
         if line.number in left_out:

@@ -8,7 +8,7 @@ from datetime import date
 
 from generator.config.county_config import CountyConfig, printable
 from generator.importer.cell_findings import CellFinding
-from generator.importer.documents.check_document import DocumentDraft, check_document
+from generator.importer.documents.check_document import DocumentDraft, check_document, masked_draft
 from generator.importer.documents.document_account import OPEN, SourceLine, settled_lines, with_lines
 from generator.importer.documents.document_fields import tidy_fields
 from generator.importer.documents.document_period import filed_period, is_interim, with_closing_day
@@ -26,6 +26,7 @@ from generator.importer.import_results import HELD, REPLACED, ImportedDocument, 
 from generator.importer.import_tables import ImportOptions, import_tables
 from generator.importer.recognise.table_identity import CountyIndex
 from generator.importer.write.import_target import DIFFERENT, SAME, is_outside
+from generator.importer.write.masked_wording import masked_finding
 from generator.importer.write.register_entry import open_finding, register_line_text, register_path
 from generator.model.finding import Finding, Place
 from generator.model.item import DisclosureItem
@@ -153,7 +154,14 @@ def _import_one(file: str, content: bytes, sheet: str, run: DocumentImport) -> l
     period = period or Period.holding(run.as_of, "day")
     lines = settled_lines(item, recognised.lines, fields, run.choices.left_out)
     draft = DocumentDraft(village, index.governing(name, period) or item, period, asked.slug, fields, lines)
+    draft = masked_draft(draft, run.config, run.as_of) if run.options.masks_names else draft
     table = check_document(draft, run.config, run.as_of, run.county).placed[0]
+    table.remarks += [
+        CellFinding(masked_finding(text, Place(file)), cell=name)
+        for name, text in draft.fields.items()
+        if text != fields[name]
+    ]
+    fields = dict(draft.fields)
     table.file, table.draft = file, replace(table.draft, sheet=sheet)
     table.remarks = list(map(_at_given_name, table.remarks))
     table.remarks = list(_with_absent_lists(item, fields, table.remarks))

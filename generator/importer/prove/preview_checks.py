@@ -24,6 +24,7 @@ from generator.model.village import Township, Village
 from generator.privacy.allowlist import Allowlist
 from generator.privacy.detect_personal_data import detect_row, office_lines
 from generator.privacy.leaks import Leak
+from generator.privacy.stored_names import new_against_file
 from generator.readers.csv_file import read_csv
 from generator.readers.document_file import read_document
 from generator.readers.grid import cell_name
@@ -61,12 +62,16 @@ def private_remarks(
 ) -> Iterator[tuple[CellFinding, int, str]]:
     """Yield each leak in the cells of a draft: the finding, the record's index and the column."""
     names = [column.name for column in draft.item.schema.fields]
+    is_new = new_against_file(target.path)
     for index, record in enumerate(draft.records):
         cells = [(name, record.cells[name]) for name in names]
+        told: set[Leak] = set()
         for position, hit in detect_row(cells, offices=offices):
-            leak = Leak(target.shown, hit.kind, hit.severity, index + 2, names[position])
-            if not list(allowances.keep([leak], day)):
+            severity = Severity.ERROR if hit.mask and is_new(cells[position][1]) else hit.severity
+            leak = Leak(target.shown, hit.kind, severity, index + 2, names[position])
+            if (hit.mask and leak in told) or not list(allowances.keep([leak], day)):
                 continue
+            told.add(leak)
             finding = leak_finding(leak, Place("", record.row + 1, names[position]))
             yield _cell_finding(finding, draft, index, names[position]), index, names[position]
 

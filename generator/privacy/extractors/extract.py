@@ -23,6 +23,7 @@ from generator.privacy.extractors.text_piece import (
     with_place,
 )
 from generator.privacy.extractors.yaml_text import read_yaml_masks, read_yaml_text
+from generator.privacy.named_facts import may_name
 from generator.privacy.prefilter import may_match
 
 _OLE = b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1"
@@ -139,7 +140,7 @@ def extract_text(
             yield from read_markup(text) if is_markup else read_markdown(text)
         return
     is_table = suffix in ("csv", "tsv")
-    hits = may_match(text if is_table else _without_digests(text))
+    hits = may_match(text if is_table else _without_digests(text)) or may_name(text, is_table=is_table)
     if suffix in ("yaml", "yml"):
         if hits or "\\" in text:
             yield from read_yaml_text(text, parse_yaml)

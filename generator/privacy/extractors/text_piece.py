@@ -40,6 +40,7 @@ class Piece:
 
     ``starts`` holds the offset and the number of each further source line. ``is_raw`` marks bytes read
     without knowing the format; a value found elsewhere in the file is not reported again from them.
+    ``beside`` are the keys and values of the other fields of a document's record.
     """
 
     text: str
@@ -50,6 +51,7 @@ class Piece:
     where: str | None = None
     starts: tuple[tuple[int, int], ...] = ()
     is_raw: bool = False
+    beside: tuple[tuple[str, str], ...] = ()
 
     def line_at(self, offset: int) -> int | None:
         """Return the line on which the character at ``offset`` stands."""

@@ -4,12 +4,16 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Iterator
+from dataclasses import replace
 from itertools import takewhile
 from typing import Any
 
 from generator.config.yaml_document import YamlText, read_yaml
 from generator.privacy.extractors.text_piece import Extracted, Piece, lines_of
+from generator.privacy.fact_words import may_state_facts
 
+# A mapping with more fields is no record, and comparing each with all others would take long.
+_MOST_FIELDS = 60
 _QUOTED = re.compile(r"""(?<![^\s\[{,:-])(?:"(?:[^"\\]|\\.)*+"|'(?:[^']|'')*+')""")
 _COMMENT = re.compile(r"(?:^|\s)#")
 _WORDS, _DIGIT = re.compile(r"[^*\s]"), re.compile(r"\d")
@@ -72,9 +76,16 @@ def _values(
     blocks: set[int],
 ) -> Iterator[Extracted]:
     if isinstance(value, dict):
+        texts = [(key, inner) for key, inner in value.items() if isinstance(inner, str)]
+        # A name in one field and an illness in the next are one statement.
+        is_telling = len(texts) <= _MOST_FIELDS and any(may_state_facts(inner) for _key, inner in texts)
         for key, inner in value.items():
             yield Piece(key, document.line_of(*path, key), where="key")
-            yield from _values(inner, (*path, key), key, document, lines, blocks)
+            if is_telling and isinstance(inner, str) and inner:
+                piece = _scalar(inner, document.line_of(*path, key), key, lines, blocks)
+                yield replace(piece, beside=tuple(other for other in texts if other[0] != key))
+            else:
+                yield from _values(inner, (*path, key), key, document, lines, blocks)
     elif isinstance(value, list):
         for number, inner in enumerate(value):
             yield from _values(inner, (*path, number), column, document, lines, blocks)

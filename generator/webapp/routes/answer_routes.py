@@ -70,6 +70,16 @@ def figure(key: str) -> Response:
     return apply_edit(desk, key, edit, _onward(key))
 
 
+@answers.post("/works/<key>/names")
+def names(key: str) -> Response:
+    """Store whether the tables are submitted in their masked wording."""
+
+    def edit(upload: Upload, form: Form) -> Upload:
+        return replace(upload, masks_names=form.get("act") == "mask")
+
+    return apply_edit(current_context(), key, edit, _onward(key))
+
+
 def _given(form: Form, names: tuple[str, ...]) -> GivenFigure:
     amount = read_amount(text_field(form, "amount", _LONGEST_FIGURE))
     if amount is None or abs(amount.number) >= _LARGEST_FIGURE or amount.number != round(amount.number, 2):

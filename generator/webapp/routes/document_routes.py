@@ -11,6 +11,7 @@ from flask import Blueprint, Response, flash, redirect, render_template, request
 from werkzeug.datastructures import MultiDict
 from werkzeug.wrappers import Response as AnyResponse
 
+from generator.importer.documents.check_document import masked_draft
 from generator.importer.documents.document_account import OPEN, with_lines
 from generator.importer.documents.document_fields import tidy_fields, with_fields
 from generator.importer.documents.document_period import filed_period, is_interim, with_closing_day
@@ -30,7 +31,7 @@ from generator.webapp.document_source import PASTED, blocks_of, identified, inde
 from generator.webapp.document_view import document_view
 from generator.webapp.edit_conflicts import Form, apply_edit
 from generator.webapp.form_input import BadFormError, text_field, uploads_of
-from generator.webapp.import_cache import ImportedUpload
+from generator.webapp.import_cache import ImportedUpload, document_draft
 from generator.webapp.source_account import account_of
 from generator.webapp.table_location import (
     document_items,
@@ -69,6 +70,7 @@ def document_page(desk: AppContext, imported: ImportedUpload) -> str:
         view=document_view(item, fields, remarks, request.args.get("more", "")),
         is_begun=is_begun,
         has_errors=bool(imported.errors),
+        has_names=imported.has_names,
         placed=imported.report.placed[0] if imported.report.placed else None,
         published=[] if fields else published_documents(item, hints.village, snapshot),
         periods=_periods(desk, item, hints),
@@ -265,7 +267,11 @@ def save(key: str) -> AnyResponse:
             hints = hints if fields else _with_stated(hints, item, found.fields, found.period)
             fields = tidy_fields(item, with_fields(item, fields, found.fields))
         changed = _with_choices(desk, replace(upload, says=hints, document=fields), item, form)
-        return replace(changed, says=place_for(changed, item, snapshot, _is_taken_test(desk)))
+        changed = replace(changed, says=place_for(changed, item, snapshot, _is_taken_test(desk)))
+        draft = document_draft(changed, snapshot) if form.get("act") == "mask" else None
+        if draft is None:
+            return changed
+        return replace(changed, document=masked_draft(draft, snapshot.config, desk.day(snapshot)).fields)
 
     if request.form.get("act") == "keep":
         # Autosave while the clerk types; the page continues with the version in the response.

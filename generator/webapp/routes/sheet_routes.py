@@ -70,6 +70,7 @@ def show(key: str) -> str:
         tables=recognised_tables(imported),
         findings=findings_of(imported, tab, _number("findings")),
         errors=imported.errors,
+        has_names=imported.has_names,
         notices=upload_notices(imported),
         has_doubts=any(remark.finding.code.startswith("picture-") for _file, remark in imported.remarks),
         headline=headline(imported),

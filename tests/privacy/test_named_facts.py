@@ -1,0 +1,79 @@
+"""A name with an illness, with welfare or with a child: what is found, and what its masked wording is."""
+
+from __future__ import annotations
+
+import pytest
+
+from generator.privacy.detect_personal_data import detect, detect_row
+from generator.privacy.fact_words import may_state_facts, stated_facts
+from generator.privacy.mask_files import masked_file
+from generator.privacy.named_facts import masked_cells, masked_text
+from generator.privacy.normalise import normalise
+from tests.privacy.summary_figures import HARMLESS, judged, summaries
+
+
+def nothing_allowed(_column: str, _kind: str) -> bool:
+    return False
+
+
+@pytest.mark.parametrize(
+    ("text", "kind", "masked"),
+    [
+        ("慰问李四癌症", "health", "慰问某某癌症"),
+        ("付张三低保金", "welfare", "付某某低保金"),
+        ("五保户周八丧葬费", "welfare", "五保户某某丧葬费"),
+        ("同意吴十一纳入低保。", "welfare", "同意某某纳入低保。"),
+        ("资助孤儿欧阳小雪", "minor", "资助孤儿某某"),
+        ("李 明（低保户）", "welfare", "某某（低保户）"),
+        ("村主任王建国看望患病的刘桂芳", "health", "村主任王建国看望患病的某某"),
+        ("低保名单如下：\n王秀英\n刘德全", "welfare", "低保名单如下：\n某某\n某某"),
+    ],
+)
+def test_the_masked_wording_loses_the_name_and_raises_no_finding(text: str, kind: str, masked: str):
+    assert {hit.kind for hit in detect(text)} == {kind}
+    assert masked_text(text) == masked
+    assert detect(masked) == []
+
+
+def test_a_name_in_one_cell_is_masked_for_the_fact_in_its_neighbour():
+    assert masked_cells([("对方", "王秀英"), ("事由", "借款治病")]) == ["某某", "借款治病"]
+
+
+def test_who_acted_in_office_is_not_masked():
+    assert detect_row([("用印内容", "低保申请证明"), ("经办人", "王秀英")]) == []
+
+
+def test_a_list_of_persons_keeps_its_names_and_its_purpose_and_loses_the_illness():
+    row = [("户主", "王秀英"), ("类别", "低保"), ("备注", "患尿毒症")]
+
+    assert masked_cells(row) == ["王秀英", "低保", "（不公开）"]
+    assert detect_row([*row[:2], ("备注", "低保户")]) == []
+
+
+def test_a_table_is_rewritten_only_in_the_row_that_names_somebody():
+    table = '\ufeff摘要,支出\r\n"修路",1.00\r\n"付张三低保金,九月",2.00\r\n'
+
+    assert masked_file("a.csv", table.encode(), nothing_allowed) == table.replace("张三", "某某").encode()
+
+
+def test_a_document_is_rewritten_in_its_values_and_its_comments():
+    text = "议题: 低保评议\n主持: 王建国\n决议: |-\n  同意刘桂芳、\n  陈大牛。\n# 李四患癌症\n"
+    masked = "议题: 低保评议\n主持: 王建国\n决议: |-\n  同意某某、\n  某某。\n# 某某患癌症\n"
+
+    assert masked_file("a.yaml", text.encode(), nothing_allowed) == masked.encode()
+
+
+def test_a_document_whose_name_cannot_be_replaced_is_not_passed_off_as_masked():
+    assert masked_file("a.yaml", '决议: "慰问\\u674e四癌症"\n'.encode(), nothing_allowed) is None
+
+
+def test_the_quick_pass_rules_out_no_summary_that_states_a_fact():
+    texts = [text for name in ("report", "tuning") for _sort, text, _names in summaries(name)]
+
+    assert [t for t in texts if any(stated_facts(normalise(t))) and not may_state_facts(t)] == []
+
+
+def test_of_200_made_up_summaries_of_each_sort_95_in_100_are_found_and_2_in_100_are_false():
+    for sort, results in judged("report").items():
+        right = sum(is_right for _text, is_right in results)
+        assert (len(results), right >= (196 if sort == HARMLESS else 190)) == (200, True), sort
