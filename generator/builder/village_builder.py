@@ -13,6 +13,7 @@ from itertools import chain
 from typing import Any
 
 from generator.builder.built_sites import BuiltSite
+from generator.builder.county_look import read_county_look
 from generator.builder.digests import VillageDigest, village_digest
 from generator.builder.jobs import (
     BlockedByPrivacy,
@@ -37,15 +38,17 @@ from generator.messages.translate import lazy_messages
 from generator.model.finding import SetupError
 from generator.model.manifest import Manifest, manifest_of
 from generator.model.receipt import Stored
+from generator.model.shown_records import NAME as SHOWN
 from generator.model.site import File, Site
 from generator.model.village import Village
 from generator.pages.atom.correction_feeds import correction_news
 from generator.pages.audit.correction_flags import correction_facts
 from generator.pages.downloads.data_zip import NAME as ZIP
 from generator.pages.household_comparison import household_facts
-from generator.pages.renderer import Renderer
+from generator.pages.renderer import TEMPLATES, Renderer
 from generator.pages.search_index.village_search import TITLES, search_url
 from generator.pages.village.receipt_list import receipt_paths
+from generator.pages.village.shown_aspects import ShownAspects
 from generator.pages.village.village_site import village_sites
 from generator.pages.village_data import VillageData, load_village
 from generator.privacy.jpeg_metadata import is_bare_jpeg
@@ -67,6 +70,7 @@ class VillageBuilder:
         self._reader = PackageReader(order.config)
         root, cache = order.config.root, order.templates
         self._renderer = Renderer(root / "site_config" / "theme", cache)
+        self._aspects = ShownAspects(read_county_look(root), self._renderer, Renderer(TEMPLATES, cache))
         self._page_renderer = PageRenderer(root, order.config.settings, cache, order.setup)
         self._gate = PrivacyGate(order.config, order.townships, order.as_of)
 
@@ -93,9 +97,10 @@ class VillageBuilder:
         # Records are checked once; lazy messages can be worded again in each further language.
         with lazy_messages() if config.languages else nullcontext():
             records = read_with_receipts(self._reader, village, config, listing)
-            book = load_village(records, config, context.as_of, (commits, timeline))
+            book = load_village(records, config, context.as_of, (commits, timeline), self._aspects.of)
         sites = village_sites(book, self._renderer, tuple(link.line() for link in task.villages))
         files = print_sites(self._page_renderer, sites)
+        files += [File(f"{book.url}{SHOWN}", book.shown.content())] if book.shown else []
         self._page_renderer.keep()
         receipts = receipt_paths(book)
         # Every member of the ZIP is scanned as a file of its own.

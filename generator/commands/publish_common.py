@@ -14,6 +14,7 @@ import click
 
 from generator.commands.common_options import effective_date
 from generator.config.county_config import CountyConfig
+from generator.git.proved_authors import known_pushes
 from generator.git.purge.purge_record import ALLOWED
 from generator.git.ssh_signatures import Signer, find_signer
 from generator.messages import N_, _
@@ -77,6 +78,7 @@ def publish_options(
         only_changes=only_changes,
         waiting=lambda process: click.echo(_("另一次发布正在进行，等它结束"), err=True),
         county=county,
+        pushes=known_pushes(config.root, os.environ),
     )
 
 

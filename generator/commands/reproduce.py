@@ -27,7 +27,10 @@ from generator.model.finding import SetupError
 from generator.model.manifest import NAME as MANIFEST
 from generator.model.manifest import Manifest, ManifestError, read_manifest
 from generator.model.receipt import stored_name
+from generator.model.shown_records import NAME as SHOWN
+from generator.model.shown_records import ShownVillage, read_shown
 from generator.publish.private_pages import differs_by_lists, is_list_file
+from generator.readers.source_file import SEAL_SUFFIX
 
 _SHOWN = 50
 _CAUSED_BY_LIST = N_("只因名单不同：那时在公示，现在已过期或不在手上")
@@ -119,12 +122,20 @@ def _is_caused_by_list(mismatch: SiteMismatch, lists: set[str], site: Path, rebu
     """Return whether a mismatch is caused by a list of persons, which expires after its display."""
     if is_list_file(mismatch.path, lists):
         return True
+    if mismatch.kind == DIFFERENT and mismatch.path.endswith(f"/{SHOWN}"):
+        return _public_aspects(site / mismatch.path) == _public_aspects(rebuilt / mismatch.path)
     return mismatch.kind == DIFFERENT and differs_by_lists(
         mismatch.path,
         lists,
         lambda path: (site / path).read_bytes(),
         lambda path: (rebuilt / path).read_bytes(),
     )
+
+
+def _public_aspects(path: Path) -> dict[str, str]:
+    """Return what a village's site says that it shows of the records that are no lists of persons."""
+    village = read_shown(path.read_bytes()) or ShownVillage("")
+    return {record: text for record, text in village.records.items() if not record.endswith(SEAL_SUFFIX)}
 
 
 def _print_mismatches(

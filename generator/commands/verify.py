@@ -48,6 +48,7 @@ from generator.publish.verify_site import (
     verify_head,
     verify_history,
     verify_log,
+    verify_shown,
     verify_site,
 )
 from generator.reports.finding_json import finding_as_dict
@@ -123,6 +124,7 @@ def verify(
     if site:
         notes += _rollback_notes(read, entries)
         findings += verify_corrections(read, entries)
+        findings += verify_shown(read, entries)
     if older is not None:
         findings += verify_growth(older.read_bytes(), log or b"")
     if head:

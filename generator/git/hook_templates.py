@@ -124,6 +124,12 @@ done || exit 1
 _WHO = """\
 who=${{CUNWU_USER:-${{GL_USERNAME:-${{GITEA_PUSHER_NAME:-${{REMOTE_USER:-$(id -un)}}}}}}}}
 """
+# Notes who brought which commits, for the publication log: one publication may show several people's pushes.
+_NOTE = """\
+[ -n "${{CUNWU_PUBLISHING:-}}" ] || printf '%s\\n' "$given" | while read -r old new ref; do
+    printf '%s %s %s\\n' "$old" "$new" "$who"
+done >>"$(git rev-parse --absolute-git-dir)/cunwu-pushes"
+"""
 # Publishes after a push to the main branch, and shows the pusher the result. Pushed content is treated as
 # plain files: the checkout makes no links, runs no filter or hook, and fetches no submodule.
 _PUBLISH = """\
@@ -221,7 +227,7 @@ def scripts(is_server: bool) -> Iterator[tuple[str, str]]:
 
 def publishing_script(publish: Path) -> tuple[str, str]:
     """Return the name and the text of the hook that publishes what was pushed, by the script ``publish``."""
-    return _script("post-receive", _LINES + _PUBLISH, **_publishing_values(publish))
+    return _script("post-receive", _LINES + _WHO + _NOTE + _PUBLISH, **_publishing_values(publish))
 
 
 def nightly_script(store: Path, publish: Path) -> tuple[str, str]:

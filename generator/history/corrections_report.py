@@ -14,8 +14,10 @@ from generator.diff.compare_snapshots import redacted
 from generator.diff.diff_phrases import refusal_text
 from generator.diff.diff_text import diff_row_lines, table_summary
 from generator.diff.redaction import redact_text
+from generator.history.correction_kinds import CHANGED, LOOK, REGISTERED, RULES
+from generator.history.correction_phrases import author_text, no_reason_text, record_title, shown_lines
 from generator.history.county_corrections import CountyCorrection, CountyCorrections
-from generator.history.record_corrections import REGISTERED, kind_titles
+from generator.history.record_corrections import kind_titles
 from generator.messages import _
 from generator.privacy.detect_personal_data import office_lines
 from generator.readers.damaged_text import FORMULA
@@ -66,6 +68,9 @@ class _WordedCorrection:
     is_new: bool
     rows: tuple[str, ...]
     path: str
+    author: str = ""
+    claimed: str = ""
+    no_reason: str = ""
 
 
 def corrections_text(found: CountyCorrections) -> str:
@@ -87,7 +92,15 @@ def corrections_csv(found: CountyCorrections) -> str:
     writer.writerow(
         [
             *(_("类别"), _("金额（元）"), _("村"), _("内容"), _("改动日"), _("种类"), _("角色"), _("审核")),
-            *(_("原因"), _("提交"), _("首次公开"), _("本期公布又改"), _("改了什么"), _("文件")),
+            *(
+                _("原因"),
+                _("提交"),
+                _("首次公开"),
+                _("本期公布又改"),
+                _("改了什么"),
+                _("文件"),
+                _("推送或签名"),
+            ),
         ]
     )
     for entry in _entries(found):
@@ -98,6 +111,7 @@ def corrections_csv(found: CountyCorrections) -> str:
             _("是") if entry.is_new else "",
             "\n".join(entry.rows),
             entry.path,
+            entry.author,
         )
         writer.writerow(
             [_("更正"), "" if entry.is_unknown else f"{entry.money:.2f}", *map(_plain, (*cells, *more))]
@@ -116,6 +130,7 @@ def corrections_csv(found: CountyCorrections) -> str:
             "",
             "",
             one.path,
+            "",
         )
         writer.writerow([_("新公布"), "", *map(_plain, new_record)])
     # Spreadsheets take a CSV without a byte order mark for GBK.
@@ -130,6 +145,7 @@ def corrections_json(found: CountyCorrections) -> str:
             **{"money": f"{entry.money:.2f}", "day": entry.day, "role": entry.role},
             **{"reviewed": entry.reviewed, "reason": entry.reason, "commit": entry.commit},
             **{"published": entry.published, "new": entry.is_new, "changes": list(entry.rows)},
+            **{"author": entry.author, "claimed_day": entry.claimed, "is_money_known": not entry.is_unknown},
         }
         for entry in _entries(found)
     ]
@@ -156,7 +172,7 @@ def corrections_html(found: CountyCorrections) -> str:
             _cell(row, (f"{entry.village} {entry.title}", entry.kind, *_new(entry)))
             _cell(row, entry.rows, "told")
             _cell(row, (_made(entry),))
-            _cell(row, (entry.reason or _("未说明原因"),))
+            _cell(row, (entry.reason or entry.no_reason,))
     if found.new:
         say(body, _new_heading(found), "h2")
         rows = _table(body, (_("公布日"), _("村"), _("内容")))
@@ -198,7 +214,7 @@ def _summary(found: CountyCorrections) -> Iterator[str]:
         both = sum(map(found.is_new, found.corrections))
         if both:
             yield _("其中 {count} 处，公布和更正都在这段时间里").format(count=both)
-        silent = sum(not one.correction.reason for one in found.corrections)
+        silent = sum(not (one.correction.reason or one.correction.shown) for one in found.corrections)
         if silent:
             yield _("其中 {count} 处没有说明原因").format(count=silent)
     else:
@@ -224,11 +240,15 @@ def _made(entry: _WordedCorrection) -> str:
     """Return when, by whom and in which commit a correction was made."""
     commit = _("提交 {commit}").format(commit=entry.commit) if entry.commit else ""
     reviewed = _("{role}审核").format(role=entry.reviewed) if entry.reviewed else ""
-    return " · ".join(part for part in (entry.day, entry.role, reviewed, commit) if part)
+    claimed = entry.claimed if entry.claimed != entry.day else ""
+    claims = " · ".join(part for part in (claimed, entry.role, reviewed) if part)
+    if claims and entry.commit:
+        claims = _("提交里自称：{claims}").format(claims=claims)
+    return " · ".join(part for part in (entry.day, entry.author, claims, commit) if part)
 
 
 def _reason(entry: _WordedCorrection) -> str:
-    return _("原因：{reason}").format(reason=entry.reason or _("未说明原因"))
+    return _("原因：{reason}").format(reason=entry.reason or entry.no_reason)
 
 
 def _new(entry: _WordedCorrection) -> Iterator[str]:
@@ -249,7 +269,7 @@ def _entries(found: CountyCorrections) -> Iterator[_WordedCorrection]:
             title=_title_of(one),
             kind=kinds[made.kind],
             money=one.money,
-            is_unknown=made.kind == REGISTERED or made.changes.refusal is not None,
+            is_unknown=_is_unknown(one),
             day=made.since.isoformat(),
             role=role,
             reviewed=reviewed,
@@ -259,18 +279,31 @@ def _entries(found: CountyCorrections) -> Iterator[_WordedCorrection]:
             is_new=found.is_new(one),
             rows=tuple(_rows(one)),
             path=made.path,
+            author=author_text(made),
+            claimed=made.claimed.isoformat() if made.claimed is not None else "",
+            no_reason=no_reason_text(made),
         )
+
+
+def _is_unknown(one: CountyCorrection) -> bool:
+    """Return whether money may have moved without showing in what is compared."""
+    made = one.correction
+    is_list = made.subject.item is not None and made.subject.item.is_private
+    # Amounts may have moved between the rows of a list, and a look or a rule can change any figure.
+    is_hidden = (is_list and made.kind == CHANGED) or made.kind in (RULES, LOOK)
+    return made.kind == REGISTERED or made.changes.refusal is not None or (is_hidden and not one.money)
 
 
 def _title_of(one: CountyCorrection) -> str:
     """Return the title of the corrected record, with its village where that village no longer exists."""
     subject = one.correction.subject
     is_own = subject.village == one.village.folder or subject.item is None
-    return subject.title if is_own else f"{subject.village} {subject.title}"
+    return record_title(one.correction) if is_own else f"{subject.village} {subject.title}"
 
 
 def _rows(one: CountyCorrection) -> Iterator[str]:
     """Yield a sentence for each changed row, or the totals of a deleted file."""
+    yield from shown_lines(one.correction.shown)
     for table in redacted(one.correction.gone).tables:
         yield from table_summary(table, 0)
     changes = redacted(one.correction.changes)

@@ -18,7 +18,9 @@ from generator.history.public_versions import public_versions, record_of
 from generator.history.published_corrections import read_corrections, with_log
 from generator.history.record_corrections import Correction
 from generator.history.register_corrections import corrected_lines, with_register
+from generator.history.shown_corrections import with_shown
 from generator.history.timeline import Timeline, read_timeline
+from generator.model.publication_log import SET_UP
 from generator.model.resource import Package
 from generator.model.village import Village
 from generator.readers.find_files import walk_county
@@ -93,9 +95,10 @@ def read_county_corrections(
     for village in villages:
         package, own = reader.read_package(village), _with_gone(parts[village.folder], timeline)
         published = _first_days(package, own, as_of)
-        found = read_corrections(CheckedVillage(package, (), as_of, None), own, config)
+        unchecked = CheckedVillage(package, (), as_of, None)
+        found = with_shown(read_corrections(unchecked, own, config), own.logged, unchecked, config)
         for one in with_register(found, corrected_lines(package, config)).entries:
-            if first <= one.since <= last and _is_below(one.path, below):
+            if first <= one.since <= last and _is_below(_place_of(one, village, shown), below):
                 day = published.get(record_of(one.path))
                 corrections.append(CountyCorrection(village, one, money_of(one), day))
         new += [
@@ -123,6 +126,11 @@ def _with_gone(timeline: Timeline, whole: Timeline) -> Timeline:
     return replace(timeline, by_path={**timeline.by_path, **inherited})
 
 
+def _place_of(correction: Correction, village: Village, shown: str) -> str:
+    """Return the path under which a correction is asked for; one of the set-up counts for each village."""
+    return f"{shown}/{village.folder}" if correction.path == SET_UP else correction.path
+
+
 def _is_below(path: str, folders: Collection[str]) -> bool:
     return not folders or any(path == folder or path.startswith(f"{folder}/") for folder in folders)
 
@@ -140,7 +148,9 @@ def _first_days(package: Package, timeline: Timeline, as_of: date) -> dict[str, 
 
 def money_of(correction: Correction) -> Decimal:
     """Return how much money, in 元, a correction moved: of a file taken away, all that stood in it."""
-    return sum(map(_moved, _tables(correction.changes, correction.gone)), ZERO)
+    if correction.shown is not None:
+        return correction.shown.money
+    return correction.list_money or sum(map(_moved, _tables(correction.changes, correction.gone)), ZERO)
 
 
 def _tables(*changes: FileChanges) -> Iterator[TableChange]:

@@ -10,15 +10,17 @@ import hashlib
 import re
 from collections import Counter
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import date
 
 from generator.history.timeline import FileVersion
-from generator.model.publication_log import ROLLBACK, LogEntry, days_of
+from generator.model.publication_log import ROLLBACK, SET_UP, LogEntry, days_of
 
 # A record's file is called by its period; a village's own files and its register are no records.
 _RECORD = re.compile(r"(?P<folder>.+)/(?P<record>[^/\n]+/[0-9][^/\n]*\.(?:csv|yaml))")
 _HEAD, _GONE = "# ", "-"
+# In a village's part of the log, what begins the line of a record's aspects and that of a file's authors.
+_SHOWN, _BY = "=", "@"
 
 
 class PublicContents:
@@ -99,6 +101,21 @@ class PublicVersion:
     is_back: bool = False
 
 
+@dataclass(frozen=True, slots=True)
+class LoggedLine:
+    """What line ``number`` of the log says of one village; what the next publication will show is line 0.
+
+    ``shown`` are the changed aspects by record, "" of one that is gone; ``by`` the authors by file.
+    """
+
+    number: int
+    day: date
+    as_of: date
+    is_back: bool = False
+    shown: dict[str, str] = field(default_factory=dict)
+    by: dict[str, str] = field(default_factory=dict)
+
+
 def record_of(path: str) -> str:
     """Return the item and the file of a record, which stay what they are when its village moves."""
     return "/".join(path.split("/")[-2:])
@@ -116,16 +133,21 @@ def log_by_folder(entries: Sequence[LogEntry]) -> dict[str, str]:
     """
     texts: dict[str, bytearray] = {}
     for entry, day in zip(entries, days_of(entries), strict=True):
-        folder = ""
+        lines: dict[str, list[str]] = {}
         for path, digest in sorted(entry.changes.items()):
+            if match := _RECORD.fullmatch(path):
+                lines.setdefault(match["folder"], []).append(f"{digest or _GONE} {match['record']}\n")
+        for folder, records in entry.shown.items():
+            own = lines.setdefault(folder, [])
+            own += (f"{_SHOWN}{aspects or _GONE} {record}\n" for record, aspects in records.items())
+        for path, authors in entry.by.items():
             match = _RECORD.fullmatch(path)
-            if match is None:
-                continue
-            text = texts.setdefault(match["folder"], bytearray())
-            if match["folder"] != folder:
-                folder = match["folder"]
-                text += f"{_HEAD}{entry.number} {day} {entry.as_of} {entry.kind} {folder}\n".encode()
-            text += f"{digest or _GONE} {match['record']}\n".encode()
+            folder, name = (match["folder"], match["record"]) if match else path.rpartition("/")[::2]
+            for place in lines if path == SET_UP else lines.keys() & {folder}:
+                lines[place].append(f"{_BY}{authors} {name}\n")
+        for folder, own in lines.items():
+            head = f"{_HEAD}{entry.number} {day} {entry.as_of} {entry.kind} {folder}\n"
+            texts.setdefault(folder, bytearray()).extend("".join((head, *own)).encode())
     return {folder: lines.decode() for folder, lines in texts.items()}
 
 
@@ -139,6 +161,8 @@ def public_versions(told: str) -> dict[str, tuple[PublicVersion, ...]]:
             number, is_back = int(first), kind == ROLLBACK
             day, as_of = date.fromisoformat(moment), date.fromisoformat(judged)
             continue
+        if line.startswith((_SHOWN, _BY)):
+            continue
         digest, record = line.split(" ", 1)
         chain = found.setdefault(record, [])
         if chain and chain[-1].line == number:
@@ -147,6 +171,25 @@ def public_versions(told: str) -> dict[str, tuple[PublicVersion, ...]]:
         sha256 = "" if digest == _GONE else digest
         chain.append(PublicVersion(number, day, as_of, sha256, f"{folder}/{record}", is_back))
     return {record: tuple(versions) for record, versions in found.items()}
+
+
+def logged_lines(told: str) -> list[LoggedLine]:
+    """Return what each line in one village's log text says was shown, and by whom, in order."""
+    found: dict[int, LoggedLine] = {}
+    current = LoggedLine(0, date.min, date.min)
+    for line in told.split("\n")[:-1]:
+        if line.startswith(_HEAD):
+            number, day, as_of, kind, _folder = line.removeprefix(_HEAD).split(" ", 4)
+            days = date.fromisoformat(day), date.fromisoformat(as_of)
+            # A village that moved has two parts of one line: what left one folder arrives in the other.
+            current = found.setdefault(int(number), LoggedLine(int(number), *days, kind == ROLLBACK))
+        elif line.startswith(_SHOWN):
+            aspects, record = line[1:].split(" ", 1)
+            current.shown[record] = "" if aspects == _GONE else aspects
+        elif line.startswith(_BY):
+            authors, name = line[1:].split(" ", 1)
+            current.by[name] = authors
+    return sorted(found.values(), key=lambda own: own.number)
 
 
 def with_moved_folders(

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, field, replace
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from dataclasses import dataclass, replace
 from datetime import date
 from itertools import pairwise
 
@@ -17,98 +17,44 @@ from generator.diff.file_diff import (
     tables_by_part,
 )
 from generator.diff.text_table import CompareProblem
+from generator.history.correction_kinds import (
+    CHANGED,
+    LOST,
+    MOVED,
+    NO_CORRECTIONS,
+    PUT_BACK,
+    REGISTERED,
+    REMOVED,
+    RESTORED,
+    Correction,
+    CorrectionHistory,
+    kind_titles,
+)
 from generator.history.public_versions import PublicContents, PublicVersion, record_of
 from generator.history.timeline import FileVersion
-from generator.messages import N_, _
+from generator.messages import _
 from generator.model.period import read_stem
 from generator.readers.record_path import RecordPath
+
+__all__ = [
+    "CHANGED",
+    "LOST",
+    "MOVED",
+    "NO_CORRECTIONS",
+    "PUT_BACK",
+    "REGISTERED",
+    "REMOVED",
+    "RESTORED",
+    "Correction",
+    "CorrectionHistory",
+    "PublishedFile",
+    "corrections_of",
+    "kind_titles",
+]
 
 Read = Callable[[str], bytes | None]
 # The tables of a version, or why they cannot be read; None where its bytes are lost.
 _Seen = Tables | CompareProblem | None
-CHANGED, REMOVED, RESTORED = "changed", "removed", "restored"
-MOVED, PUT_BACK, REGISTERED = "moved", "put back", "registered"
-
-
-def kind_titles() -> dict[str, str]:
-    """Return what each kind of correction is called."""
-    return {
-        CHANGED: _("改动"),
-        REMOVED: _("整份撤下"),
-        RESTORED: _("重新放上"),
-        MOVED: _("换了期次或名称"),
-        PUT_BACK: _("退回到以前公开的"),
-        REGISTERED: _("更正"),
-    }
-
-
-@dataclass(frozen=True, slots=True)
-class Correction:
-    """One change of a published file: when, by which role, why, and what became of its rows.
-
-    ``kind`` tells whether the file was changed, taken away, restored or given another name, whether the whole
-    site was put back, or whether the village's register alone tells of it. ``since`` is ``day``, but never
-    before an earlier one's.
-    ``followed_by`` counts the later periods that only carry on its balance. ``before`` is the version that
-    was public until then and ``after`` the one that took its place, where the publication log tells of them.
-    Of a file that was taken away ``gone`` is what had stood in it.
-    """
-
-    path: str
-    subject: RecordPath
-    day: date
-    role: str
-    reason: str
-    reviewed: str
-    commit: str
-    kind: str
-    changes: FileChanges
-    since: date
-    followed_by: int = 0
-    before: PublicVersion | None = None
-    after: PublicVersion | None = None
-    gone: FileChanges = field(default_factory=FileChanges)
-
-    @property
-    def lost(self) -> PublicVersion | None:
-        """Return which of the two versions is in the history of the records no more; None where both are."""
-        if self.changes.refusal != LOST:
-            return None
-        return self.after if self.changes.unread == "after" else self.before
-
-
-@dataclass(frozen=True, slots=True)
-class CorrectionHistory:
-    """All corrections of one village, newest first; with ``is_shallow`` older ones may be missing.
-
-    ``logged`` is the day on which each record first appears in the publication log. ``replaced`` are the
-    logged versions that are no longer public, in order.
-    """
-
-    entries: tuple[Correction, ...] = ()
-    has_history: bool = False
-    is_shallow: bool = False
-    logged: Mapping[str, date] = field(default_factory=dict)
-    replaced: tuple[PublicVersion, ...] = ()
-
-    @property
-    def is_told(self) -> bool:
-        """Return whether pages can say anything about corrections, if only that there were none."""
-        return self.has_history or bool(self.entries)
-
-    @property
-    def has_undated(self) -> bool:
-        """Return whether something was changed and neither committed nor published: it has today's day."""
-        return any(c.after is not None and not c.after.line and not c.commit for c in self.entries)
-
-    def of(self, path: str) -> tuple[Correction, ...]:
-        """Return the corrections of the record at ``path``, newest first."""
-        return tuple(correction for correction in self.entries if correction.path == path)
-
-
-NO_CORRECTIONS = CorrectionHistory()
-# Said where the publication log knows a version that the history of the records does not hold.
-LOST = CompareProblem(N_("公开过的内容在记录历史里找不到"))
 
 
 @dataclass(frozen=True, slots=True)
@@ -268,14 +214,13 @@ def _public_tables(
 def _correction_from_commits(
     file: PublishedFile, versions: Sequence[FileVersion], since: date, *shown: PublicVersion
 ) -> Correction:
-    """Return the correction between two publications, with day, role and reason from its ``versions``.
+    """Return the correction between two publications, with role and reason from its ``versions``.
 
-    Its day is that of the last commit, but never before the earlier version was public. Without a commit it
-    is the as-of day of the site that first showed the change.
+    Its day is that of the log line that first showed the change, since a commit can claim any. Until there is
+    such a line it is the day of the build.
     """
     before, after = shown
-    first_shown = after.day if after.is_back else after.as_of
-    day = versions[-1].commit.day if versions else first_shown
+    day = after.day if after.line else after.as_of
     reasons = [version.trailers.reason or version.trailers.withdrawn for version in versions]
     reviewed = [version.trailers.reviewed for version in versions]
     return Correction(
@@ -291,6 +236,7 @@ def _correction_from_commits(
         since=max(day, before.day, since),
         before=before,
         after=after,
+        claimed=versions[-1].commit.day if versions else None,
     )
 
 

@@ -64,15 +64,23 @@ def with_register(corrected: CorrectionHistory, lines: Iterable[RegisterLine]) -
     free = set(range(len(entries)))
     for declared in sorted(lines, key=lambda one: (one.path, one.day, one.line.attempt)):
         until = max(declared.day, declared.line.posted_to or declared.day)
-        candidates = [n for n in free if entries[n].path == declared.path and entries[n].since <= until]
+        candidates = [n for n in free if entries[n].path == declared.path and _made(entries[n]) <= until]
         if not candidates:
             entries.append(declared.correction())
             continue
-        nearest = min(candidates, key=lambda n: (abs(entries[n].since - declared.day), n))
+        nearest = min(
+            candidates, key=lambda n: (bool(entries[n].shown), abs(entries[n].since - declared.day), n)
+        )
         free.discard(nearest)
         entries[nearest] = _explained(entries[nearest], declared.line)
     entries.sort(key=lambda correction: correction.since, reverse=True)
     return replace(corrected, entries=tuple(entries))
+
+
+def _made(correction: Correction) -> date:
+    """Return the earliest day on which a correction may have been on the board: its commit may precede it."""
+    earliest = correction.before.day if correction.before is not None else date.min
+    return max(earliest, min(correction.since, correction.claimed or correction.since))
 
 
 def _explained(correction: Correction, line: Publication) -> Correction:

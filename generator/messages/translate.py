@@ -102,7 +102,7 @@ class LazyMessage(str):
 
     __slots__ = ()
 
-    def format(self, *places: object, **facts: object) -> FormattedMessage:
+    def format(self, /, *places: object, **facts: object) -> FormattedMessage:
         """Return the formatted text, which keeps the message and ``facts``."""
         return FormattedMessage(str(self), facts, str.format(self, *places, **facts))
 

@@ -31,6 +31,10 @@ VERIFICATION: dict[str, Wording] = {
         N_("日志第 {number} 条证明这个版本（{digest}）公开过，后来换掉或撤下了，网站的更正记录里没有"),
         N_("请用 cunwu build 重新生成，再发布；别人的网站，请向发布单位索要说明"),
     ),
+    "shown-not-logged": Wording(
+        N_("网站显示的内容和公开日志登记的不同（{count} 份），这些改动不会出现在更正里"),
+        N_("请用 cunwu build 重新生成，再用 cunwu publish 发布；别人的网站，请向发布单位索要说明"),
+    ),
     "corrections-denied": Wording(
         N_("日志证明有 {count} 个公开过的版本后来换掉或撤下了，网站一条更正也没有写"),
         N_("请用 cunwu build 重新生成，再发布；别人的网站，请向发布单位索要说明"),

@@ -10,11 +10,14 @@ from datetime import UTC, date, datetime, timedelta, timezone
 from itertools import pairwise
 
 from generator.model.log_signatures import NAME as SIGNATURES
+from generator.model.shown_records import ShownChanges
 
 NAME = "disclosure-log.jsonl"
 # Where the time stamps of its lines lie, beside it: NNNNNN.tsr.
 TIMESTAMPS = "disclosure-log.tsr"
 START = "0" * 64
+# Stands in a line's authors for every file of the set-up: schemas, settings, look.
+SET_UP = "site_config"
 PUBLICATION, PURGE, ROLLBACK = "publication", "purge", "rollback"
 _KINDS = (PUBLICATION, PURGE, ROLLBACK)
 # Days are counted in the villagers' time zone.
@@ -32,6 +35,9 @@ class LogEntry:
     line before: content digests, never commit ids, so that a purge leaves the chain intact. A list of persons
     is logged by its list commitment. ``record`` is, for a purge, the SHA-256 of the signed purge record and,
     for a rollback, that of the line whose release is served again without its expired lists.
+
+    ``shown`` is how the aspects of the records on the pages changed since the line before. ``by`` names for a
+    changed path who pushed or signed it: "account:name" or "key:name", and "?" for somebody unknown.
     """
 
     number: int
@@ -43,6 +49,8 @@ class LogEntry:
     site: str
     changes: Mapping[str, str | None] = field(default_factory=dict)
     record: str = ""
+    shown: ShownChanges = field(default_factory=dict)
+    by: Mapping[str, str] = field(default_factory=dict)
 
     def line(self) -> bytes:
         """Return the line as it stands in the log, without its line break."""
@@ -57,6 +65,8 @@ class LogEntry:
             "site": self.site,
             "changes": self.changes if is_sorted else dict(sorted(self.changes.items())),
             **({"record": self.record} if self.record else {}),
+            **({"shown": self.shown} if self.shown else {}),
+            **({"by": self.by} if self.by else {}),
         }
         # A file name need not be UTF-8: its invalid bytes are written as JSON escapes.
         return json.dumps(fields, ensure_ascii=False, separators=(",", ":")).encode(
@@ -115,6 +125,8 @@ def _read_line(line: bytes) -> LogEntry | None:
             site=fields["site"],
             changes=fields["changes"],
             record=fields.get("record", ""),
+            shown=fields.get("shown", {}),
+            by=fields.get("by", {}),
         )
         # Serialising the entry must give the same bytes, so that a line can hide no extra content.
         return entry if entry.kind in _KINDS and _is_sound(entry) and entry.line() == line else None
@@ -126,7 +138,10 @@ def _is_sound(entry: LogEntry) -> bool:
     hashes = [value for value in entry.changes.values() if value is not None] + [entry.before, entry.site]
     # All hashes at once: the first line has one for every record of the county.
     is_hex = not "".join(hashes).encode().translate(None, _HEX_DIGITS)
-    return type(entry.number) is int and is_hex and set(map(len, hashes)) == {len(START)}
+    is_hex = is_hex and set(map(len, hashes)) == {len(START)}
+    # Aspects and authors are single words, since a village's part of the log is kept as lines of words.
+    words = ["".join(filter(None, records.values())) for records in (*entry.shown.values(), entry.by)]
+    return type(entry.number) is int and is_hex and not any(" " in word or "\n" in word for word in words)
 
 
 def turned_back(entries: Sequence[LogEntry]) -> list[int]:

@@ -19,6 +19,7 @@ from generator.pages.templating.escaping import no_break, small_suffix
 from generator.pages.templating.template_compiler import LocalisedBytecodeCache, TranslatingCodeGenerator
 from generator.pages.templating.template_sandbox import cache_for, environment_kind, template_error
 
+TEMPLATES = Path(__file__).parent / "templates"
 _MACROS = {"parts": "_parts.html.j2", "corrections": "_corrections.html.j2"}
 
 
@@ -30,9 +31,7 @@ class Renderer:
     """
 
     def __init__(self, theme: Path, cache: Path | None = None) -> None:
-        loader = jinja2.ChoiceLoader(
-            [jinja2.FileSystemLoader(theme), jinja2.FileSystemLoader(Path(__file__).parent / "templates")]
-        )
+        loader = jinja2.ChoiceLoader([jinja2.FileSystemLoader(theme), jinja2.FileSystemLoader(TEMPLATES)])
         kind = environment_kind(theme)
         if cache is not None:
             cache = cache_for(cache, kind)

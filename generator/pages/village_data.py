@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field, replace
 from datetime import date
 
@@ -14,10 +14,12 @@ from generator.git.queries import LastCommits
 from generator.history.published_corrections import read_corrections, read_histories
 from generator.history.record_corrections import NO_CORRECTIONS, Correction, CorrectionHistory
 from generator.history.register_corrections import corrected_lines, with_register
+from generator.history.shown_corrections import with_shown
 from generator.history.timeline import VillageHistory
 from generator.model.item import CADENCES, DisclosureItem
 from generator.model.receipt import Stored
 from generator.model.resource import Package, Resource
+from generator.model.shown_records import ShownVillage
 from generator.model.table import Table
 from generator.model.village import Village
 from generator.pages.ledger_summary import LedgerSummary, is_money_table, summarise
@@ -50,6 +52,7 @@ class VillageData:
     corrections: CorrectionHistory = NO_CORRECTIONS
     prefix: str = ""
     things: Things = field(default_factory=lambda: Things((), {}))
+    shown: ShownVillage | None = None
 
     @property
     def village(self) -> Village:
@@ -121,7 +124,6 @@ def village_data(
     shown, names with an illness, with welfare or with a child are masked.
     """
     checked_village = masked_village(checked_village, config.root)
-    corrections = replace(corrections, entries=tuple(map(_without_names, corrections.entries)))
     resources = checked_village.package.resources
     obligations = {
         obligation.resource.path: obligation
@@ -147,8 +149,14 @@ def village_data(
         receipts=receipts or {},
         replies=replies_in(resources, tables),
         things=Things(resources, tables),
-        corrections=with_register(corrections, corrected_lines(checked_village.package, config)),
+        corrections=_for_readers(corrections, checked_village.package, config),
     )
+
+
+def _for_readers(corrections: CorrectionHistory, package: Package, config: CountyConfig) -> CorrectionHistory:
+    """Return the corrections with their names masked, and with those of the masked ``package``'s register."""
+    masked = replace(corrections, entries=tuple(map(_without_names, corrections.entries)))
+    return with_register(masked, corrected_lines(package, config))
 
 
 def _without_names(correction: Correction) -> Correction:
@@ -161,16 +169,23 @@ def load_village(
     config: CountyConfig,
     as_of: date,
     history: VillageHistory,
+    describe: Callable[[VillageData], ShownVillage] | None = None,
 ) -> VillageData:
     """Return what pages and exports show of a village, judged as on ``as_of``.
 
     ``records`` are its package and what is stored of its receipts, as ``read_with_receipts`` returns them.
+    With ``describe``, which says what the pages will show, the corrections include how that is new.
     """
     package, stored = records
     versions, timeline = history
     checked_village = check_village(package, config, as_of)
     corrections = read_corrections(checked_village, timeline, config)
-    return village_data(checked_village, config, versions, stored, corrections)
+    book = village_data(checked_village, config, versions, stored, corrections)
+    shown = describe(book) if describe is not None else None
+    whole = with_shown(corrections, timeline.logged, checked_village, config, shown)
+    if whole.entries != corrections.entries:
+        book = replace(book, corrections=_for_readers(whole, book.checked_village.package, config))
+    return replace(book, shown=shown)
 
 
 def read_history(village: Village, config: CountyConfig) -> VillageHistory:

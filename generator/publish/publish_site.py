@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 from datetime import date, datetime
 from pathlib import Path
 
 from generator.config.county_config import CountyConfig
+from generator.git.proved_authors import Push
 from generator.git.queries import uncommitted_paths
 from generator.git.repository_health import require_git
 from generator.git.ssh_signatures import Signer
@@ -35,6 +36,7 @@ from generator.publish.release_folders import (
 )
 from generator.publish.release_sources import require_replaced_versions, site_comparison
 from generator.publish.remove_expired_lists import expired_lists, withdraw
+from generator.publish.shown_changes import with_shown_changes
 from generator.publish.stage_release import (
     ReleaseDiff,
     StagedRelease,
@@ -66,7 +68,8 @@ class PublishOptions:
     rules are not scanned again, unless it is "". ``day`` is today, and decides which lists have expired.
     ``keep`` releases stay for rollbacks. ``is_whole`` reuses nothing of earlier releases. With
     ``only_changes`` a site that equals the served one is not published. ``waiting`` is called with the
-    process id of a publisher that holds the lock. ``county`` saves reading the villages again.
+    process id of a publisher that holds the lock. ``county`` saves reading the villages again. ``pushes`` say
+    which account brought which commits.
     """
 
     scan: Scan
@@ -79,6 +82,7 @@ class PublishOptions:
     only_changes: bool = False
     waiting: Callable[[str], None] = lambda process: None
     county: County | None = None
+    pushes: Sequence[Push] = ()
 
 
 @dataclass(frozen=True, slots=True)
@@ -148,7 +152,7 @@ def publish_site(
             if result is None:
                 precompress_release(staged)
                 result = activate_release(config, staged, log, entry, terms, stored_log.is_ahead_of(moment))
-                log = log.with_lines([entry])
+                log = log.with_lines([result.entry])
         if git_tree:
             with suppress(OSError):  # the site is served; without the note all records are read next time
                 save_logged_tree(config, target, log, git_tree, moment)
@@ -204,6 +208,7 @@ def activate_release(
 ) -> PublishResult:
     """Sign, stamp and log ``entry``, then switch to the staged release."""
     served = current_release(staged.target)
+    entry = with_shown_changes(config, staged, book.entries, entry, terms.pushes)
     book, unstamped = book.with_lines([entry]).signed(entry, terms.signer).stamped(entry, terms.authority)
     book.write(staged.folder)
     folder = place_staged(staged, terms.rules)

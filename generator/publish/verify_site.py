@@ -24,11 +24,14 @@ from generator.model.publication_log import (
     is_append_only,
     is_log_file,
     read_log,
+    record_changes,
     state_after,
     turned_back,
 )
+from generator.model.shown_records import read_shown, shown_after
 from generator.pages.village.replaced_versions_list import NAME as REPLACED
 from generator.publish.precompress import decompresses_to, original_of
+from generator.publish.shown_changes import shown_path
 
 Read = Callable[[str], bytes | None]
 # Threads that read a site, and files per batch: pages are small, and a web server answers
@@ -265,6 +268,19 @@ def verify_corrections(read: Read, entries: Sequence[LogEntry], shown: str = LOG
     for (path, digest), number in sorted(replaced.items()):
         if (path, digest) not in disclosed:
             yield Finding.of("correction-missing", Place(path), number=number, digest=digest[:8])
+
+
+def verify_shown(read: Read, entries: Sequence[LogEntry]) -> Iterator[Finding]:
+    """Yield a finding for each village whose site says that it shows something else than the log does."""
+    manifest = manifest_of_site(read)
+    # A site that is not the log's last has its own finding.
+    if manifest is None or not entries or entries[-1].site != manifest.root:
+        return
+    logged = shown_after(entry.shown for entry in entries)
+    for path in map(shown_path, sorted(manifest.parts)):
+        village = read_shown(read(path))
+        if village and (changes := record_changes(logged.get(village.folder, {}), village.records)):
+            yield Finding.of("shown-not-logged", Place(path), count=len(changes))
 
 
 def _entries_at_build(entries: Sequence[LogEntry]) -> Sequence[LogEntry]:

@@ -113,4 +113,4 @@ def test_what_a_village_had_published_is_told_when_the_village_is_gone(records: 
 
     told = report(records, "2026-03").stdout
     assert "dong/xi 2026年2月 财务收支（整份撤下）" in told
-    assert f"2026-03-10 · 文书 · 提交 {gone[:7]}" in told
+    assert f"2026-03-10 · 提交里自称：文书 · 提交 {gone[:7]}" in told

@@ -81,6 +81,7 @@ def public(tmp_path: Path) -> Public:
 def test_what_is_changed_on_the_day_it_came_out_is_a_correction(public: Public):
     public.put(*RIGHT)
     public.records.commit("2026-10-09", "更新")
+    public.publish("2026-10-09")
 
     assert public.told() == ["changed 2026-10-09"]
     assert "支出 380.00 → 308.00" in public.list()
@@ -90,15 +91,17 @@ def test_what_is_changed_on_the_day_it_came_out_is_a_correction(public: Public):
 def test_a_commit_that_claims_an_earlier_day_hides_nothing(public: Public):
     public.put(*RIGHT)
     public.records.commit("2026-09-01", "更新")
+    assert public.told() == ["changed 2026-10-20"]
 
-    assert public.told() == ["changed 2026-10-09"]
+    public.publish("2026-10-15")
+    assert public.told() == ["changed 2026-10-15"]
 
 
 def test_the_page_says_the_same_before_and_after_the_publication_that_registers_it(public: Public):
     public.put(*RIGHT)
     public.records.commit("2026-10-11", "改\n\n更正原因: 抄错\n")
     before = [page.content for page in draw(public.book()).pages]
-    public.publish("2026-10-12")
+    public.publish("2026-10-20")
 
     assert [page.content for page in draw(public.book()).pages] == before
 
@@ -109,9 +112,9 @@ def test_a_month_that_is_taken_away_with_its_line_in_the_register_is_told(public
     public.records.commit("2026-10-09", "更新")
 
     for _times in range(2):
-        assert public.told() == ["removed 2026-10-09"]
+        assert public.told() == ["removed 2026-10-20"]
         assert "2026年9月 财务收支" in public.list()
-        public.publish("2026-10-10")
+        public.publish("2026-10-20")
 
 
 def test_a_record_that_is_called_otherwise_is_held_against_what_it_was(public: Public):
@@ -190,7 +193,7 @@ def test_what_was_committed_and_not_put_out_is_no_correction(public: Public):
 
     public.put(*RIGHT)
     public.records.commit("2026-10-12", "改\n\n更正原因: 核对票据\n")
-    assert public.told() == ["changed 2026-10-12 抄错；核对票据"]
+    assert public.told() == ["changed 2026-10-20 抄错；核对票据"]
 
 
 def test_a_version_that_was_published_from_a_branch_is_found_after_the_merge(public: Public):
@@ -250,12 +253,12 @@ def test_what_the_register_calls_a_correction_is_one_of_the_list(public: Public)
 
     public.put(*RIGHT)
     public.records.commit("2026-10-11")
-    assert public.told() == ["changed 2026-10-11 票据录入错误"]
-    public.publish("2026-10-11")
+    public.publish("2026-10-12")
+    assert public.told() == ["changed 2026-10-12 票据录入错误"]
 
     public.put(*ROWS)
     public.records.commit("2026-10-19")
-    assert public.told() == ["changed 2026-10-19", "changed 2026-10-11 票据录入错误"]
+    assert public.told() == ["changed 2026-10-20", "changed 2026-10-12 票据录入错误"]
 
 
 def test_a_site_that_was_put_back_is_told_as_that(public: Public):
@@ -265,7 +268,7 @@ def test_a_site_that_was_put_back_is_told_as_that(public: Public):
     public.put_back("2026-10-11", 1)
 
     assert public.told() == [
-        "changed 2026-10-11 抄错",
+        "changed 2026-10-20 抄错",
         "put back 2026-10-11",
         "changed 2026-10-10 抄错",
     ]

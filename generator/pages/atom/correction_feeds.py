@@ -7,7 +7,9 @@ from heapq import nlargest
 from typing import Any, TypeAlias
 
 from generator.config.county_config import CountyConfig
+from generator.history.correction_kinds import Correction
 from generator.messages import _
+from generator.model.shown_records import aspect_digest
 from generator.model.site import File
 from generator.pages.atom.atom_feeds import (
     NEWEST,
@@ -47,13 +49,19 @@ def correction_news(book: VillageData) -> list[dict[str, str]]:
                 "record": f"{correction.subject.name}/{correction.subject.stem}",
                 "title": view.title,
                 "day": correction.since.isoformat(),
-                "commit": correction.commit,
+                "commit": correction.commit or _mark(correction),
                 "text": _("；").join(sentences),
             }
         )
         if len(news) == NEWEST:
             break
     return news
+
+
+def _mark(correction: Correction) -> str:
+    """Return what tells apart the corrections of a record that have no commit."""
+    change = correction.shown
+    return aspect_digest(change.names, change.before, change.after) if change is not None else ""
 
 
 def correction_feed(book: VillageData) -> Iterator[File]:

@@ -38,12 +38,16 @@ def flag_rules() -> dict[str, tuple[str, str]]:
         "repeated": (_("同一份改了几次"), _("同一份内容公开以后改过 2 次或更多。前一次更正为什么没有改全？")),
         "vanished": (_("公开过的行不见了"), _("公开过的行（或整份内容）后来没有了。删去的依据是什么？")),
         "unexplained": (_("没有说明原因"), _("改动没有写更正原因。请补充说明。")),
+        "indirect": (
+            _("表没有改，网页变了"),
+            _("登记、票据、名单、规则或外观改了，公开过的网页跟着变了。是谁决定的？为什么？"),
+        ),
     }
 
 
 def correction_facts(book: VillageData) -> list[dict[str, Any]]:
     """Return the corrections of a village that ask for an explanation, as the audit board shows them."""
-    times = Counter(correction.path for correction in book.corrections.entries)
+    times = Counter(correction.path for correction in book.corrections.entries if correction.shown is None)
     facts = []
     for correction in book.corrections.entries:
         obligation = book.obligations.get(correction.path)
@@ -57,6 +61,7 @@ def correction_facts(book: VillageData) -> list[dict[str, Any]]:
                     "reason": view.reason,
                     "sums": list(view.sums),
                     "commit": view.commit,
+                    "source": view.source,
                     "flags": flags,
                 }
             )
@@ -66,6 +71,10 @@ def correction_facts(book: VillageData) -> list[dict[str, Any]]:
 def _flags(
     book: VillageData, correction: Correction, obligation: Obligation | None, times: int
 ) -> Iterator[str]:
+    if correction.shown is not None:
+        yield "indirect"
+        yield from ("vanished",) if correction.kind == REMOVED else ()
+        return
     line = obligation.publication if obligation is not None else None
     if line is not None and line.posted_to is not None and correction.day > line.posted_to:
         yield "late"
@@ -117,6 +126,7 @@ def corrections_board(
         {
             "village": village["name"],
             "township": names.get(village["township"], ""),
+            "source": "",
             **fact,
             "flags": [rules[flag][0] for flag in fact["flags"]],
         }

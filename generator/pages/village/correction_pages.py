@@ -16,6 +16,7 @@ from generator.diff.diff_phrases import (
 from generator.diff.file_diff import TableChange
 from generator.diff.redaction import redact_text
 from generator.diff.table_diff import CellChange, RowAt, RowChange
+from generator.history.correction_phrases import author_text, no_reason_text, record_title, shown_lines
 from generator.history.record_corrections import MOVED, Correction, kind_titles
 from generator.messages import _, translate_term
 from generator.model.site import NavEntry, Page
@@ -104,11 +105,16 @@ def correction_view(book: VillageData, correction: Correction, most: int = 0) ->
         title=_title(book, correction) if resource is None else resource.title,
         url=book.resource_url(resource) if resource is not None else "",
         heading=_heading(correction, offices),
-        reason=reason or _("未说明原因"),
-        is_unexplained=not reason,
-        sums=(*_log_evidence(book, correction), *(() if is_closed else _sums(correction, offices))),
+        reason=reason or no_reason_text(correction),
+        is_unexplained=not reason and correction.shown is None,
+        sums=(
+            *_log_evidence(book, correction),
+            *shown_lines(correction.shown),
+            *(() if is_closed else _sums(correction, offices)),
+        ),
         rows=tuple(rows),
         commit=correction.commit,
+        source=_source(correction),
     )
 
 
@@ -116,7 +122,7 @@ def _title(book: VillageData, correction: Correction) -> str:
     """Return the title of a deleted record, with its village's folder if that was another one."""
     subject = correction.subject
     is_own = subject.village.endswith(book.village.folder) or subject.item is None
-    return subject.title if is_own else f"{subject.village} {subject.title}"
+    return record_title(correction) if is_own else f"{subject.village} {subject.title}"
 
 
 def _heading(correction: Correction, offices: frozenset[str]) -> str:
@@ -127,6 +133,14 @@ def _heading(correction: Correction, offices: frozenset[str]) -> str:
             _("{role}审核").format(role=translate_term(redact_text(correction.reviewed, "", offices)))
         )
     return " · ".join(part for part in parts if part)
+
+
+def _source(correction: Correction) -> str:
+    """Return who made a correction as far as the log proves it, and that the heading's role is a claim."""
+    author = author_text(correction)
+    proved = _("公开日志：{author}").format(author=author) if author else ""
+    claim = _("上面的身份是提交里自己写的") if correction.commit and correction.role else ""
+    return _("；").join(part for part in (proved, claim) if part)
 
 
 def _log_evidence(book: VillageData, correction: Correction) -> Iterator[str]:

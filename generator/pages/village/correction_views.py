@@ -16,6 +16,7 @@ class CorrectionView:
     """One correction: a heading, why it was made, what it came to, and row by row old and new.
 
     ``title`` and ``url`` lead to the record's page; ``is_unexplained`` means that no reason was stated.
+    ``source`` says who is proved to have made it.
     """
 
     title: str
@@ -26,6 +27,7 @@ class CorrectionView:
     sums: tuple[str, ...]
     rows: tuple[str, ...]
     commit: str
+    source: str = ""
 
 
 @dataclass(frozen=True, slots=True)

@@ -9,22 +9,26 @@ from generator.model.finding import Finding
 from generator.model.resource import Resource
 
 
-def notes_of(resource: Resource) -> tuple[str, ...]:
-    """Return the arithmetic and legal warnings of ``resource``, each with its row, without blame or hints.
+def public_warnings(resource: Resource) -> list[Finding]:
+    """Return the arithmetic and legal warnings of ``resource``.
 
     Warnings that concern only the clerk (a missing list commitment, a format) are left out.
     """
-    warnings = [
+    return [
         finding
         for finding in resource.findings
         if not finding.is_error and (finding.code in ARITHMETIC_WORDING or finding.code in STATUTES)
     ]
+
+
+def notes_of(resource: Resource) -> tuple[str, ...]:
+    """Return the public warnings of ``resource``, each with its row, without blame or hints."""
     masked = _(
         "为保护个人信息，这一份有的字已遮住（写作「某某」或「不公开」），下载的文件也一样；数目没有动。"
     )
     return ((masked,) if resource.is_masked else ()) + tuple(
         _("{where}{message}。").format(where=_where(resource, finding), message=finding.told()[0])
-        for finding in warnings
+        for finding in public_warnings(resource)
     )
 
 

@@ -8,6 +8,7 @@ from typing import Any
 
 from generator.checks.obligations import ObligationStatus
 from generator.config.reminders import TITLE
+from generator.history.correction_phrases import record_title
 from generator.messages import _, ngettext, translate_term
 from generator.model.item import Reminder
 from generator.model.resource import Resource
@@ -82,7 +83,7 @@ def _corrections(book: VillageData) -> Iterator[ListLink]:
     recent = [entry for entry in book.corrections.entries if entry.since >= since]
     url = f"{book.url}corrections/"
     for correction in recent[:_MAX_NAMED]:
-        title = _("更正了{title}").format(title=correction.subject.title)
+        title = _("更正了{title}").format(title=record_title(correction))
         yield ListLink(title, month_day(correction.since), None, url)
     if len(recent) > _MAX_NAMED:
         more = len(recent) - _MAX_NAMED

@@ -1,0 +1,99 @@
+"""Who pushed or signed the commits of a range; the name in a commit is only what it claims."""
+
+from __future__ import annotations
+
+import json
+import re
+import tempfile
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import suppress
+from dataclasses import dataclass
+from pathlib import Path
+
+from generator.config.county_config import mask_digits
+from generator.git.run_git import feed_git, git_output, lines_of_git
+
+# In the server's repository: "old new account" for each push, written by its hook.
+PUSHES = "cunwu-pushes"
+UNKNOWN = "?"
+_ALLOWED = "site_config/allowed_signers"
+_COMMIT = re.compile("[0-9a-f]{40,64}")
+_LONGEST_NAME, _LAST_BYTES = 40, 1 << 20
+
+
+@dataclass(frozen=True, slots=True)
+class Push:
+    """One push of ``account``, which moved a branch from the commit ``old`` to ``new``."""
+
+    old: str
+    new: str
+    account: str
+
+
+def known_pushes(root: Path, environment: Mapping[str, str]) -> list[Push]:
+    """Return the pushes that the county's own server noted, or the one for which a code host runs this."""
+    origin = git_output(root, "config", "remote.origin.url")
+    with suppress(OSError), (root / (origin or ".git") / PUSHES).open("rb") as notes:
+        notes.seek(max(0, notes.seek(0, 2) - _LAST_BYTES))
+        lines = (line.split(" ", 2) for line in notes.read().decode("utf-8", "replace").split("\n"))
+        return [Push(*words) for words in lines if len(words) == 3]
+    return list(_push_at_host(environment))
+
+
+def _push_at_host(environment: Mapping[str, str]) -> Iterator[Push]:
+    """Yield the push that started a pipeline; one started by the clock or by hand names no pusher."""
+    if environment.get("CI_PIPELINE_SOURCE") == "push":
+        names = ("CI_COMMIT_BEFORE_SHA", "CI_COMMIT_SHA", "GITLAB_USER_LOGIN")
+        yield Push(*(environment.get(name, "") for name in names))
+    elif environment.get("GITHUB_EVENT_NAME") == "push":
+        # Gitea and Forgejo set the same variables.
+        with suppress(OSError, ValueError, KeyError, TypeError):
+            event = json.loads(Path(environment["GITHUB_EVENT_PATH"]).read_bytes())
+            yield Push(str(event["before"]), str(event["after"]), environment["GITHUB_ACTOR"])
+
+
+def authors_by_path(root: Path, old: str, new: str, pushes: Sequence[Push]) -> dict[str, set[str]]:
+    """Return who changed each file below ``root`` after the commit ``old`` and up to ``new``.
+
+    An author is "account:name", "key:name" or UNKNOWN. Keys count as they were allowed at ``old``, so that
+    nobody brings a name along.
+    """
+    if old == new or not (_COMMIT.fullmatch(old) and _COMMIT.fullmatch(new)):
+        return {}
+    commits = list(_commits(root, old, new))
+    accounts: dict[str, str] = {}
+    in_range = {commit for commit, _signer, _paths in commits}
+    for push in pushes:
+        if push.new in in_range and push.account and _COMMIT.fullmatch(push.old):
+            for commit in lines_of_git(root, "rev-list", push.new, f"^{push.old}", f"^{old}", "--"):
+                accounts.setdefault(commit, push.account)
+    authors: dict[str, set[str]] = {}
+    for commit, signer, paths in commits:
+        proofs = {"key": signer, "account": accounts.get(commit, "")}
+        known = {f"{kind}:{_word(name)}" for kind, name in proofs.items() if name}
+        for path in paths:
+            authors.setdefault(path, set()).update(known or {UNKNOWN})
+    return authors
+
+
+def _commits(root: Path, old: str, new: str) -> Iterator[tuple[str, str, list[str]]]:
+    """Yield each commit's id, its allowed signer or "", and its files; of a merge those that it edited."""
+    signers = git_output(root, "cat-file", "blob", f"{old}:./{_ALLOWED}")
+    with tempfile.TemporaryDirectory() as folder:
+        allowed = Path(folder, "allowed")
+        allowed.write_text(f"{signers or ''}\n", "utf-8")
+        form = "--format=%x01%H %G? %GS" if signers else "--format=%x01%H N "
+        options = ("-z", "--name-only", "--no-renames", "--relative", "--diff-merges=combined", form)
+        setting = f"gpg.ssh.allowedSignersFile={allowed}"
+        log = feed_git(root, "-c", setting, "log", *options, f"{old}..{new}", "--").stdout
+    for block in log.decode("utf-8", "surrogateescape").split("\1")[1:]:
+        head, *paths = block.split("\0")
+        if _COMMIT.match(head) and head.count(" ") > 1:
+            commit, verdict, signer = head.split(" ", 2)
+            names = [path.removeprefix("\n") for path in paths]
+            yield commit, signer if verdict == "G" else "", [name for name in names if name]
+
+
+def _word(name: str) -> str:
+    """Return a name as one word, without a host or a long number: the log is public, and for good."""
+    return re.sub(r"[^\w.*-]+", "_", mask_digits(name.partition("@")[0] or name))[:_LONGEST_NAME]

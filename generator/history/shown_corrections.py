@@ -1,0 +1,236 @@
+"""Finds what changed on the pages of published records although their files did not."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
+from datetime import date
+from decimal import Decimal
+from math import inf
+
+from generator.checks.check_village import CheckedVillage
+from generator.config.county_config import CountyConfig
+from generator.diff.file_diff import FileChanges
+from generator.history.correction_kinds import (
+    CHANGED,
+    LOOK,
+    PUT_BACK,
+    REGISTER,
+    REMOVED,
+    RESTORED,
+    RULES,
+    Correction,
+    CorrectionHistory,
+    ShownChange,
+)
+from generator.history.public_versions import LoggedLine, PublicVersion, logged_lines, record_of
+from generator.model.item import TableSchema
+from generator.model.publication_log import SET_UP
+from generator.model.resource import Package, Resource
+from generator.model.shown_records import CLOSED, CUT, HELD, MISSING, VILLAGE, ShownVillage, read_aspects
+from generator.model.table import ZERO
+from generator.readers.record_path import RecordPath, parse_record_path
+from generator.readers.source_file import SEAL_SUFFIX
+
+_Aspects = Mapping[str, str]
+_REGISTER, _VILLAGE_FILE = "publications.csv", "village.yaml"
+_OF_REGISTER = frozenset(("register", "posted", "declared"))
+
+
+def record_name(resource: Resource) -> str:
+    """Return what the log calls a record within its village; it knows a list of persons by its commitment."""
+    if resource.item.is_private:
+        return f"{resource.item.name}/{resource.stem}{SEAL_SUFFIX}"
+    return record_of(resource.path)
+
+
+def _next_line(lines: Sequence[LoggedLine], now: ShownVillage, as_of: date) -> LoggedLine:
+    """Return what the next publication of ``now`` will add to a village's ``lines`` of the log."""
+    before: dict[str, str] = {}
+    for line in lines:
+        before |= line.shown
+    changed = {record: "" for record, aspects in before.items() if aspects and record not in now.records}
+    changed |= {record: aspects for record, aspects in now.records.items() if before.get(record) != aspects}
+    day = max([as_of, *(line.day for line in lines[-1:])])
+    return LoggedLine(0, day, as_of, shown=changed)
+
+
+def with_shown(
+    history: CorrectionHistory,
+    logged: str,
+    checked_village: CheckedVillage,
+    config: CountyConfig,
+    now: ShownVillage | None = None,
+) -> CorrectionHistory:
+    """Return the corrections of a village's files with their authors, and what else its pages changed by.
+
+    ``logged`` is the village's part of the log. ``now`` is what a build is about to show.
+    """
+    lines = logged_lines(logged)
+    if now is not None and lines:
+        lines.append(_next_line(lines, now, checked_village.as_of))
+    told = _VillageCorrections(history.entries, checked_village.package, config)
+    state: dict[str, str] = {}
+    for line in lines:
+        # A log of an older program says nothing of what was shown: the first line that does is the measure.
+        if state.get(VILLAGE) and line.shown:
+            told.compare(state, line)
+        told.name_authors(line)
+        state |= line.shown
+    # Of one day the later line comes first, and what is not published yet before all.
+    entries = sorted(told.entries, key=lambda one: (one.since, _order(one)), reverse=True)
+    return replace(history, entries=tuple(entries))
+
+
+def _order(correction: Correction) -> float:
+    return 0 if correction.after is None else correction.after.line or inf
+
+
+class _VillageCorrections:
+    """A village's corrections while the lines of the log are gone through."""
+
+    def __init__(self, entries: Sequence[Correction], package: Package, config: CountyConfig) -> None:
+        self.entries, self._package, self._config = list(entries), package, config
+        self._folder = f"{config.shown(config.settings.content)}/{package.village.folder}"
+        # By line and record, where the correction of the record's own file stands.
+        self._of_files: dict[int, dict[str, int]] = {}
+        for place, one in enumerate(entries):
+            if one.before is not None and one.after is not None:
+                own = self._of_files.setdefault(one.after.line, {})
+                own |= {record_of(version.path): place for version in (one.before, one.after)}
+
+    def name_authors(self, line: LoggedLine) -> None:
+        """Give the corrections of files in ``line`` the authors that it names."""
+        for record, place in self._of_files.get(line.number, {}).items():
+            if record in line.by:
+                self.entries[place] = replace(self.entries[place], author=line.by[record])
+
+    def compare(self, state: Mapping[str, str], line: LoggedLine) -> None:
+        """Add a correction for each record that ``line`` shows otherwise than ``state``."""
+        old, new = read_aspects(state[VILLAGE]), read_aspects(line.shown.get(VILLAGE, state[VILLAGE]))
+        has_new_rules = any(old.get(name) != new.get(name) for name in ("setup", "village"))
+        for record, aspects in line.shown.items():
+            if record != VILLAGE and record in state and aspects != state[record]:
+                before, after = read_aspects(state[record]), read_aspects(aspects)
+                self._add_record(record, before, after, line, has_new_rules=has_new_rules)
+        has_records = any(aspects for record, aspects in state.items() if record != VILLAGE)
+        for name in ("village", "settings", "look") if new and has_records else ():
+            if old.get(name) != new.get(name) and (has_new_rules or name != "look"):
+                path = f"{self._folder}/{_VILLAGE_FILE}" if name == "village" else SET_UP
+                subject = RecordPath(path, self._package.village.folder, "", "", None, TableSchema(()))
+                author = line.by.get(path.rpartition("/")[2], "")
+                change = ShownChange((name,), old, new, is_of_village=True)
+                self._add(path, subject, LOOK if name == "look" else RULES, change, line, author)
+
+    def _add_record(
+        self, record: str, before: _Aspects, after: _Aspects, line: LoggedLine, *, has_new_rules: bool
+    ) -> None:
+        place = self._of_files.get(line.number, {}).get(record_of(record))
+        names = list(_differences(before, after, has_new_rules=has_new_rules))
+        if not line.number and after.get("state") == MISSING:
+            # An auditor's clone has no lists: that one is missing is told once a publication has lacked it.
+            names = [name for name in names if name != "state"]
+        if place is not None:
+            own = self.entries[place]
+            if record.endswith(SEAL_SUFFIX) and not line.is_back:
+                # A commitment holds no rows by which the money could be counted.
+                moved = _moved(before, after, ("state", "money"))
+                self.entries[place] = replace(own, list_money=moved)
+            is_cut = "state" in names and after.get("state") == CUT
+            names = [name for name in names if name not in ("money", "cells", "state") or is_cut]
+            names = names if before and after else []
+        if not names:
+            return
+        kind = _kind(names, before, after)
+        files = {_REGISTER if name in _OF_REGISTER else SET_UP for name in names if name != "receipts"}
+        files |= {record} if "state" in names else set()
+        authors = sorted({who for name in files for who in line.by.get(name, "").split(",") if who})
+        path, subject = self._subject(record)
+        is_counted = place is None or after.get("state") == CUT
+        money = _moved(before, after, names) if is_counted else ZERO
+        self._add(
+            path, subject, kind, ShownChange(tuple(names), before, after, money), line, ",".join(authors)
+        )
+
+    def _subject(self, record: str) -> tuple[str, RecordPath]:
+        """Return the path by which pages know a record, and what it is about."""
+        # A township's office keeps the records of a deleted village under that village's name.
+        folder = self._folder if record == record_of(record) else self._folder.rpartition("/")[0]
+        subject = parse_record_path(f"{folder}/{record}", self._config)
+        versions = self._config.catalogue.versions.get(record.split("/")[-2])
+        if subject.item is None and versions:
+            # No version of the schema covers the period any more, and the record is still called as before.
+            subject = replace(subject, name=versions[-1].name, item=versions[-1])
+        paths = (one.path for one in self._package.resources if record_name(one) == record)
+        return next(paths, subject.path), subject
+
+    def _add(
+        self, path: str, subject: RecordPath, kind: str, change: ShownChange, line: LoggedLine, author: str
+    ) -> None:
+        kind = PUT_BACK if line.is_back and kind not in (REMOVED, RESTORED) else kind
+        after = PublicVersion(line.number, line.day, line.as_of, "", path, line.is_back)
+        correction = Correction(path, subject, line.day, "", "", "", "", kind, FileChanges(), line.day)
+        self.entries.append(replace(correction, after=after, author=author, shown=change))
+
+
+def _differences(before: _Aspects, after: _Aspects, *, has_new_rules: bool) -> Iterator[str]:
+    """Yield the aspects of a record whose change is a correction."""
+    was, now = _state(before), _state(after)
+    # A list opens and closes with the days of its display.
+    is_by_days = CLOSED in (was, now) and not {was, now} & {HELD, None}
+    if was != now and not is_by_days and {was, now} != {HELD, None}:
+        yield "state"
+    if not {was, now} & {HELD, None}:
+        yield from (name for name in ("money", "receipts") if before.get(name) != after.get(name))
+        # These also follow from the program and from other records; neither of them corrects this record.
+        for name in ("rules", "look") if has_new_rules else ():
+            if before.get(name) != after.get(name):
+                yield name
+        # Of a list they are known only while it has no commitment, which then takes over.
+        cells = (before.get("cells"), after.get("cells"))
+        if cells[0] != cells[1] and all(cells) and (has_new_rules or "unsealed" in after):
+            yield "cells"
+    if before and after:
+        if before.get("register") != after.get("register"):
+            yield "register"
+        # A line that declares a correction is told as that correction; its loss would hide one.
+        if set(before.get("declared", "").split("+")) - {"", *after.get("declared", "").split("+")}:
+            yield "declared"
+
+
+def _state(aspects: _Aspects) -> str | None:
+    return aspects.get("state", "") if aspects else None
+
+
+def _kind(names: Sequence[str], before: _Aspects, after: _Aspects) -> str:
+    was, now = _state(before), _state(after)
+    if "state" in names and CUT not in (was, now):
+        return REMOVED if now in (None, HELD, MISSING) else RESTORED
+    if "state" in names or "look" in names:
+        return REMOVED if now in (None, HELD) else LOOK
+    if "rules" in names or ("cells" in names and "unsealed" not in after):
+        return RULES
+    return REGISTER if _OF_REGISTER.issuperset(names) else CHANGED
+
+
+def _moved(before: _Aspects, after: _Aspects, names: Sequence[str]) -> Decimal:
+    """Return by how many 元 the totals moved; of rows that came or went, all that stands in them."""
+    if "state" not in names and "money" not in names:
+        return ZERO
+    old, new = totals_in(before), totals_in(after)
+    if "state" in names and _is_cut_off(before) != _is_cut_off(after):
+        return sum(map(abs, new if _is_cut_off(before) else old), ZERO)
+    return sum((abs(one - other) for one, other in zip(old, new, strict=True)), ZERO)
+
+
+def _is_cut_off(aspects: _Aspects) -> bool:
+    return _state(aspects) in (None, HELD, CUT, MISSING)
+
+
+def totals_in(aspects: _Aspects) -> tuple[Decimal, Decimal, Decimal]:
+    """Return the totals of income, expense and other amounts that ``aspects`` state."""
+    try:
+        income, expense, other = map(Decimal, aspects.get("money", "").split("/"))
+    except (ValueError, ArithmeticError):
+        return ZERO, ZERO, ZERO
+    return income, expense, other

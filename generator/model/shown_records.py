@@ -1,0 +1,83 @@
+"""What a village's site shows of each record, in the few words that the publication log keeps of it.
+
+A record is described by its aspects, "money=0/1000.00/0,rules=kcbhpaadmmfe". They are taken from the values
+that the page is drawn from and not from its HTML, so that neither a new day nor a new version of the
+program's templates changes them. Cells and names appear only as digests.
+"""
+
+from __future__ import annotations
+
+import hashlib
+import json
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass, field
+
+NAME = "shown.json"
+# Stands for the village itself among its records: for what all of its pages have in common.
+VILLAGE = "."
+# A record that is shown whole has no state. The others: held back by an error, cut by a county's template,
+# a list outside its days of display, and a list on display that the machine lacks.
+HELD, CUT, CLOSED, MISSING = "held", "cut", "closed", "missing"
+# Digests are written in letters: a run of digits could look like somebody's number.
+_LETTERS = str.maketrans("0123456789", "ghijklmnop")
+_DIGEST_BYTES = 7
+
+# By village folder and record ("finance/2026-03.csv") the aspects; None where a record is no longer shown.
+ShownChanges = Mapping[str, Mapping[str, str | None]]
+
+
+@dataclass(frozen=True, slots=True)
+class ShownVillage:
+    """The aspects of each record that the site of the village in ``folder`` shows."""
+
+    folder: str
+    records: Mapping[str, str] = field(default_factory=dict)
+
+    def content(self) -> bytes:
+        """Return the bytes of the file in the village's site."""
+        fields = {"folder": self.folder, "records": dict(sorted(self.records.items()))}
+        return f"{json.dumps(fields, ensure_ascii=False, indent=0)}\n".encode()
+
+
+def read_shown(content: bytes | None) -> ShownVillage | None:
+    """Return what a village's file says; None where it is missing, as in older sites, or unreadable."""
+    try:
+        fields = json.loads(content or b"")
+        village = ShownVillage(fields["folder"], fields["records"])
+        is_text = set(map(type, (village.folder, *village.records.values()))) == {str}
+    except (ValueError, KeyError, TypeError, AttributeError):
+        return None
+    return village if is_text else None
+
+
+def aspect_digest(*values: object) -> str:
+    """Return a short digest of plain ``values``; "" where all of them are empty."""
+    if not any(values):
+        return ""
+    # A text may be a whole table, and quoting it would take longer than hashing it.
+    texts = (value if isinstance(value, str) else repr(value) for value in values)
+    text = "\1".join(texts).encode("utf-8", "backslashreplace")
+    return hashlib.blake2b(text, digest_size=_DIGEST_BYTES).hexdigest().translate(_LETTERS)
+
+
+def aspects_text(**aspects: str) -> str:
+    """Return the aspects that are not empty as one word."""
+    return ",".join(f"{name}={value}" for name, value in aspects.items() if value)
+
+
+def read_aspects(text: str) -> dict[str, str]:
+    """Return the aspects in ``text`` by name."""
+    return {name: value for name, _sign, value in (pair.partition("=") for pair in text.split(",")) if name}
+
+
+def shown_after(changes: Iterable[ShownChanges]) -> dict[str, dict[str, str]]:
+    """Return what each village showed after the last of ``changes``."""
+    state: dict[str, dict[str, str | None]] = {}
+    for change in changes:
+        for folder, records in change.items():
+            state.setdefault(folder, {}).update(records)
+    shown = {
+        folder: {record: text for record, text in records.items() if text is not None}
+        for folder, records in state.items()
+    }
+    return {folder: records for folder, records in shown.items() if records}

@@ -1,0 +1,94 @@
+"""A correction is by the account that pushed it or the key that signed it, whatever its commit claims."""
+
+from __future__ import annotations
+
+import json
+import subprocess
+from pathlib import Path
+
+import pytest
+
+from generator.git.proved_authors import authors_by_path, known_pushes
+from tests.git.repositories import Repo, left_alone
+from tests.publish.shown_county import AUGUST, REGISTER, ShownCounty
+
+
+def commit(repo: Repo, file: str, text: str, *options: str) -> str:
+    (repo.root / file).parent.mkdir(parents=True, exist_ok=True)
+    (repo.root / file).write_text(text, "utf-8")
+    repo.git("add", "--all")
+    repo.git(*options, "commit", "--quiet", "--message", "改")
+    return repo.git("rev-parse", "HEAD").strip()
+
+
+def key_at(path: Path) -> tuple[str, tuple[str, ...]]:
+    """Return a new public key, and the options with which git signs by it."""
+    subprocess.run(["ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", path], check=True)
+    settings = ("gpg.format=ssh", f"user.signingKey={path}", "commit.gpgSign=true")
+    return path.with_suffix(".pub").read_text(), tuple(word for one in settings for word in ("-c", one))
+
+
+def test_two_pushes_that_go_out_together_keep_each_its_own_account(tmp_path: Path):
+    county, store = ShownCounty(tmp_path), tmp_path / "county.git"
+    county.begin()
+    county.commit()
+    county.run("install-server", store, county.www, "--no-night")
+    county.git("remote", "add", "origin", str(store))
+
+    def push(account: str) -> None:
+        command = ["git", "-C", str(county.root), "push", "--quiet", "origin", "HEAD:main"]
+        subprocess.run(command, env=left_alone() | {"CUNWU_USER": account}, capture_output=True, check=True)
+
+    # Without a target the server takes pushes and publishes nothing, as after a publication that failed.
+    subprocess.run(["git", "-C", store, "config", "--unset", "cunwu.target"], check=True)
+    county.edit(AUGUST, "1000.00", "9000.00")
+    push("admin")
+    county.commit("--author", "村务监督委员会 <a@example.invalid>")
+    push("clerk")
+    subprocess.run(["git", "-C", store, "config", "cunwu.target", county.www], check=True)
+    county.edit(REGISTER, "村委会公开栏", "村口")
+    county.commit()
+    push("secretary")
+    county.git("pull", "--quiet", "origin", "main")
+
+    assert [(one["kind"], one["author"], one["role"]) for one in county.corrections()] == [
+        ("改动", "账号 clerk 推送", "村务监督委员会"),
+        ("登记改了", "账号 secretary 推送", ""),
+    ]
+    assert len(county.last_line()) <= 1_000
+
+
+def test_a_key_counts_only_if_it_was_allowed_before(tmp_path: Path):
+    repo = Repo(tmp_path / "county")
+    (known, by_known), (brought, by_brought) = key_at(tmp_path / "known"), key_at(tmp_path / "brought")
+    old = commit(repo, "site_config/allowed_signers", f"clerk {known}")
+    commit(repo, "a.csv", "1", *by_known)
+    commit(repo, "site_config/allowed_signers", f"clerk {known}auditor {brought}")
+    new = commit(repo, "b.csv", "1", *by_brought)
+
+    authors = authors_by_path(repo.root, old, new, ())
+
+    assert (authors["a.csv"], authors["b.csv"]) == ({"key:clerk"}, {"?"})
+
+
+@pytest.mark.parametrize(
+    ("environment", "author"),
+    [
+        ({"GITHUB_EVENT_NAME": "push", "GITHUB_ACTOR": "clerk"}, "account:clerk"),
+        ({"GITHUB_EVENT_NAME": "schedule", "GITHUB_ACTOR": "clerk"}, "?"),
+        ({"CI_PIPELINE_SOURCE": "push", "GITLAB_USER_LOGIN": "a clerk@example.invalid"}, "account:a_clerk"),
+        ({"CI_PIPELINE_SOURCE": "schedule", "GITLAB_USER_LOGIN": "clerk"}, "?"),
+    ],
+)
+def test_a_code_host_names_the_author_of_its_push_and_of_no_earlier_commit(
+    tmp_path: Path, environment: dict[str, str], author: str
+):
+    repo = Repo(tmp_path / "county")
+    served, before, after = (commit(repo, name, "1") for name in ("a.csv", "b.csv", "c.csv"))
+    event = tmp_path / "event.json"
+    event.write_text(json.dumps({"before": before, "after": after}))
+    push = {"GITHUB_EVENT_PATH": str(event), "CI_COMMIT_BEFORE_SHA": before, "CI_COMMIT_SHA": after}
+
+    authors = authors_by_path(repo.root, served, after, known_pushes(repo.root, environment | push))
+
+    assert authors == {"b.csv": {"?"}, "c.csv": {author}}

@@ -1,0 +1,174 @@
+"""Whatever changes what a published record shows is a correction, by whichever road; nothing else is."""
+
+from __future__ import annotations
+
+import json
+import shutil
+from dataclasses import replace
+from pathlib import Path
+
+import pytest
+from PIL import Image
+
+from generator.model.publication_log import NAME as LOG
+from generator.model.publication_log import read_log
+from generator.publish.verify_folder import reader_of
+from generator.publish.verify_site import verify_shown
+from tests.publish.shown_county import AUGUST, HEAD, LINE, LIST, PERSONS, REGISTER, VILLAGE, ShownCounty
+
+SCHEMA, SETTINGS = "schemas/finance.yaml", "site_config/county.yaml"
+TEMPLATE, EXTENDS = "site_config/theme/items/finance.html.j2", '{% extends "layouts/ledger.html.j2" %}\n'
+MONTH, QUARTER = "2026年8月 财务收支", "2026年第二季度 高龄津贴"
+POSTED_LIST = LINE.replace("财务收支,2026-08", "补贴发放,2026Q2--elderly")
+
+
+@pytest.fixture(scope="module")
+def first(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    folder = tmp_path_factory.mktemp("shown")
+    ShownCounty(folder).begin()
+    return folder
+
+
+@pytest.fixture
+def county(first: Path, tmp_path: Path) -> ShownCounty:
+    shutil.copytree(first, tmp_path / "copy", symlinks=True)
+    return ShownCounty(tmp_path / "copy")
+
+
+def test_a_template_that_hides_the_rows_is_told_everywhere_with_their_amount(county: ShownCounty):
+    county.write(TEMPLATE, EXTENDS + "{% block body %}{% endblock %}\n")
+    county.publish()
+
+    assert county.told() == [(MONTH, "外观改了", "1000.00")]
+    for page in (county.served("corrections/index.html"), county.audit()):
+        assert "本县的模板没有照原样显示这一份的内容" in page
+    county.run("verify", county.www / "current")
+
+
+def test_a_schema_that_changes_the_unit_is_told_with_the_difference(county: ShownCounty):
+    county.edit(SCHEMA, "unit: 元", "unit: 万元")
+    county.publish()
+
+    assert county.told() == [(MONTH, "规则改了", "9999000.00")]
+    assert "支出合计：1,000.00 元 → 10,000,000.00 元" in county.served("finance/2026-08/index.html")
+
+
+def test_a_posting_that_is_dated_back_is_told_with_both_days(county: ShownCounty):
+    county.edit(REGISTER, "2026-09-18,2026-09-20", "2026-09-08,2026-09-10")
+    county.publish()
+
+    (found,) = county.corrections()
+    assert (found["kind"], found["changes"][-1]) == ("登记改了", "张贴日：2026-09-20 → 2026-09-10")
+
+
+def test_what_reaches_every_page_is_told_once_for_the_village(county: ShownCounty):
+    county.write("site_config/theme/assets/own.css", ".rows { display: none }")
+    county.edit("mkdocs.yml", "- assets/cunwu.css", "- assets/cunwu.css\n  - assets/own.css")
+    county.edit(SETTINGS, "title: 示范县村务公开", "title: 示范县公开栏")
+    county.edit(f"{VILLAGE}/village.yaml", "青石村", "白石村")
+    county.publish()
+
+    assert {found[:2] for found in county.told()} == {
+        ("网站的外观", "外观改了"),
+        ("网站的设置", "规则改了"),
+        ("村的基本情况", "规则改了"),
+    }
+
+
+def test_what_leaves_every_page_as_it_was_is_no_correction(county: ShownCounty):
+    county.edit(SCHEMA, "aliases: [附注]", "aliases: [附注, 说明栏]")
+    county.edit(SCHEMA, "primaryKey:", "  - {name: 经手, type: string, optional: true}\nprimaryKey:")
+    county.write(TEMPLATE, EXTENDS + "{# 还没有改什么 #}\n")
+    county.write("site_config/theme/assets/unused.css", ".rows { display: none }")
+    county.append("mkdocs.yml", "# 一句说明\n")
+    county.edit(SETTINGS, "2026-09-25", "2026-12-01")
+    county.write(
+        f"{VILLAGE}/finance/2026-09.csv", f"{HEAD}001,2026-09-01,,结转,村委会,银行,上月结转,,,49000.00,\n"
+    )
+    county.append(
+        REGISTER, LINE.replace("2026-08", "2026-09").replace("-09-18,2026-09-20", "-10-01,2026-10-02")
+    )
+    county.publish()
+
+    assert county.told() == []
+
+
+def test_a_corrected_table_is_one_correction_and_a_short_line_however_many_months_follow(county: ShownCounty):
+    for month in ("2026-09", "2026-10", "2026-11", "2026-12", "2027-01", "2027-02", "2027-03", "2027-04"):
+        county.write(
+            f"{VILLAGE}/finance/{month}.csv", f"{HEAD}001,{month}-01,,结转,村委会,银行,上月结转,,,,\n"
+        )
+    county.edit(SETTINGS, "2026-09-25", "2027-05-05")
+    county.publish()
+    county.edit(AUGUST, "1000.00", "9000.00")
+    county.publish()
+
+    assert "41,000.00" in county.served("finance/2027-04/index.html")
+    assert county.told() == [(MONTH, "改动", "8000.00")]
+    assert len(county.last_line()) <= 1_000
+
+
+def test_a_list_is_corrected_with_its_amount_and_no_name_and_expires_without_a_correction(
+    county: ShownCounty,
+):
+    county.write(LIST, PERSONS)
+    county.append(REGISTER, POSTED_LIST)
+    county.run("privacy", "seal")
+    county.publish()
+    county.edit(LIST, "牟某壬,2.00,月,50.00,100.00", "向某甲,3.00,月,50.00,150.00")
+    county.append(REGISTER, POSTED_LIST.replace(",1,公开,", ",2,更正,").replace("\n", "月数记错\n"))
+    county.run("privacy", "seal")
+    county.publish()
+    corrected = county.told()
+    county.edit(SETTINGS, "2026-09-25", "2026-12-01")
+    county.run("privacy", "expire")
+    county.publish()
+
+    assert corrected[0] == (QUARTER, "改动", "50.00")
+    assert county.told() == corrected
+    assert "某" not in county.served("corrections/index.html") + json.dumps(
+        county.corrections(), ensure_ascii=False
+    )
+
+
+@pytest.mark.soak
+def test_a_list_without_a_commitment_is_corrected_too(county: ShownCounty):
+    county.write(LIST, PERSONS)
+    county.append(REGISTER, POSTED_LIST)
+    county.publish()
+    county.edit(LIST, "2.00,月,50.00,100.00", "4.00,月,50.00,200.00")
+    county.publish()
+
+    assert county.told() == [(QUARTER, "改动", "100.00")]
+
+
+def test_a_receipt_that_leaves_the_store_is_told(county: ShownCounty):
+    Image.new("RGB", (600, 400), "white").save(county.root.parent / "receipt.jpg")
+    row = ("--village", "qingshi", "--item", "finance", "--period", "2026-08", "--row", "002")
+    county.run("attach", county.root.parent / "receipt.jpg", *row, "--caption", "收据", "--looked-at")
+    county.publish()
+    for picture in (county.root / "receipts").rglob("*.jpg"):
+        picture.unlink()
+    county.publish()
+
+    assert ["显示不出的票据：0 张 → 1 张"] in [found["changes"] for found in county.corrections()]
+
+
+def test_a_rollback_of_a_look_is_told_and_verifies(county: ShownCounty):
+    county.write(TEMPLATE, EXTENDS + "{% block body %}{% endblock %}\n")
+    county.publish()
+    county.run("rollback", county.www)
+
+    assert sorted(kind for _title, kind, _money in county.told()) == ["外观改了", "退回到以前公开的"]
+    county.run("verify", county.www / "current")
+
+
+def test_a_log_that_leaves_out_what_was_shown_does_not_verify(first: Path):
+    county = ShownCounty(first)
+    (entry,) = read_log((county.root / LOG).read_bytes())[0]
+    read = reader_of((county.www / "current").resolve())
+
+    assert list(verify_shown(read, [entry])) == []
+    assert {finding.code for finding in verify_shown(read, [replace(entry, shown={})])} == {
+        "shown-not-logged"
+    }
