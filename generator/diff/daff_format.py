@@ -8,6 +8,7 @@ from collections.abc import Iterator, Sequence
 
 from generator.diff.table_diff import RowChange, TableDiff
 from generator.diff.text_table import Row, TextTable
+from generator.readers.damaged_text import harmless
 
 HEADER, ADDED, REMOVED, FILLED, SKIPPED, SCHEMA = "@@", "+++", "---", "+", "...", "!"
 
@@ -23,12 +24,13 @@ def highlight(difference: TableDiff, after: TextTable) -> str:
     tags = tuple(_tag(name, difference) for name in columns.names)
     if any(tags):
         writer.writerow((SCHEMA, *tags))
-    writer.writerow((HEADER, *columns.names))
+    writer.writerow((HEADER, *map(harmless, columns.names)))
     last = 1
     for line, marked in _rows(difference, after):
         if line > last + 1:
             writer.writerow([SKIPPED] * (len(columns.names) + 1))
-        writer.writerow(marked)
+        # A version in the history may hold what a check would refuse.
+        writer.writerow((marked[0], *map(harmless, marked[1:])))
         last = max(last, line)
     if difference and last < _end(after):
         writer.writerow([SKIPPED] * (len(columns.names) + 1))

@@ -12,6 +12,7 @@ from pathlib import Path
 from typing import Any
 
 from generator.exports.export_rows import Cell, Row
+from generator.readers.damaged_text import spreadsheet_text
 from generator.exports.export_tables import ExportColumn, ExportTable
 
 
@@ -30,7 +31,7 @@ class CsvWriter:
         file = self._path(table.name).open("w", encoding=self.encoding, newline="")
         self._files[table.name] = file
         self._writers[table.name] = csv.writer(file, lineterminator="\n")
-        self._writers[table.name].writerow([column.name for column in table.columns])
+        self._writers[table.name].writerow([spreadsheet_text(column.name) for column in table.columns])
 
     def add(self, name: str, row: Row) -> None:
         """Add a row."""
@@ -103,4 +104,4 @@ def _text(cell: Cell) -> str:
         return ""
     if isinstance(cell, Decimal):
         return format(cell, "f")
-    return cell.isoformat() if isinstance(cell, date) else str(cell)
+    return cell.isoformat() if isinstance(cell, date) else spreadsheet_text(str(cell))

@@ -20,7 +20,7 @@ from generator.history.county_corrections import CountyCorrection, CountyCorrect
 from generator.history.record_corrections import kind_titles
 from generator.messages import _
 from generator.privacy.detect_personal_data import office_lines
-from generator.readers.damaged_text import FORMULA
+from generator.readers.damaged_text import spreadsheet_text
 from generator.reports.report_html import begin_page, page_text, say
 
 # The report lists this many rows of a correction; ``cunwu diff`` lists all.
@@ -114,7 +114,7 @@ def corrections_csv(found: CountyCorrections) -> str:
             entry.author,
         )
         writer.writerow(
-            [_("更正"), "" if entry.is_unknown else f"{entry.money:.2f}", *map(_plain, (*cells, *more))]
+            [_("更正"), "" if entry.is_unknown else f"{entry.money:.2f}", *map(spreadsheet_text, (*cells, *more))]
         )
     for one in found.new:
         new_record = (
@@ -132,7 +132,7 @@ def corrections_csv(found: CountyCorrections) -> str:
             one.path,
             "",
         )
-        writer.writerow([_("新公布"), "", *map(_plain, new_record)])
+        writer.writerow([_("新公布"), "", *map(spreadsheet_text, new_record)])
     # Spreadsheets take a CSV without a byte order mark for GBK.
     return "\ufeff" + buffer.getvalue()
 
@@ -313,8 +313,3 @@ def _rows(one: CountyCorrection) -> Iterator[str]:
     yield from rows[:_MOST_ROWS]
     if len(rows) > _MOST_ROWS:
         yield _("还有 {count} 行，用 cunwu diff 看全").format(count=len(rows) - _MOST_ROWS)
-
-
-def _plain(text: str) -> str:
-    """Return a text that a spreadsheet does not take for a formula."""
-    return f"'{text}" if FORMULA.match(text) else text

@@ -24,6 +24,7 @@ _CLAUSE = lazy_regex(r"[\s,，。;；:：、!！()（）「」“”]")
 _FORMULA = "[=+@\t\r＝＋＠]|[-－][^\n]*[(|!]"
 FORMULA = re.compile(_FORMULA)
 FORMULA_IN_LINES = re.compile(rf"\n(?:{_FORMULA})")
+_COMPUTED = lazy_regex(r"[-－](?![-－]*\Z|[0-9]+(\.[0-9]+)?\Z)")
 # Blank characters that have a width; Unicode counts them as printable.
 BLANKS = "\u034f\u115f\u1160\u2800\u3164\uffa0"
 # Control, bidirectional and zero-width characters, byte-order mark and tags are invisible and can change how
@@ -40,6 +41,16 @@ _DROPPABLE = lazy_regex(
     "[\x00-\x08\x0e-\x1f\x7f-\x84\x86-\x9f\xad\u180b-\u180e\u200b-\u200f\u202a\u202c\u202d\u2060-\u2066\u2068-\u206f"
     f"\ufe00-\ufe0f\ufeff\U000e0100-\U000e01ef{BLANKS}]"
 )
+
+
+def harmless(text: str) -> str:
+    """Return ``text`` as a cell may hold it: behind an apostrophe if it would be taken for a formula."""
+    return f"'{text}" if FORMULA.match(text) else text
+
+
+def spreadsheet_text(text: str) -> str:
+    """Return ``text`` for a report or an export; Excel also computes what follows a minus, as in -1+1."""
+    return f"'{text}" if _COMPUTED.match(text) else harmless(text)
 
 
 def _chinese_taken_for_gbk() -> str:

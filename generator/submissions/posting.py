@@ -12,7 +12,7 @@ from pathlib import Path
 from generator.git.repository import CommitAuthor, GitRefusedError
 from generator.messages import _
 from generator.submissions.approve import require_second_person
-from generator.submissions.privacy_check import reject_personal_data, validate_line
+from generator.submissions.privacy_check import reject_personal_data, validate_cell
 from generator.submissions.record_roots import RecordRoots, TableLocation
 from generator.submissions.reviewers import Reviewers, require_saved
 from generator.submissions.submission import SubmissionStatus
@@ -39,7 +39,7 @@ class Posting:
 
     def cells(self) -> dict[str, str]:
         """Return the register's cells for this posting."""
-        place = validate_line(self.place, f"「{_PLACE}」") if self.place.strip() else ""
+        place = validate_cell(self.place, f"「{_PLACE}」") if self.place.strip() else ""
         return {_FROM: self.first.isoformat(), _TO: self.last.isoformat() if self.last else "", _PLACE: place}
 
 

@@ -21,6 +21,7 @@ from generator.privacy.named_facts import masked_text
 from generator.privacy.person_names import names_person
 from generator.privacy.scan_git import scan_message
 from generator.privacy.stored_names import new_against_file
+from generator.readers.damaged_text import FORMULA, UNSEEN
 from generator.readers.find_files import office_phones, walk_county
 from generator.submissions.record_roots import RecordRoots
 
@@ -30,7 +31,7 @@ _ROLE_LENGTH = 40
 
 def validate_role(text: str) -> str:
     """Return a role fit for a commit; raises GitRefusedError for anything else, such as a name."""
-    role = validate_line(text, _("经办角色"), longest=_ROLE_LENGTH)
+    role = validate_cell(text, _("经办角色"), longest=_ROLE_LENGTH)
     if not any(character.isalpha() for character in role) or set(role) & set("<>（）"):
         raise GitRefusedError(_("请写明经办的角色，例如「报账员」，不要写尖括号和括号。"))
     if names_person(role):
@@ -42,7 +43,16 @@ def reason_of(text: str, *, is_required: bool = False) -> str:
     """Return a reason fit for a commit, or "" if it is empty and not required."""
     if not text.strip() and not is_required:
         return ""
-    return validate_line(text, _("原因"), longest=LONGEST)
+    return validate_cell(text, _("原因"), longest=LONGEST)
+
+
+def validate_cell(text: str, what: str, *, longest: int = LONGEST) -> str:
+    """Return a line that goes into the register; raises GitRefusedError for a formula too."""
+    line = validate_line(text, what, longest=longest)
+    if FORMULA.match(line):
+        problem = _("{what}以「{start}」开头，表格软件会把它当作公式。请去掉开头的这个符号")
+        raise GitRefusedError(problem.format(what=what, start=line[0]))
+    return line
 
 
 def validate_line(text: str, what: str, *, longest: int = LONGEST) -> str:
@@ -52,7 +62,8 @@ def validate_line(text: str, what: str, *, longest: int = LONGEST) -> str:
         raise GitRefusedError(_("请填写{what}").format(what=what))
     if len(line) > longest:
         raise GitRefusedError(_("{what}太长，最多 {count} 个字").format(what=what, count=longest))
-    if any(unicodedata.category(character) in ("Cc", "Cf", "Cs", "Co", "Zl", "Zp") for character in line):
+    kinds = {unicodedata.category(character) for character in line}
+    if kinds & {"Cc", "Cf", "Cs", "Co", "Zl", "Zp"} or UNSEEN.search(line):
         raise GitRefusedError(_("{what}里有换行或看不见的字符，请写成一行").format(what=what))
     if (masked := masked_text(line)) != line and not detect(masked):
         message = _("{what}里写了谁生病、受救助或是孩子，会永远留在历史里。可以改写成：{masked}")

@@ -12,7 +12,7 @@ from generator.git.commit_messages import list_notes
 from generator.git.repository import CommitAuthor, GitRefusedError, Repository
 from generator.messages import _
 from generator.model.period import read_stem
-from generator.submissions.privacy_check import reason_of, reject_personal_data, validate_line, validate_role
+from generator.submissions.privacy_check import reason_of, reject_personal_data, validate_cell, validate_line, validate_role
 from generator.submissions.record_roots import RecordRoot, RecordRoots, TableLocation
 from generator.submissions.submission import Conflict, NewSubmission, Submission, SubmittedTable
 from generator.submissions.submission_contents import (
@@ -199,7 +199,7 @@ def _register_line(
         raise GitRefusedError(_("公开登记簿没有「{name}」这一列").format(name=unknown[0]))
     cells: dict[str, str] = {"项目": location.item.title, "期间": location.stem, "编制": role}
     cells |= {
-        name: validate_line(text, f"「{name}」") for name, text in table.register.items() if text.strip()
+        name: validate_cell(text, f"「{name}」") for name, text in table.register.items() if text.strip()
     }
     cells |= dict.fromkeys(_FILLED_AT_APPROVAL, "")
     return csv_line([cells.get(name, "") for name in columns])

@@ -159,7 +159,7 @@ def _write_added(sheet: Any, source: grid.Grid) -> None:
             write_text(sheet.cell(row + 1, column + 1), source.rows[row][column].text)
         letters = grid.column_name(column)
         joined = ",".join(words)
-        if rows and joined and len(joined) <= LIST_LIMIT:
+        if rows and joined and len(joined) <= LIST_LIMIT and '"' not in joined:
             choice = DataValidation(type="list", formula1=f'"{joined}"', allow_blank=True)
             choice.add(f"{letters}{rows[0] + 2}:{letters}{len(source.rows) + 1}")
             sheet.add_data_validation(choice)

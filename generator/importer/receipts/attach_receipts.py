@@ -27,6 +27,7 @@ from generator.privacy.extractors.extract import read_file
 from generator.privacy.extractors.text_piece import NO_TEXT, Extracted, Notice, Piece
 from generator.privacy.leak_scanner import LeakScanner
 from generator.privacy.privacy_gate import finding_of
+from generator.readers.damaged_text import FORMULA, UNSEEN
 from generator.readers.find_files import County, walk_county
 from generator.readers.receipt_store import ReceiptStore, store_of, stored_of
 from generator.readers.source_file import read_bytes
@@ -244,7 +245,7 @@ def _register_row(rows: EditableCsv, location: ReceiptTarget, config: CountyConf
 
 
 def _caption_findings(caption: str, place: Place) -> Iterator[Finding]:
-    if not is_caption(caption) or not caption.isprintable():
+    if not is_caption(caption) or not caption.isprintable() or FORMULA.match(caption) or UNSEEN.search(caption):
         yield Finding.of("attach-caption", place, limit=CAPTION_LIMIT)
 
 

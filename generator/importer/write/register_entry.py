@@ -12,6 +12,7 @@ from pathlib import Path
 from generator.config.county_config import CountyConfig
 from generator.importer.recognise.parsed_table import ParsedTable
 from generator.messages import _
+from generator.readers.damaged_text import harmless
 from generator.model.finding import Finding, Place
 from generator.model.item import TableSchema
 from generator.model.resource import Publication
@@ -94,7 +95,7 @@ def proposed_line(entry: DraftRegisterLine) -> str:
 
 def _csv_line(cells: Iterable[str]) -> str:
     buffer = io.StringIO(newline="")
-    csv.writer(buffer, lineterminator="").writerow(cells)
+    csv.writer(buffer, lineterminator="").writerow(map(harmless, cells))
     return buffer.getvalue()
 
 
@@ -109,6 +110,7 @@ def open_finding(entry: DraftRegisterLine, path: str) -> Finding:
 def with_line(before: bytes | None, line: str, schema: TableSchema) -> bytes | None:
     """Return the register with ``line`` appended, or None when its header does not fit ``schema``."""
     header = ",".join(column.name for column in schema.columns_of(()))
+    line = _csv_line(next(csv.reader([line])))
     if before is None or not before.strip():
         return f"{header}\n{line}\n".encode()
     try:
