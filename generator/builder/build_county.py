@@ -95,17 +95,19 @@ def run_build(
     progress: Callable[[int, int, str], None] = lambda done, total, name: None,
     patience: float = LOCK_TIMEOUT,
     tell: Callable[[str], None] = lambda text: None,
+    today: date | None = None,
 ) -> BuildReport:
     """Build all sites of the county at ``root`` for the day ``as_of``; raises SetupError.
 
     Pages of unchanged villages are trusted; ``is_whole`` hashes every record and every village's pages.
     ``executor`` builds the villages; without one, ``workers`` processes of this machine do. Another build of
     the same folder is waited for, ``patience`` seconds at most. ``tell`` receives notices for the operator.
+    ``today`` is the real day: outside a demonstration no list is shown beyond it, whatever ``as_of`` says.
     """
 
     def run_steps() -> BuildReport:
         with open_database(places.cache) as cache, ExitStack() as stack:
-            build = _Build(root, places, as_of, tell, cache, stack)
+            build = _Build(root, places, as_of, tell, cache, stack, today)
             if not build.finds_leaks_beside_villages():
                 jobs = build.find_jobs(is_whole=is_whole)
                 build.remove_gone_villages()
@@ -142,6 +144,7 @@ class _Build:
         tell: Callable[[str], None],
         cache: CacheDatabase,
         stack: ExitStack,
+        today: date | None,
     ) -> None:
         """Load the county's configuration and list its villages, while git compares the records."""
         self._paths, self._cache = paths, cache
@@ -156,6 +159,8 @@ class _Build:
         self._context = BuildContext(
             config, self._loaded.fingerprint, day, paths.site, paths.states, self._county.townships
         )
+        if today != day and not config.settings.is_demo:
+            self._context = replace(self._context, today=today)
         self.report = BuildReport()
 
     def finds_leaks_beside_villages(self) -> bool:

@@ -58,6 +58,7 @@ class WorkerConfig:
     states: str
     townships: tuple[Township, ...]
     deliver: UploadHook | None = None
+    today: date | None = None
 
 
 def brief_of(
@@ -81,6 +82,7 @@ def brief_of(
         needed=tuple(str(folder) for folder in shared if folder is not None and folder.is_dir()),
         setup=order.setup,
         as_of=order.as_of,
+        today=order.today,
         output=str(order.output),
         states=str(order.states),
         townships=order.townships,
@@ -146,6 +148,7 @@ def _open(worker_config: WorkerConfig, scratch: Path) -> VillageBuilder:
             Path(worker_config.states),
             worker_config.townships,
             writer=f"{socket.gethostname()}-{os.getpid()}",
+            today=worker_config.today,
         )
     )
 

@@ -105,7 +105,7 @@ def find_changed_villages(
         past = (bool(head), is_shallow, history.digests.get(folder), log.digest(folder), uncommitted)
         # A village's own facts are among its files; an office's come from township.yaml.
         identity = village if village.kind == "township" else folder
-        inputs = digest((context.setup, identity, links, files, past)) if all(files) else ""
+        inputs = digest((context.terms, identity, links, files, past)) if all(files) else ""
         if is_whole or not inputs or inputs != site.inputs or not _is_current(site, context):
             changed = frozenset(f"{shown}/{path}" for path in uncommitted)
             packed = PackedHistory(head, history.packed(folder), changed, log.packed(folder), is_shallow)

@@ -17,6 +17,7 @@ def forget_purged(root: Path, places: BuildPaths) -> None:
     if not (root / "purges").is_dir():
         return
     # Most counties have no purge, and every push waits for these imports.
+    from generator.builder.expired_posters import NOTE as POSTER_NOTE
     from generator.git.purge.purge_record import record_digests
 
     purges, stamp = "\n".join(record_digests(root)).encode(), places.states / _STAMP
@@ -27,6 +28,6 @@ def forget_purged(root: Path, places: BuildPaths) -> None:
             for path in list(folder.iterdir()) if folder.is_dir() else ():
                 if path.is_dir() and not path.is_symlink():
                     shutil.rmtree(path)
-                elif path != places.states / LOCK:
+                elif path not in (places.states / LOCK, places.posters / POSTER_NOTE):
                     path.unlink()
     write_bytes_atomic(str(stamp), purges)

@@ -20,6 +20,7 @@ class BuildContext:
     """Everything that all villages of one build have in common; ``setup`` is the configuration's digest.
 
     ``writer`` names this process among others that might write the same files, "" where there are none.
+    ``today`` is the real day where it differs from ``as_of``: no list is shown beyond it.
     """
 
     config: CountyConfig
@@ -29,6 +30,12 @@ class BuildContext:
     states: Path
     townships: tuple[Township, ...] = ()
     writer: str = ""
+    today: date | None = None
+
+    @property
+    def terms(self) -> str:
+        """Return what every village's pages depend on besides its own files and the day of judgement."""
+        return f"{self.setup} {self.today}" if self.today else self.setup
 
     @property
     def templates(self) -> Path:

@@ -17,6 +17,7 @@ from generator.model.finding import Finding, SetupError
 from generator.model.publication_log import NAME as LOG
 from generator.model.publication_log import read_log
 from generator.model.site import File
+from generator.pages.public_table import is_on_display
 from generator.pages.renderer import Renderer
 from generator.pages.village.poster_page import MOST_ROWS, poster_html, poster_view, resources_for
 from generator.pages.village_data import VillageData, load_village, read_history
@@ -30,6 +31,7 @@ class Poster:
     """One printed sheet: its title, the PDF and what is to be said of it.
 
     ``is_closed`` tells that the names of a list are not on it; ``missing`` are characters without a font.
+    ``is_list`` tells that it is of a list, ``is_lacking`` that this machine lacks it while on display.
     """
 
     title: str
@@ -39,6 +41,8 @@ class Poster:
     is_closed: bool
     is_cut: bool
     missing: str
+    is_list: bool = False
+    is_lacking: bool = False
 
 
 @dataclass(frozen=True, slots=True)
@@ -71,11 +75,16 @@ class Posters:
                 is_closed=resource.path in self.book.closed,
                 is_cut=bool(view.left_out),
                 missing=pdf.missing,
+                is_list=resource.item.is_private,
+                is_lacking=resource.is_forgotten and is_on_display(self.book.obligations.get(resource.path)),
             )
 
 
-def open_posters(root: Path, village: str, as_of: date) -> Posters:
-    """Return what can be printed for ``village`` (slug, code or name) on a day; raises SetupError."""
+def open_posters(root: Path, village: str, as_of: date, today: date | None = None) -> Posters:
+    """Return what can be printed for ``village`` (slug, code or name) on a day; raises SetupError.
+
+    A list may be printed ahead of its display, but not once it has ended by the real day ``today``.
+    """
     config = load_config(root)
     require_valid_checks(config.catalogue)
     county = walk_county(config)
@@ -86,7 +95,7 @@ def open_posters(root: Path, village: str, as_of: date) -> Posters:
     leaks = [leak for leak in guard.leaks_of_records(chosen) if leak.is_error]
     versions, _timeline = read_history(chosen, config)
     records = read_with_receipts(PackageReader(config), chosen, config)
-    book = load_village(records, config, as_of, (versions, NO_TIMELINE))
+    book = load_village(records, config, as_of, (versions, NO_TIMELINE), today=max(as_of, today or as_of))
     renderer = Renderer(root / "site_config" / "theme")
     return Posters(book, tuple(map(finding_of, leaks)), renderer, guard, _log_head(root))
 

@@ -85,7 +85,7 @@ class VillageBuilder:
         commits, timeline = task.past.part()
         surroundings = f"{task.villages!r}{timeline.mark}"
         digest = village_digest(
-            village, listing, context.setup, commits, surroundings, store_of(config.settings)
+            village, listing, context.terms, commits, surroundings, store_of(config.settings)
         )
         on_disk = village_files(context.output, slug, config.settings.languages)
         is_same = former.fingerprint == digest.text and former.holds_on(context.as_of)
@@ -97,7 +97,9 @@ class VillageBuilder:
         # Records are checked once; lazy messages can be worded again in each further language.
         with lazy_messages() if config.languages else nullcontext():
             records = read_with_receipts(self._reader, village, config, listing)
-            book = load_village(records, config, context.as_of, (commits, timeline), self._aspects.of)
+            book = load_village(
+                records, config, context.as_of, (commits, timeline), self._aspects.of, context.today
+            )
         sites = village_sites(book, self._renderer, tuple(link.line() for link in task.villages))
         files = print_sites(self._page_renderer, sites)
         files += [File(f"{book.url}{SHOWN}", book.shown.content())] if book.shown else []

@@ -67,6 +67,7 @@ def check_village(package: Package, config: CountyConfig, as_of: date) -> Checke
         *register_findings(package, config),
         *line_findings(package, config),
         *calendar_findings(package, obligations, config),
+        *_missing_lists(obligations, config),
     )
     next_change = _next_change(package, obligations, config, as_of)
     return CheckedVillage(replace(package, findings=findings), obligations, as_of, next_change)
@@ -82,6 +83,14 @@ def _single_table_findings(resource: Resource, context: CheckContext) -> Iterato
     # For a list that is already held back, a stale commitment would only repeat the error.
     if not is_wrong:
         yield from commitment_findings(resource)
+
+
+def _missing_lists(obligations: Iterable[Obligation], config: CountyConfig) -> Iterator[Finding]:
+    """Yield a finding for each list on display of which a machine that has lists holds only the seal."""
+    for obligation in obligations if config.settings.private_content is not None else ():
+        resource, display = obligation.resource, obligation.display
+        if resource is not None and resource.is_forgotten and display is not None and display.is_running:
+            yield Finding.of("list-missing", Place(resource.path), day=display.end.isoformat())
 
 
 def _readable(resources: Iterable[Resource]) -> dict[str, list[Resource]]:

@@ -20,6 +20,7 @@ from generator.commands.common_options import (
     tell_pinned_day,
     workers_option,
 )
+from generator.commands.poster import clear_expired_posters
 from generator.messages import N_, _
 
 if TYPE_CHECKING:
@@ -107,7 +108,9 @@ def build(
         progress=show_progress,
         patience=wait,
         tell=lambda text: click.echo(text, err=True),
+        today=effective_date(None, None),
     )
+    clear_expired_posters(root)
     print_report(report, time.monotonic() - started)
     if report.failures or report.errors:
         raise SystemExit(1)

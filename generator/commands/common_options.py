@@ -112,11 +112,16 @@ def effective_date(as_of: date | None, pinned: date | None) -> date:
     return as_of or pinned or china_date(datetime.now(UTC))
 
 
+def day_of_lists(settings: Settings) -> date:
+    """Return the day that decides whether a list has expired: only a demonstration may pin it."""
+    return effective_date(None, settings.as_of if settings.is_demo else None)
+
+
 def tell_pinned_day(asked: date | None, settings: Settings) -> None:
     """Say that a county which is no demonstration judges by a day of its settings, and not by today."""
     if asked is None and settings.as_of is not None and not settings.is_demo:
         warning = _(
-            "提醒：county.yaml 里写着 as_of: {day}，逾期和名单的期限都按那一天算；真正使用时删去这一行"
+            "提醒：county.yaml 里写着 as_of: {day}，逾期按那一天算，名单的期限仍按今天；真正使用时删去这一行"
         )
         click.echo(warning.format(day=settings.as_of), err=True)
 

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import click
 
-from generator.commands.common_options import root_option
+from generator.commands.common_options import effective_date, root_option
 from generator.messages import _
 
 
@@ -22,7 +22,7 @@ def export_docs(village: str, target: Path, root: Path) -> None:
 
     if target.exists() and any(target.iterdir()):
         raise click.UsageError(_("{folder} 不是空文件夹").format(folder=target))
-    site = load_site(root, village)
+    site = load_site(root, village, effective_date(None, None))
     export(site, load_settings(root), target, root=root)
     click.echo(
         _("已导出 {pages} 页到 {folder}，在那里运行 mkdocs build 即可").format(

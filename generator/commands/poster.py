@@ -7,8 +7,20 @@ from pathlib import Path
 
 import click
 
-from generator.commands.common_options import as_of_option, effective_date, root_option
+from generator.builder.build_paths import BuildPaths
+from generator.commands.common_options import as_of_option, day_of_lists, effective_date, root_option
 from generator.messages import N_, _
+
+
+def clear_expired_posters(root: Path) -> None:
+    """Delete the posters whose names may no longer be shown, and say which."""
+    if not BuildPaths.below(root).posters.is_dir():
+        return
+    from generator.builder.expired_posters import clear_posters
+    from generator.config.settings import load_settings
+
+    for path in clear_posters(root, day_of_lists(load_settings(root, needs_private=False))):
+        click.echo(_("公示期已满，删去了印有名单的张贴页：{path}").format(path=path), err=True)
 
 
 @click.command()
@@ -38,13 +50,15 @@ def poster(
     as_of: date | None,
 ) -> None:
     """Write one PDF for each disclosure of the period and say what each holds."""
+    from generator.builder.expired_posters import note_poster
     from generator.builder.render_posters import open_posters
     from generator.config.settings import load_settings
     from generator.pages.village.poster_page import MOST_ROWS
     from generator.reports.finding_text import line_with_file
 
     settings = load_settings(root)
-    posters = open_posters(root, village, effective_date(as_of, settings.as_of))
+    clear_expired_posters(root)
+    posters = open_posters(root, village, effective_date(as_of, settings.as_of), effective_date(None, None))
     if posters.leaks:
         click.echo(_("含有不该公开的个人信息，没有印；请先改好："), err=True)
         for finding in posters.leaks:
@@ -62,12 +76,16 @@ def poster(
         out.mkdir(parents=True, exist_ok=True)
         path = out / sheet.file.path
         path.write_bytes(sheet.file.content)
+        if sheet.is_list:
+            note_poster(root, path, has_names=not (sheet.is_closed or sheet.is_held_back))
         count += 1
         click.echo(_("{title}：{pages} 页 {path}").format(title=sheet.title, pages=sheet.pages, path=path))
         if sheet.is_held_back:
             click.echo(_("  这张表待更正，只印了说明，没有印表"))
-        if sheet.is_closed:
-            click.echo(_("  名单不在公示期，只印户数和合计；要印公示期用的，请加 --as-of 张贴那天"))
+        if sheet.is_lacking:
+            click.echo(_("  名单正在公示，但这台机器上缺少它，只印了户数和合计"))
+        elif sheet.is_closed:
+            click.echo(_("  名单不在公示期，只印户数和合计；还没有开始公示的，加 --as-of 张贴那天可以先印"))
         if sheet.is_cut:
             click.echo(_("  条数太多，只印了合计；要全部印出，请加 --rows 更大的数"))
         if sheet.missing:

@@ -8,7 +8,8 @@ from pathlib import Path
 
 import click
 
-from generator.commands.common_options import as_of_option, effective_date, root_option
+from generator.commands.common_options import as_of_option, day_of_lists, root_option
+from generator.commands.poster import clear_expired_posters
 from generator.messages import N_, _
 
 _SALT_BYTES = 32
@@ -50,7 +51,9 @@ def expire(root: Path, as_of: date | None, dry_run: bool) -> None:
     from generator.readers.find_files import walk_county
 
     config = load_config(root)
-    day = effective_date(as_of, config.settings.as_of)
+    day = as_of or day_of_lists(config.settings)
+    if not dry_run:
+        clear_expired_posters(root)
     removed = 0
     for expired in expire_lists(config, walk_county(config), day, keeps_files=dry_run):
         removed += 1

@@ -12,7 +12,7 @@ from pathlib import Path
 
 import click
 
-from generator.commands.common_options import effective_date
+from generator.commands.common_options import day_of_lists, effective_date
 from generator.config.county_config import CountyConfig
 from generator.git.proved_authors import known_pushes
 from generator.git.purge.purge_record import ALLOWED
@@ -65,7 +65,7 @@ def publish_options(
     """Return the options for publishing today; ``county`` saves reading the villages again."""
     county = county or walk_county(config)
     allowances, phones = load_allowances(config.root), office_phones(config, county)
-    day = effective_date(None, config.settings.as_of)
+    day = day_of_lists(config.settings)
     today = effective_date(None, None)
     return PublishOptions(
         scan=_Scanner(tuple(phones), allowances, today),

@@ -30,7 +30,11 @@ def serve(root: Path, as_of: date | None, port: int) -> None:
     def rebuild() -> None:
         started = time.monotonic()
         report = run_build(
-            root, places, as_of=lambda settings: effective_date(as_of, settings.as_of), workers=1
+            root,
+            places,
+            as_of=lambda settings: effective_date(as_of, settings.as_of),
+            workers=1,
+            today=effective_date(None, None),
         )
         print_report(report, time.monotonic() - started)
 

@@ -13,7 +13,7 @@ from pathlib import Path
 
 import click
 
-from generator.commands.common_options import effective_date, root_option
+from generator.commands.common_options import day_of_lists, effective_date, root_option
 from generator.config.county_config import load_config
 from generator.config.settings import load_settings
 from generator.config.translations import language_of_page
@@ -152,7 +152,7 @@ def verify(
 def _today(root: Path) -> date:
     """Return the day on which the county's lists are judged; a demonstration has one of its own."""
     is_county = (root / "site_config" / "county.yaml").is_file()
-    return effective_date(None, load_settings(root, needs_private=False).as_of if is_county else None)
+    return day_of_lists(load_settings(root, needs_private=False)) if is_county else effective_date(None, None)
 
 
 def _open_site(

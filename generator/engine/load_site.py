@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from datetime import date
 from pathlib import Path
 
 from generator.checks.receipt_checks import read_with_receipts
@@ -21,10 +22,11 @@ from generator.readers.find_files import walk_county
 from generator.readers.package_reader import PackageReader
 
 
-def load_site(root: Path, village: str | None) -> Site:
+def load_site(root: Path, village: str | None, today: date | None = None) -> Site:
     """Return the site of ``village`` (slug, code or name; None: the first), judged on the county's own day.
 
     Without an ``as_of`` in the settings the day is that of the newest record, so that no clock is read.
+    Outside a demonstration lists show names only if the real day ``today`` is given, and allows it.
     """
     config = load_config(root)
     require_valid_checks(config.catalogue)
@@ -37,7 +39,7 @@ def load_site(root: Path, village: str | None) -> Site:
     as_of = config.settings.as_of
     if as_of is None:
         as_of = max((r.period.end for r in records[0].resources), default=config.settings.disclosure_start)
-    book = load_village(records, config, as_of, read_history(chosen, config))
+    book = load_village(records, config, as_of, read_history(chosen, config), today=today or date.min)
     main_language = spoken_of(config.languages[0]) if config.languages else None
     with use_language(main_language):
         site = village_site(book, Renderer(root / "site_config" / "theme"))

@@ -12,8 +12,8 @@ from pathlib import Path
 from typing import Any
 
 from generator.exports.export_rows import Cell, Row
-from generator.readers.damaged_text import spreadsheet_text
 from generator.exports.export_tables import ExportColumn, ExportTable
+from generator.readers.damaged_text import spreadsheet_text
 
 
 class CsvWriter:

@@ -114,7 +114,11 @@ def corrections_csv(found: CountyCorrections) -> str:
             entry.author,
         )
         writer.writerow(
-            [_("更正"), "" if entry.is_unknown else f"{entry.money:.2f}", *map(spreadsheet_text, (*cells, *more))]
+            [
+                _("更正"),
+                "" if entry.is_unknown else f"{entry.money:.2f}",
+                *map(spreadsheet_text, (*cells, *more)),
+            ]
         )
     for one in found.new:
         new_record = (

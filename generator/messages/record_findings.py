@@ -232,6 +232,11 @@ RECORDS: dict[str, Wording] = {
         N_("请运行 cunwu privacy seal"),
         "warning",
     ),
+    "list-missing": Wording(
+        N_("这份名单要公示到 {day}，这台机器上却只有它的承诺，网页上显示不了姓名"),
+        N_("请在名单的仓库里推送它，再在这台机器上取回（git pull）"),
+        "warning",
+    ),
     "seal-stale": Wording(
         N_("名单和写下的承诺不符：名单后来改过，或承诺被人改过"),
         N_("请核对名单；确实更正过的，在公开登记簿写一行「更正」，再运行 cunwu privacy seal"),

@@ -4,6 +4,9 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
+# How the download of a list of persons begins: it holds totals and no rows.
+TOTALS_HEADER = "\ufeff内容,范围,数值\n".encode()
+
 
 @dataclass(frozen=True, slots=True)
 class NavEntry:

@@ -53,6 +53,8 @@ class VillageData:
     prefix: str = ""
     things: Things = field(default_factory=lambda: Things((), {}))
     shown: ShownVillage | None = None
+    # The real day, where the village is judged as on another.
+    today: date | None = None
 
     @property
     def village(self) -> Village:
@@ -170,22 +172,35 @@ def load_village(
     as_of: date,
     history: VillageHistory,
     describe: Callable[[VillageData], ShownVillage] | None = None,
+    today: date | None = None,
 ) -> VillageData:
     """Return what pages and exports show of a village, judged as on ``as_of``.
 
     ``records`` are its package and what is stored of its receipts, as ``read_with_receipts`` returns them.
     With ``describe``, which says what the pages will show, the corrections include how that is new.
+    Outside a demonstration a list shows its names only if it is on display on the real day ``today`` too.
     """
     package, stored = records
     versions, timeline = history
     checked_village = check_village(package, config, as_of)
     corrections = read_corrections(checked_village, timeline, config)
+    today = None if today == as_of or config.settings.is_demo else today
+    if today is not None:
+        obligations = tuple(_closed_unless_displayed(one, today) for one in checked_village.obligations)
+        checked_village = replace(checked_village, obligations=obligations)
     book = village_data(checked_village, config, versions, stored, corrections)
     shown = describe(book) if describe is not None else None
     whole = with_shown(corrections, timeline.logged, checked_village, config, shown)
     if whole.entries != corrections.entries:
         book = replace(book, corrections=_for_readers(whole, book.checked_village.package, config))
-    return replace(book, shown=shown)
+    return replace(book, shown=shown, today=today)
+
+
+def _closed_unless_displayed(obligation: Obligation, today: date) -> Obligation:
+    display = obligation.display
+    if display is None or not obligation.item.is_private or display.start <= today <= display.end:
+        return obligation
+    return replace(obligation, display=replace(display, is_running=False))
 
 
 def read_history(village: Village, config: CountyConfig) -> VillageHistory:

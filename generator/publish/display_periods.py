@@ -13,7 +13,7 @@ from typing import TYPE_CHECKING
 from generator.config.county_config import CountyConfig
 from generator.model.manifest import read_manifest
 from generator.model.period import read_stem
-from generator.model.site import file_name
+from generator.model.site import TOTALS_HEADER, file_name
 from generator.model.village import Village
 from generator.publish.private_pages import is_list_file
 from generator.publish.village_trees import DisplayedList, VillageTree
@@ -23,9 +23,11 @@ from generator.readers.find_files import County, list_files, walk_county
 # Most rollbacks read no table, so the table readers are imported where they are used.
 if TYPE_CHECKING:
     from generator.model.list_commitment import ListCommitment
+    from generator.model.resource import Resource
     from generator.readers.package_reader import PackageReader
 
 _PAGE, _REGISTER = "index.html", "publications.csv"
+_UNTIL = b' data-until="'
 
 
 class PublicationRegisters:
@@ -81,6 +83,14 @@ class PublicationRegisters:
             return True
         return is_hanging and schema.names_during != schema.names_after
 
+    def private_list(self, slug: str, item: str, stem: str) -> Resource | None:
+        """Return a list as the private root holds it today, None where it is missing or unreadable."""
+        village = self._villages.get(slug)
+        for resource in self._reader.read_lists(village) if village else ():
+            if (resource.item.name, resource.stem) == (item, stem):
+                return None if resource.is_forgotten or resource.is_held_back else resource
+        return None
+
     def seal(self, slug: str, item: str, stem: str) -> ListCommitment | None:
         """Return a list's current commitment, None where it is missing or not in the log."""
         from generator.model.list_commitment import ListCommitment
@@ -121,8 +131,10 @@ def lists_on_display(
         if not registers.hides_more(item, stem, is_hanging=(item, stem) in spans):
             continue
         _first, end = spans.get((item, stem), (as_of, as_of))
-        if end >= as_of:  # after its display a page shows what may stay
+        # After its display a page shows what may stay, and has no last day.
+        if end >= as_of and _UNTIL in (tree.files / page_paths[0]).read_bytes():
             data_name = re.compile(rf"{re.escape(file_name(item, stem))}(-[0-9]+)?\.(csv|yaml)")
             files = [path for path in list_paths if data_name.fullmatch(path.rpartition("/")[2])]
+            files = [path for path in files if not (tree.files / path).read_bytes().startswith(TOTALS_HEADER)]
             displayed.append(DisplayedList(item, stem, end.isoformat(), (*page_paths, *files)))
     return tuple(displayed)

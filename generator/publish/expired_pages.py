@@ -17,9 +17,17 @@ from generator.model.resource import Resource
 from generator.model.site import File, file_name
 from generator.model.spoken_references import row_keys
 from generator.model.table import Table
+from generator.pages.downloads.list_totals import read_totals_csv
 from generator.pages.html_tables import TableLayout, rows_html
 from generator.pages.number_text import day as in_words
-from generator.pages.public_table import MASKS, csv_bytes, csv_for_spreadsheets, masked, totals_of_closed
+from generator.pages.public_table import (
+    MASKS,
+    Totals,
+    csv_bytes,
+    csv_for_spreadsheets,
+    masked,
+    totals_of_closed,
+)
 from generator.pages.templating.escaping import no_break
 from generator.pages.village.expired_list import over_sentence, own_entry_sentence, totals_sentence
 from generator.pages.village.receipt_list import hidden_columns
@@ -50,7 +58,7 @@ class ExpiredList:
 
     ``start`` is the first day of display, None if unknown. ``resource`` holds the rows as published, None if
     unreadable; ``masked`` holds them with masked names where the county keeps those. ``file`` is the download
-    that replaces the rows.
+    that replaces the rows. ``totals`` are those of the published download, where it holds no rows.
     """
 
     start: date | None
@@ -59,6 +67,7 @@ class ExpiredList:
     resource: Resource | None = None
     masked: Table | None = None
     file: File | None = None
+    totals: Totals | None = None
 
 
 def closed_page(page: str, closed: ExpiredList, language: Language | None) -> bytes:
@@ -97,7 +106,9 @@ def _with_masks(body: str, closed: ExpiredList) -> str | None:
     )
     text, count = _TABLE.subn(lambda _found: f"{_rollback_note(closed)}{rows}", _COUNTDOWN.sub("", body))
     is_whole = count == 1 and not _names_someone(text, closed)
-    return _PROOF.sub(_digest_html(closed), text) if is_whole else None
+    if closed.file is not None:
+        text = _PROOF.sub(_digest_html(closed), text)
+    return text if is_whole else None
 
 
 def _with_totals(body: str, closed: ExpiredList, reasons: tuple[str, ...]) -> str:
@@ -127,7 +138,11 @@ def _reasons(closed: ExpiredList) -> tuple[str, ...]:
         why = over_sentence(closed.start, closed.end)
     if closed.resource is None:
         return (why,)
-    return (totals_sentence(closed.resource, totals_of_closed(closed.resource)), own_entry_sentence(), why)
+    return (
+        totals_sentence(closed.resource, closed.totals or totals_of_closed(closed.resource)),
+        own_entry_sentence(),
+        why,
+    )
 
 
 def _rollback_note(closed: ExpiredList) -> str:
@@ -149,8 +164,11 @@ def _digest_html(closed: ExpiredList) -> str:
 
 
 def _names_someone(text: str, closed: ExpiredList) -> bool:
-    return closed.resource is None or any(
-        html.escape(name) in text for name in personal_texts(closed.resource)
+    # Without the rows nobody can tell.
+    return (
+        closed.resource is None
+        or closed.resource.is_forgotten
+        or any(html.escape(name) in text for name in personal_texts(closed.resource))
     )
 
 
@@ -164,23 +182,28 @@ def close_list(
 ) -> ExpiredList:
     """Return what may be shown of a village's published list from ``day`` on.
 
-    The rows are the published ones; today's schemas decide what stays of them.
+    Today's schemas decide what stays. Earlier releases published the rows; otherwise the private root's rows
+    count if they add up to the published totals.
     """
     start, end = span
-    resource = _resource_of(one, files, slug, registers)
-    bare = ExpiredList(start if start is not None and start <= end else None, end, day)
+    name = f"{slug}/data/{file_name(one.item, one.stem)}"
+    download = files / f"{name}.csv"
+    totals = read_totals_csv(download.read_bytes()) if download.is_file() else None
+    resource = (
+        _resource_of(one, files, slug, registers)
+        if totals is None
+        else _list_with(totals, one, slug, registers)
+    )
+    bare = ExpiredList(start if start is not None and start <= end else None, end, day, totals=totals)
     if resource is None:
         return bare
-    name = f"{slug}/data/{file_name(one.item, one.stem)}"
-    if resource.item.names_after == "mask":
+    if resource.item.names_after == "mask" and not resource.is_forgotten:
         table = masked(resource.table)
         rows = _file(f"{name}.csv", csv_for_spreadsheets(csv_bytes(table)))
-        return replace(bare, resource=resource, masked=table, file=rows)
+        return replace(bare, resource=resource, masked=table, file=None if totals else rows)
     commitment = registers.seal(slug, one.item, one.stem)
-    matches_rows = commitment is not None and (commitment.rows, commitment.totals) == (
-        len(resource.table),
-        totals_of(resource.table),
-    )
+    shown = totals or totals_of_closed(resource)
+    matches_rows = commitment is not None and (commitment.rows, commitment.totals) == (shown.rows, shown.sums)
     file = (
         _file(f"{name}{SEAL_SUFFIX}", seal_bytes(commitment))
         if commitment is not None and matches_rows
@@ -191,6 +214,20 @@ def close_list(
 
 def _file(path: str, content: bytes) -> File:
     return File(path, content, hashlib.sha256(content).hexdigest())
+
+
+def _list_with(
+    totals: Totals, one: DisplayedList, slug: str, registers: PublicationRegisters
+) -> Resource | None:
+    """Return the list that has these published ``totals``; without its rows where this machine lacks them."""
+    held = registers.private_list(slug, one.item, one.stem)
+    if held is not None and (len(held.table), totals_of(held.table)) == (totals.rows, totals.sums):
+        return held
+    village, (period, scheme) = registers.village(slug), read_stem(one.stem)
+    item = registers.config.catalogue.governing(one.item, period)
+    if village is None or item is None or not totals.sums.keys() <= {f.name for f in item.schema.fields}:
+        return None
+    return Resource(village, item, period, scheme, "", "", Table(item.schema, {}, {}, ()), is_forgotten=True)
 
 
 def _resource_of(

@@ -12,7 +12,13 @@ from generator.git.commit_messages import list_notes
 from generator.git.repository import CommitAuthor, GitRefusedError, Repository
 from generator.messages import _
 from generator.model.period import read_stem
-from generator.submissions.privacy_check import reason_of, reject_personal_data, validate_cell, validate_line, validate_role
+from generator.submissions.privacy_check import (
+    reason_of,
+    reject_personal_data,
+    validate_cell,
+    validate_line,
+    validate_role,
+)
 from generator.submissions.record_roots import RecordRoot, RecordRoots, TableLocation
 from generator.submissions.submission import Conflict, NewSubmission, Submission, SubmittedTable
 from generator.submissions.submission_contents import (

@@ -60,8 +60,7 @@ def test_only_lists_on_display_today_show_names(names: set[str], outputs: dict[s
             ):
                 assert obligation.resource is not None
                 stem, item = obligation.resource.stem, obligation.item.name
-                data = f"{item}-{stem}".lower().replace("--", "-").replace("_", "-")
-                on_display |= {f"{village.slug}/{item}/{stem}/index.html", f"{village.slug}/data/{data}.csv"}
+                on_display.add(f"{village.slug}/{item}/{stem}/index.html")
     showing = {
         path
         for path, content in outputs.items()

@@ -29,12 +29,11 @@ URL = "subsidy/2026Q3--elderly/"
 
 
 def shown_on(county: SmallCounty, day: str) -> list[str]:
-    """Return the names on the page of the list, and make sure that the download says the same."""
+    """Return the names on the page of the list, and make sure that the download names nobody."""
     site = county.site(date.fromisoformat(day))
     rows = Parsed(page_at(site, URL).content).rows()
     downloads = [f for f in site.files if f.path.endswith("data/subsidy-2026q3-elderly.csv")]
-    listed = [line.split(",")[2] for f in downloads for line in f.content.decode("utf-8").splitlines()[1:]]
-    assert listed == [row[0] for row in rows]
+    assert not any(row[0].encode() in file.content for row in rows for file in downloads)
     return [row[0] for row in rows]
 
 

@@ -117,14 +117,14 @@ def test_a_list_past_its_day_is_not_published_and_one_that_is_served_alarms(work
 def test_what_a_pipeline_keeps_of_a_site_names_nobody_and_the_next_build_is_whole_again(work: Path):
     root = work / "county"
     before = (root / "site/manifest.json").read_bytes()
-    assert shown_in(root / "site") == [DATA, LIST]
+    assert shown_in(root / "site") == [LIST]
 
     done = cunwu("privacy", "withhold", root / "site", "--root", root)
 
     assert done.returncode == 0, done.stderr
     assert shown_in(root / "site") == []
     assert cunwu("build", "--root", root, "--workers", "1").returncode == 0
-    assert shown_in(root / "site") == [DATA, LIST]
+    assert shown_in(root / "site") == [LIST]
     assert (root / "site/manifest.json").read_bytes() == before
 
 
@@ -144,7 +144,7 @@ def test_the_release_before_is_served_again_and_the_log_tells_of_it(work: Path):
 def test_a_list_that_still_hangs_comes_back_with_it(work: Path):
     put_back(work)
 
-    assert {LIST, DATA} <= set(shown_in(work / "www/current"))
+    assert shown_in(work / "www/current") == [LIST]
 
 
 @pytest.mark.parametrize("options", [(), ("--to", "1")])
@@ -155,9 +155,7 @@ def test_a_list_whose_display_is_over_does_not_come_back_in_any_file(work: Path,
 
     assert "公示期已满的名单 1 份没有照原样放回去，换成了期满以后的样子：xi" in told
     assert shown_in(work / "www/current") == []
-    assert not (work / "www/current" / DATA).exists()
-    package = json.loads(served(work, "xi/data/datapackage.json"))
-    assert all("elderly" not in entry["name"] for entry in package["resources"])
+    assert "金额,全部,550.00" in served(work, DATA)
     assert "全部相符" in verified(work)
 
 
@@ -186,7 +184,7 @@ def test_names_that_the_county_keeps_masked_come_back_masked(work: Path):
     assert shown_in(work / "www/current") == []
     assert "田**" in served(work, LIST)
     assert "公示至" not in article_of(served(work, LIST))
-    assert "田**" in served(work, DATA)
+    assert "田" not in served(work, DATA)
     entries = json.loads(served(work, "xi/data/datapackage.json"))["resources"]
     entry = next(entry for entry in entries if entry["name"] == "subsidy-2025q4-elderly")
     content = (work / "www/current" / DATA).read_bytes()
@@ -207,7 +205,6 @@ def test_a_release_of_before_whose_package_names_files_of_schemas_keeps_naming_t
 
     entries = json.loads(served(work, "xi/data/datapackage.json"))["resources"]
     assert {entry["schema"] for entry in entries} == {"schema-of-then.json"}
-    assert all("elderly" not in entry["name"] for entry in entries)
 
 
 def test_who_verifies_a_site_that_was_put_back_is_told_what_was_changed_and_when(work: Path):
@@ -351,7 +348,7 @@ def test_a_site_that_was_put_back_goes_when_somebody_publishes_by_hand(work: Pat
 def test_a_list_whose_display_ends_leaves_the_site_that_stays(work: Path, monkeypatch: pytest.MonkeyPatch):
     put_back(work)
     assert shown_in(work / "www/current") != []
-    monkeypatch.setattr("generator.commands.publish_common.effective_date", lambda *_days: date(2026, 3, 21))
+    monkeypatch.setattr("generator.commands.publish_common.day_of_lists", lambda *_days: date(2026, 3, 21))
 
     night(work, "2026-03-21")
 

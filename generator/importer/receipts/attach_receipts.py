@@ -245,7 +245,12 @@ def _register_row(rows: EditableCsv, location: ReceiptTarget, config: CountyConf
 
 
 def _caption_findings(caption: str, place: Place) -> Iterator[Finding]:
-    if not is_caption(caption) or not caption.isprintable() or FORMULA.match(caption) or UNSEEN.search(caption):
+    if (
+        not is_caption(caption)
+        or not caption.isprintable()
+        or FORMULA.match(caption)
+        or UNSEEN.search(caption)
+    ):
         yield Finding.of("attach-caption", place, limit=CAPTION_LIMIT)
 
 

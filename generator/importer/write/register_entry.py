@@ -12,10 +12,10 @@ from pathlib import Path
 from generator.config.county_config import CountyConfig
 from generator.importer.recognise.parsed_table import ParsedTable
 from generator.messages import _
-from generator.readers.damaged_text import harmless
 from generator.model.finding import Finding, Place
 from generator.model.item import TableSchema
 from generator.model.resource import Publication
+from generator.readers.damaged_text import harmless
 
 FIRST, CORRECTION, NIL = "公开", "更正", "本期无"
 

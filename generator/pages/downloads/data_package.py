@@ -8,11 +8,13 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, replace
 from typing import Any
 
+from generator.messages import _
 from generator.model.item import DisclosureItem, TableSchema
 from generator.model.resource import Resource
 from generator.model.site import File, file_name
 from generator.model.table import Table
-from generator.pages.public_table import UTF8_BOM, csv_bytes, csv_for_spreadsheets
+from generator.pages.downloads.list_totals import SCHEMA, totals_csv
+from generator.pages.public_table import UTF8_BOM, Totals, csv_bytes, csv_for_spreadsheets, totals_of_closed
 from generator.pages.village_data import VillageData
 from generator.readers.commitment_file import seal_bytes
 from generator.readers.frictionless_adapter import table_schema_descriptor
@@ -20,6 +22,7 @@ from generator.readers.source_file import SEAL_SUFFIX
 
 COPY_SUFFIX = "-excel.csv"
 _JSON = json.JSONEncoder(ensure_ascii=False)
+_TOTALS_SCHEMA = json.dumps(SCHEMA, ensure_ascii=False, separators=(",", ":"))
 _SCHEMA_JSON: dict[tuple[int, tuple[str, ...]], tuple[TableSchema, str]] = {}
 
 
@@ -50,13 +53,12 @@ class ResourceFiles:
 
 
 def publish_resource(book: VillageData, resource: Resource) -> ResourceFiles:
-    """Return the downloads of one resource: none if held back, the list commitment of a closed list."""
+    """Return the downloads of one resource: none if held back; of a list its totals, and later its seal."""
     table = book.tables.get(resource.path)
     folder = f"{book.url}data/"
     name = file_name(resource.item.name, resource.stem)
-    if table is None and resource.path in book.closed and resource.seal is not None:
-        commitment = _hashed(f"{folder}{name}{SEAL_SUFFIX}", seal_bytes(resource.seal))
-        return ResourceFiles((commitment,), (), commitment.path, commitment.sha256)
+    if resource.item.is_private and not resource.is_held_back:
+        return _publish_list(resource, folder, name, book.closed.get(resource.path))
     if table is None:
         return ResourceFiles((), (), "", "")
     if resource.item.is_document:
@@ -72,6 +74,28 @@ def publish_resource(book: VillageData, resource: Resource) -> ResourceFiles:
     readable = csv_for_spreadsheets(content)
     copy = _hashed(f"{folder}{name}{COPY_SUFFIX}", readable) if readable != content else None
     return ResourceFiles((file,), (entry,), file.path, file.sha256, copy)
+
+
+def download_link(
+    book: VillageData, resource: Resource, published: ResourceFiles, *, is_rows: bool
+) -> tuple[str, str] | None:
+    """Return the link text and the path of the page's source file."""
+    if resource.path in book.closed and resource.seal is not None:
+        return _("下载名单的承诺（户数、合计和校验值）"), published.download
+    if not published.download:
+        return None
+    if resource.item.is_private:
+        return _("下载户数和合计（CSV，没有姓名）"), published.download
+    return _("下载表格（CSV）") if is_rows else _("下载原文件"), published.download
+
+
+def _publish_list(resource: Resource, folder: str, name: str, closed: Totals | None) -> ResourceFiles:
+    file = _hashed(f"{folder}{name}.csv", totals_csv(closed or totals_of_closed(resource)))
+    entry = PackageEntry(_described(name, file, resource.title), _TOTALS_SCHEMA, "schema-list-totals")
+    if closed is None or resource.seal is None:
+        return ResourceFiles((file,), (entry,), file.path, file.sha256)
+    commitment = _hashed(f"{folder}{name}{SEAL_SUFFIX}", seal_bytes(resource.seal))
+    return ResourceFiles((file, commitment), (entry,), commitment.path, commitment.sha256)
 
 
 def _publish_document(resource: Resource, folder: str, name: str) -> ResourceFiles:
@@ -115,7 +139,12 @@ def _schema_name(item: DisclosureItem, table: Table, number: int) -> str:
 def _entry(
     item: DisclosureItem, name: str, file: File, title: str, table: Table, number: int = 0
 ) -> PackageEntry:
-    described = {
+    schema = _schema_of(table.schema, tuple(table.texts))
+    return PackageEntry(_described(name, file, title), schema, _schema_name(item, table, number))
+
+
+def _described(name: str, file: File, title: str) -> dict[str, Any]:
+    return {
         "name": name,
         "title": title,
         "path": f"{name}.csv",
@@ -126,8 +155,6 @@ def _entry(
         "hash": f"sha256:{file.sha256}",
         "profile": "tabular-data-resource",
     }
-    schema = _schema_of(table.schema, tuple(table.texts))
-    return PackageEntry(described, schema, _schema_name(item, table, number))
 
 
 def entry_line(described: Mapping[str, Any], schema: str) -> str:

@@ -28,6 +28,12 @@ def closed_sentences(book: VillageData, resource: Resource) -> tuple[str, ...]:
         reason = _("这份名单从 {start} 起公示，现在还不显示姓名。").format(
             start=day(obligation.display.start)
         )
+    elif obligation.display.is_running:
+        reason = _(
+            "这份名单正在公示（{start} 至 {end}），但发布网站的机器上缺少它，姓名暂时显示不了；请到公开栏看。"
+        ).format(start=day(obligation.display.start), end=day(obligation.display.end))
+    elif max(book.checked_village.as_of, book.today or date.min) <= obligation.display.end:
+        reason = _("这个网站不是按今天的日期生成的，姓名不显示。")
     else:
         reason = over_sentence(obligation.display.start, obligation.display.end)
     return (totals_sentence(resource, totals), own_entry_sentence(), reason)

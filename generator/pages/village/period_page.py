@@ -17,7 +17,7 @@ from generator.model.receipt import ROLE
 from generator.model.resource import Resource
 from generator.model.spoken_references import row_keys
 from generator.model.table import Table
-from generator.pages.downloads.data_package import ResourceFiles
+from generator.pages.downloads.data_package import ResourceFiles, download_link
 from generator.pages.html_tables import (
     TableLayout,
     format_cell,
@@ -98,7 +98,7 @@ def period_view(book: VillageData, resource: Resource, published: ResourceFiles)
             )
         ),
         spreadsheet=published.copy.path if published.copy is not None else "",
-        download=_download(book, resource, published, is_rows=is_rows),
+        download=download_link(book, resource, published, is_rows=is_rows),
         proof=_source_reference(book, resource, published.digest),
         older=_line(book, before),
         newer=_line(book, after),
@@ -112,17 +112,6 @@ def period_view(book: VillageData, resource: Resource, published: ResourceFiles)
         groups=list_groups(table, keys) if table is not None and is_rows else None,
         things=things_named(book, resource),
     )
-
-
-def _download(
-    book: VillageData, resource: Resource, published: ResourceFiles, *, is_rows: bool
-) -> tuple[str, str] | None:
-    """Return the link text and the path of the page's source file."""
-    if resource.path in book.closed:
-        return _("下载名单的承诺（户数、合计和校验值）"), published.download
-    if not published.download:
-        return None
-    return _("下载表格（CSV）") if is_rows else _("下载原文件"), published.download
 
 
 def _layout(schema: TableSchema, hidden: tuple[str, ...] = (), *, folded: bool = False) -> TableLayout:

@@ -1,0 +1,82 @@
+"""Outside a demonstration the real day ends a list, in pages, downloads and posters."""
+
+from __future__ import annotations
+
+import shutil
+from datetime import date, timedelta
+from pathlib import Path
+
+import pytest
+
+from generator.commands.common_options import effective_date
+from tests.commands.conftest import cunwu
+from tests.counties import ROOT, changed, county_at, lean
+
+NAME = "田某"
+PAGE, DATA = "site/xi/subsidy/2025Q4--elderly/index.html", "site/xi/data/subsidy-2025q4-elderly.csv"
+SETTINGS, REGISTER = "site_config/county.yaml", "content/dong/xi/publications.csv"
+DISPLAY = "民政专干,村务监督委员会,2026-01-08,2026-01-10,2026-01-25"
+
+
+@pytest.fixture
+def root(tmp_path: Path) -> Path:
+    """Return a county that is no demonstration, whose list was on display in January 2026."""
+    county = lean(county_at(tmp_path / "county"))
+    shutil.copy(ROOT / "mkdocs.yml", county)
+    line = next(line for line in (county / REGISTER).read_text("utf-8").split("\n") if "elderly" in line)
+    changed(county, REGISTER, (line, f"补贴发放,2025Q4--elderly,1,公开,{DISPLAY},公开栏,"))
+    return changed(county, SETTINGS, ('demo: "true"\n', ""), ('as_of: "2026-03-10"\n', ""))
+
+
+def display_until(root: Path, last: date) -> None:
+    changed(root, REGISTER, (DISPLAY, f"{DISPLAY[:-10]}{last}"))
+
+
+def built(root: Path, *options: str) -> str:
+    done = cunwu("build", "--root", root, "--workers", "1", *options)
+    assert done.returncode == 0, done.stderr
+    return (root / PAGE).read_text("utf-8")
+
+
+def test_neither_the_setting_nor_the_option_as_of_prolongs_a_list(root: Path, tmp_path: Path):
+    by_option = built(root, "--as-of", "2026-01-20")
+    changed(root, SETTINGS, ("profile:", 'as_of: "2026-01-15"\nprofile:'))
+    by_setting = built(root)
+    cunwu("export-docs", "xi", tmp_path / "docs", "--root", root)
+    exported = "".join(path.read_text("utf-8") for path in (tmp_path / "docs").rglob("*elderly*/*.md"))
+    exported += "".join(path.read_text("utf-8") for path in (tmp_path / "docs").rglob("*elderly.md"))
+
+    for page in (by_option, by_setting, exported):
+        assert NAME not in page and "公示期已满" in page
+    assert cunwu("publish", tmp_path / "www", "--root", root).returncode == 0
+
+
+def test_a_list_on_display_is_downloaded_as_totals_and_called_missing_where_it_is(root: Path):
+    display_until(root, effective_date(None, None) + timedelta(days=3))
+    totals = "\ufeff内容,范围,数值\n户（人）数,全部,3\n金额,全部,550.00\n"
+    assert NAME in built(root)
+    assert (root / DATA).read_text("utf-8") == totals
+
+    shutil.rmtree(root / "content_private/dong")
+    page = built(root)
+
+    assert "缺少它" in page and "公示期已满" not in page
+    assert (root / DATA).read_text("utf-8") == totals
+    assert "[list-missing]" in cunwu("check", "--root", root).stdout
+
+
+def test_posters_with_names_are_cleared_away_and_not_printed_again(root: Path, tmp_path: Path):
+    today = effective_date(None, None)
+    display_until(root, today + timedelta(days=3))
+    words = ("poster", "xi", "2025Q4", "--item", "subsidy", "--root", root)
+    assert cunwu(*words, "--out", tmp_path / "out").returncode == 0
+    (named,) = (tmp_path / "out").glob("*.pdf")
+    unnoted = Path(shutil.copy(named, root / "build/posters"))
+    assert cunwu("privacy", "expire", "--root", root).returncode == 0 and named.exists() and unnoted.exists()
+    changed(root, REGISTER, (str(today + timedelta(days=3)), str(today - timedelta(days=1))))
+
+    again = cunwu(*words, "--as-of", "2026-01-20")
+
+    assert not named.exists() and again.stderr.count("删去了印有名单的张贴页") == 2
+    assert "只印户数和合计" in again.stdout
+    assert cunwu("privacy", "expire", "--root", root).returncode == 0 and unnoted.exists()

@@ -1,0 +1,47 @@
+"""What people type beside a table stays text in every file that a spreadsheet opens."""
+
+from __future__ import annotations
+
+import csv
+
+import pytest
+
+from generator.config.county_config import load_config
+from generator.git.repository import GitRefusedError
+from generator.importer.write.register_entry import with_line
+from generator.readers.csv_file import read_csv
+from generator.readers.damaged_text import spreadsheet_text
+from generator.readers.table_reader import TableReader
+from generator.submissions.posting import Posting
+from generator.submissions.privacy_check import reason_of, validate_role
+from generator.submissions.submission_message import csv_line
+from tests.counties import AS_OF, ROOT
+
+FORMULAS = ("=1+1", "+补记一笔", "@镇农经站 要求改写", "＝合计", "-合计(一组)")
+
+
+@pytest.mark.parametrize("text", FORMULAS)
+def test_the_desk_refuses_a_formula_as_reason_role_or_place(text: str):
+    for take in (reason_of, validate_role, lambda place: Posting(AS_OF, None, place).cells()):
+        with pytest.raises(GitRefusedError, match="当作公式"):
+            take(f" {text}")
+
+
+def test_a_line_that_reaches_the_register_by_another_road_does_not_break_it():
+    schema = load_config(ROOT).catalogue.register.schema
+    register = None
+    for attempt, text in enumerate(FORMULAS, start=1):
+        cells = ("财务收支", "2026-09", str(attempt), "更正", text, text, "", "", "", text, text)
+        register = with_line(register, csv_line(cells), schema)
+
+    assert register is not None
+    assert list(read_csv(register, "publications.csv", TableReader(schema))[1]) == []
+    assert [row[-1] for row in csv.reader(register.decode().splitlines()[1:])] == [f"'{t}" for t in FORMULAS]
+
+
+@pytest.mark.parametrize(
+    ("text", "written"),
+    [("-1+1", "'-1+1"), ("-镇里要求", "'-镇里要求"), ("=A1", "'=A1"), ("-12.50", "-12.50"), ("--", "--")],
+)
+def test_a_report_guards_what_would_be_computed_and_leaves_numbers_and_dashes(text: str, written: str):
+    assert spreadsheet_text(text) == written
