@@ -63,8 +63,14 @@ BOOKS: dict[str, Wording] = {
         N_("另一个账户的账请一起交；不是在村里的现金和银行账户之间转的，请写明类别"),
         "warning",
     ),
+    "sheet-transfer-open": Wording(
+        N_("这一笔和「{account}」的一笔（{row} 行）金额相同、方向相反，像是同一笔钱换了账户"),
+        N_(
+            "是的，用 --map {column}:这一行的摘要={value} 写明；不是的，照样写明它是哪一类。会记住，下月不再问"
+        ),
+    ),
     "sheet-transfer-paired": Wording(
-        N_("同一天另一个账户有一笔金额相同、方向相反的，按「{value}」填了"),
+        N_("前后几天里另一个账户有一笔金额相同、方向相反的，按「{value}」填了"),
         N_("不是同一笔钱的，请写明类别"),
         "warning",
     ),

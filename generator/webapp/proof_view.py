@@ -55,6 +55,7 @@ class ProofView:
     is_proved: bool
     status: str
     accounts: tuple[SumsView, ...]
+    categories: str = ""
 
 
 def proof_of(table: ImportedTable, upload: Upload) -> ProofView:
@@ -66,7 +67,8 @@ def proof_of(table: ImportedTable, upload: Upload) -> ProofView:
         SumsView(figure_key(names_of(table, sums)), sums, _is_asked(table, sums, upload))
         for sums in table.verdict.tallies
     )
-    return ProofView(table.is_proved, status_of(table, upload), accounts)
+    categories = "" if any(account.is_asked for account in accounts) else table.verdict.categories_note()
+    return ProofView(table.is_proved, status_of(table, upload), accounts, categories)
 
 
 def status_of(table: ImportedTable, upload: Upload) -> str:

@@ -192,6 +192,7 @@ def test_a_sheet_that_proves_nothing_goes_in_as_unproved():
     assert table.is_sound
     assert list(table.verdict.lines()) == [
         "村集体 银行：上月结余 130,396.47 ＋ 收入 1 笔 6,000.00 － 支出 2 笔 3,100.00 ＝ 本月结余 133,296.47",
+        "类别是按摘要填的，无从核对，请看一眼：发包收入 6,000.00、环境卫生 1,600.00、工程建设 1,500.00",
         "未核对：表上没有可以核对每一笔的合计或结余",
     ]
 

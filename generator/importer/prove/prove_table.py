@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from decimal import Decimal
@@ -11,6 +12,7 @@ from generator.importer.cell_findings import CellFinding, FindingFactory
 from generator.importer.prove.claim import Claim
 from generator.importer.prove.likely_slip import with_likely_row
 from generator.importer.prove.verdict import TableSums, TableVerdict, Witness
+from generator.importer.recognise.columns.debt_sides import side_of_debt
 from generator.importer.recognise.last_balances import Closings, Series, series_columns
 from generator.importer.recognise.parsed_table import ParsedTable
 from generator.importer.recognise.rows.figure_line import GROSS, NET
@@ -43,7 +45,16 @@ def prove_table(draft: ParsedTable, closings: Closings) -> tuple[ParsedTable, Ta
     remarks = [remark for claim in draft.claims for remark in ledger.check(claim)]
     draft = replace(draft, remarks=(*draft.remarks, *remarks))
     is_money = draft.item.schema.field_named(balance).unit == "元"
-    return draft, TableVerdict(tuple(ledger.tallies()), wants_figure=True) if is_money else TableVerdict()
+    verdict = TableVerdict(tuple(ledger.tallies()), wants_figure=True, guessed=_guessed(draft, sides))
+    return draft, verdict if is_money else TableVerdict()
+
+
+def _guessed(draft: ParsedTable, sides: tuple[str, str]) -> tuple[tuple[str, Decimal], ...]:
+    kind, sums = draft.item.schema.name_of("category") or "", defaultdict[str, Decimal](Decimal)
+    for record in draft.records:
+        if kind in record.inferred and not record.is_opening:
+            sums[record.cells[kind]] += _amount(record, sides[0]) + _amount(record, sides[1])
+    return tuple(sorted(sums.items(), key=lambda entry: -entry[1]))
 
 
 def _wrong_counts(draft: ParsedTable) -> Iterator[CellFinding]:
@@ -64,18 +75,26 @@ def _list_verdict(draft: ParsedTable) -> TableVerdict:
     filled = [name for name in names if any(record.cells[name] for record in draft.records)]
     if not filled:
         return TableVerdict()
-    total = sum((_amount(record, filled[0]) for record in draft.records), _ZERO)
-    with_money = [record for record in draft.records if any(_amount(record, name) for name in names)]
-    is_summed = bool(with_money) and all(record.is_summed for record in with_money)
-    is_list = item.schema.name_of("person") is not None
-    tally = TableSums(
-        () if len(names) == 1 else (filled[0],),
-        total,
-        incomes=len(draft.records),
-        witnesses=(Witness.TOTALS,) if is_summed else (),
-        counts=_("户") if is_list else _("行"),
-    )
-    return TableVerdict((tally,), wants_figure=item.layout == "list")
+    closing = item.schema.name_of("closing")
+    main = closing if closing in filled else filled[0]
+    # What the village is owed and what it owes make no sum together.
+    kind, sides = item.schema.name_of("category") or "", defaultdict[str, list[Record]](list)
+    for record in draft.records:
+        sides[side_of_debt(record.cells.get(kind, ""))].append(record)
+    tallies = []
+    for side, records in sides.items():
+        with_money = [record for record in records if any(_amount(record, name) for name in names)]
+        is_summed = bool(with_money) and all(record.is_summed for record in with_money)
+        tallies.append(
+            TableSums(
+                tuple(filter(None, (side, main if len(names) > 1 else ""))),
+                sum((_amount(record, main) for record in records), _ZERO),
+                incomes=len(records),
+                witnesses=(Witness.TOTALS,) if is_summed else (),
+                counts=_("户") if item.schema.name_of("person") else _("行"),
+            )
+        )
+    return TableVerdict(tuple(tallies), wants_figure=item.layout == "list")
 
 
 def _amount(record: Record, name: str) -> Decimal:

@@ -73,6 +73,7 @@ def _weigh(search: LineSearch, line: FigureLine, run: Run, labels: set[str]) -> 
     is_odd = search.is_odd(line)
     is_whole = line in search.edges and run.start == 0
     if line.likeness or is_early:
+        is_odd = is_odd or (line.is_bare and not search.facts.sides)
         if (is_odd and len(terms) > 1 and line.likeness < Likeness.CELLS) or (is_whole and is_long):
             search.propose(line, Role.TOTAL, is_sure=False)
     elif len(terms) > 1:

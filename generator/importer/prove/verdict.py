@@ -70,7 +70,8 @@ class TableSums:
         """Return the sums in the clerk's terms."""
         if self.opening is None:
             text = _("{count} {counts}，合计 {total} 元")
-            return text.format(count=self.incomes, counts=self.counts, total=money(self.result))
+            named = _("{series}：").format(series=" ".join(self.names)) if self.names else ""
+            return named + text.format(count=self.incomes, counts=self.counts, total=money(self.result))
         return _(
             "{account}：上月结余 {opening} ＋ 收入 {incomes} 笔 {income} "
             "－ 支出 {expenses} 笔 {expense} ＝ 本月结余 {closing}"
@@ -108,11 +109,13 @@ class TableSums:
 class TableVerdict:
     """The tallies of one table; none where it has no amounts that add up.
 
-    ``wants_figure`` is set for the tables that a passbook or a payment order can prove.
+    ``wants_figure`` is set for the tables that a passbook or a payment order can prove. ``guessed`` are
+    the sums of the categories that only the words of summaries tell, largest first.
     """
 
     tallies: tuple[TableSums, ...] = ()
     wants_figure: bool = False
+    guessed: tuple[tuple[str, Decimal], ...] = ()
 
     @property
     def is_proved(self) -> bool:
@@ -140,10 +143,16 @@ class TableVerdict:
             else _("未核对：没有可以加起来核对的数")
         )
 
+    def categories_note(self) -> str:
+        """Return the guessed categories with their sums, among which a wrong guess stands out; or ""."""
+        sums = _("、").join(f"{word} {money(amount)}" for word, amount in self.guessed)
+        return sums and _("类别是按摘要填的，无从核对，请看一眼：{sums}").format(sums=sums)
+
     def lines(self) -> Iterator[str]:
         """Yield the read-back: the sums, each explained difference, and the status."""
         yield from (text for t in self.tallies for text in (t.sentence(), t.transfers_note()) if text)
         yield from filter(None, (tally.outstanding() for tally in self.tallies))
+        yield from filter(None, [self.categories_note()])
         yield self.status()
 
 

@@ -14,6 +14,10 @@ from generator.model.item import TableSchema
 _LOAN, _OTHER_CLAIM = "借款", "其他债权"
 _IS_CLAIM = {"应收款": True, _OTHER_CLAIM: True, _LOAN: False, "应付款": False, "其他债务": False}
 _OF_DIRECTION = re.compile("方向|借.?贷|债权.?债务|应收.?应付|性质")
+_ANY, _LENT = (
+    re.compile(""),
+    re.compile("借给(?!本?村(?!民)|集体)|借出|出借|[借预]支|借走|[欠借]用?本?村(?:里|集体|委)"),
+)
 _DIRECTIONS = {
     **dict.fromkeys(("借", "借方", "借出", "应收", "债权"), True),
     **dict.fromkeys(("贷", "贷方", "借入", "应付", "债务"), False),
@@ -40,11 +44,18 @@ def settle_debt_sides(rows: ListRows, schema: TableSchema, titles: Sequence[str]
             yield rows.ask("sheet-debt-side", record, kind, kind=word, means=means, source=source)
 
 
+def side_of_debt(kind: str) -> str:
+    """Return whether a kind is a claim or a debt of the village, in a word; "" for any other kind."""
+    return "" if kind not in _IS_CLAIM else _("债权") if _IS_CLAIM[kind] else _("债务")
+
+
 def _sides(rows: ListRows, record: Record, section: str, titles: Sequence[str]) -> Iterator[tuple[str, bool]]:
     """Yield each part of the sheet that says who owes, and whether it makes the row a claim."""
     for text in rows.texts(record, _OF_DIRECTION).values():
         if text in _DIRECTIONS:
             yield _("这一行的「{word}」").format(word=text), _DIRECTIONS[text]
+    if lent := _LENT.search(" ".join(rows.texts(record, _ANY).values())):
+        yield _("这一行的「{word}」").format(word=lent[0]), True
     named = [word for word in ("债权", "债务") if any(word in title for title in titles)]
     if section in _IS_CLAIM:
         yield _("上面的小标题"), _IS_CLAIM[section]

@@ -54,6 +54,10 @@ _PAID_IN = lazy_regex("存入|缴存|存现")
 _LOAN = lazy_regex("[借贷]款|还[贷本]|付息")
 # Money that the village only holds, or hands on, is not what its other words say.
 _HELD = lazy_regex("(?<!质量)保证金|押金|征[地收用]|拆迁|代[收缴扣]|暂[收存付]")
+# 退回多缴电费 is no grant of whoever returns it; 上缴医保款 and 水电站入股款 buy nothing.
+_NO_FLOW = {"income": lazy_regex("退[回还款来]"), "expense": lazy_regex("上[缴交解]|入股|投资|出资|股金")}
+# What follows a keyword that is only part of the payee's name: 水电站, 卫生院, 养老服务中心.
+_OF_A_NAME = lazy_regex("(?:服务|管理|有限)?(?:[站院所厂店局]|中心|公司|协会|合作社)")
 _OF_INTEREST = lazy_regex("[利贴]息")
 _CADRE_INSURANCE = lazy_regex("(?:干部|书记|支书|主任|两委).{0,8}(?:保险|社保|医保|养老金)")
 _AND = lazy_regex("[及和与、]")
@@ -109,13 +113,25 @@ def doubtful_category(summary: str, keywords: Keywords, side: str) -> str:
         return category_of_the_rest(keywords)  # 村干部及保洁员工资
     is_loan = _LOAN.search(text) and not (side == "income" and _OF_INTEREST.search(text))
     is_insurance = side == "expense" and _CADRE_INSURANCE.search(text)
-    if (is_loan or is_insurance or _HELD.search(text)) and told_category(text, keywords):
+    is_held = _HELD.search(text) or _NO_FLOW[side].search(text)
+    if (is_loan or is_insurance or is_held) and told_category(text, keywords):
         # 归还修路借款 mends no road, and a cadre's pension is no gift to the old.
         return category_of_the_rest(keywords)
     if side == "income" and _PAID_IN.search(text) and told_category(text, keywords) == _TRANSFER:
         # Rent that a tenant pays in at the bank is income, unless the cash book shows the other half.
         return told_category(text, {kind: words for kind, words in keywords.items() if kind != _TRANSFER})
     return ""
+
+
+def without_names(text: str, keywords: Keywords) -> str:
+    """Return ``text`` without the keywords that begin the name of a firm or an office."""
+    for name in reversed(list(_OF_A_NAME.finditer(text))):
+        before = text[: name.start()]
+        word = max(
+            (w for words in keywords.values() for w in words if before.endswith(w)), key=len, default=""
+        )
+        text = before.removesuffix(word) + text[name.start() :]
+    return text
 
 
 def category_of_the_rest(keywords: Keywords) -> str:

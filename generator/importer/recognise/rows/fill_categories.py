@@ -15,6 +15,7 @@ from generator.importer.recognise.rows.category_words import (
     doubtful_category,
     span_of,
     told_category,
+    without_names,
 )
 from generator.importer.recognise.rows.row_records import Record, TableRows, opening_words
 from generator.importer.recognise.saved_answers import ItemAnswers, wording_of
@@ -75,6 +76,7 @@ def fill_categories(
             record.cells[kind], is_sure = chooser.choose(record, side)
             filled += [record] if record.cells[kind] else []
             if record.cells[kind] and not is_sure:
+                record.inferred.add(kind)
                 facts = {"column": kind, "value": record.cells[kind]}
                 reading.remarks.append(
                     reporter.remark(
@@ -158,6 +160,7 @@ class _CategoryChooser:
         known = self._answers.answer(topic, wording)
         if known in (among or self._allowed):
             return str(known), True
+        summary = without_names(summary, keywords) if side == "expense" else summary
         if not (span and span.usual) and (guess := doubtful_category(summary, keywords, side)):
             return guess, False
         told = told_category(summary + self._text(record, self.place(record)), keywords, among)

@@ -148,7 +148,8 @@ class LineMaker:
         column = places.get(
             main or self._role["balance"], places.get(self._names[0], 0) if self._names else 0
         )
-        hint = self._hint(label)
+        is_part = any(proposed_role(normalise_label(cells[name])) is Role.PART for name in self._details)
+        hint = Role.PART if is_part and not self._sides else self._hint(label)
         self._group = cells.get(self._role["group"], "") or self._group
         side = (
             self._context.captions[-1] if self._block.sides == BY_CAPTION and self._context.captions else ""
@@ -199,6 +200,9 @@ class LineMaker:
             lacking = {name for name in usual if not marks[name]}
             line.lacks_mark = bool(lacking)
             line.is_bare = bool(lacking & {"serial", "date"}) or (not is_numbered and "details" in lacking)
+            if not self._sides and (line.hint is Role.PART or "serial" in lacking):
+                # The parts and sums of a register repeat the kind and the place of its entries.
+                line.likeness = min(line.likeness, Likeness.WORDS)
             if line.likeness is Likeness.WORDS and not self._sides and marks["serial"] and not line.hint:
                 line.likeness = Likeness.CELLS
 

@@ -1,0 +1,113 @@
+"""Money is counted once: not again as the other half of a transfer, a part, or a sum of two kinds."""
+
+from __future__ import annotations
+
+import pytest
+
+from generator.importer.import_results import ImportReport
+from generator.readers.header_names import ColumnMapping
+from tests.importer.making import xlsx
+from tests.importer.test_clerks_sheets import errors, put
+from tests.importer.test_proof import cell, column, sheet
+from tests.importer.test_what_books_mean import BOOK, PLAIN, lines
+
+DEBTS = "石桥村村集体2023年第四季度债权债务明细表"
+LAND = ("石桥村村集体2023年资源登记簿", "序号|资源名称|类型|坐落|面积（亩）|经营方式")
+
+
+def books(cash: str, bank: str, **answers: str) -> ImportReport:
+    """Return what becomes of a cash book and a bank book with one entry each."""
+    files = []
+    for name, entry in (("现金", cash), ("银行", bank)):
+        rows = (f"石桥村村集体2026年10月{name}日记账", PLAIN, "10-01|上月结转|9000|", entry)
+        cells = [[cell(text) for text in row.split("|")] for row in rows]
+        files.append((f"{name}.xlsx", xlsx([[_in_2023(value) for value in row] for row in cells])))
+    values = {("类别", summary): kind for summary, kind in answers.items()}
+    return put(*files, confirmed=ColumnMapping({}, values, {}))
+
+
+def _in_2023(value: object) -> object:
+    return value.replace("2026", "2023") if isinstance(value, str) else value
+
+
+@pytest.mark.parametrize(
+    ("cash", "bank"),
+    [
+        ("10-05|银行取款|3000|", "10-05|取款付保洁员工资||3000"),
+        ("10-18|鱼塘承包费交银行||5000", "10-19|存入鱼塘承包费|5000|"),
+        ("10-01|交镇三资代理中心||5000", "10-09|鱼塘承包费进账|5000|"),
+    ],
+)
+def test_an_entry_that_the_other_account_mirrors_is_asked_about(cash: str, bank: str):
+    (error,) = errors(books(cash, bank))
+
+    assert error.endswith("sheet-transfer-open")
+
+
+@pytest.mark.parametrize(
+    ("answer", "kinds"), [("内部转账", {"内部转账"}), ("其他支出", {"其他支出", "发包收入"})]
+)
+def test_one_answer_settles_both_halves(answer: str, kinds: set[str]):
+    report = books("10-18|交镇三资代理中心||5000", "10-19|鱼塘承包费进账|5000|", 交镇三资代理中心=answer)
+
+    assert set(column(report, "类别")) == {"上月结转", *kinds}
+
+
+@pytest.mark.parametrize("cash", ["10-18|付保洁员工资||5000", "10-02|交镇三资代理中心||5000"])
+def test_plain_words_or_a_fortnight_between_make_equal_amounts_a_chance(cash: str):
+    assert errors(books(cash, "10-19|收鱼塘承包费|5000|")) == []
+
+
+def test_a_keyword_in_the_payee_s_name_or_in_money_handed_on_decides_no_category():
+    report = sheet(
+        BOOK,
+        PLAIN,
+        "10-03|付水电站入股款||30000",
+        "10-04|付卫生院体检费||500",
+        "10-05|上缴医保款||3800",
+        "10-06|收财政所退回多缴电费|50|",
+        "10-07|付垃圾站电费||60",
+    )
+
+    assert column(report, "类别")[-5:] == ["其他支出", "其他支出", "其他支出", "其他收入", "水电费"]
+    assert (
+        report.placed[0]
+        .verdict.categories_note()
+        .endswith("其他支出 34,300.00、水电费 60.00、其他收入 50.00")
+    )
+
+
+def test_a_part_in_a_register_is_no_record_although_it_fills_every_column():
+    report = sheet(
+        *LAND, "1|集体林地|林地|后山|300|自用", "|其中：公益林|林地|后山|200|自用", "2|堰塘|水面|二组|20|发包"
+    )
+
+    assert column(report, "名称") == ["集体林地", "堰塘"]
+
+
+def test_an_unnumbered_row_of_a_register_that_sums_those_above_is_asked_about():
+    rows = ("1|后山林地|林地|后山|300|自用", "2|前山林地|林地|前山|50|自用", "|林地面积|林地||350|")
+
+    assert 5 in lines(
+        sheet(*LAND, *rows, "3|机动地|耕地|一组|70|发包", "|全村土地|其他||420|"), "sheet-row-doubt"
+    )
+
+
+def test_claims_and_debts_are_read_back_apart_by_their_closing_balances():
+    report = sheet(
+        DEBTS,
+        "序号|种类|对方|事由|期初余额|本期增加|本期减少|期末余额",
+        "1|应收款|绿源公司|欠承包费|20000|15000|0|35000",
+        "2|借款|农商行|修路贷款|300000|0|100000|200000",
+    )
+
+    assert [sums.sentence() for sums in report.placed[0].verdict.tallies] == [
+        "债权 期末余额：1 行，合计 35,000.00 元",
+        "债务 期末余额：1 行，合计 200,000.00 元",
+    ]
+
+
+def test_a_loan_whose_row_says_that_the_village_lent_it_is_asked_about():
+    rows = ("1|借款|某专业户|村里借给周转|5000", "2|借款|农商行|借给村里修路|50000")
+
+    assert lines(sheet(DEBTS, "序号|种类|对方|事由|期末余额", *rows), "sheet-debt-side") == [3]
