@@ -80,6 +80,8 @@ done || exit 1
 # A push brings the commits that no ref reaches yet; all of them are scanned, not only the last. A bare
 # repository has no files, so settings and allowlist are taken from the pushed commit.
 _RECEIVE = """\
+GIT_NO_REPLACE_OBJECTS=1
+export GIT_NO_REPLACE_OBJECTS
 place=$(mktemp -d) || refuse 3
 trap 'rm -rf "$place"' EXIT
 mkdir "$place/site_config"
@@ -91,8 +93,7 @@ look() {{ # what to look at, and what for
         guard privacy scan "$1" "$2" "$place" >&2
     )
 }}
-printf '%s\\n' "$given" | while read -r old new ref; do
-    case $new in *[!0]*) ;; *) continue ;; esac
+scan() {{ # the name of $ref, and the commits that it brings
     kind=$(git cat-file -t "$new") || refuse 3
     case $kind:$ref in
         tag:* | *[0-9][0-9][0-9][0-9][0-9][0-9]*)
@@ -102,7 +103,7 @@ printf '%s\\n' "$given" | while read -r old new ref; do
             ;;
     esac
     brought=$(git rev-list --max-count=1 "$new" --not --all) || refuse 3
-    [ -n "$brought" ] || continue
+    [ -n "$brought" ] || return 0
     for file in county.yaml privacy_allow.yaml; do
         rm -f "$place/site_config/$file"
         if git cat-file -e "$new:site_config/$file" 2>/dev/null; then
@@ -110,13 +111,27 @@ printf '%s\\n' "$given" | while read -r old new ref; do
         fi
     done
     look --range "$old..$new" || refuse $? {advice}
-    [ "$(git config --type=bool cunwu.rules)" = true ] && [ -z "${{CUNWU_PUBLISHING:-}}" ] || continue
-    # Of the main branch, what it holds now counts; any other is a proposal, from where it leaves that one.
-    if [ "$ref" = "$(git symbolic-ref HEAD)" ]; then
+}}
+rules=$(git config --type=bool cunwu.rules)
+printf '%s\\n' "$given" | while read -r old new ref; do
+    brought=
+    case $new in *[!0]*) scan ;; esac
+    [ -n "$rules" ] || continue
+    [ -z "${{CUNWU_PUBLISHING:-}}" ] || rules=false
+    zeros=$(printf '%s' "$new" | tr '0-9a-f' 0)
+    if [ "$ref" != "$(git symbolic-ref HEAD)" ]; then
+        # Any other branch is a proposal, judged from where it leaves the main one.
+        [ "$rules" = true ] && [ -n "$brought" ] || continue
+        guard check --root "$store" --as "$who" --range "$zeros..$new" --proposed >&2 || refuse $? {theirs}
+        continue
+    fi
+    # Every move of the main branch is judged: a rewind, or a move onto a proposal, brings no commit.
+    [ "$rules" = true ] || who=
+    if [ "$old" = "$zeros" ] || git merge-base --is-ancestor "$old" "$new" 2>/dev/null; then
+        [ "$rules" = true ] || continue
         guard check --root "$store" --as "$who" --range "$old..$new" >&2 || refuse $? {theirs} {broken}
     else
-        zeros=$(printf '%s' "$new" | tr '0-9a-f' 0)
-        guard check --root "$store" --as "$who" --range "$zeros..$new" --proposed >&2 || refuse $? {theirs}
+        guard check --root "$store" --as "$who" --range "$old..$new" >&2 || refuse $? {rewound} {broken}
     fi
 done || exit 1
 """
@@ -204,6 +219,7 @@ def scripts(is_server: bool) -> Iterator[tuple[str, str]]:
         rename = _("推送没有完成：分支或标签的名称、说明里有不该公开的个人信息。请换个名称或说明后再推送。")
         theirs = _("推送没有完成：上面这些改动不在推送人的职责范围内，或缺少签名。请照提示处理后再推送。")
         broken = _("推送没有完成：上面的设置有误，收下就发布不了。请改好那一行，提交后再推送。")
+        rewound = _("推送没有完成：主分支不能倒退、改写或删去。要撤回一次改动，请用 git revert 再推送。")
         yield _script(
             "pre-receive",
             _LINES + _WHO + _RECEIVE,
@@ -211,6 +227,7 @@ def scripts(is_server: bool) -> Iterator[tuple[str, str]]:
             advice=rewrite,
             theirs=theirs,
             broken=broken,
+            rewound=rewound,
         )
         return
     remove = _(
