@@ -38,7 +38,8 @@ FLOOR = {
     "cli": 12,
 }
 # Who may import from a folder that is not below: the package itself finds modules by their former names.
-SAME_FLOOR = (("model", "messages"), ("cli", "commands"), ("", "system"))
+# Readers ask git for the last readable version of a village's own file.
+SAME_FLOOR = (("model", "messages"), ("readers", "git"), ("cli", "commands"), ("", "system"))
 # Each outside library, and the only modules or folders that may know it.
 DOORS = {
     "frictionless": ("generator.readers.frictionless_adapter",),

@@ -67,6 +67,11 @@ class BuildReport:
     warnings: int = 0
     staged: int = 0
 
+    @property
+    def unbuilt(self) -> set[str]:
+        """Return the slugs of the villages whose pages are not those of their records."""
+        return {one.slug for one in self.failures} | {one.slug for one in self.withheld}
+
     def add(self, result: Result) -> None:
         """Count the result of one job."""
         if isinstance(result, BuildFailure):
@@ -239,6 +244,7 @@ class _Build:
             engine=self._loaded.engine,
             head=state.head if state else "",
             is_shallow=bool(state and state.is_shallow),
+            unbuilt=tuple(sorted(self.report.unbuilt)),
         )
         villages = list(self._portal_villages())
         written = write_portal(self._config, self._county, villages, context, self._sites, self._cache)
@@ -248,7 +254,7 @@ class _Build:
     def _portal_villages(self) -> Iterator[PortalVillage]:
         """Yield each village that has a site; one that could not be built now keeps its earlier pages."""
         output, languages = self._paths.site, self._config.settings.languages
-        stale = {one.slug for one in self.report.failures} | {one.slug for one in self.report.withheld}
+        stale = self.report.unbuilt
         for village in self._county.villages:
             slug, site, doubt = village.slug, self._sites.get(village.slug), ""
             if slug in stale:

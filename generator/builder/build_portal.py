@@ -15,7 +15,7 @@ from generator.builder.jobs import manifest_path
 from generator.builder.page_groups import SiteTarget, recorded_groups, write_changed_groups
 from generator.builder.write_output import WriteResult, is_unchanged, write_files
 from generator.config.county_config import CountyConfig
-from generator.model.manifest import HISTORY, SHALLOW, Manifest
+from generator.model.manifest import HISTORY, SHALLOW, UNBUILT, Manifest
 from generator.model.manifest import NAME as MANIFEST
 from generator.model.site import File
 from generator.pages.cached_parts import Summary
@@ -50,7 +50,8 @@ class PortalContext:
     """Where portal and audit site are written, and for which day and commit.
 
     ``head`` is the commit of the public records, "" where there is none. ``work`` is a scratch folder for
-    large files, ``cache`` the folder of compiled templates.
+    large files, ``cache`` the folder of compiled templates. ``unbuilt`` are the slugs of the villages that
+    could not be built.
     """
 
     site: Path
@@ -62,10 +63,12 @@ class PortalContext:
     engine: str
     head: str
     is_shallow: bool = False
+    unbuilt: tuple[str, ...] = ()
 
     def facts(self) -> dict[str, str]:
         """Return what the manifest says of the build."""
         told = {"as_of": self.as_of.isoformat(), "engine": self.engine, "commit": self.head}
+        told |= {UNBUILT: "\n".join(self.unbuilt)} if self.unbuilt else {}
         return told | ({HISTORY: SHALLOW} if self.is_shallow else {})
 
 

@@ -13,7 +13,7 @@ from generator.system.cache_database import CacheDatabase
 
 PORTAL, AUDIT = "_portal", "_audit"
 # Records outlive an upgrade: count this up when their fields change.
-_KIND = "site 1"
+_KIND = "site 2"
 
 
 @dataclass(frozen=True, slots=True)
@@ -37,6 +37,8 @@ class BuiltSite:
     root: str = ""
     # A digest that stands for the fingerprint without reading a record; "" where none can.
     inputs: str = ""
+    # The ``records_digest`` of the public files that a village's pages were made from; "" if one is unread.
+    records: str = ""
 
     def holds_on(self, day: date) -> bool:
         """Return whether a build on ``day`` would make the same pages from the same records."""
@@ -74,9 +76,15 @@ class BuiltSites:
         self._cache.delete(_KIND, name)
 
 
+def built_site(cache: CacheDatabase, name: str) -> BuiltSite:
+    """Return the record of one site without reading the others, NEVER_BUILT where there is none."""
+    value = cache.get(_KIND, name)
+    return NEVER_BUILT if value is None else _decode(value)
+
+
 def _encode(site: BuiltSite) -> bytes:
     days = [day and day.toordinal() for day in (site.as_of, site.valid_until)]
-    rest = (site.errors, site.warnings, site.receipts, site.root, site.inputs)
+    rest = (site.errors, site.warnings, site.receipts, site.root, site.inputs, site.records)
     return json.dumps([site.fingerprint, *days, site.stamps, *rest]).encode("ascii") + b"\n" + site.summary
 
 

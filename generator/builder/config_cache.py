@@ -73,7 +73,8 @@ def cached_villages(loaded: LoadedConfig, cache: CacheDatabase, key: str) -> Cou
     county = _load(cache, _VILLAGES, key, County)
     if county is None:
         county = walk_county(loaded.config)
-        if key:
+        # A stand-in comes from the history, which the key does not cover.
+        if key and not county.stand_ins:
             _store(cache, _VILLAGES, key, county)
     return county
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 import hashlib
 import os
 import re
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
 from pathlib import Path
 
@@ -27,6 +27,7 @@ class VillageDigest:
 
     text: str
     receipts: dict[str, str] = field(default_factory=dict)
+    records: str = ""
 
 
 def config_digest(root: Path) -> str:
@@ -76,16 +77,27 @@ def village_digest(
     """
     digest = hashlib.blake2b(f"{setup}\0{village!r}\0{neighbours}\0".encode(), digest_size=16)
     receipts: dict[str, str] = {}
+    public: list[tuple[str, str]] = []
+    is_whole = True
     for file in listing.all_files:
         digest.update(f"{file.shown}\0{versions.of(file.shown)!r}\0".encode())
         content = file.read()
         if not isinstance(content, bytes):
             digest.update(repr(content).encode())
+            is_whole = False
             continue
-        digest.update(hashlib.sha256(content).digest())
+        hashed = hashlib.sha256(content)
+        digest.update(hashed.digest())
+        if not file.is_private:
+            public.append((file.shown, hashed.hexdigest()))
         if store is not None and _RECEIPT in content:
             for sha256 in _DIGEST.findall(content):
                 receipts[sha256.decode()] = stat = receipt_stat(store, sha256.decode())
                 digest.update(stat.encode())
     digest.update(repr(listing.findings).encode())
-    return VillageDigest(digest.hexdigest(), receipts)
+    return VillageDigest(digest.hexdigest(), receipts, records_digest(public) if is_whole else "")
+
+
+def records_digest(files: Iterable[tuple[str, str]]) -> str:
+    """Return one digest of a village's public ``files``, each given as path and SHA-256."""
+    return hashlib.blake2b(ascii(list(files)).encode(), digest_size=16).hexdigest()

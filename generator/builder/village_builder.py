@@ -177,6 +177,7 @@ def _built_site(book: VillageData, site: Site, digest: VillageDigest, root: str,
         warnings=leaks + sum(not finding.is_error for finding in findings),
         receipts=digest.receipts,
         root=root,
+        records=digest.records,
     )
 
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 import time
+from dataclasses import replace
 from datetime import UTC, datetime
 from functools import partial
 from pathlib import Path
@@ -12,6 +13,7 @@ import click
 
 from generator.builder.build_paths import BuildPaths
 from generator.builder.config_cache import load_county
+from generator.builder.outdated_villages import outdated_folders
 from generator.commands.common_options import root_option
 from generator.commands.mirrors import copy_to_mirrors, mirror_options, mirror_targets
 from generator.commands.publish_common import (
@@ -25,6 +27,7 @@ from generator.commands.publish_common import (
     push_option,
     sign_option,
 )
+from generator.commands.release_notice import notice_lines
 from generator.config.county_config import CountyConfig
 from generator.git.copy_to_branch import BranchCopy, copy_to_branch
 from generator.messages import N_, _
@@ -64,6 +67,13 @@ from generator.publish.web_server import passing_lists, temporary_pages_pattern
     is_flag=True,
     help=N_("和正在公开的一样，或退回以后记录没有变的，不再发布，日志也不添（定时运行用）"),
 )
+@click.option(
+    "--drop",
+    "dropped",
+    multiple=True,
+    metavar="SLUG",
+    help=N_("这个村公开过的网页生成不出来了，也照样撤下；不写就留着上一次的。可写多次"),
+)
 @push_option
 @mirror_options
 @click.option(
@@ -92,6 +102,7 @@ def publish(
     branch: str,
     remote: str,
     forgets: bool,
+    dropped: tuple[str, ...] = (),
 ) -> None:
     """Publish site/ below TARGET; exit 1 when it does not match its manifest or shows personal data."""
     started = time.monotonic()
@@ -109,6 +120,7 @@ def publish(
         only_changes=only_changes,
         county=county,
     )
+    options = replace(options, dropped=dropped, outdated=partial(outdated_folders, BuildPaths.below(root)))
     with disk_errors_as_messages(target):
         result = _publish_or_hold(config, target, options)
     if isinstance(result, ReleaseProblems):
@@ -120,6 +132,8 @@ def publish(
         _print_unchanged(result, target)
     else:
         _print_published(result, time.monotonic() - started, authority, target)
+    for line in notice_lines(result.notice, target):
+        click.echo(line, err=True)
     if pushes:
         push_log(root, result.number)
     copy_to_mirrors(result.folder, mirrors, config)

@@ -92,7 +92,7 @@ def rollback(
     print_publication(result.publication)
     click.echo(
         _(
-            "仓库里的记录没有变。记录或设置有改动以前，每天的定时发布都保持这一个网站；"
+            "仓库里的记录没有变。退回针对的村（或设置）有改动以前，别的村推送、每天的定时发布都不动它；"
             "要改回记录，请用 git revert；要放回最新的网站，运行 cunwu publish {target}"
         ).format(target=target)
     )

@@ -59,7 +59,9 @@ RECORDS: dict[str, Wording] = {
     "slug-duplicate": Wording(
         N_("网址名「{slug}」已被 {other} 使用，本村没有生成"), N_("请改用另一个 slug；已公开过的网址名不要改")
     ),
-    "village-file": Wording(N_("{problem}"), N_("请改正；改好以前，这里的记录都没有读")),
+    "village-file": Wording(
+        N_("{problem}"), N_("请改正；改好以前，照它上一个读得了的版本办，没有这样的版本就不读这里的记录")
+    ),
     "item-unknown": Wording(
         N_("没有「{item}」这个公开项目，文件夹里的文件没有读"),
         N_("请检查文件夹名；新项目要先写 schemas/{item}.yaml"),

@@ -43,6 +43,10 @@ VERIFICATION: dict[str, Wording] = {
         N_("这份记录还没有提交，发布了将来无法证明"),
         N_("请先提交（填报台里审核通过，或 git commit），再生成、发布"),
     ),
+    "site-outdated": Wording(
+        N_("生成网站以后，记录或设置又有改动：照这样发布，日志登记的就不是网页上的那一版"),
+        N_("请先运行 cunwu build，再发布"),
+    ),
     # The log
     "log-missing": Wording(N_("没有公开日志，不能核对以前的公开"), N_("用 cunwu publish 发布时会自动记日志")),
     "log-cut": Wording(N_("最后一行不完整，日志被截断"), _ASK),

@@ -13,6 +13,9 @@ from generator.model.site import File
 NAME = "manifest.json"
 # The fact by which a site says that its corrections come from a history that was cut off.
 HISTORY, SHALLOW = "history", "shallow"
+# Facts that list names: the villages that a build could not make, what a release keeps from the one before
+# because of an error, and the folders of the villages that a rollback holds.
+UNBUILT, KEPT, HELD = "unbuilt", "kept", "held"
 _FORM = 1
 
 
@@ -39,6 +42,10 @@ class Manifest:
         facts_json = json.dumps(dict(sorted(self.facts.items())), ensure_ascii=False).encode()
         facts = [("", hashlib.sha256(facts_json).hexdigest())] if self.facts else []
         return merkle_root([*facts, *self.parts.items(), *self.files.items()])
+
+    def named(self, fact: str) -> list[str]:
+        """Return the names that ``fact`` lists, one a line."""
+        return self.facts[fact].split("\n") if self.facts.get(fact) else []
 
     def content(self, root: str = "") -> bytes:
         """Return the bytes of the manifest file; pass ``root`` where it is already computed."""

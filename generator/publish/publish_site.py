@@ -2,27 +2,27 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date, datetime
 from pathlib import Path
 
 from generator.config.county_config import CountyConfig
 from generator.git.proved_authors import Push
-from generator.git.queries import uncommitted_paths
 from generator.git.repository_health import require_git
 from generator.git.ssh_signatures import Signer
-from generator.messages import _
-from generator.model.finding import Finding, Place, SetupError
-from generator.model.manifest import NAME as MANIFEST
-from generator.model.manifest import Manifest
+from generator.model.finding import Finding, Place
+from generator.model.manifest import HELD, KEPT, Manifest
 from generator.model.publication_log import NAME as LOG
-from generator.model.publication_log import LogEntry
+from generator.model.publication_log import LogEntry, state_after
+from generator.publish.built_site_checks import built_manifest, outdated_site, uncommitted_records
 from generator.publish.check_release import ReleaseProblems, Scan, inspect, precompress_release
 from generator.publish.display_periods import PublicationRegisters, lists_on_display
+from generator.publish.kept_villages import SiteChange
 from generator.publish.last_days import link_last_days
 from generator.publish.log_file import LogFile, open_logbook, purge_lines
+from generator.publish.plan_release import NO_NOTICE, ReleaseNotice, plan_release
 from generator.publish.record_hashes import committed_tree, hashes_from_log, record_hashes, save_logged_tree
 from generator.publish.release_folders import (
     KEEP,
@@ -42,7 +42,6 @@ from generator.publish.stage_release import (
     StagedRelease,
     change_between,
     manifest_in,
-    part_at,
     place_staged,
     stage,
 )
@@ -55,7 +54,7 @@ from generator.publish.village_trees import (
     tree_reader,
 )
 from generator.publish.web_server import passing_lists
-from generator.readers.find_files import County
+from generator.readers.find_files import County, walk_county
 from generator.system.file_lock import file_lock
 
 
@@ -69,7 +68,8 @@ class PublishOptions:
     ``keep`` releases stay for rollbacks. ``is_whole`` reuses nothing of earlier releases. With
     ``only_changes`` a site that equals the served one is not published. ``waiting`` is called with the
     process id of a publisher that holds the lock. ``county`` saves reading the villages again. ``pushes`` say
-    which account brought which commits.
+    which account brought which commits. The villages ``dropped`` (slugs) may lose published pages.
+    ``outdated`` returns the folders that were built from other records than today's, None if it cannot tell.
     """
 
     scan: Scan
@@ -83,6 +83,8 @@ class PublishOptions:
     waiting: Callable[[str], None] = lambda process: None
     county: County | None = None
     pushes: Sequence[Push] = ()
+    dropped: tuple[str, ...] = ()
+    outdated: Callable[[SiteChange], list[str] | None] = lambda change: None
 
 
 @dataclass(frozen=True, slots=True)
@@ -99,6 +101,7 @@ class PublishResult:
     signer: str = ""
     unstamped: str = ""
     is_early: bool = False
+    notice: ReleaseNotice = NO_NOTICE
 
     @property
     def number(self) -> int:
@@ -116,6 +119,7 @@ class UnchangedSite:
     folder: Path
     number: int
     is_held: bool = False
+    notice: ReleaseNotice = NO_NOTICE
 
 
 def publish_site(
@@ -130,18 +134,36 @@ def publish_site(
     if problems := missing_signer(config, terms):
         return problems
     require_git(config.root, config.settings.content)
-    manifest = _manifest_of(site)
+    manifest = built_manifest(site)
     open_target(target)
     with file_lock(target / LOCK, terms.waiting):
         stored_log = open_logbook(config.root, current_release(target))
         log = stored_log.with_lines(purge_lines(config.root, stored_log, moment, manifest))
         git_tree = committed_tree(config.settings.content)
-        if not git_tree and (problems := _uncommitted_records(config)):
+        if not git_tree and (problems := uncommitted_records(config)):
             return problems
-        entry = _next_line(config, target, log, manifest, moment, "" if terms.is_whole else git_tree)
-        registers = PublicationRegisters(config, log.records, terms.county)
+        records = _records(config, target, log, manifest, moment, "" if terms.is_whole else git_tree)
+        county = terms.county or walk_county(config)
+        change = SiteChange(
+            config, county, site, manifest, current_release(target), state_after(log.entries), records
+        )
+        if problems := outdated_site(change, terms.outdated(change)):
+            return problems
+        registers = PublicationRegisters(config, log.records, county)
+        plan = plan_release(
+            change,
+            target,
+            log,
+            registers,
+            day=terms.day,
+            keeps_rollback=terms.only_changes,
+            dropped=terms.dropped,
+        )
+        entry = log.entry_for(plan.manifest, plan.records, moment)
         name = name_of(entry.number, entry.site)
-        with stage(site, manifest, target, name, is_whole=terms.is_whole) as staged:
+        with stage(
+            site, plan.manifest, target, name, is_whole=terms.is_whole, carried=plan.carried
+        ) as staged:
             if problems := inspect(staged, terms.scan, terms.rules):
                 return problems
             if problems := _note_lists(staged, registers, entry.as_of, terms):
@@ -153,11 +175,11 @@ def publish_site(
                 precompress_release(staged)
                 result = activate_release(config, staged, log, entry, terms, stored_log.is_ahead_of(moment))
                 log = log.with_lines([result.entry])
-        if git_tree:
+        if git_tree and plan.records == records:
             with suppress(OSError):  # the site is served; without the note all records are read next time
                 save_logged_tree(config, target, log, git_tree, moment)
         prune_releases(target, log, terms, registers, tree_reader(staged.known))
-        return result
+        return replace(result, notice=plan.notice)
 
 
 def missing_signer(config: CountyConfig, terms: PublishOptions) -> ReleaseProblems:
@@ -166,23 +188,16 @@ def missing_signer(config: CountyConfig, terms: PublishOptions) -> ReleaseProble
     return ReleaseProblems((Finding.of("log-unsigned", Place(LOG)),) if is_missing else ())
 
 
-def _uncommitted_records(config: CountyConfig) -> ReleaseProblems:
-    """Return a finding for each uncommitted record: the history could not prove it later."""
-    content = config.settings.content
-    paths = uncommitted_paths(content, config.shown(content))
-    return ReleaseProblems(tuple(Finding.of("record-loose", Place(path)) for path in paths))
-
-
-def _next_line(
+def _records(
     config: CountyConfig, target: Path, log: LogFile, manifest: Manifest, moment: datetime, git_tree: str
-) -> LogEntry:
-    """Return the log line for the site of ``manifest``; raises SetupError if the site lacks corrections."""
+) -> Mapping[str, str]:
+    """Return the digest of every public record; raises SetupError if the site lacks corrections."""
     records = hashes_from_log(config, target, log, git_tree, moment) if git_tree else None
     if records is None:
         records = record_hashes(config)
     served = manifest_in(current_release(target))
     require_replaced_versions(config, manifest, served, log.entries, records)
-    return log.entry_for(manifest, records, moment)
+    return records
 
 
 def _keep_unchanged(
@@ -192,6 +207,7 @@ def _keep_unchanged(
     former = staged.former
     served = manifest_in(former)
     is_same = (served.files, served.parts) == (staged.manifest.files, staged.manifest.parts)
+    is_same = is_same and all(served.named(fact) == staged.manifest.named(fact) for fact in (KEPT, HELD))
     if former is None or entry.changes or not is_same:
         return None
     log.write(config.root)
@@ -269,12 +285,3 @@ def _note_lists(
             if path.endswith(".html")
         )
     )
-
-
-def _manifest_of(site: Path) -> Manifest:
-    manifest = part_at(site / MANIFEST)
-    if manifest is None:
-        raise SetupError(_("没有生成好的网站，请先运行 cunwu build"), file=f"{site.name}/{MANIFEST}")
-    if not {"as_of", "engine"} <= set(manifest.facts):
-        raise SetupError(_("清单不完整，请重新运行 cunwu build"), file=MANIFEST)
-    return manifest

@@ -39,6 +39,7 @@ from generator.publish.release_folders import (
 )
 from generator.publish.release_sources import hold, is_held, site_comparison
 from generator.publish.remove_expired_lists import RemovedLists, withdraw
+from generator.publish.rollback_hold import note_rollback
 from generator.publish.stage_release import StagedRelease, copy_release
 from generator.publish.village_trees import TREES, tree_reader, trees_of
 from generator.system.file_lock import file_lock
@@ -58,7 +59,7 @@ def roll_back(
 ) -> RollbackResult | ReleaseProblems:
     """Serve below ``target`` the release of line ``wanted`` of the log again; None: the last different one.
 
-    The rollback gets a log line, and ``stay_back`` keeps it in force until records or settings change. Raises
+    The rollback gets a log line, and stays in force for each village until that village changes. Raises
     SetupError where there is no such release, or personal data was purged since.
     """
     return _serve_again(config, target, partial(_choose_release, config, target, wanted), moment, terms)
@@ -125,6 +126,8 @@ def _serve_again(
             entry = log.entry_for(manifest, state_after(log.entries[: log_line_number(chosen)]), moment)
             entry = replace(entry, kind=ROLLBACK, record=log.digest_of(log_line_number(chosen)))
             hold(config, target)
+            if chosen != served:
+                note_rollback(config, target, manifest)
             publication = activate_release(config, staged, log, entry, options, log.is_ahead_of(moment))
         prune_releases(target, log, options, registers, read)
     return RollbackResult(publication, log_line_number(chosen), withdrawal)

@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 import os
 import shutil
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Container, Iterable, Mapping
 from dataclasses import dataclass, field
 from functools import lru_cache, partial
 from pathlib import Path
@@ -82,12 +82,19 @@ class StagedRelease:
 
 
 def stage(
-    site: Path, manifest: Manifest, target: Path, name: str, *, is_whole: bool = False
+    site: Path,
+    manifest: Manifest,
+    target: Path,
+    name: str,
+    *,
+    is_whole: bool = False,
+    carried: Container[str] = (),
 ) -> StagedRelease:
     """Write the files of ``site``, as ``manifest`` names them, into a release below ``target``.
 
     An unchanged village is not read: its tree was checked when it was made. With ``is_whole`` every file is
-    copied anew. Raises SetupError, OSError.
+    copied anew. The files and village manifests ``carried`` come from the served release. Raises
+    SetupError, OSError.
     """
     for place in (RELEASES, TREES):
         remove_unfinished(target / place)
@@ -100,7 +107,7 @@ def stage(
     reused: list[VillageTree] = []
     empty: list[tuple[VillageTree, VillageTree | None]] = []
     for part, root in manifest.parts.items():
-        tree = None if is_whole else trees.find(part, root)
+        tree = None if is_whole and part not in carried else trees.find(part, root)
         if tree is not None:
             reused.append(tree)
         else:
@@ -115,12 +122,14 @@ def stage(
         pass
     tops = {top for tree in (*fresh, *reused) for top in tree.about.tops}
     copied, linked = {MANIFEST}, set()
-    _copy(site / MANIFEST, folder / MANIFEST)
+    (folder / MANIFEST).write_bytes(manifest.content())
     for path, digest in manifest.files.items():
         if any(above in tops for above in _parent_folders(path)):
             raise SetupError(_("清单不完整，请重新运行 cunwu build"), file=path)
         is_unchanged = not is_whole and former is not None and old.files.get(path) == digest
-        if is_unchanged and former is not None and _has_same_bytes(site / path, former / path):
+        if former is not None and (
+            path in carried or (is_unchanged and _has_same_bytes(site / path, former / path))
+        ):
             link_or_copy(former / path, folder / path)
             linked.add(path)
         elif _copy(site / path, folder / path):

@@ -14,8 +14,8 @@ from functools import partial
 from generator.git.purge.purge_record import is_named
 from generator.history.public_versions import is_record
 from generator.model.finding import Finding, Place
+from generator.model.manifest import HELD, Manifest, sound_manifest
 from generator.model.manifest import NAME as MANIFEST
-from generator.model.manifest import Manifest, sound_manifest
 from generator.model.publication_log import NAME as LOG
 from generator.model.publication_log import (
     PURGE,
@@ -265,8 +265,11 @@ def verify_corrections(read: Read, entries: Sequence[LogEntry], shown: str = LOG
     disclosed = {
         (one["record"], one["sha256"]) for content in lists for one in json.loads(content)["replaced"]
     }
+    # The pages of a village that a rollback holds were made before its later versions.
+    held = tuple(f"/{folder}/" for folder in manifest.named(HELD))
+    rolled_back = {path: entry.kind == ROLLBACK for entry in public if held for path in entry.changes}
     for (path, digest), number in sorted(replaced.items()):
-        if (path, digest) not in disclosed:
+        if (path, digest) not in disclosed and not (rolled_back.get(path) and any(f in path for f in held)):
             yield Finding.of("correction-missing", Place(path), number=number, digest=digest[:8])
 
 

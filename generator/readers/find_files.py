@@ -6,13 +6,14 @@ import os
 import re
 from collections.abc import Iterator
 from dataclasses import dataclass, field
+from functools import partial
 from pathlib import Path
 
 from generator.config.county_config import CountyConfig, mask_digits, printable
 from generator.model.finding import Finding, Place
 from generator.model.village import Township, Village
 from generator.readers.source_file import SEAL_SUFFIX, SourceFile
-from generator.readers.village_file import neighbour_findings, read_township, read_village
+from generator.readers.village_file import last_readable, neighbour_findings, read_township, read_village
 
 COUNTY = "_county"
 TOWNSHIP = "_township"
@@ -55,11 +56,14 @@ class County:
     """All villages and offices, in order of folder; ``findings`` belong to none of them.
 
     Their files are listed one village at a time (``list_files``): memory does not grow with them.
+    ``stand_ins`` are the files village.yaml and township.yaml that have an error, so that their last readable
+    version counts.
     """
 
     townships: tuple[Township, ...]
     villages: tuple[Village, ...]
     findings: tuple[Finding, ...]
+    stand_ins: tuple[str, ...] = ()
 
     def village_named(self, name: str) -> Village | None:
         """Return the village with this slug, code or unambiguous Chinese name."""
@@ -93,6 +97,7 @@ def walk_county(config: CountyConfig, memory: object = None) -> County:
     findings: list[Finding] = []
     townships: list[Township] = []
     villages: list[Village] = []
+    stand_ins: list[str] = []
     settings = config.settings
     for entry in _entries(settings.content, config, findings):
         if not entry.is_dir(follow_symlinks=False):
@@ -110,11 +115,11 @@ def walk_county(config: CountyConfig, memory: object = None) -> County:
                 )
             )
         else:
-            _walk_township(config, Path(entry.path), townships, villages, findings)
+            _walk_township(config, Path(entry.path), townships, villages, findings, stand_ins)
     findings.extend(_unexpected_private(config, villages))
     unique = tuple(_unique_slugs(config, villages, findings))
     findings.extend(neighbour_findings(unique, config))
-    return County(tuple(townships), unique, tuple(findings))
+    return County(tuple(townships), unique, tuple(findings), tuple(stand_ins))
 
 
 def _walk_township(
@@ -123,10 +128,14 @@ def _walk_township(
     townships: list[Township],
     villages: list[Village],
     findings: list[Finding],
+    stand_ins: list[str],
 ) -> None:
-    township = read_township(path, config)
+    township: Township | Finding | None = read_township(path, config)
     if isinstance(township, Finding):
         findings.append(township)
+        township = last_readable(path / "township.yaml", partial(read_township, path, config))
+        stand_ins += [config.shown(path / "township.yaml")] if township else []
+    if township is None:
         return
     if not _FOLDER.fullmatch(path.name) or _is_taken(path.name, config):
         findings.append(Finding.of("folder-name", Place(config.shown(path)), name=mask_digits(path.name)))
@@ -148,14 +157,27 @@ def _walk_township(
         if not entry.is_dir(follow_symlinks=False):
             findings.append(_unexpected(entry.path, config))
             continue
-        village = read_village(Path(entry.path), config, township.folder)
+        read = partial(_read_village, Path(entry.path), config, township.folder)
+        village: Village | Finding | None = read(None)
         if isinstance(village, Finding):
             findings.append(village)
-        elif not _FOLDER.fullmatch(village.slug) or _is_taken(village.slug, config):
-            place = Place(config.shown(Path(entry.path) / "village.yaml"), 1, "slug")
-            findings.append(Finding.of("folder-name", place, name=village.slug))
-        else:
+            village = last_readable(Path(entry.path, "village.yaml"), read)
+            stand_ins += [config.shown(Path(entry.path, "village.yaml"))] if village else []
+        if village is not None:
             villages.append(village)
+
+
+def _read_village(
+    folder: Path, config: CountyConfig, township: str, content: bytes | None
+) -> Village | Finding:
+    village = read_village(folder, config, township, content)
+    if isinstance(village, Finding) or (
+        _FOLDER.fullmatch(village.slug) and not _is_taken(village.slug, config)
+    ):
+        return village
+    return Finding.of(
+        "folder-name", Place(config.shown(folder / "village.yaml"), 1, "slug"), name=village.slug
+    )
 
 
 def list_files(village: Village, config: CountyConfig) -> VillageFiles:

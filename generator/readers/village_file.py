@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from pathlib import Path
+from typing import TypeVar
 
-from generator.config.config_reader import Section, load_section
+from generator.config.config_reader import Section, decode_text, load_section, section_of
 from generator.config.county_config import CountyConfig
 from generator.config.settings import contacts_of
 from generator.messages import _
@@ -15,17 +16,23 @@ from generator.model.village import Township, Village
 from generator.readers.damaged_text import FORMULA, has_unseen
 
 _CODE_DIGITS = 12
+_Place = TypeVar("_Place", Village, Township)
 
 
-def read_village(folder: Path, config: CountyConfig, township: str) -> Village | Finding:
-    """Return the village that ``folder`` belongs to, or the finding that says why it is none."""
+def read_village(
+    folder: Path, config: CountyConfig, township: str, content: bytes | None = None
+) -> Village | Finding:
+    """Return the village that ``folder`` belongs to, or the finding that says why it is none.
+
+    ``content`` is read in place of its village.yaml.
+    """
     path = folder / "village.yaml"
-    if path.is_symlink():
+    if content is None and path.is_symlink():
         return Finding.of("file-link", Place(config.shown(path)))
-    if not path.is_file():
+    if content is None and not path.is_file():
         return Finding.of("folder-not-village", Place(config.shown(folder)))
     try:
-        section = load_section(path, config.root)
+        section = _section(path, config, content)
         village = Village(
             slug=section.text("slug"),
             name=_name(section),
@@ -47,20 +54,44 @@ def read_village(folder: Path, config: CountyConfig, township: str) -> Village |
     return village
 
 
-def read_township(folder: Path, config: CountyConfig) -> Township | Finding:
-    """Return the township of ``folder``, or the finding that says why it is none."""
+def read_township(folder: Path, config: CountyConfig, content: bytes | None = None) -> Township | Finding:
+    """Return the township of ``folder``, or the finding that says why it is none; ``content`` as above."""
     path = folder / "township.yaml"
-    if path.is_symlink():
+    if content is None and path.is_symlink():
         return Finding.of("file-link", Place(config.shown(path)))
-    if not path.is_file():
+    if content is None and not path.is_file():
         return Finding.of("folder-not-township", Place(config.shown(folder)))
     try:
-        section = load_section(path, config.root)
+        section = _section(path, config, content)
         township = Township(folder.name, _name(section), _code(section, "code"), contacts_of(section))
         section.close()
     except SetupError as error:
         return _finding(error)
     return township
+
+
+def last_readable(path: Path, read: Callable[[bytes], _Place | Finding]) -> _Place | None:
+    """Return what ``read`` makes of the newest committed version of ``path`` that it accepts, or None.
+
+    A typo in one file must not take a whole village or township off the site.
+    """
+    # Sound counties never need git here.
+    from generator.git.cat_file import BlobReader
+    from generator.git.run_git import lines_of_git
+
+    commits = lines_of_git(path.parent, "rev-list", "HEAD", "--", path.name)
+    with BlobReader(path.parent) as reader:
+        for commit in commits:
+            content = reader.read(f"{commit}:./{path.name}")
+            if content is not None and not isinstance(found := read(content), Finding):
+                return found
+    return None
+
+
+def _section(path: Path, config: CountyConfig, content: bytes | None) -> Section:
+    if content is None:
+        return load_section(path, config.root)
+    return section_of(*decode_text(config.shown(path), content))
 
 
 def _parted(section: Section, key: str) -> tuple[str, ...]:

@@ -123,7 +123,7 @@ step "生成"
 run build
 case $? in
     0) ;;
-    1) printf '有错误的表先不公开，页面上写明原因；其余照常发布\n' >&2 ;;
+    1) printf '有错误的表先不公开，错在哪里见上面；其余照常发布\n' >&2 ;;
     *) stop "没有生成，见上面" ;;
 esac
 
@@ -132,7 +132,7 @@ if [ -z "$last" ] && [ -f "$log" ]; then
     run verify >&2 || stop "公开日志和版本历史对不上，见上面"
 fi
 
-# 记录和设置都没有变的夜里，网站和公开日志保持原样；退回过的网站也停在那里，直到有改动。
+# 记录和设置都没有变的夜里，网站和公开日志保持原样；退回过的村也停在那里，直到它有改动。
 step "发布"
 set -- "$target"
 [ -z "${CUNWU_KEY:-}" ] || set -- "$@" --key "$CUNWU_KEY"
@@ -143,6 +143,11 @@ if [ -z "$last" ] && ! run verify "$target/current"; then
     code=${CUNWU_NIGHT:-0}
 else
     printf '%s %s\n' "$day" "$(git rev-parse HEAD)" >"$looked"
+fi
+
+if grep -q '^"kept": ' "$target/current/manifest.json"; then
+    printf '已经发布，但有的网页还是以前的样子，见上面：请改好再推送\n' >&2
+    code=${CUNWU_NIGHT:-0}
 fi
 
 if [ -n "${CI:-}" ]; then

@@ -1,0 +1,186 @@
+"""Decides which villages keep the pages that are served, because the built site would lose something."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator, Mapping
+from dataclasses import dataclass, field
+from enum import Enum
+from functools import cached_property
+from pathlib import Path
+
+from generator.config.county_config import CountyConfig
+from generator.model.manifest import NAME as MANIFEST
+from generator.model.manifest import UNBUILT, Manifest
+from generator.model.publication_log import record_changes
+from generator.publish.rollback_hold import folder_of
+from generator.publish.stage_release import manifest_in, names_in
+from generator.readers.find_files import County
+from generator.readers.source_file import SEAL_SUFFIX
+
+_OWN_FILES = ("village.yaml", "township.yaml", "publications.csv")
+
+
+class KeepReason(Enum):
+    """Why the built site cannot replace a village's pages."""
+
+    GONE = "gone"
+    RECORDS = "records"
+    UNBUILT = "unbuilt"
+    ROLLBACK = "rollback"
+
+
+@dataclass(frozen=True, slots=True)
+class KeptVillage:
+    """A village whose served pages stay; ``records`` are those whose pages would vanish.
+
+    ``folder`` holds the records that stay in the log as they are, "" where they go on at another address.
+    """
+
+    slug: str
+    folder: str
+    reason: KeepReason
+    records: tuple[str, ...] = ()
+
+    @property
+    def part(self) -> str:
+        """Return the path of the village's manifest."""
+        return f"{self.slug}/{MANIFEST}"
+
+
+@dataclass(frozen=True)
+class SiteChange:
+    """The ``built`` site in the folder ``site`` against the release ``served``.
+
+    ``logged`` are the records that the log states as public, ``records`` those on disk, each with its digest.
+    """
+
+    config: CountyConfig
+    county: County
+    site: Path
+    built: Manifest
+    served: Path | None
+    logged: Mapping[str, str]
+    records: Mapping[str, str]
+    _pages: dict[Path, frozenset[str]] = field(default_factory=dict)
+
+    @cached_property
+    def former(self) -> Manifest:
+        """Return the manifest that is served."""
+        return manifest_in(self.served)
+
+    @cached_property
+    def slugs(self) -> dict[str, str]:
+        """Return the slug of each of today's villages, by its folder."""
+        return {village.folder: village.slug for village in self.county.villages}
+
+    @cached_property
+    def changes(self) -> dict[str, list[str]]:
+        """Return the files that differ from the log, by their village's folder."""
+        by_folder: dict[str, list[str]] = {}
+        for path in record_changes(self.logged, self.records):
+            by_folder.setdefault(self.folder_of(path), []).append(path)
+        return by_folder
+
+    def folder_of(self, path: str) -> str:
+        """Return the folder of the village that owns the file which the log calls ``path``."""
+        return folder_of(path.removeprefix(self._base))
+
+    def losses(self) -> Iterator[KeptVillage]:
+        """Yield each village that was not built, or that would lose its address or a record's page."""
+        folders = {slug: folder for folder, slug in self.slugs.items()}
+        unbuilt = self.built.named(UNBUILT)
+        yield from (KeptVillage(slug, folders.get(slug, ""), KeepReason.UNBUILT) for slug in unbuilt)
+        for part, root in self.former.parts.items():
+            slug = part.rpartition("/")[0]
+            if self.served is None or self.built.parts.get(part) == root or slug in unbuilt:
+                continue
+            lost = self._pages_of(self.served, slug) - self.built_pages(slug)
+            if not lost:
+                continue
+            folder = self._served_folder(slug, folders.get(slug, ""))
+            records = tuple(path for path in self._logged_by_folder.get(folder, ()) if _page_of(path) in lost)
+            if part not in self.built.parts and records:
+                yield KeptVillage(slug, "" if folder in self.slugs else folder, KeepReason.GONE)
+            elif unintended := tuple(path for path in records if not self._is_withdrawn(path)):
+                yield KeptVillage(slug, folder, KeepReason.RECORDS, unintended)
+
+    def served_records(self, kept: Collection[KeptVillage]) -> dict[str, str]:
+        """Return the records as the release shows them: a change that gets no page is not logged."""
+        records, stay = dict(self.records), {village.folder for village in kept}
+        for folder, paths in self.changes.items():
+            for path in paths:
+                if folder in stay or (path in records and not self._is_shown(path)):
+                    records.pop(path, None)
+                    records.update({path: self.logged[path]} if path in self.logged else {})
+        return records
+
+    def built_pages(self, slug: str) -> frozenset[str]:
+        """Return the pages two levels below a built village's home, as "finance/2026-03"."""
+        return self._pages_of(self.site, slug) if f"{slug}/{MANIFEST}" in self.built.parts else frozenset()
+
+    @cached_property
+    def _base(self) -> str:
+        return f"{self.config.shown(self.config.settings.content)}/"
+
+    @cached_property
+    def _logged_by_folder(self) -> dict[str, list[str]]:
+        by_folder: dict[str, list[str]] = {}
+        for path in sorted(self.logged):
+            by_folder.setdefault(self.folder_of(path), []).append(path)
+        return by_folder
+
+    def _pages_of(self, site: Path, slug: str) -> frozenset[str]:
+        manifest = site / slug / MANIFEST
+        if manifest not in self._pages:
+            # Only the two sites of one village are compared at a time.
+            if len(self._pages) > 1:
+                del self._pages[next(iter(self._pages))]
+            home, page = f"{slug}/", "/index.html"
+            paths = (path for path in names_in(manifest) if path.startswith(home) and path.endswith(page))
+            self._pages[manifest] = frozenset(path[len(home) : -len(page)] for path in paths)
+        return self._pages[manifest]
+
+    def _is_shown(self, path: str) -> bool:
+        """Return whether the built site shows the file ``path`` as it is on disk."""
+        if path in self.county.stand_ins:
+            return False
+        slug = self.slugs.get(self.folder_of(path))
+        if slug is None:
+            return False
+        return path.rpartition("/")[2] in _OWN_FILES or _page_of(path) in self.built_pages(slug)
+
+    def _served_folder(self, slug: str, today: str) -> str:
+        """Return the folder whose logged records the pages at ``slug`` show; the village may have moved."""
+        assert self.served is not None
+        pages = self._pages_of(self.served, slug)
+        homeless = [
+            folder
+            for folder in self._logged_by_folder
+            if folder == today or f"{self.slugs.get(folder)}/{MANIFEST}" not in self.former.parts
+        ]
+
+        def fit(folder: str) -> tuple[int, bool, bool]:
+            shown = sum(_page_of(path) in pages for path in self._logged_by_folder[folder])
+            return shown, folder == today, folder.endswith(f"/{slug}")
+
+        return max(homeless, key=fit, default=today)
+
+    def _is_withdrawn(self, path: str) -> bool:
+        """Return whether a record was deleted on purpose: no unread file has taken its place."""
+        item, name = path.split("/")[-2:]
+        added = (other for paths in self.changes.values() for other in paths if other not in self.logged)
+        home = self.folder_of(path)
+        return path not in self.records and not any(
+            other.endswith(f"/{name}") or f"/{item}/" in other
+            for other in added
+            if self.folder_of(other).rpartition("/")[2] == home.rpartition("/")[2]
+            and not self._is_shown(other)
+        )
+
+
+def _page_of(path: str) -> str:
+    """Return the address of a record's page below its village's home."""
+    item, name = f"/{path}".split("/")[-2:]
+    return (
+        f"{item}/{name.removesuffix(SEAL_SUFFIX) if name.endswith(SEAL_SUFFIX) else name.rpartition('.')[0]}"
+    )
