@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Container, Iterator, Mapping
+from collections.abc import Container, Iterator, Mapping, Sequence
 from functools import cache
 from pathlib import Path
 
@@ -17,8 +17,15 @@ _PLAIN = frozenset(
     "邹孟熊秦邱尹薛闫阎侯陶黎郝龚邵覃莫孔冉牟殷滕傅鲁詹翁蒲穆柯阮邢倪葛岳樊霍裴翟祁鲍娄俞褚窦聂庞佟瞿靳"
 )
 _COMMON = frozenset("黄周马高林许田于余叶程任金石夏方白江段雷龙史贺顾毛万钱严武戴向汤牛赖柳甘温康乔兰")
-_WORDLIKE = frozenset("付文安常包路时车成全明申关单管危解农水党房门花麦谷官海辜涂耿邝岑庹蹇税植卿查储冼")
-_SURNAMES = frozenset(SURNAMES) | _PLAIN | _COMMON | _WORDLIKE
+_WORDLIKE = frozenset("付文安常包路时车成全明申关单管危解农水党房门花麦谷官海税植查储")
+_SELDOM_SURNAMES = frozenset(
+    "辜涂耿邝岑庹蹇卿冼邬邸苑亢揭盘蒙饶喻阙缑邰隋逢鄢郗郄谌蒿邴茆苌蔺蔚雒冀訾宿初国丛栗商银刁卜亓兀湛滑"
+    "麻候母代豆普刀岩仵伦况励区南原厉呼奉姒宇寸展帅干平庾弋徭战扎承敬昂明智朴来楼漆游满濮牧玉琚"
+    "禹禤竹粟红练羿胥臧舒艾芦花荚莱菅蒯衣补裘訚计诸贡资赫越邹郇鄞阿雍青革鹿黑"
+)
+_NOTHING_ELSE = frozenset("邝岑庹蹇冼邬邸亢缑邰隋鄢郗郄谌邴茆蔺雒訾亓仵禤琚臧裘郇佘仝逯昝缪晏栾")
+_SURNAMES = frozenset(SURNAMES) | _PLAIN | _COMMON | _WORDLIKE | _SELDOM_SURNAMES
+_SURNAME = lazy_regex("[{}]".format("".join(sorted(_SURNAMES | {name[0] for name in COMPOUND_SURNAMES}))))
 _GIVEN = frozenset(
     "文国靖明华大家志子德建小平生军永光玉祥云春晓东英海金成元天林敏宝保新庆民忠长正世立学一士俊秀老龙道义"
     "昌山中丽伟安振三良仁贵兴清杰二荣芳福刚君先和宇克思宗武祖兵树飞继维强宏少守廷松美顺峰瑞兰康敬权亚凤玲"
@@ -32,18 +39,16 @@ _GIVEN = frozenset(
     "妙增帆习亨倩枫巧悦蕾晖棠桦壮容枝娴啸展琛昊炜珊峻楠杏莎潇八梓萱诺浩娃娥娣姑妞丫婆婶翁姬荷桃腊仓粮财宾"
     "军兵伍启宣昂晴妍悦彤瑄歆煜睿宸熙航楷烨璇蕊苗芹芸菲萌莺蝶蛟鹰狗蛋栓锁墩毛细幺满菁琼璧珂玺淼焱磊垚犇婕"
     "娇姣嫦媚婧岚峥巍帅弟恺慎敦昱晗暖曦朋杭栗梨榕沐沛泓洋淳渝滨漫炯熹猛玥珺琨璞甜畅皓祺禄禧秒穗笑筱箐繁纬"
-    "绮翊耕聚能胤艾芊芮苑茜莱菡蔚蔓虔裙誉谨豫贺赋赐辰邦钊钢铮锐闯雁霆韬韵顶颂飘馨驰骞魁鲜麒黛再会代付合"
+    "绮翊耕聚能胤艾芊芮苑茜莱菡蔚蔓虔裙誉谨豫贺赋赐辰邦钊钢铮锐闯雁霆韬韵顶颂飘馨驰骞魁鲜麒黛再会代付合想跳"
     "冲前遥重绪禹尉捷冶午椿俭谨嵩择皮选靓叶旦榕赛槐序述浚岱懿泊端策孚祯徽藻澄淞挺衍翊续垣朴葆默溥纶致凝横"
     "作通理直举注源甫乃念恭声鼎则掌尔伯太师公叔哥姐儿女娘爷郎田何李杨周林罗唐韩苏楼堆根苟牙旦头岐彬柯占"
 )
 # Characters that no given name has: grammar, and the words of ledgers.
 _NEVER = frozenset(
-    "某的了等及与或在是为因患系被给把对向于由从将已未不无没各每该此这那些户组村镇乡县市区社队局所院校店厂站"
-    "款费额补助救贴慰问病症残困孤低购买卖支收付缴领转退发票账单表册份个名位次笔件批元岁级班号日员人们委办部"
-    "室馆场库池路街桥沟湾坝塘渠房屋车机料品物资券卡证税息薪酬租修护治疗医药工务项目活动议训宣查核评审报销"
+    "某的了等及与或在是为因患系被给把对于由将已未不无没各每该此这那些户组村镇乡县市区社队局所院校店厂站"
+    "款费额补助救贴慰问病症残困孤低购买卖支收缴领转退票账单表册份个名位次笔件批岁级班号日员们委办部"
+    "室馆场库池路街桥沟湾坝塘渠房屋车机料品物资券卡证税息薪酬租护疗医药工务项目活动议训查核评审报销"
 )
-# Of those, the ones that may still stand in a given name when everything else speaks for it.
-_SELDOM = frozenset("发元修治向从付人宣")
 # Words for a person, which a name follows; then other words that it often follows.
 _PERSON_BEFORE = lazy_regex(
     "(?:村民|居民|户主|(?:申请|领款|领取|残疾|未成年|聋哑|[老病盲])人|社员|党员|群众|[学中]生|儿童|同学|患者|"
@@ -66,7 +71,7 @@ _AFTER = lazy_regex(
 )
 _PLACE = lazy_regex(
     "[村镇乡县市区省州组湾坝沟坪岭坡庄屯寨洼路街巷桥店厂站]|社区|公司|集团|商[会店行场]|超市|药[房店]|"
-    "学堂|基[金地]|合作社|院子|祠堂|水库|家园"
+    "学堂|.?基金会|基[金地]|养殖|种植|[苗种]木|合作社|院子|祠堂|水库|家园"
 )
 # These follow the name of a place, and that of a person who goes there.
 _INSTITUTION = lazy_regex("医院|[小中大]学(?![生0-9一二三四五六])|学校|幼儿园|计划|工程|银行|保险|敬老院")
@@ -78,23 +83,35 @@ _FOREIGN = lazy_regex("[\u4e00-\u9fff]{2,5}(?:·[\u4e00-\u9fff]{2,5}){1,2}")
 _ONE_OF_SEVERAL = frozenset(f"某{stem}" for stem in STEMS)
 # Everyday words that the dictionary takes for names, or lacks.
 _MORE_WORDS = (
+    "楼栋 迟公 元一 元前 "
     "张贴 张榜 李子 杨柳 杨梅 杨树 柳树 杜仲 杜绝 桂花 梅花 毛巾 毛竹 洪水 温馨 白云 白玉 金秋 金银 阳光 "
     "陈旧 陈列 陈述 雷雨 雷锋 顾问 高三 高二 高一 高峰 高龄 黄牛 孙女 孙子 岳母 岳父 康复 廉政 盖章 祝福 "
     "祝贺 许可 孔子 孟子 罗汉 叶子 田园 余粮 付清 周转 周六 周五 周四 周三 周二 周一 关怀 关爱 冷清 林木 "
     "松树 胡同 雨露 马鞍 文明 龙舟 本月 "
 )
-_PLANTS = frozenset(("杨梅", "李子", "杨柳", "黄桃", "杜仲", "金银", "白菜", "桂花", "毛竹", "黄柏"))
-_ENOUGH = 7
+# Crops and goods that are written like names.
+_GOODS = lazy_regex(
+    "(?:杨[梅柳木]|李子|杜仲|金[银蝉]|白[菜茶芨术芷芍]|桂花|毛[竹豆]|黄[桃柏精芪连花]|林果|江米|陈[皮醋米]|苏子|"
+    "丁香|胡[萝椒麻]|马铃|罗[非汉]|沙田|高粱|夏[玉粮]|鲁西|安全|全家)[苗树花园木果薯卜鱼柚米菜种月福]?"
+)
+# What neighbours call each other.
+_FAMILIAR = lazy_regex(
+    "[老小][{0}]|[{0}](?:奶奶|爷爷|婆婆|大[爷妈娘婶叔伯]|老[汉太])".format("".join(sorted(_PLAIN)) + "黄周马")
+)
+_ENOUGH, _FAMILIAR_ENOUGH = 7, 4
+# The most that one side can add: a word for a person stands there.
+_PERSON = 4
 
 
-def find_names(text: str, starts: Container[int] = (), ends: Container[int] = ()) -> list[Span]:
+def find_names(text: str, said: Sequence[Span] = ()) -> list[Span]:
     """Return the names in a normalised text; 张某 and 张** are masked already, and are none.
 
-    Words that are said of persons begin at ``starts`` and end at ``ends``: a name is likelier beside them.
+    ``said`` are words that are said of persons: a name is likelier beside them, and is no part of one.
     """
+    starts, ends = {start for start, _end in said}, {end for _start, end in said}
     weighed = sorted(_candidates(text, starts, ends), key=lambda one: (-one[0], one[1][0] - one[1][1]))
     taken: list[Span] = [_without_cue(text, m.span(), starts, ends) for m in _FOREIGN.finditer(text)]
-    used = {place for start, end in taken for place in range(start, end)}
+    used = {place for start, end in (*taken, *said) for place in range(start, end)}
     for _weight, (start, end) in weighed:
         if used.isdisjoint(range(start, end)):
             used.update(range(start, end))
@@ -133,47 +150,59 @@ def _without_cue(text: str, span: Span, starts: Container[int], ends: Container[
 
 
 def _candidates(text: str, starts: Container[int], ends: Container[int]) -> Iterator[tuple[int, Span]]:
-    for start, char in enumerate(text):
-        is_compound = text[start : start + 2] in COMPOUND_SURNAMES and text[start] not in "第百"
-        if not (is_compound or char in _SURNAMES) or _CLAN_PLACE.match(text, start + 1):
+    for match in _FAMILIAR.finditer(text):
+        if (
+            _left_weight(text, match.start(), ends) + _right_weight(text, match.end(), starts)
+            >= _FAMILIAR_ENOUGH
+        ):
+            yield _ENOUGH, match.span()
+    for match in _SURNAME.finditer(text):
+        start = match.start()
+        is_compound = text[start : start + 2] in COMPOUND_SURNAMES and text[start] != "百"
+        if not (is_compound or match[0] in _SURNAMES) or _CLAN_PLACE.match(text, start + 1):
             continue
-        left = _left_weight(text, start, ends)
         for first in (start + 1, start + 2) if is_compound else (start + 1,):
             # Clerks space a name of two characters out to the width of three.
             gap = len(text[first : first + 2]) - len(text[first : first + 2].lstrip(" "))
             for end in range(first + gap + 1, min(first + max(gap + 1, 2), len(text)) + 1):
                 own = _own_weight(text[start:first], text[first + gap : end])
-                if own is not None and (weight := own + left + _right_weight(text, end, starts)) >= _ENOUGH:
+                if own is None or (weight := own + _right_weight(text, end, starts)) < _ENOUGH - _PERSON:
+                    continue
+                if (weight := weight + _left_weight(text, start, ends)) >= _ENOUGH:
                     yield weight, (start, end)
 
 
 def _own_weight(surname: str, given: str) -> int | None:
     """Return how much the characters alone look like a name; None where they are none."""
     weight = 4 if len(surname) > 1 or surname in _PLAIN else 3 if surname in _COMMON else 1
-    if len(given) == 2 and (given in _ONE_OF_SEVERAL or given[0] == "*" != given[1]):
-        return weight + 2 if _is_han(given[1]) and given[1] not in _NEVER else None
-    if not all(_is_han(char) and (char not in _NEVER or char in _SELDOM) for char in given):
+    weight += surname in _NOTHING_ELSE
+    is_wordlike = weight == 1
+    if len(given) == 2 and (given in _ONE_OF_SEVERAL or (given[0] in "*某" and given[1] in _GIVEN)):
+        return weight + 2
+    if not _NEVER.isdisjoint(given) or not all(map(_is_han, given)):
         return None
-    if (surname + given)[:2] in _PLANTS and given[1:] in ("苗", "树", "花", "园"):
+    if given == "家" or _GOODS.fullmatch(surname + given):
         return None
     known = sum(char in _GIVEN or _is_rare(char) for char in given)
     weight += (-1, 1)[known] if len(given) == 1 else (-2, 0, 3)[known]
     if _is_word(surname[-1] + given[0]):
         weight -= 4 if len(given) == 1 else 1 if known == 2 else 3
-    elif len(given) == 2 and known < 2 and _is_word(given):
+    elif len(given) == 2 and (known < 2 or is_wordlike) and _is_word(given):
         weight -= 1 if surname in _PLAIN else 2
     return weight
 
 
 def _left_weight(text: str, start: int, ends: Container[int]) -> int:
     if _PERSON_BEFORE.search(text, max(0, start - 5), start):
-        return 4
+        return _PERSON
     if not start or not _is_han(text[start - 1]):
         return 2
     is_in_word = _is_word(text[start - 1 : start + 1])
     if start in ends or _has_cue(text, start):
         # 低保金, 救助金: the cue goes on.
-        return -1 if text[start] == "金" and start in ends else 1 if is_in_word else 2
+        if text[start] == "金" and start in ends:
+            return -3
+        return 2 if not is_in_word else -1 if text[start] in _WORDLIKE else 1
     return -3 if is_in_word else 0
 
 
@@ -185,7 +214,7 @@ def _right_weight(text: str, end: int, starts: Container[int]) -> int:
     if _PLACE.match(text, end) and not text.startswith(("村里", "路费", "组织"), end):
         return -6
     if _PERSON_AFTER.match(text, end):
-        return 4
+        return _PERSON
     if _INSTITUTION.match(text, end):
         return -1
     if end == len(text) or not _is_han(text[end]) or end in starts:

@@ -18,8 +18,10 @@ from generator.model.finding import Finding
 from generator.model.resource import Publication, Resource
 from generator.model.table import Table
 from generator.privacy.allowlist import Allowlist, load_allowances
+from generator.privacy.extractors.decode_text import decode_or_none
 from generator.privacy.fact_words import NAMED_KINDS, may_state_facts, rows_with_facts
 from generator.privacy.mask_files import masked_file
+from generator.privacy.name_prefilter import may_name
 from generator.privacy.named_facts import NO_NAME, IsAllowed, masked_cells, masked_text, named_hits
 
 
@@ -85,15 +87,16 @@ class _VillageMasker:
     def resource(self, resource: Resource) -> Resource:
         """Return a resource with its cells, and the bytes that are offered for download, masked."""
         content = resource.committed
-        # A document may write its text as escapes, or fold a word over two lines.
-        is_plain = content is not None and not resource.item.is_document
-        if content and is_plain and not may_state_facts(content.decode("utf-8", "replace")):
+        is_table = not resource.item.is_document
+        text = decode_or_none(content) if content else None
+        # A document may write its text as escapes.
+        if text and (is_table or "\\" not in text) and not may_name(text, is_table=is_table):
             return resource
         is_allowed = self._is_allowed(resource.path)
         table = self._table(resource.table, is_allowed)
         parts = {name: self._table(part, is_allowed) for name, part in resource.parts.items()}
         is_masked = table is not resource.table or any(parts[n] is not resource.parts[n] for n in parts)
-        if content and (is_masked or (not is_plain and b"#" in content)):
+        if content and (is_masked or (not is_table and b"#" in content)):
             content = masked_file(resource.path, content, is_allowed) or None
         if not is_masked and content is resource.committed:
             return resource

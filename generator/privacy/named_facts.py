@@ -37,10 +37,14 @@ _OFFICE_BEFORE = lazy_regex(
     r"[家商]|乡贤|爱心人士|由)[: (]{0,2}$"
 )
 _OFFICE_AFTER = lazy_regex(
-    rf"{_OFFICE}|等?(?:带队|带领|一行|陪同|入户|上门|到|赴|前往)|等?(?:走访|看望|探望|慰问|资助|帮扶|照[顾料护])"
-    r"(?![金品费款物])[^,;。()0-9]{2}|捐|垫付|主持|主讲|讲|介绍|汇报|通报|传达|宣[读讲布]|提[出议]|建议|负责|"
+    rf"{_OFFICE}|等?(?:带队|带领|一行|陪同|入户|上门|(?:到|赴|前往)(?!.{0, 4}医院))|"
+    r"等?(?:走访|看望|探望|慰问|资助|帮扶|照[顾料护])"
+    r"(?![金品费款物资])[^,;。()0-9]{2}|捐(?![肾肝])|垫付|主持|主讲|讲|介绍|汇报|通报|传达|宣[读讲布]|提[出议]|建议|负责|"
     r"经办|打印|印[制刷]|制作|运送|搬运"
 )
+# 付张三修五保户房屋, 张三为困难户捐款: the fact is of those whom the named person serves.
+_SERVES = lazy_regex("维?修|[运拉]送?|接送|护送")
+_SERVICE = lazy_regex(".{1,2}(?:修|捐|送|买|建房|理发|服务)")
 _JOINER = lazy_regex(r"(?:\([^()]{0,12}\))?[、,和与及 \n]{1,3}")
 _STOP = lazy_regex("[。;!?\n]")
 _GOES_ON = lazy_regex(r"\s*(?:[其该他她因患系现属是为]|家|本人|身患|确诊|长期|目前|今年|[0-9]{1,2}周?岁)")
@@ -50,6 +54,13 @@ _BESIDE = 40
 # A cell up to this length is one statement, which its neighbours complete.
 _SHORT = 40
 _ATTACHED = 2
+# The traditional forms of the commonest characters of these words, and of names.
+_SIMPLIFIED = str.maketrans(
+    "殘傷療癱聾貧兒歲難術癲結腎腦發級學養對問戶領張劉陳楊黃趙吳孫馬羅鄭謝許"
+    "韓馮鄧蕭葉蘇呂盧鍾譚陸賈韋鄒龍萬錢嚴國華偉東軍強麗鳳蘭紅雲榮貴興義順慶寶豔",
+    "残伤疗瘫聋贫儿岁难术癫结肾脑发级学养对问户领张刘陈杨黄赵吴孙马罗郑谢许"
+    "韩冯邓萧叶苏吕卢钟谭陆贾韦邹龙万钱严国华伟东军强丽凤兰红云荣贵兴义顺庆宝艳",
+)
 
 
 @dataclass(frozen=True, slots=True)
@@ -119,18 +130,9 @@ def telling_cells(cells: Cells) -> set[int]:
     }
 
 
-def may_name(text: str, *, is_table: bool) -> bool:
-    """Return whether a whole file may hold a fact and a name, so that its cells need a scan."""
-    if not may_state_facts(text):
-        return False
-    if not is_table or '"' in text:
-        return True
-    head, *lines = text.removeprefix("\ufeff").splitlines()
-    headings = head.split(",")
-    rows = [line.split(",") for line in lines if may_state_facts(line)]
-    if may_state_facts(head) or len(headings) < 2 or any(len(row) != len(headings) for row in rows):
-        return True
-    return any(named_hits(list(zip(headings, row, strict=True))) for row in rows)
+def plain_text(text: str) -> str:
+    """Return a text as the words and names are searched in it, with its length unchanged."""
+    return normalise(text).translate(_SIMPLIFIED)
 
 
 def _hit(kind: str, span: Span, mask: str) -> Match:
@@ -159,15 +161,10 @@ def _completes(said: str, reading: _Statement, text: str) -> bool:
 
 @lru_cache(maxsize=8_192)
 def _read(original: str) -> _Statement:
-    text = normalise(original)
+    text = plain_text(original)
     facts = tuple(stated_facts(text))
     starts = [fact.start for fact in facts]
-    inside = {place for fact in facts if fact.end - fact.start > 1 for place in range(fact.start, fact.end)}
-    spans = [
-        span
-        for span in find_names(text, set(starts), {fact.end for fact in facts})
-        if span[0] not in inside and span[1] - 1 not in inside
-    ]
+    spans = find_names(text, [(fact.start, fact.end) for fact in facts])
     names: list[tuple[Span, str]] = []
     for group in _groups(text, spans):
         start, end = group[0][0], group[-1][1]
@@ -206,6 +203,9 @@ def _is_own(text: str, start: int, end: int, fact: Match) -> bool:
 def _is_about(text: str, start: int, end: int, fact: Match) -> bool:
     if fact.start >= start:
         stops = list(_STOP.finditer(text, end, max(end, fact.start)))
+        is_served = _SERVES.fullmatch(text, end, fact.start)
+        if is_served or (text[end : fact.start] in ("为", "给", "向") and _SERVICE.match(text, fact.end)):
+            return False
         return all(_GOES_ON.match(text, stop.end()) for stop in stops)
     between = text[fact.end : start]
     return bool(_LIST_FOLLOWS.search(between)) or (len(between) <= _BESIDE and not _STOP.search(between))

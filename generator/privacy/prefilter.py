@@ -7,6 +7,7 @@ import re
 from generator.privacy.fact_words import may_state_facts
 from generator.privacy.id_documents import PLATE_PROVINCES
 from generator.privacy.personal_facts import names_a_door
+from generator.privacy.word_search import by_rare_char
 
 # Every label and every personal fact that the detectors know contains one of these words.
 _WORDS = (
@@ -24,27 +25,12 @@ _WORDS = (
     "学校 职中 附小 附中 一中 二中 三中 实小 完小 "
     "孤儿 困境儿童 留守儿童 无人抚养 未成年 辍学 婴 新生儿 服刑 HIV TEL tel Tel ASSPORT assport "
 )
-# Characters that are common in ledgers. A word is searched from a rarer character, so few positions match.
-_COMMON = frozenset(
-    "银结电现居出生账拨户类证社三小学服存一年二初中门心大地手家身号实心人行会卡保医高精白因病新留"
-)
-
-
-def _by_rare_char(words: list[str]) -> str:
-    endings: dict[str, list[str]] = {}
-    for word in words:
-        index = next((i for i, char in enumerate(word) if char not in _COMMON), 0)
-        before = f"(?<={word[: index + 1]})" if index else ""
-        endings.setdefault(word[index], []).append(before + word[index + 1 :])
-    return "|".join(f"{char}(?:{'|'.join(rest)})" for char, rest in endings.items())
-
-
 # Markup is full of Latin letters: as branches of the pattern these words would slow it to a quarter.
 _LATIN = tuple(word for word in _WORDS.split() if word.isascii())
 _WORD = re.compile(
     "|".join(
         (
-            _by_rare_char([word for word in _WORDS.split() if word not in _LATIN]),
+            by_rare_char([word for word in _WORDS.split() if word not in _LATIN]),
             "岁(?![以及至到~-])",
             "生(?<=[日月年0-9]生)",
             "室(?<=[0-9]室)",

@@ -7,7 +7,8 @@ import pytest
 from generator.privacy.detect_personal_data import detect, detect_row
 from generator.privacy.fact_words import may_state_facts, stated_facts
 from generator.privacy.mask_files import masked_file
-from generator.privacy.named_facts import masked_cells, masked_text
+from generator.privacy.name_prefilter import may_name
+from generator.privacy.named_facts import masked_cells, masked_text, named_hits
 from generator.privacy.normalise import normalise
 from tests.privacy.summary_figures import HARMLESS, judged, summaries
 
@@ -71,6 +72,14 @@ def test_the_quick_pass_rules_out_no_summary_that_states_a_fact():
     texts = [text for name in ("report", "tuning") for _sort, text, _names in summaries(name)]
 
     assert [t for t in texts if any(stated_facts(normalise(t))) and not may_state_facts(t)] == []
+
+
+def test_the_quick_pass_rules_out_no_table_and_no_document_with_a_hit():
+    for _sort, text, _names in summaries("tuning"):
+        lead, _bar, note = text.partition("|")
+        if named_hits([("摘要", lead), ("备注", note)]):
+            assert may_name(f"序号,摘要,备注\n1,修路,\n2,{lead},{note}\n", is_table=True), text
+            assert may_name(f"名称: 账\n落实:\n  - 摘要: {lead}\n    备注: {note}\n", is_table=False), text
 
 
 def test_of_200_made_up_summaries_of_each_sort_95_in_100_are_found_and_2_in_100_are_false():

@@ -23,7 +23,7 @@ from generator.privacy.extractors.text_piece import (
     with_place,
 )
 from generator.privacy.extractors.yaml_text import read_yaml_masks, read_yaml_text
-from generator.privacy.named_facts import may_name
+from generator.privacy.name_prefilter import may_name
 from generator.privacy.prefilter import may_match
 
 _OLE = b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1"

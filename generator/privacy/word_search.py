@@ -1,0 +1,21 @@
+"""Builds expressions that search a long text for many words in one fast pass."""
+
+from __future__ import annotations
+
+import re
+
+# Characters that are common in ledgers. A word is searched from a rarer character, so few positions match.
+_COMMON = frozenset(
+    "银结电现居出生账拨户类证社三小学服存一年二初中门心大地手家身号实心人行会卡保医高精白因病新留"
+    "费工收入补助水车上期月元五四组村同少确结开送就建监供两自安先流难早"
+)
+
+
+def by_rare_char(words: list[str]) -> str:
+    """Return an expression that matches where any of the words stands, though not at its start."""
+    endings: dict[str, list[str]] = {}
+    for word in words:
+        index = next((i for i, char in enumerate(word) if char not in _COMMON), 0)
+        before = f"(?<={re.escape(word[: index + 1])})" if index else ""
+        endings.setdefault(word[index], []).append(before + word[index + 1 :])
+    return "|".join(f"{re.escape(char)}(?:{'|'.join(rest)})" for char, rest in endings.items())
