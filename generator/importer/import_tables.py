@@ -152,8 +152,7 @@ def import_tables(
             _add_empty_period(file, draft, config, report, hides)
             continue
         proved, verdict = prove_table(with_doubts(draft, pictures, report.skipped), closings)
-        proved = with_masked_names(proved, config, as_of) if options.masks_names else proved
-        _add_table(file, proved, verdict, config, options, report)
+        _add_table(file, proved, verdict, config, options, report, as_of)
     _hold_unfinished(report)
     compare_given(report.placed, options.figures)
     drafts = [placed.draft for placed in report.placed]
@@ -191,10 +190,16 @@ def _add_table(
     config: CountyConfig,
     options: ImportOptions,
     report: ImportReport,
+    as_of: date,
 ) -> None:
-    draft = with_row_limit(draft, file)
+    def worded(table: ParsedTable) -> ParsedTable:
+        return with_masked_names(table, config, as_of) if options.masks_names else table
+
+    # First so that rows match the stored ones, and again for the captions of receipts.
+    draft = worded(with_row_limit(draft, file))
     draft, kept_findings = with_kept_receipts(with_kept_numbers(draft, config), config)
     draft, new_findings = with_new_receipts(draft, options.receipts, config)
+    draft = worded(draft)
     target = target_of(draft, config)
     if target is None:
         finding = Finding.of("sheet-no-private-root", Place(file), item=draft.item.title)

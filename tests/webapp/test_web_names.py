@@ -20,8 +20,7 @@ from tests.webapp.clerks import (
     work_of,
 )
 
-_CELLS = EXPENSE.split(",")
-_SUMMARY = next(cell for cell in _CELLS if cell and not cell.isascii())
+_SUMMARY = EXPENSE.split(",")[3]
 SHEET = ledger(OPENING, INCOME, EXPENSE.replace(_SUMMARY, "中秋慰问五保户王秀英", 1))
 FILE = "content/qingxi/qingshi/finance/2026-10.csv"
 

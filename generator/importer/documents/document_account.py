@@ -75,7 +75,7 @@ def _settled(
             return replace(line, fate=LEFT_OUT, why=_("您选了不收"))
     elif line.fate == TAKEN and not all(_is_held(item, name, text, held) for name, text in line.values):
         name = text_field_of(item)
-        if normalise_label(line.text) in held.get(name, ""):
+        if any(normalise_label(text) in held.get(name, "") for text in (line.text, masked_text(line.text))):
             # Its words are published, whatever became of its counts.
             return replace(line, fields=(name,))
         return replace(line, fate=LEFT_OUT, why=_("和填的不一样，以您填的为准"))

@@ -27,6 +27,7 @@ from generator.privacy.extractors.extract import read_file
 from generator.privacy.extractors.text_piece import NO_TEXT, Extracted, Notice, Piece
 from generator.privacy.leak_scanner import LeakScanner
 from generator.privacy.privacy_gate import finding_of
+from generator.privacy.stored_names import always_new
 from generator.readers.damaged_text import FORMULA, UNSEEN
 from generator.readers.find_files import County, walk_county
 from generator.readers.receipt_store import ReceiptStore, store_of, stored_of
@@ -144,7 +145,7 @@ def attach_files(
         name = mask_digits(printable(upload.name.replace("\\", "/").rpartition("/")[2]))
         findings += _caption_findings(upload.caption, place)
         caption = [Piece(upload.caption, place.line, place.column)]
-        leaks = scanner.judge(outcome.shown, caption, is_content=True)
+        leaks = scanner.judge(outcome.shown, caption, is_content=True, is_new=always_new)
         try:
             kind, content = _cleaned(upload)
             bars = proposed_bars(content, offices) if covers and kind == PICTURE else []
