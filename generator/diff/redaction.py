@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from dataclasses import replace
 from typing import TypeVar
 
@@ -38,6 +38,29 @@ def without_names(changes: FileChanges) -> FileChanges:
         difference, entered = _without_names(table.difference, names), _without_names(table.entered, names)
         tables.append(replace(table, difference=difference, entered=entered))
     return replace(changes, tables=tuple(tables)) if tables else changes
+
+
+def without_words(changes: FileChanges, words: Collection[str]) -> FileChanges:
+    """Return changes without the cells, old or new, that hold one of ``words``."""
+
+    def cell(text: str) -> str:
+        return _(_HIDDEN) if any(word in text for word in words) else text
+
+    def row(old: RowAt) -> RowAt:
+        return RowAt(old.line, tuple(map(cell, old.cells)))
+
+    def change(old: RowChange) -> RowChange:
+        cells = tuple(CellChange(one.column, cell(one.before), cell(one.after)) for one in old.cells)
+        return RowChange(row(old.before), row(old.after), cells)
+
+    def rows(old: _Rows) -> _Rows:
+        added, removed = tuple(map(row, old.added)), tuple(map(row, old.removed))
+        return replace(old, added=added, removed=removed, changed=tuple(map(change, old.changed)))
+
+    tables = (
+        replace(one, difference=rows(one.difference), entered=rows(one.entered)) for one in changes.tables
+    )
+    return replace(changes, tables=tuple(tables))
 
 
 def _without_names(rows: _Rows, names: Sequence[str]) -> _Rows:

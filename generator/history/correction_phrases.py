@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from generator.history.correction_kinds import Correction, ShownChange
 from generator.history.shown_corrections import totals_in
 from generator.messages import _
-from generator.model.shown_records import CUT, HELD, MISSING
+from generator.model.shown_records import CUT, HELD, MISSING, NIL
 
 
 def author_text(correction: Correction) -> str:
@@ -65,13 +65,14 @@ def _plain_text(name: str, change: ShownChange) -> str:
         "look": _("本县给这一份用的模板改了"),
         "rules": _("规则改了：这一份的名称、列、单位、算法或依据和原来不同"),
         "cells": _("规则改了：格子里显示的字、需要说明的地方或是否按时和原来不同"),
+        "order": _("各行的先后变了"),
         "declared": _("登记簿里原有的「更正」一行改了或删了"),
     }[name]
 
 
 def _state_text(change: ShownChange) -> str:
     if not change.after:
-        return _("网站上不再有这一份")
+        return _("原来登记的「本期无」撤下了") if NIL in change.before else _("网站上不再有这一份")
     was_cut = change.before.get("state") == CUT
     return {
         HELD: _("这一份查出错误，内容不再显示"),

@@ -6,25 +6,19 @@ import csv
 import io
 import json
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
-from decimal import Decimal
 from xml.etree.ElementTree import Element, SubElement
 
-from generator.diff.compare_snapshots import redacted
-from generator.diff.diff_phrases import refusal_text
-from generator.diff.diff_text import diff_row_lines, table_summary
-from generator.diff.redaction import redact_text
-from generator.history.correction_kinds import CHANGED, LOOK, REGISTERED, RULES
-from generator.history.correction_phrases import author_text, no_reason_text, record_title, shown_lines
-from generator.history.county_corrections import CountyCorrection, CountyCorrections
-from generator.history.record_corrections import kind_titles
+from generator.history.county_corrections import CountyCorrections
+from generator.history.worded_corrections import (
+    WordedCorrection,
+    is_money_unknown,
+    joined_entries,
+    worded_entries,
+)
 from generator.messages import _
-from generator.privacy.detect_personal_data import office_lines
 from generator.readers.damaged_text import spreadsheet_text
 from generator.reports.report_html import begin_page, page_text, say
 
-# The report lists this many rows of a correction; ``cunwu diff`` lists all.
-_MOST_ROWS = 30
 _STYLE = """
 :root { color-scheme: light; }
 * { box-sizing: border-box; }
@@ -50,33 +44,10 @@ td.told { min-width: 16rem; }
 """
 
 
-@dataclass(frozen=True, slots=True)
-class _WordedCorrection:
-    """One correction in words; nothing personal is repeated."""
-
-    village: str
-    title: str
-    kind: str
-    money: Decimal
-    is_unknown: bool
-    day: str
-    role: str
-    reviewed: str
-    reason: str
-    commit: str
-    published: str
-    is_new: bool
-    rows: tuple[str, ...]
-    path: str
-    author: str = ""
-    claimed: str = ""
-    no_reason: str = ""
-
-
 def corrections_text(found: CountyCorrections) -> str:
     """Return the report for a screen."""
     lines = [_title(found), *_summary(found)]
-    for number, entry in enumerate(_entries(found), start=1):
+    for number, entry in enumerate(joined_entries(found), start=1):
         lines += ["", f"{number}. {_amount(entry)}  {entry.village} {entry.title}（{entry.kind}）"]
         lines += [f"   {line}" for line in (_made(entry), _reason(entry), *_new(entry), *entry.rows)]
     if found.new:
@@ -103,7 +74,7 @@ def corrections_csv(found: CountyCorrections) -> str:
             ),
         ]
     )
-    for entry in _entries(found):
+    for entry in worded_entries(found):
         cells = (entry.village, entry.title, entry.day, entry.kind, entry.role, entry.reviewed, entry.reason)
         more = (
             entry.commit,
@@ -151,7 +122,7 @@ def corrections_json(found: CountyCorrections) -> str:
             **{"published": entry.published, "new": entry.is_new, "changes": list(entry.rows)},
             **{"author": entry.author, "claimed_day": entry.claimed, "is_money_known": not entry.is_unknown},
         }
-        for entry in _entries(found)
+        for entry in worded_entries(found)
     ]
     new = [
         {"village": one.village.name, "title": one.title, "file": one.path, "published": one.day.isoformat()}
@@ -165,7 +136,7 @@ def corrections_json(found: CountyCorrections) -> str:
 def corrections_html(found: CountyCorrections) -> str:
     """Return the report for paper, with room for signatures; it loads nothing."""
     page, body = begin_page(_title(found), _summary(found), _STYLE)
-    entries = list(_entries(found))
+    entries = list(joined_entries(found))
     if entries:
         titles = (_("序号"), _("金额"), _("村和内容"), _("改了什么"), _("何时、谁、提交"), _("原因"))
         rows = _table(body, titles)
@@ -218,6 +189,9 @@ def _summary(found: CountyCorrections) -> Iterator[str]:
         both = sum(map(found.is_new, found.corrections))
         if both:
             yield _("其中 {count} 处，公布和更正都在这段时间里").format(count=both)
+        unknown = sum(map(is_money_unknown, found.corrections))
+        if unknown:
+            yield _("其中 {count} 处金额不明，没有算在里面").format(count=unknown)
         silent = sum(not (one.correction.reason or one.correction.shown) for one in found.corrections)
         if silent:
             yield _("其中 {count} 处没有说明原因").format(count=silent)
@@ -233,14 +207,14 @@ def _new_heading(found: CountyCorrections) -> str:
     return _("新公布 {count} 份").format(count=len(found.new))
 
 
-def _amount(entry: _WordedCorrection) -> str:
+def _amount(entry: WordedCorrection) -> str:
     """Return how much money a correction moved, or "unknown" where a version is missing."""
     if entry.is_unknown:
         return _("金额不明")
     return _("{amount} 元").format(amount=f"{entry.money:,.2f}") if entry.money else _("不涉及金额")
 
 
-def _made(entry: _WordedCorrection) -> str:
+def _made(entry: WordedCorrection) -> str:
     """Return when, by whom and in which commit a correction was made."""
     commit = _("提交 {commit}").format(commit=entry.commit) if entry.commit else ""
     reviewed = _("{role}审核").format(role=entry.reviewed) if entry.reviewed else ""
@@ -251,69 +225,10 @@ def _made(entry: _WordedCorrection) -> str:
     return " · ".join(part for part in (entry.day, entry.author, claims, commit) if part)
 
 
-def _reason(entry: _WordedCorrection) -> str:
+def _reason(entry: WordedCorrection) -> str:
     return _("原因：{reason}").format(reason=entry.reason or entry.no_reason)
 
 
-def _new(entry: _WordedCorrection) -> Iterator[str]:
+def _new(entry: WordedCorrection) -> Iterator[str]:
     if entry.is_new:
         yield _("{day} 公布，同一段时间里又改").format(day=entry.published)
-
-
-def _entries(found: CountyCorrections) -> Iterator[_WordedCorrection]:
-    kinds = kind_titles()
-    for one in found.corrections:
-        made = one.correction
-        offices = office_lines([contact.phone for contact in one.village.contacts])
-        role, reviewed, reason = (
-            redact_text(text, "", offices) for text in (made.role, made.reviewed, made.reason)
-        )
-        yield _WordedCorrection(
-            village=one.village.name,
-            title=_title_of(one),
-            kind=kinds[made.kind],
-            money=one.money,
-            is_unknown=_is_unknown(one),
-            day=made.since.isoformat(),
-            role=role,
-            reviewed=reviewed,
-            reason=reason,
-            commit=made.commit,
-            published=one.published.isoformat() if one.published is not None else "",
-            is_new=found.is_new(one),
-            rows=tuple(_rows(one)),
-            path=made.path,
-            author=author_text(made),
-            claimed=made.claimed.isoformat() if made.claimed is not None else "",
-            no_reason=no_reason_text(made),
-        )
-
-
-def _is_unknown(one: CountyCorrection) -> bool:
-    """Return whether money may have moved without showing in what is compared."""
-    made = one.correction
-    is_list = made.subject.item is not None and made.subject.item.is_private
-    # Amounts may have moved between the rows of a list, and a look or a rule can change any figure.
-    is_hidden = (is_list and made.kind == CHANGED) or made.kind in (RULES, LOOK)
-    return made.kind == REGISTERED or made.changes.refusal is not None or (is_hidden and not one.money)
-
-
-def _title_of(one: CountyCorrection) -> str:
-    """Return the title of the corrected record, with its village where that village no longer exists."""
-    subject = one.correction.subject
-    is_own = subject.village == one.village.folder or subject.item is None
-    return record_title(one.correction) if is_own else f"{subject.village} {subject.title}"
-
-
-def _rows(one: CountyCorrection) -> Iterator[str]:
-    """Yield a sentence for each changed row, or the totals of a deleted file."""
-    yield from shown_lines(one.correction.shown)
-    for table in redacted(one.correction.gone).tables:
-        yield from table_summary(table, 0)
-    changes = redacted(one.correction.changes)
-    if changes.refusal is not None:
-        yield _("没有比较：{reason}").format(reason=refusal_text(changes.refusal, changes.unread))
-    rows = [line for table in changes.tables for line in diff_row_lines(table)]
-    yield from rows[:_MOST_ROWS]
-    if len(rows) > _MOST_ROWS:
-        yield _("还有 {count} 行，用 cunwu diff 看全").format(count=len(rows) - _MOST_ROWS)

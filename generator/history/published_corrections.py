@@ -6,6 +6,7 @@ import hashlib
 from collections.abc import Container, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
+from functools import cache
 
 from generator.checks.check_village import CheckedVillage
 from generator.checks.obligations import PUBLISHED
@@ -13,14 +14,17 @@ from generator.config.county_config import CountyConfig
 from generator.git.cat_file import BlobReader
 from generator.git.queries import NO_VERSIONS, LastCommits, list_uncommitted, read_head_state, short_length
 from generator.history.log_cache import with_vanished_folders
+from generator.history.masked_by_hand import without_masked
 from generator.history.public_versions import (
     PublicVersion,
     log_by_folder,
+    logged_lines,
     public_versions,
     record_of,
     with_renamed,
 )
 from generator.history.record_corrections import CorrectionHistory, PublishedFile, corrections_of
+from generator.history.shown_corrections import shown_subject
 from generator.history.timeline import NO_TIMELINE, Timeline, VillageHistory
 from generator.model.publication_log import NAME as LOG
 from generator.model.publication_log import read_log
@@ -98,7 +102,7 @@ def read_corrections(
         *_gone(checked_village, timeline, config, public, present),
     ]
     with BlobReader(config.settings.content) as reader:
-        entries = corrections_of(published, reader.read)
+        entries = without_masked(corrections_of(published, reader.read))
     return CorrectionHistory(
         entries,
         has_history=bool(timeline.head),
@@ -174,13 +178,20 @@ def _gone(
     posted = _posted(checked_village)
     last = _last_day(checked_village, config)
     folder = f"{config.shown(config.settings.content)}/{checked_village.package.village.folder}"
+    had_pages = cache(lambda: {record for line in logged_lines(timeline.logged) for record in line.shown})
     for record, shown in public.items():
         # A township's office lists a deleted village's record under its former path.
         path = f"{folder}/{record}" if record == record_of(record) else shown[-1].path
-        subject = parse_record_path(path, config)
-        if record not in present and subject.item is not None:
+        if record in present:
+            continue
+        subject = shown_subject(path, config) if record in had_pages() else parse_record_path(path, config)
+        if subject.item is not None or record in had_pages():
             day = posted.get((subject.name, subject.stem))
-            now = PublicVersion(0, date.max, checked_village.as_of, "", path)
+            # A file that the rules no longer admit was not deleted: the log says whether its page went.
+            is_unread = record in had_pages() and (config.root / path).is_file()
+            now = PublicVersion(
+                0, date.max, checked_village.as_of, shown[-1].digest if is_unread else "", path
+            )
             versions = timeline.of(path)
             is_shallow = timeline.is_shallow
             yield PublishedFile(path, subject, versions, day, last, (*shown, now), is_shallow=is_shallow)

@@ -27,7 +27,7 @@ from generator.history.public_versions import LoggedLine, PublicVersion, logged_
 from generator.model.item import TableSchema
 from generator.model.publication_log import SET_UP
 from generator.model.resource import Package, Resource
-from generator.model.shown_records import CLOSED, CUT, HELD, MISSING, VILLAGE, ShownVillage, read_aspects
+from generator.model.shown_records import CLOSED, CUT, HELD, MISSING, NIL, VILLAGE, ShownVillage, read_aspects
 from generator.model.table import ZERO
 from generator.readers.record_path import RecordPath, parse_record_path
 from generator.readers.source_file import SEAL_SUFFIX
@@ -42,6 +42,15 @@ def record_name(resource: Resource) -> str:
     if resource.item.is_private:
         return f"{resource.item.name}/{resource.stem}{SEAL_SUFFIX}"
     return record_of(resource.path)
+
+
+def shown_subject(path: str, config: CountyConfig) -> RecordPath:
+    """Return what a record that had a page is about, even if no version of its schema covers it any more."""
+    subject = parse_record_path(path, config)
+    versions = config.catalogue.versions.get(path.split("/")[-2])
+    if subject.item is not None or not versions:
+        return subject
+    return replace(subject, name=versions[-1].name, item=versions[-1], schema=versions[-1].schema)
 
 
 def _next_line(lines: Sequence[LoggedLine], now: ShownVillage, as_of: date) -> LoggedLine:
@@ -137,13 +146,22 @@ class _VillageCorrections:
                 moved = _moved(before, after, ("state", "money"))
                 self.entries[place] = replace(own, list_money=moved)
             is_cut = "state" in names and after.get("state") == CUT
-            names = [name for name in names if name not in ("money", "cells", "state") or is_cut]
+            names = [
+                name
+                for name in names
+                if name not in ("money", "cells", "order", "state") or (is_cut and name == "state")
+            ]
             names = names if before and after else []
         if not names:
             return
         kind = _kind(names, before, after)
         files = {_REGISTER if name in _OF_REGISTER else SET_UP for name in names if name != "receipts"}
-        files |= {record} if "state" in names else set()
+        if NIL in before:
+            files = {_REGISTER}
+        elif names == ["order"]:
+            files = {record}
+        elif "state" in names:
+            files.add(record)
         authors = sorted({who for name in files for who in line.by.get(name, "").split(",") if who})
         path, subject = self._subject(record)
         is_counted = place is None or after.get("state") == CUT
@@ -156,11 +174,7 @@ class _VillageCorrections:
         """Return the path by which pages know a record, and what it is about."""
         # A township's office keeps the records of a deleted village under that village's name.
         folder = self._folder if record == record_of(record) else self._folder.rpartition("/")[0]
-        subject = parse_record_path(f"{folder}/{record}", self._config)
-        versions = self._config.catalogue.versions.get(record.split("/")[-2])
-        if subject.item is None and versions:
-            # No version of the schema covers the period any more, and the record is still called as before.
-            subject = replace(subject, name=versions[-1].name, item=versions[-1])
+        subject = shown_subject(f"{folder}/{record}", self._config)
         paths = (one.path for one in self._package.resources if record_name(one) == record)
         return next(paths, subject.path), subject
 
@@ -190,6 +204,8 @@ def _differences(before: _Aspects, after: _Aspects, *, has_new_rules: bool) -> I
         cells = (before.get("cells"), after.get("cells"))
         if cells[0] != cells[1] and all(cells) and (has_new_rules or "unsealed" in after):
             yield "cells"
+        elif before.get("order") != after.get("order") and "order" in before and "order" in after:
+            yield "order"
     if before and after:
         if before.get("register") != after.get("register"):
             yield "register"

@@ -18,6 +18,8 @@ VILLAGE = "."
 # A record that is shown whole has no state. The others: held back by an error, cut by a county's template,
 # a list outside its days of display, and a list on display that the machine lacks.
 HELD, CUT, CLOSED, MISSING = "held", "cut", "closed", "missing"
+# The aspect, and the suffix of the name, of a period that the register declares to have nothing (本期无).
+NIL = "nil"
 # Digests are written in letters: a run of digits could look like somebody's number.
 _LETTERS = str.maketrans("0123456789", "ghijklmnop")
 _DIGEST_BYTES = 7

@@ -172,3 +172,50 @@ def test_a_log_that_leaves_out_what_was_shown_does_not_verify(first: Path):
     assert {finding.code for finding in verify_shown(read, [replace(entry, shown={})])} == {
         "shown-not-logged"
     }
+
+
+def test_a_name_that_a_clerk_has_masked_stands_in_no_correction(county: ShownCounty):
+    county.edit(AUGUST, "维修水渠", "付张建国修渠")
+    county.publish()
+    county.edit(AUGUST, "付张建国修渠", "付张某某修渠")
+    county.publish()
+
+    served = b"".join(path.read_bytes() for path in (county.www / "current" / "qingshi").rglob("*.*"))
+    assert len(county.told()) == 2
+    assert "建国".encode() not in served
+    assert "建国" not in json.dumps(county.corrections(), ensure_ascii=False) + county.audit()
+
+
+def test_a_schema_that_drops_a_month_does_not_drop_its_corrections(county: ShownCounty):
+    county.edit(AUGUST, "1000.00", "9000.00")
+    county.publish()
+    county.append(SCHEMA, '  valid_from: "2026-10-01"\n')
+    county.commit()
+
+    assert county.told() == [(MONTH, "改动", "8000.00")]
+
+
+def test_rows_in_another_order_and_a_withdrawn_nothing_to_report_are_told(county: ShownCounty):
+    rows = [f"00{n},2026-08-05,,电费{n},村委会,银行,水电费,,{n}0.00,,\n" for n in (3, 4)]
+    nil = LINE.replace("2026-08,1,公开", "2026-09,1,本期无")
+    county.append(AUGUST, "".join(rows))
+    county.append(REGISTER, nil)
+    county.publish()
+    county.edit(AUGUST, "".join(rows), "".join(reversed(rows)))
+    county.edit(REGISTER, nil, "")
+    county.publish()
+
+    changes = [found["changes"] for found in county.corrections()]
+    assert sorted(changes[1:]) == [["原来登记的「本期无」撤下了"], ["各行的先后变了"]]
+
+
+def test_one_change_of_the_rules_is_one_entry_of_the_printed_report(county: ShownCounty):
+    county.write(f"{VILLAGE}/finance/2026-09.csv", f"{HEAD}001,2026-09-01,,结转,村委会,银行,上月结转,,,,\n")
+    county.publish()
+    county.edit(SCHEMA, "layout: ledger", "layout: register")
+    county.publish()
+
+    report = county.run("diff", "--corrections", "2026-01-01", "2099-12-31")
+    assert report.count("（规则改了）") == 1
+    assert "同样的改动共 2 处，涉及 1 个村" in report
+    assert "2 处金额不明" in report

@@ -9,7 +9,7 @@ from decimal import Decimal
 
 from markupsafe import escape
 
-from generator.checks.obligations import CORRECTED, Obligation, legal_basis_of
+from generator.checks.obligations import CORRECTED, NOTHING_TO_REPORT, Obligation, legal_basis_of
 from generator.checks.receipt_checks import receipts_of
 from generator.diff.manual_changes import MONEY_ROLES
 from generator.history.shown_corrections import record_name
@@ -21,6 +21,7 @@ from generator.model.shown_records import (
     CUT,
     HELD,
     MISSING,
+    NIL,
     VILLAGE,
     ShownVillage,
     aspect_digest,
@@ -73,6 +74,9 @@ class ShownAspects:
             )
             for resource in book.checked_village.package.resources
         }
+        for (item, stem), own in lines.items():
+            if nil := [_sign_off(line) + line.note for line in own if line.kind == NOTHING_TO_REPORT]:
+                records[f"{item}/{stem}.{NIL}"] = aspects_text(nil="yes", register=aspect_digest(*nil))
         folder = f"{book.config.shown(book.config.settings.content)}/{book.village.folder}"
         return ShownVillage(folder, {VILLAGE: self._village(book), **records})
 
@@ -115,6 +119,7 @@ class ShownAspects:
             money=_money(book, resource),
             rules=self._rules_of(book, resource),
             cells=_cells(book, resource, obligation),
+            order=_order(resource),
             receipts=_lost_receipts(book, resource, lines),
             look=look,
             unsealed="yes" if resource.item.is_private and resource.seal is None else "",
@@ -234,6 +239,15 @@ def _cells(book: VillageData, resource: Resource, obligation: Obligation | None)
     # The figures of an election follow from the statutes; the words around them are the program's.
     figures = [_FIGURE.findall(" ".join((*one.says, *one.notes))) for one in rounds]
     return aspect_digest("\0".join(columns), warnings, lateness, figures)
+
+
+def _order(resource: Resource) -> str:
+    """Return a digest of the order of the rows, which the comparison of two files leaves aside."""
+    if resource.item.is_private or resource.is_masked:
+        return ""
+    tables = (resource.table, *resource.parts.values())
+    firsts = (table.values.get(table.schema.fields[0].name, ()) for table in tables if len(table) > 1)
+    return aspect_digest(*("\n".join(map(str, column)) for column in firsts))
 
 
 def _lost_receipts(book: VillageData, resource: Resource, lines: Sequence[Publication]) -> str:

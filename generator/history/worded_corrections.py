@@ -1,0 +1,128 @@
+"""Puts a county's corrections into words, for every format of the report."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import dataclass, replace
+from decimal import Decimal
+
+from generator.diff.compare_snapshots import redacted
+from generator.diff.diff_phrases import refusal_text
+from generator.diff.diff_text import diff_row_lines, table_summary
+from generator.diff.redaction import redact_text
+from generator.history.correction_kinds import CHANGED, LOOK, REGISTERED, RULES
+from generator.history.correction_phrases import author_text, no_reason_text, record_title, shown_lines
+from generator.history.county_corrections import CountyCorrection, CountyCorrections
+from generator.history.record_corrections import kind_titles
+from generator.messages import _
+from generator.model.publication_log import SET_UP
+from generator.privacy.detect_personal_data import office_lines
+
+# The report lists this many rows of a correction; ``cunwu diff`` lists all.
+_MOST_ROWS = 30
+
+
+@dataclass(frozen=True, slots=True)
+class WordedCorrection:
+    """One correction in words; nothing personal is repeated."""
+
+    village: str
+    title: str
+    kind: str
+    money: Decimal
+    is_unknown: bool
+    day: str
+    role: str
+    reviewed: str
+    reason: str
+    commit: str
+    published: str
+    is_new: bool
+    rows: tuple[str, ...]
+    path: str
+    author: str = ""
+    claimed: str = ""
+    no_reason: str = ""
+
+
+def joined_entries(found: CountyCorrections) -> Iterator[WordedCorrection]:
+    """Yield the corrections for a reader: one change of the rules or the look is told once, with its reach.
+
+    Those that moved money stay apart.
+    """
+    groups: dict[object, list[WordedCorrection]] = {}
+    for place, (one, entry) in enumerate(zip(found.corrections, worded_entries(found), strict=True)):
+        made = one.correction
+        is_shared = (
+            made.kind in (RULES, LOOK) and not one.money and (made.subject.name or made.path == SET_UP)
+        )
+        key = (made.subject.name, entry.day, entry.kind, entry.author, entry.reason, entry.rows)
+        groups.setdefault(key if is_shared else place, []).append(entry)
+    for first, *others in groups.values():
+        if not others:
+            yield first
+            continue
+        villages = list(dict.fromkeys(entry.village for entry in (first, *others)))
+        reach = _("同样的改动共 {count} 处，涉及 {villages} 个村；--format csv 逐处列出")
+        rows = (*first.rows, reach.format(count=len(others) + 1, villages=len(villages)))
+        yield replace(first, title=_("{title} 等").format(title=first.title), rows=rows)
+
+
+def worded_entries(found: CountyCorrections) -> Iterator[WordedCorrection]:
+    """Yield each correction in words."""
+    kinds = kind_titles()
+    for one in found.corrections:
+        made = one.correction
+        offices = office_lines([contact.phone for contact in one.village.contacts])
+        role, reviewed, reason = (
+            redact_text(text, "", offices) for text in (made.role, made.reviewed, made.reason)
+        )
+        yield WordedCorrection(
+            village=one.village.name,
+            title=_title_of(one),
+            kind=kinds[made.kind],
+            money=one.money,
+            is_unknown=is_money_unknown(one),
+            day=made.since.isoformat(),
+            role=role,
+            reviewed=reviewed,
+            reason=reason,
+            commit=made.commit,
+            published=one.published.isoformat() if one.published is not None else "",
+            is_new=found.is_new(one),
+            rows=tuple(_rows(one)),
+            path=made.path,
+            author=author_text(made),
+            claimed=made.claimed.isoformat() if made.claimed is not None else "",
+            no_reason=no_reason_text(made),
+        )
+
+
+def is_money_unknown(one: CountyCorrection) -> bool:
+    """Return whether money may have moved without showing in what is compared."""
+    made = one.correction
+    is_list = made.subject.item is not None and made.subject.item.is_private
+    # Amounts may have moved between the rows of a list, and a look or a rule can change any figure.
+    is_hidden = (is_list and made.kind == CHANGED) or made.kind in (RULES, LOOK)
+    return made.kind == REGISTERED or made.changes.refusal is not None or (is_hidden and not one.money)
+
+
+def _title_of(one: CountyCorrection) -> str:
+    """Return the title of the corrected record, with its village where that village no longer exists."""
+    subject = one.correction.subject
+    is_own = subject.village == one.village.folder or subject.item is None
+    return record_title(one.correction) if is_own else f"{subject.village} {subject.title}"
+
+
+def _rows(one: CountyCorrection) -> Iterator[str]:
+    """Yield a sentence for each changed row, or the totals of a deleted file."""
+    yield from shown_lines(one.correction.shown)
+    for table in redacted(one.correction.gone).tables:
+        yield from table_summary(table, 0)
+    changes = redacted(one.correction.changes)
+    if changes.refusal is not None:
+        yield _("没有比较：{reason}").format(reason=refusal_text(changes.refusal, changes.unread))
+    rows = [line for table in changes.tables for line in diff_row_lines(table)]
+    yield from rows[:_MOST_ROWS]
+    if len(rows) > _MOST_ROWS:
+        yield _("还有 {count} 行，用 cunwu diff 看全").format(count=len(rows) - _MOST_ROWS)
