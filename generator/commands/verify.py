@@ -33,6 +33,7 @@ from generator.publish.release_folders import files_below
 from generator.publish.verify_commitments import commitment_paths, verify_commitments
 from generator.publish.verify_folder import FolderLook, ListReport, Memory, Watched, look_at_lists, reader_of
 from generator.publish.verify_signatures import (
+    report_purges,
     unsigned_newest,
     verify_purges,
     verify_signatures,
@@ -123,6 +124,7 @@ def verify(
         )
     if site:
         notes += _rollback_notes(read, entries)
+        findings += report_purges(root, entries, notes.append)
         findings += verify_corrections(read, entries)
         findings += verify_shown(read, entries)
     if older is not None:

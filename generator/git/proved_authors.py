@@ -70,7 +70,7 @@ def authors_by_path(root: Path, old: str, new: str, pushes: Sequence[Push]) -> d
     authors: dict[str, set[str]] = {}
     for commit, signer, paths in commits:
         proofs = {"key": signer, "account": accounts.get(commit, "")}
-        known = {f"{kind}:{_word(name)}" for kind, name in proofs.items() if name}
+        known = {f"{kind}:{logged_name(name)}" for kind, name in proofs.items() if name}
         for path in paths:
             authors.setdefault(path, set()).update(known or {UNKNOWN})
     return authors
@@ -94,6 +94,6 @@ def _commits(root: Path, old: str, new: str) -> Iterator[tuple[str, str, list[st
             yield commit, signer if verdict == "G" else "", [name for name in names if name]
 
 
-def _word(name: str) -> str:
+def logged_name(name: str) -> str:
     """Return a name as one word, without a host or a long number: the log is public, and for good."""
     return re.sub(r"[^\w.*-]+", "_", mask_digits(name.partition("@")[0] or name))[:_LONGEST_NAME]

@@ -16,6 +16,7 @@ from generator.readers.record_path import RecordPath
 CHANGED, REMOVED, RESTORED = "changed", "removed", "restored"
 MOVED, PUT_BACK, REGISTERED = "moved", "put back", "registered"
 REGISTER, RULES, LOOK = "register", "rules", "look"
+ERASED = "erased"
 
 
 def kind_titles() -> dict[str, str]:
@@ -30,6 +31,7 @@ def kind_titles() -> dict[str, str]:
         REGISTER: _("登记改了"),
         RULES: _("规则改了"),
         LOOK: _("外观改了"),
+        ERASED: _("清除了个人信息"),
     }
 
 

@@ -24,11 +24,19 @@ _SHOWN, _BY = "=", "@"
 
 
 class PublicContents:
-    """What one file held in each of its ``versions`` and holds now (``content``); read when asked for."""
+    """What one file held in each of its ``versions`` and holds now (``content``); read when asked for.
+
+    A version that a purge rewrote is read as it is now: ``erased`` maps its SHA-256 to the new one.
+    """
 
     def __init__(
-        self, versions: Sequence[FileVersion], content: bytes | None, read: Callable[[str], bytes | None]
+        self,
+        versions: Sequence[FileVersion],
+        content: bytes | None,
+        read: Callable[[str], bytes | None],
+        erased: Mapping[str, str] | None = None,
     ) -> None:
+        self._erased = erased or {}
         self._versions, self._content, self._read = versions, content, read
         self._places: dict[str, list[int]] | None = None
         self._known: dict[str, bytes] = {}
@@ -73,6 +81,9 @@ class PublicContents:
                         digests[blob] = self._keep(self._read(blob))
                 self._places.setdefault(digests[version.blob], []).append(place)
             self._keep(self._content)
+            for old, new in self._erased.items():
+                if old not in self._known and new in self._known:
+                    self._known[old], self._places[old] = self._known[new], self._places.get(new, [])
         return self._places
 
     def _keep(self, content: bytes | None) -> str:

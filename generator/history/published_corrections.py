@@ -13,6 +13,7 @@ from generator.checks.obligations import PUBLISHED
 from generator.config.county_config import CountyConfig
 from generator.git.cat_file import BlobReader
 from generator.git.queries import NO_VERSIONS, LastCommits, list_uncommitted, read_head_state, short_length
+from generator.history.erasures import erased_versions, erasure_corrections, read_erasures
 from generator.history.log_cache import with_vanished_folders
 from generator.history.masked_by_hand import without_masked
 from generator.history.public_versions import (
@@ -101,8 +102,14 @@ def read_corrections(
         *_there(checked_village, timeline, config, public, present),
         *_gone(checked_village, timeline, config, public, present),
     ]
+    erasures = read_erasures(config.root)
     with BlobReader(config.settings.content) as reader:
-        entries = without_masked(corrections_of(published, reader.read))
+        entries = without_masked(corrections_of(published, reader.read, erased_versions(erasures)))
+    for record, shown in public.items() if erasures else ():
+        path = present[record].resource.path if record in present else shown[-1].path
+        subject = parse_record_path(shown[-1].path, config)
+        if subject.item is not None:
+            entries = (*erasure_corrections(erasures, path, subject, shown, checked_village.as_of), *entries)
     return CorrectionHistory(
         entries,
         has_history=bool(timeline.head),

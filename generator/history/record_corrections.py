@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
 from itertools import pairwise
@@ -76,14 +76,17 @@ class PublishedFile:
     is_shallow: bool = False
 
 
-def corrections_of(published: Iterable[PublishedFile], read: Read) -> tuple[Correction, ...]:
+def corrections_of(
+    published: Iterable[PublishedFile], read: Read, erased: Mapping[str, str] | None = None
+) -> tuple[Correction, ...]:
     """Return the corrections of one village's files, newest first.
 
     A difference between two publications is a correction, whatever day its commit claims. For a file that the
     log does not know, commits up to the day of posting are drafts; where the history begins later, the first
     version counts as published. Periods that only carry on a corrected balance are left out.
+    ``erased`` is what ``PublicContents`` takes.
     """
-    found = [correction for file in published for correction in reversed(list(_of_file(file, read)))]
+    found = [correction for file in published for correction in reversed(list(_of_file(file, read, erased)))]
     groups: dict[tuple[str, str, str], list[Correction]] = {}
     for correction in found:
         groups.setdefault(_group(correction), []).append(correction)
@@ -112,12 +115,12 @@ def _told(group: list[Correction]) -> Iterator[Correction]:
         told_until = max(told_until, position + count)
 
 
-def _of_file(file: PublishedFile, read: Read) -> Iterator[Correction]:
+def _of_file(file: PublishedFile, read: Read, erased: Mapping[str, str] | None) -> Iterator[Correction]:
     """Yield the corrections of one file, oldest first."""
     if not file.public:
         yield from _by_days(file, file.versions, read)
         return
-    contents = PublicContents(file.versions, file.content, read)
+    contents = PublicContents(file.versions, file.content, read, erased)
     first = file.public[0]
     until = min(first.day, file.last)
     if file.posted is not None and any(file.posted < version.since <= until for version in file.versions):

@@ -23,7 +23,9 @@ PERMISSIONS: dict[str, Wording] = {
     ),
     "push-unproved": Wording(
         N_("清除记录不能证明这次改写得到了授权：{problem}"),
-        N_("请由 site_config/allowed_signers 里获准清除的人签名，再推送一次"),
+        N_(
+            "请由 site_config/allowed_signers 里获准清除的人签名，再推送一次；只清除了自己还没有推送的提交的，删去这份记录"
+        ),
     ),
     "push-erased": Wording(
         N_("提交 {commit} 带回了 {day} 已经清除的内容"),

@@ -121,6 +121,9 @@ VERIFICATION: dict[str, Wording] = {
         N_("本县还没有签名名单；以后的清除请写好 site_config/allowed_signers，用 --key 签名"),
         "warning",
     ),
+    "purge-unpublished": Wording(
+        N_("这个网站是这次清除以前发布的，清除的内容可能还在上面"), N_("请马上重新生成、发布")
+    ),
     "purge-unproved": Wording(
         N_("日志第 {number} 条说有一次清除，它的记录不在、不完整或签名不成立"),
         N_("请向管理员索要 purges 文件夹里的清除记录和签名"),

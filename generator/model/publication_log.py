@@ -38,6 +38,7 @@ class LogEntry:
 
     ``shown`` is how the aspects of the records on the pages changed since the line before. ``by`` names for a
     changed path who pushed or signed it: "account:name" or "key:name", and "?" for somebody unknown.
+    A purge names its signer there, and gives its role and reason as ``reason``.
     """
 
     number: int
@@ -51,6 +52,7 @@ class LogEntry:
     record: str = ""
     shown: ShownChanges = field(default_factory=dict)
     by: Mapping[str, str] = field(default_factory=dict)
+    reason: str = ""
 
     def line(self) -> bytes:
         """Return the line as it stands in the log, without its line break."""
@@ -67,6 +69,7 @@ class LogEntry:
             **({"record": self.record} if self.record else {}),
             **({"shown": self.shown} if self.shown else {}),
             **({"by": self.by} if self.by else {}),
+            **({"reason": self.reason} if self.reason else {}),
         }
         # A file name need not be UTF-8: its invalid bytes are written as JSON escapes.
         return json.dumps(fields, ensure_ascii=False, separators=(",", ":")).encode(
@@ -127,6 +130,7 @@ def _read_line(line: bytes) -> LogEntry | None:
             record=fields.get("record", ""),
             shown=fields.get("shown", {}),
             by=fields.get("by", {}),
+            reason=str(fields.get("reason", "")),
         )
         # Serialising the entry must give the same bytes, so that a line can hide no extra content.
         return entry if entry.kind in _KINDS and _is_sound(entry) and entry.line() == line else None

@@ -8,7 +8,8 @@ from dataclasses import dataclass, replace
 from datetime import date, datetime
 from pathlib import Path
 
-from generator.git.purge.purge_record import list_records
+from generator.git.proved_authors import logged_name
+from generator.git.purge.purge_record import ALLOWED, FOLDER, read_purge_record, record_digests, verify_record
 from generator.git.run_git import feed_git, git_output, must_git
 from generator.git.ssh_signatures import Signer
 from generator.messages import _
@@ -148,8 +149,7 @@ def open_logbook(root: Path, served: Path | None) -> LogFile:
 def purge_lines(root: Path, book: LogFile, moment: datetime, manifest: Manifest) -> Iterator[LogEntry]:
     """Yield a line for each purge record that the log does not name yet: it explains what is gone."""
     logged = {entry.record for entry in book.entries}
-    for path in list_records(root):
-        digest = hashlib.sha256(path.read_bytes()).hexdigest()
+    for digest, path in record_digests(root).items():
         if digest not in logged:
             entry = replace(
                 book.entry_for(manifest, state_after(book.entries), moment),
@@ -157,8 +157,19 @@ def purge_lines(root: Path, book: LogFile, moment: datetime, manifest: Manifest)
                 kind=PURGE,
                 record=digest,
             )
+            entry = _with_signer_and_reason(entry, root, path)
             book = book.with_lines([entry])
             yield entry
+
+
+def _with_signer_and_reason(entry: LogEntry, root: Path, path: Path) -> LogEntry:
+    """Return a purge's line with what its record says; the signer is named only where the signature holds."""
+    try:
+        record, verdict = read_purge_record(path), verify_record(path, root / ALLOWED)
+    except SetupError:
+        return entry
+    by = {f"{FOLDER}/{path.name}": f"key:{logged_name(record.signer)}"} if verdict.holds else {}
+    return replace(entry, by=by, reason=f"{record.role}：{record.reason}")
 
 
 def _parse(stored: LogFile) -> LogFile:

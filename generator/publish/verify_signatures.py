@@ -6,6 +6,7 @@ from collections.abc import Callable, Iterator, Sequence
 from datetime import UTC, datetime, time, timedelta
 from pathlib import Path
 
+from generator.config.county_config import printable
 from generator.git.purge.purge_record import ALLOWED, FOLDER, read_purge_record, record_digests, verify_record
 from generator.git.rfc3161 import read_timestamp, verify_timestamp
 from generator.git.ssh_signatures import verify_signature
@@ -99,6 +100,19 @@ def verify_timestamps(
             tell(_("第 {number} 条：时间戳成立（{stamped}）").format(number=entry.number, stamped=stamped))
             if abs(stamp.moment - entry.moment) > _MAX_CLOCK_GAP:
                 yield Finding.of("log-stamp-late", Place(path), number=entry.number, stamped=stamped)
+
+
+def report_purges(root: Path, entries: Sequence[LogEntry], tell: Callable[[str], None]) -> Iterator[Finding]:
+    """Tell of each purge in a site's log; yield a finding for each record of ``root`` that it lacks."""
+    for entry in entries:
+        if entry.kind == PURGE:
+            signers = "".join(f"（{who.partition(':')[2]}）" for who in entry.by.values())
+            said = _("日志第 {number} 条：清除了个人信息").format(number=entry.number)
+            tell(" ".join(f"{said}{signers} {printable(entry.reason)}".split()))
+    logged = {entry.record for entry in entries}
+    for digest, path in record_digests(root).items() if entries else ():
+        if digest not in logged:
+            yield Finding.of("purge-unpublished", Place(f"{FOLDER}/{path.name}"))
 
 
 def verify_purges(

@@ -12,9 +12,10 @@ from generator.config.people import FILE as PEOPLE
 from generator.config.people import folders_without_permission
 from generator.config.permissions import Permissions, load_rules
 from generator.git.git_log import Commit, list_commits
-from generator.git.purge.purge_record import FOLDER, is_named, read_purge_record, verify_record
+from generator.git.purge.purge_record import FOLDER, PurgeRecord, is_named, read_purge_record, verify_record
 from generator.git.repository import Repository
 from generator.git.run_git import git_output, lines_of_git, run_git
+from generator.git.ssh_signatures import Verdict
 from generator.messages import _
 from generator.model.finding import Finding, Place, SetupError
 from generator.submissions.review_signatures import SIGNERS, unsigned_changes
@@ -61,6 +62,9 @@ def check_push(
             code = "push-unproved" if purges else "push-rewrites"
             return [Finding.of(code, Place(FOLDER), old=before[:_SHORT], problem=problem)]
         base = rewritten
+    elif not is_proposed and (problem := _unproved(repository, tip, prefix, purges)):
+        # Once logged, such a record would fail every later verification.
+        return [Finding.of("push-unproved", Place(FOLDER), old=before[:_SHORT], problem=problem)]
     if not _restricts_changes(rules):
         return []
     commits = list_commits(top, tip, since=base)
@@ -185,19 +189,7 @@ def _after_purge(
     allowed = repository.read([f"{before}:{prefix}{SIGNERS}"])[0]
     problem = ""
     for path in reversed(purges):
-        with tempfile.TemporaryDirectory(prefix="cunwu-") as folder:
-            place = Path(folder) / FOLDER / Path(path).name
-            place.parent.mkdir()
-            signers = Path(folder) / "allowed_signers"
-            signers.write_bytes(allowed or b"")
-            for name, content in zip(
-                (place, place.with_name(f"{place.name}.sig")),
-                repository.read([f"{tip}:{path}", f"{tip}:{path}.sig"]),
-                strict=True,
-            ):
-                if content is not None:
-                    name.write_bytes(content)
-            record, verdict = read_purge_record(place), verify_record(place, signers)
+        record, verdict = _read_purge(repository, tip, path, allowed)
         after = record.commits.get(before, "")
         if not verdict.holds:
             problem = verdict.problem
@@ -210,6 +202,32 @@ def _after_purge(
                 return after, ""
             problem = _("{path} 不在记录列出的文件里，却变了").format(path=unlisted[0])
     return "", problem
+
+
+def _read_purge(
+    repository: Repository, tip: str, path: str, allowed: bytes | None
+) -> tuple[PurgeRecord, Verdict]:
+    """Return the purge record at ``path`` in ``tip``, and whether one of the ``allowed`` keys signed it."""
+    with tempfile.TemporaryDirectory(prefix="cunwu-") as folder:
+        place = Path(folder) / FOLDER / Path(path).name
+        place.parent.mkdir()
+        signers = Path(folder) / "allowed_signers"
+        signers.write_bytes(allowed or b"")
+        for name, content in zip(
+            (place, place.with_name(f"{place.name}.sig")),
+            repository.read([f"{tip}:{path}", f"{tip}:{path}.sig"]),
+            strict=True,
+        ):
+            if content is not None:
+                name.write_bytes(content)
+        return read_purge_record(place), verify_record(place, signers)
+
+
+def _unproved(repository: Repository, tip: str, prefix: str, purges: Sequence[str]) -> str:
+    """Return why one of the records ``purges`` proves nothing in a county that lists signers, or ""."""
+    allowed = repository.read([f"{tip}:{prefix}{SIGNERS}"])[0] if purges else None
+    verdicts = (_read_purge(repository, tip, path, allowed)[1] for path in purges if allowed is not None)
+    return next((verdict.problem for verdict in verdicts if not verdict.holds), "")
 
 
 def _is_named(path: str, named: set[str]) -> bool:

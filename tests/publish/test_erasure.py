@@ -93,6 +93,7 @@ def erased(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Server]:
     server.clone.git("push", "origin", "february", "HEAD~1:refs/heads/draft", "main")
     # The keeper's clone lacks the server's last commit of the log.
     shutil.copytree(server.clone.root, server.folder / "stale")
+    shutil.copytree(server.www / "current", server.folder / "copy")
     assert holders(server.www)
     done = server.erase()
     assert done.returncode == 0, done.stdout + done.stderr
@@ -112,11 +113,39 @@ def test_other_branches_and_tags_stay_on_the_server(erased: Server):
 
 
 def test_the_log_has_a_line_for_the_erasure_and_verifies(erased: Server):
-    kinds = [entry.kind for entry in read_log((erased.www / "current" / LOG).read_bytes())[0]]
+    entries = read_log((erased.www / "current" / LOG).read_bytes())[0]
     verified = cunwu("verify", erased.www / "current", "--root", erased.work)
 
-    assert kinds == ["publication", "publication", "purge", "publication"]
-    assert verified.returncode == 0, verified.stdout
+    assert [entry.kind for entry in entries] == ["publication", "publication", "purge", "publication"]
+    assert (list(entries[2].by.values()), entries[2].reason) == (["key:admin"], "县管理员：误写姓名")
+    assert verified.returncode == 0 and "清除了个人信息（admin）" in verified.stdout, verified.stdout
+
+
+def test_the_corrections_tell_of_the_erasure_and_keep_what_else_was_corrected(erased: Server):
+    page = (erased.www / "current/xi/corrections/index.html").read_text("utf-8")
+    report = cunwu("diff", "--corrections", "2026-01-01", "2099-12-31", "--root", erased.work).stdout
+
+    for text in (page, report):
+        assert all(words in text for words in ("清除了个人信息", "误写姓名", "付【已清除】修路灯", PLAIN)), (
+            text
+        )
+        assert "找不到" not in text
+
+
+def test_a_site_from_before_an_erasure_does_not_verify(erased: Server):
+    done = cunwu("verify", erased.folder / "copy", "--root", erased.work)
+
+    assert done.returncode == 1 and "[purge-unpublished]" in done.stdout
+
+
+def test_an_unsigned_record_is_refused_before_it_can_stop_the_server(erased: Server, tmp_path: Path):
+    erased.clone.git("clone", "--quiet", erased.folder / "srv/county.git", tmp_path / "new")
+    new = Repo(tmp_path / "new")
+    (record,) = (new.root / "purges").glob("*.json")
+    shutil.copy(record, record.with_name("2026-01-01-1.json"))
+    new.commit()
+
+    assert "push-unproved" in new.attempt("push", "origin", "main").stderr
 
 
 def test_no_rollback_leads_to_before_the_erasure(erased: Server):
@@ -198,3 +227,50 @@ def test_another_leak_in_the_history_does_not_keep_the_erasure_out(tmp_path: Pat
 
     assert done.returncode == 0, done.stdout + done.stderr
     assert holders(tmp_path / "srv") == []
+
+
+@pytest.mark.soak
+def test_a_county_that_signs_every_commit_takes_an_erasure_of_a_file_named_after_somebody(tmp_path: Path):
+    server = open_server(tmp_path)
+    written(server.clone.root, f"notes/{NAME}.txt", "备忘\n")
+    changed(
+        server.clone.root, "site_config/county.yaml", ("profile:", "commit_signatures: required\nprofile:")
+    )
+    server.clone.commit()
+    server.push()
+
+    done = server.erase()
+
+    assert done.returncode == 0, done.stdout + done.stderr
+    assert holders(tmp_path / "srv") == []
+
+
+@pytest.mark.soak
+def test_the_server_follows_an_erasure_in_the_repository_of_the_lists(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+):
+    server, lists, hub = (
+        open_server(tmp_path),
+        Repo(tmp_path / "lists"),
+        Repo(tmp_path / "hub.git", bare=True),
+    )
+    changed(server.clone.root, LEDGER, (NAMED, PLAIN))
+    changed(server.clone.root, "site_config/county.yaml", ("content_private", "../lists/content"))
+    server.clone.git("commit", "--all", "--amend", "--message", "起点")
+    shutil.copytree(server.clone.root / "content_private", lists.root / "content")
+    shutil.copytree(server.clone.root / "site_config", lists.root / "site_config", ignore=_but_signers)
+    lists.commit(old=f"户主\n{NAME}\n")
+    lists.git("remote", "add", "origin", hub.root)
+    lists.git("push", "--set-upstream", "origin", "main")
+    monkeypatch.setenv("CUNWU_PRIVATE", str(hub.root))
+    lists.git("clone", "--quiet", hub.root, tmp_path / "srv/county-work/lists")
+    assert "已发布" in server.push() and holders(tmp_path / "srv")
+
+    done, night = server.erase("--file", "old.csv", root=lists.root), server.night()
+
+    assert (done.returncode, night.returncode) == (0, 0), done.stdout + done.stderr + night.stdout
+    assert holders(tmp_path / "srv") == []
+
+
+def _but_signers(_folder: str, names: list[str]) -> list[str]:
+    return [name for name in names if name != "allowed_signers"]
