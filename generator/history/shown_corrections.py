@@ -200,9 +200,10 @@ def _differences(before: _Aspects, after: _Aspects, *, has_new_rules: bool) -> I
         for name in ("rules", "look") if has_new_rules else ():
             if before.get(name) != after.get(name):
                 yield name
-        # Of a list they are known only while it has no commitment, which then takes over.
-        cells = (before.get("cells"), after.get("cells"))
-        if cells[0] != cells[1] and all(cells) and (has_new_rules or "unsealed" in after):
+        # The cells of a list are known only until it has a commitment, which then takes over.
+        is_comparable = ("unsealed" in before) == ("unsealed" in after)
+        is_changed = is_comparable and before.get("cells") != after.get("cells")
+        if is_changed and (has_new_rules or "unsealed" in after):
             yield "cells"
         elif before.get("order") != after.get("order") and "order" in before and "order" in after:
             yield "order"

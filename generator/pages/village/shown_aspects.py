@@ -176,8 +176,8 @@ def _columns(item: DisclosureItem, hidden: set[str]) -> Iterator[object]:
 
 
 def _sign_off(line: Publication) -> str:
-    days = (line.reviewed_on, line.posted_from, line.posted_to)
-    return "\n".join((line.kind, line.prepared_by, line.reviewed_by, *map(str, days), line.location))
+    days = f"{line.reviewed_on} {line.posted_from} {line.posted_to}"
+    return f"{line.kind}\n{line.prepared_by}\n{line.reviewed_by}\n{days}\n{line.location}"
 
 
 def _list_state(resource: Resource, obligation: Obligation | None) -> str:
@@ -216,29 +216,30 @@ def _sum(table: Table, name: str) -> Decimal:
 
 
 def _cells(book: VillageData, resource: Resource, obligation: Obligation | None) -> str:
-    """Return a digest of the cells as they are printed, with the warnings and the lateness above them."""
+    """Return a digest of what rules add to the cells or take from them: masks, warnings, lateness."""
     if resource.item.is_private:
         # A commitment vouches for a list. Without one there is no salt, so only its numbers are digested.
         numbers = [f.name for f in resource.item.schema.fields if f.is_numeric and not f.privacy]
         unsealed = [resource.table.texts.get(name, ()) for name in numbers] if resource.seal is None else []
         return aspect_digest(*map("\n".join, unsealed))
-    tables = (book.tables.get(resource.path, resource.table), *resource.parts.values())
+    # Other cells are printed as their file has them, and the log has the digest of that.
+    masked = (resource.table, *resource.parts.values()) if resource.is_masked else ()
     columns = [
         "\n".join(table.texts[field.name])
-        for table in tables
+        for table in masked
         for field in table.schema.fields
-        if field.name in table.texts and not field.is_derived
+        if field.name in table.texts and not field.is_numeric
     ]
     warnings = [
         (one.code, one.place.line, one.place.column, str(one.facts.get("limit", "")))
         for one in public_warnings(resource)
     ]
     display = obligation.display if obligation is not None else None
-    lateness = (obligation.days_late if obligation is not None else 0, bool(display and display.is_short))
+    days_late, is_short = obligation.days_late if obligation is not None else 0, display and display.is_short
     rounds = rounds_of(resource, book.config.law) if "ballots" in resource.item.laws else ()
     # The figures of an election follow from the statutes; the words around them are the program's.
     figures = [_FIGURE.findall(" ".join((*one.says, *one.notes))) for one in rounds]
-    return aspect_digest("\0".join(columns), warnings, lateness, figures)
+    return aspect_digest("\0".join(columns), warnings, days_late, bool(is_short), figures)
 
 
 def _order(resource: Resource) -> str:
@@ -246,8 +247,8 @@ def _order(resource: Resource) -> str:
     if resource.item.is_private or resource.is_masked:
         return ""
     tables = (resource.table, *resource.parts.values())
-    firsts = (table.values.get(table.schema.fields[0].name, ()) for table in tables if len(table) > 1)
-    return aspect_digest(*("\n".join(map(str, column)) for column in firsts))
+    firsts = (table.texts.get(table.schema.fields[0].name, ()) for table in tables if len(table) > 1)
+    return aspect_digest(*map("\n".join, firsts))
 
 
 def _lost_receipts(book: VillageData, resource: Resource, lines: Sequence[Publication]) -> str:
