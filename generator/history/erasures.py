@@ -78,7 +78,7 @@ def erasure_corrections(
             or (record.names(one.path) and (one.path in record.removed or not record.versions))
             for one in earlier
         ):
-            day = erasure.day or as_of
+            day = erasure.day or max(as_of, public[-1].day)
             yield Correction(
                 *(path, subject, day, record.role, record.reason, "", "", ERASED, FileChanges(), day),
                 after=PublicVersion(erasure.line, day, day, "", path),

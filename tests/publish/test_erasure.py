@@ -272,5 +272,21 @@ def test_the_server_follows_an_erasure_in_the_repository_of_the_lists(
     assert holders(tmp_path / "srv") == []
 
 
+@pytest.mark.soak
+def test_an_erasure_that_is_not_published_says_so_and_the_next_night_finishes_it(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+):
+    server = open_server(tmp_path)
+    server.push()
+    with monkeypatch.context() as patch:
+        patch.setenv("CUNWU_KEY", str(tmp_path / "no-such-key"))
+        done = server.erase()
+
+    assert done.returncode == 1 and "正在公开的还是清除以前的网站" in done.stdout
+    assert holders(tmp_path / "srv/county-work") == []
+    assert server.night().returncode == 0
+    assert holders(tmp_path / "srv") == []
+
+
 def _but_signers(_folder: str, names: list[str]) -> list[str]:
     return [name for name in names if name != "allowed_signers"]

@@ -85,7 +85,7 @@ def download_link(
     if not published.download:
         return None
     if resource.item.is_private:
-        return _("下载户数和合计（CSV，没有姓名）"), published.download
+        return _("下载合计（CSV）"), published.download
     return _("下载表格（CSV）") if is_rows else _("下载原文件"), published.download
 
 
