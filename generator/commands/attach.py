@@ -115,6 +115,8 @@ def attach(
         config, target, uploads, has_looked=has_looked, as_of=day, covers=covers, county=county
     )
     _write(config, outcome, is_detached=False)
+    if outcome.added and why_not():
+        click.echo(_("图上的字和二维码程序没有看（{why}），要人看").format(why=_(why_not())))
 
 
 def _item(config: CountyConfig, wanted: str, period: str) -> DisclosureItem:

@@ -86,7 +86,7 @@ PLACES: dict[str, str] = {
     "form-field": N_("表单"),
     "bookmark": N_("书签"),
     "property": N_("文件属性的名称"),
-    "code": N_("的二维码或条形码里"),
+    "code": N_("二维码或条形码里"),
     "tag": N_("网页标签内"),
 }
 
@@ -104,7 +104,9 @@ PREFIXES: dict[str, str] = {
     "down": N_("从上 {name}% 处"),
 }
 
-IN_PICTURE = N_("请遮住再放：填报台附票据时可以涂黑，命令行用 cunwu attach --redact")
+IN_PICTURE = N_(
+    "请遮住再放：填报台附票据时可以涂黑，命令行用 cunwu attach --redact；PDF 里涂不掉的，请把这一页存成图片再附"
+)
 
 
 def is_in_picture(where: str | None) -> bool:

@@ -35,6 +35,7 @@ _PROVIDERS = [("CPUExecutionProvider", {"arena_extend_strategy": "kSameAsRequest
 _RED, _STAMPED = 40, 0.002
 # A line with a character below the first confidence is tried in other directions; there it needs the second.
 _CERTAIN, _LEGIBLE = 0.9, 0.6
+_WELL_READ, _CLOSE, _INKED = 0.96, 0.56, 200
 _OBLONG, _MOST_SLANTS = 1.3, 6
 
 
@@ -75,7 +76,7 @@ class TextReader:
         further = [(without_red(picture), aslant) for aslant in islice(stretches.aslant(), _MOST_SLANTS)]
         if black is not straight:
             ink = _only_red(picture)
-            red = replace(self._find(ink), slant=slant)
+            red = replace(self._find(ink, is_sparse=True), slant=slant)
             # The edge of the paper is often taken for one huge line, which must not hide what it encloses.
             taken = [line.box for line in lines if not _is_edge(line, straight)]
             free = [
@@ -101,6 +102,8 @@ class TextReader:
                 if turn and best.sureness >= _LEGIBLE:
                     lines[turn].append(best)
         for marks in find_spaced(black):
+            if any(_is_print(line, Box.around(marks.boxes)) for line in text.lines):
+                continue
             readings = [(turn, self._read_spaced(black, marks.boxes, turn)) for turn in marks.turns]
             turn, best = max(readings, key=lambda reading: _weight(reading[1]))
             if best.sureness >= _LEGIBLE and sum(map(str.isdigit, best.text)) > len(marks.boxes) / 2:
@@ -138,7 +141,7 @@ class TextReader:
         strip = set_close(picture, boxes, turn)
         return strip.line_of(next(self._read_boxes(strip.picture, [Box(0, 0, *strip.picture.size)])))
 
-    def _find(self, picture: Image.Image) -> Stretches:
+    def _find(self, picture: Image.Image, *, is_sparse: bool = False) -> Stretches:
         longest, least = max(picture.size), min(picture.size)
         scale = min(max(1.0, _LEAST_SIDE / least), _LONGEST_SIDE / longest)
         size = tuple(max(_STEP, round(side * scale / _STEP) * _STEP) for side in picture.size)
@@ -147,9 +150,16 @@ class TextReader:
         # Band by band: a whole page at once would take three times the memory.
         for top in range(0, size[1], _BAND):
             first, last = max(0, top - _OVERLAP), min(size[1], top + _BAND + _OVERLAP)
-            pixels = _pixels(small.crop((0, first, size[0], last)))
-            (output,) = self._finder.run(None, {"x": pixels[None]})
-            probabilities[top : top + _BAND] = output[0, 0, top - first : top - first + _BAND]
+            left, right = (
+                _inked(small.crop((0, top, size[0], min(size[1], top + _BAND))))
+                if is_sparse
+                else (0, size[0])
+            )
+            if left < right:
+                (output,) = self._finder.run(
+                    None, {"x": _pixels(small.crop((left, first, right, last)))[None]}
+                )
+                probabilities[top : top + _BAND, left:right] = output[0, 0, top - first : top - first + _BAND]
         return find_stretches(probabilities)
 
     def _is_upside_down(self, picture: Image.Image, stretches: Stretches) -> bool:
@@ -213,6 +223,22 @@ def _only_red(picture: Image.Image) -> Image.Image:
     red = ImageChops.subtract(picture.getchannel("R"), picture.getchannel("G"))
     paper = float(np.median(np.asarray(red.reduce(4)))) + _RED / 4
     return red.point(lambda excess: 255 - min(255, max(0, 3 * (excess - paper)))).convert("RGB")
+
+
+def _inked(band: Image.Image) -> tuple[int, int]:
+    """Return the columns between which a band that is mostly white has ink, in the model's steps."""
+    columns = np.flatnonzero(np.asarray(band.convert("L")).min(axis=0) < _INKED) // _STEP
+    if not len(columns):
+        return 0, 0
+    return max(0, int(columns[0]) - 1) * _STEP, min(band.width, (int(columns[-1]) + 2) * _STEP)
+
+
+def _is_print(line: TextLine, marks: Box) -> bool:
+    """Return whether spaced marks are only some characters of a line that is set close and was read well."""
+    is_close = len(line.marks) > 5 and np.median(np.diff(line.marks)) < _CLOSE * line.box.height
+    is_inside = line.box.top < marks.middle < line.box.bottom and marks.height < line.box.height
+    shared = min(line.box.right, marks.right) - max(line.box.left, marks.left)
+    return bool(is_close and is_inside and line.sureness > _WELL_READ and shared > marks.width / 2)
 
 
 def _straightened(picture: Image.Image, slant: float) -> Image.Image:

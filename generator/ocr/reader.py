@@ -23,7 +23,7 @@ from typing import TYPE_CHECKING
 
 from generator.messages import N_
 from generator.model.finding import HaltError
-from generator.ocr.text_lines import PictureText, picture_text_facts, picture_text_from
+from generator.ocr.text_lines import Box, Code, PictureText, Shape, picture_text_facts, picture_text_from
 from generator.system.cache_file import read_cache, write_cache
 
 if TYPE_CHECKING:
@@ -84,7 +84,8 @@ def read_picture(content: bytes, may_keep: Callable[[PictureText], bool] | None 
     models = _models()
     assert models is not None
     digest = hashlib.sha256(content).hexdigest()
-    text = _OcrState.read.get(digest)
+    key = f"{digest}{reads_codes()}"
+    text = _OcrState.read.get(key)
     if text is None:
         path = kept_folder() / digest[:2] / digest[2:]
         cached = read_cache(path)
@@ -95,7 +96,7 @@ def read_picture(content: bytes, may_keep: Callable[[PictureText], bool] | None 
                 # Without write access the picture is simply read again next time.
                 with suppress(HaltError, OSError):
                     write_cache(path, json.dumps(picture_text_facts(text)).encode(), str(os.getpid()))
-    _OcrState.read[digest] = text
+    _OcrState.read[key] = text
     while len(_OcrState.read) > _CACHED_PICTURES:
         _OcrState.read.popitem(last=False)
     return text
@@ -108,6 +109,15 @@ def _read(picture: Image.Image, models: tuple[Path, Path]) -> PictureText:
     from generator.ocr.read_codes import read_codes
 
     return replace(text, codes=read_codes(picture, text.slant))
+
+
+def codes_drawn(shapes: Sequence[Shape], page: Box) -> tuple[Code, ...] | None:
+    """Return the codes that ``shapes`` draw on a ``page`` of a PDF; None where no code can be read."""
+    if not reads_codes():
+        return None
+    from generator.ocr.read_codes import read_drawn_codes
+
+    return read_drawn_codes(shapes, page)
 
 
 def reads_codes() -> bool:

@@ -22,8 +22,8 @@ Numbers = NDArray[np.float64]
 _FAINTEST, _OF_DARKEST = 0.1, 0.36
 _SMALLEST, _LARGEST, _MOST_BLOTS = 9, 120, 6_000
 _LEAST_WHOLE, _LEAST_MARKS, _MOST_MARKS = 4, 6, 60
-# In heights of a character: the least space between two, the widest step, and how much they may differ.
-_APART, _REACH, _UNLIKE = 0.3, 7.0, 0.24
+# In heights of a character: the least space and step between two, the widest step, and how much they differ.
+_APART, _STEP, _REACH, _UNLIKE = 0.15, 1.05, 7.0, 0.24
 
 
 @dataclass(frozen=True, slots=True)
@@ -85,10 +85,9 @@ def _chains(blots: Numbers, *, lies: bool) -> Iterator[Numbers]:
         is_free[chain] = False
         height = float(np.median(size[chain]))
         gaps = blots[chain[1:], 0] - blots[chain[:-1], 2]
-        if np.quantile(gaps, 0.3) < (_APART / 2 if lies else _APART) * height:
-            continue
+        is_apart = np.quantile(gaps, 0.3) >= _APART * height and _pitch(centre[chain]) >= _STEP * height
         # Chinese characters are about square.
-        if np.median(breadth[chain]) > 0.85 * height:
+        if not is_apart or np.median(breadth[chain]) > 0.85 * height:
             continue
         # The last digits of a column of amounts also stand one below the other, but none stands alone.
         if _is_even(centre[chain]) and _stands_alone(blots, blots[chain], height):
@@ -183,14 +182,16 @@ class Strip:
         pitch = float(np.median(np.diff(places)))
         text, marks, sure = "", list[float](), list[float]()
         for letter, at, confidence in zip(read.text, read.marks, read.sure, strict=True):
-            if letter.isspace():
+            # Pieces of the label may have been taken along; it is read better on its own line.
+            if letter.isspace() or not (text or self.stands or letter.isdigit()):
                 continue
             place = places[int(np.argmin(np.abs(np.array(self.centres) - at)))]
             if marks and place - marks[-1] > 1.45 * pitch:
                 text, marks, sure = f"{text} ", [*marks, place - pitch], [*sure, 1.0]
             text, marks, sure = text + letter, [*marks, place], [*sure, confidence]
         margin = 0.3 * float(np.median([box.height for box in self.boxes]))
-        box = Box.around(self.boxes)
+        first = places.index(marks[0]) if marks else 0
+        box = Box.around(self.boxes[max(0, first - 1) :])
         wider = Box(box.left - margin, box.top - margin, box.right + margin, box.bottom + margin)
         return TextLine(text, wider, tuple(marks), tuple(sure), stands=self.stands)
 

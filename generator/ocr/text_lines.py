@@ -100,6 +100,14 @@ class Code:
 
 
 @dataclass(frozen=True, slots=True)
+class Shape:
+    """A dark or light area that a PDF paints, as the outlines of its parts and holes."""
+
+    outlines: tuple[tuple[Corner, ...], ...]
+    is_dark: bool
+
+
+@dataclass(frozen=True, slots=True)
 class PictureText:
     """The text recognised in a picture of ``width`` and ``height``.
 

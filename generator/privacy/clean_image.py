@@ -61,6 +61,11 @@ def _drawn(image: Image.Image) -> Image.Image:
     return coloured
 
 
+def covered_copy(image: Image.Image, bars: Sequence[Bar]) -> Image.Image:
+    """Return a picture of a PDF in its own size, with the pixels under ``bars`` black."""
+    return _covered(_in_srgb(image), bars)
+
+
 def _covered(image: Image.Image, bars: Sequence[Bar]) -> Image.Image:
     draw = ImageDraw.Draw(image)
     for bar in bars:

@@ -3,13 +3,17 @@
 from __future__ import annotations
 
 import io
-from typing import Any
+from collections.abc import Callable, Sequence
+from typing import TYPE_CHECKING, Any
 
 from pypdf import PageObject, PdfReader, PdfWriter
 from pypdf.generic import ArrayObject, DictionaryObject, IndirectObject, StreamObject
 
 from generator.privacy.clean_receipt import ReceiptRejectedError
 from generator.privacy.jpeg_metadata import bare_jpeg
+
+if TYPE_CHECKING:
+    from generator.privacy.clean_image import Bar
 
 KIND = "pdf"
 PAGE_LIMIT = 20
@@ -28,6 +32,7 @@ _METADATA_KEYS = (
     "/StructParent",
     "/StructParents",
 )
+_MASKS, _QUALITY = frozenset(("/SMask", "/Mask", "/ImageMask")), 75
 _JPEG, _JPEG_FILTER = b"\xff\xd8\xff", "/DCTDecode"
 
 
@@ -54,6 +59,31 @@ def clean_pdf(content: bytes) -> bytes:
     if len(cleaned) > SIZE_LIMIT:
         raise ReceiptRejectedError("attach-too-large", limit=SIZE_LIMIT // 1_000_000)
     return cleaned
+
+
+def covered_pdf(content: bytes, bars_on: Callable[[bytes], Sequence[Bar]]) -> tuple[bytes, int]:
+    """Return a cleaned PDF with the bars that ``bars_on`` gives for each picture, and how many they are.
+
+    A picture through which the page shows stays as it is: an opaque copy would hide what lies under it.
+    """
+    from generator.privacy.clean_image import covered_copy
+
+    writer, count = PdfWriter(clone_from=PdfReader(io.BytesIO(content))), 0
+    for page in writer.pages:
+        for name in page.images.keys():  # noqa: SIM118 (its iteration gives pictures, and stops at a broken one)
+            try:
+                picture = page.images[name]
+                stream = picture.indirect_reference and picture.indirect_reference.get_object()
+                if not isinstance(stream, StreamObject) or picture.image is None or _MASKS & stream.keys():
+                    continue
+                if bars := bars_on(picture.data):
+                    picture.replace(covered_copy(picture.image, bars), quality=_QUALITY)
+                    count += len(bars)
+            except Exception:  # noqa: S112 (whatever pypdf raises: the scan that follows names the picture)
+                continue
+    buffer = io.BytesIO()
+    writer.write(buffer)
+    return (clean_pdf(buffer.getvalue()) if count else content), count
 
 
 def _written(reader: PdfReader) -> bytes:

@@ -8,7 +8,7 @@ from collections.abc import Iterator, Sequence
 from generator.privacy.check_digits import is_citizen_id, is_foreign_permit, is_mobile, is_own_card
 from generator.privacy.detect_personal_data import detect
 from generator.privacy.normalise import normalise
-from generator.privacy.number_labels import NumberLabel, label_before
+from generator.privacy.number_labels import NumberLabel, label_before, label_of_heading
 from generator.system.lazy_regex import lazy_regex
 
 MOST_DIGITS = 24
@@ -18,14 +18,16 @@ GROUP = lazy_regex(
     r"(?![0-9]|[A-Z][0-9A-Z]|[.:][0-9]|,[0-9]{3}(?![0-9])| ?[元万亩年月日%])"
 )
 # The word that the detectors take for each label.
-LABEL_WORDS = {
+_LABEL_WORDS = {
     NumberLabel.ID: "身份证号",
     NumberLabel.SOCIAL: "社保卡号",
     NumberLabel.ACCOUNT: "账号",
     NumberLabel.PASSPORT: "护照号",
     NumberLabel.PHONE: "电话",
 }
-_SHORTEST_ACCOUNT = 12
+NOT_PERSONAL = (NumberLabel.DOCUMENT, NumberLabel.CREDIT)
+_SHORTEST_ACCOUNT, _LONGEST_LABEL = 12, 14
+_LABEL_END = lazy_regex(r"(?:[号码证卡折]|电话|手机|方式|[账帐]户|TEL|NO)[\s:.)]*$")
 _DAY = lazy_regex("20[2-4][0-9]-?[01][0-9]-?[0-3][0-9]")
 
 
@@ -55,33 +57,62 @@ def joined_number(groups: Sequence[str], label: NumberLabel, *, is_running: bool
         return digits
     is_account = label in (NumberLabel.ACCOUNT, NumberLabel.SOCIAL)
     is_short = len(digits) < (_SHORTEST_ACCOUNT if is_account else 10)
-    if label not in LABEL_WORDS or (len(groups) > 1 and (is_short or any(map(_DAY.fullmatch, groups)))):
+    if label not in _LABEL_WORDS or (len(groups) > 1 and (is_short or any(map(_DAY.fullmatch, groups)))):
         return ""
-    text = f"{LABEL_WORDS[label]} {digits}"
+    text = f"{_LABEL_WORDS[label]} {digits}"
     return text if any(hit.is_error and hit.end == len(text) for hit in detect(text)) else ""
 
 
-def wrapped_numbers(text: str) -> Iterator[tuple[int, str]]:
-    """Yield each personal number that runs over the end of a line of ``text``, with its first line."""
-    lines = [
-        (number, line.strip()) for number, line in enumerate(normalise(text).split("\n"), 1) if line.strip()
-    ]
-    reached = 0
+def is_serial(text: str, label: NumberLabel) -> bool:
+    """Return whether a text is nothing but the number that ``label`` calls a document's."""
+    digits = re.sub("[ :：-]", "", text)
+    is_number = digits.isascii() and digits.isdigit()
+    return label in NOT_PERSONAL and is_number and not is_proven(digits) and not is_mobile(digits)
+
+
+def label_alone(text: str) -> NumberLabel:
+    """Return the label that a text ends with, if it can head a number: 收款人 and 开户行 head names."""
+    words = normalise(text).replace(" ", "")[-_LONGEST_LABEL:]
+    return label_before(words, len(words)) if _LABEL_END.search(words) else NumberLabel.NONE
+
+
+def rejoined_lines(text: str) -> Iterator[tuple[int, str]]:
+    """Yield the numbered lines of a page's text, and the personal numbers that line breaks have parted."""
+    lines = [(number, line) for number, line in enumerate(text.split("\n"), 1) if line.strip()]
+    texts = [normalise(line).strip() for _number, line in lines]
+    reached, has_phones = -1, False
     for index, (number, line) in enumerate(lines):
-        if index < reached or not line[-1].isdigit():
-            continue
-        tail = line[len(line.rstrip("0123456789 -")) :]
-        words = line.removesuffix(tail) or (lines[index - 1][1] if index else "")
-        label = label_before(words, len(words))
-        groups = [re.sub("[ -]", "", tail)]
-        for further, (_number, following) in enumerate(lines[index + 1 : index + MOST_DIGITS], index + 1):
-            packed = re.sub("(?<=[0-9])[ -]+(?=[0-9X])", "", following)
+        # Vertical text has a line for each character.
+        above = label_alone("".join(texts[max(0, index - _LONGEST_LABEL) : index]))
+        if not is_serial(line, above):
+            yield number, line
+        has_phones = has_phones or label_of_heading(line) is NumberLabel.PHONE
+        if index > reached and texts[index][-1:].isdigit():
+            found, count = _wrapped(texts[index : index + MOST_DIGITS], above, has_phones=has_phones)
+            if found and (count > 1 or not any(hit.is_error for hit in detect(line))):
+                reached = index + count - 2
+                yield number, found
+
+
+def _wrapped(lines: Sequence[str], above: NumberLabel, *, has_phones: bool) -> tuple[str, int]:
+    """Return the personal number that begins at the end of the first line, and how many lines it takes."""
+    words = lines[0].rstrip("0123456789 -")
+    label = label_before(words, len(words)) if words else above
+    parts = lines[0][len(words) :].replace("-", " ").split()
+    # The figures of the cells before it may stand on the same line.
+    for tail in dict.fromkeys(("".join(parts), parts[-1])):
+        groups = [tail]
+        for line in lines[1:]:
+            packed = re.sub("(?<=[0-9])[ -]+(?=[0-9X]{1,4}(?![0-9.]))", "", line)
             head = GROUP.match(packed)
             if head is None:
                 break
             groups.append(head[0])
-            if found := joined_number(groups, label, is_running=tail != line):
-                reached = further
-                yield number, found
-            if found or head.end() < len(packed):
+            # In a narrow cell every line but the last is full.
+            is_cell = has_phones and len(set(map(len, groups[:-1]))) == 1 and len(head[0]) <= len(tail)
+            is_prose = bool(words) and bool(packed[head.end() :].strip())
+            if found := joined_number(groups, label, is_running=is_cell or is_prose):
+                return found, len(groups)
+            if head.end() < len(packed):
                 break
+    return ("" if words else joined_number(["".join(parts)], label, is_running=False)), 1

@@ -10,7 +10,15 @@ from urllib.parse import unquote
 from generator.ocr.text_lines import Box, Code, PictureText, TextLine
 from generator.privacy.check_digits import is_mobile
 from generator.privacy.detect_personal_data import detect, detect_row
-from generator.privacy.joined_numbers import GROUP, MOST_DIGITS, is_proven, joined_number
+from generator.privacy.joined_numbers import (
+    GROUP,
+    MOST_DIGITS,
+    NOT_PERSONAL,
+    is_proven,
+    is_serial,
+    joined_number,
+    label_alone,
+)
 from generator.privacy.leaks import Match
 from generator.privacy.normalise import normalise
 from generator.privacy.number_labels import NumberLabel, label_before
@@ -18,11 +26,8 @@ from generator.system.lazy_regex import lazy_regex
 
 # In heights of a line: the widest gap between groups of one number, and the farthest next line.
 _BESIDE, _BELOW = 2.5, 2.4
-_MOST_LINES, _LONGEST_LABEL, _LEAST_ALONE = 5, 14, 7
+_MOST_LINES, _LEAST_ALONE = 5, 7
 _LEGIBLE = 0.6
-_NOT_PERSONAL = (NumberLabel.DOCUMENT, NumberLabel.CREDIT)
-# A line that is a label by itself; 收款人 and 开户行 head names, not numbers.
-_LABEL_END = lazy_regex(r"(?:[号码证卡折]|电话|手机|方式|[账帐]户|TEL|NO)[\s:.)]*$")
 _MISREAD = lazy_regex(r"(?<=[0-9]{2})[OIL|](?=[0-9]{2})")
 # An invoice's own code: version, kind, code, number, amount, day, check code, checksum.
 _INVOICE = lazy_regex(
@@ -101,12 +106,10 @@ def _without(line: TextLine, groups: Sequence[Group]) -> TextLine:
 
 def _without_serials(view: PictureText, line: TextLine) -> TextLine:
     """Return a line without its number if a neighbouring label calls that a document's."""
-    digits = re.sub("[ :：-]", "", line.text)
-    if len(digits) < _LEAST_ALONE or not (digits.isascii() and digits.isdigit()):
+    # Most lines are ruled out without a search for their label.
+    if len(line.text) < _LEAST_ALONE or not is_serial(line.text, NumberLabel.DOCUMENT):
         return line
-    if is_proven(digits) or is_mobile(digits) or _label_near(view, line) not in _NOT_PERSONAL:
-        return line
-    return blanked(line, 0, len(line.text))
+    return blanked(line, 0, len(line.text)) if is_serial(line.text, _label_near(view, line)) else line
 
 
 def _laid_out(view: PictureText, rows: Sequence[Sequence[TextLine]]) -> Iterator[ShownRow]:
@@ -126,7 +129,10 @@ def _laid_out(view: PictureText, rows: Sequence[Sequence[TextLine]]) -> Iterator
             # A whole number behind its label is the detectors' own business, with all the words around it.
             if len(groups) == 1 and words.strip() and first.line not in view.spaced and first.is_as_read:
                 continue
-            if text := joined_number([_digits(part) for part in lines], label, is_running=is_running):
+            digits = [_digits(part) for part in lines]
+            if first.line in view.spaced and len(lines) == 1:
+                digits = [_without_sides(digits[0])]
+            if text := joined_number(digits, label, is_running=is_running):
                 found.append((text, groups))
     # A check digit outweighs a label, under which any further digits would pass as well.
     found.sort(key=lambda number: (not number[0][0].isdigit(), -len(number[0])))
@@ -135,6 +141,13 @@ def _laid_out(view: PictureText, rows: Sequence[Sequence[TextLine]]) -> Iterator
         if taken.isdisjoint(groups):
             taken.update(groups)
             yield ShownRow(view, (TextLine(text, groups[0].line.box, (), (1.0,) * len(text)),), groups)
+
+
+def _without_sides(digits: str) -> str:
+    """Return digits read in boxes without a first or last 1 that can only be the side of a box."""
+    first, last = digits.removeprefix("1"), digits.removesuffix("1")
+    readings = (digits, first, last, first.removesuffix("1"))
+    return next((one for one in readings if is_proven(one) or is_mobile(one)), digits)
 
 
 def _digits(phrase: Phrase) -> str:
@@ -209,24 +222,18 @@ def _label_near(view: PictureText, line: TextLine) -> NumberLabel:
         beside = max(left, key=lambda other: other.box.right)
         # A second reading of boxes lies on the first, which begins with the label.
         words = beside.text.partition(next(filter(str.isdigit, beside.text), "\0"))[0]
-        if label := _label_of(words if beside.box.overlaps(box) else beside.text):
+        if (label := label_alone(words if beside.box.overlaps(box) else beside.text)) is not NumberLabel.NONE:
             return label
     top = box.top
     for other in sorted(above, key=lambda other: -other.box.bottom):
         if top - other.box.bottom > _BELOW * size:
             break
-        if label := _label_of(other.text):
+        if (label := label_alone(other.text)) is not NumberLabel.NONE:
             return label
         if not re.fullmatch("[0-9X -]+", normalise(other.text)):
             break
         top = other.box.top
     return NumberLabel.NONE
-
-
-def _label_of(text: str) -> NumberLabel | None:
-    words = normalise(text).replace(" ", "")[-_LONGEST_LABEL:]
-    label = label_before(words, len(words)) if _LABEL_END.search(words) else NumberLabel.NONE
-    return None if label is NumberLabel.NONE else label
 
 
 def text_in(code: Code) -> str:
@@ -238,7 +245,7 @@ def text_in(code: Code) -> str:
     if not code.is_linear and not _SERIALS.match(normalised):
         return text
     for hit in detect(text):
-        is_labelled = label_before(normalise(text), hit.start) not in (NumberLabel.NONE, *_NOT_PERSONAL)
+        is_labelled = label_before(normalise(text), hit.start) not in (NumberLabel.NONE, *NOT_PERSONAL)
         digits = text[hit.start : hit.end].upper()
         if not (is_labelled or is_proven(digits) or hit.kind in ("mobile", "bank-card", "plate")):
             text = text[: hit.start] + " " * (hit.end - hit.start) + text[hit.end :]

@@ -41,7 +41,7 @@ def scan_pictures(
     """Return the leaks of each picture by its path; the leaks name no file.
 
     Each result is cached at once, so an interrupted run resumes. The caller must scan the pictures missing
-    from the result: unreadable ones, and those with masked values, which are compared across files.
+    from the result: unreadable ones, and files with masked values, which are compared across files.
     """
     if not pictures or why_not():
         return {}
@@ -81,7 +81,8 @@ class _PictureScanner:
             leaks = scanner.judge(
                 "", read_file(path.name, content, self._limits), is_content=picture.is_content
             )
-            if scanner.has_masks:
+            # A stored receipt is scanned nowhere else, so a mask on it must not hide its other numbers.
+            if scanner.has_masks and not picture.sha256:
                 return None
             # Without a writable cache the picture is scanned again next time.
             with suppress(HaltError, OSError):

@@ -1,6 +1,6 @@
 """Pictures: how many numbers on photographed receipts are found, and how many cells of tables are read right.
 
-    .venv/bin/python -m tests.bench.pictures [RECEIPTS] [TABLES]
+    .venv/bin/python -m tests.bench.pictures [RECEIPTS] [TABLES] [RECEIPTS OF EACH LAYOUT]
 
 The pictures are made while it runs, each from its number: turned up to 5°, blurred, badly lit, stamped over.
 """
@@ -20,14 +20,21 @@ from random import Random
 from generator.config.county_config import load_config
 from generator.importer.import_tables import ImportOptions, import_tables
 from generator.ocr.reader import VARIABLE
+from generator.privacy.clean_image import clean_image
+from generator.privacy.cover_numbers import proposed_bars
+from generator.privacy.extractors.extract import read_file
+from generator.privacy.extractors.pdf_text import scanned_pages
 from generator.privacy.extractors.picture_text import read_shown_text
 from generator.privacy.leak_scanner import LeakScanner
-from generator.privacy.leaks import UNREADABLE
+from generator.privacy.leaks import UNREADABLE, has_errors
 from tests.ocr.conftest import MODELS
+from tests.ocr.layouts import LAYOUTS, receipt_in, shows_through
 from tests.ocr.photographs import HEADING, ledger_page, ledger_rows, photographed, receipt
+from tests.receipts import scan
 from tests.sample import copy_sample
 
 DAY = date(2026, 11, 22)
+IN_PDF, FIRST_SEED = "in a PDF", 1_000
 FIRST_AMOUNT = HEADING.index("收入")
 
 
@@ -44,6 +51,24 @@ def look_for_numbers(count: int) -> Counter[str]:
         found += Counter(numbers=len(made.kinds), found=len(made.kinds & told), receipts=1)
         found += Counter(false_alarms=bool(told - made.kinds), missed=len(missed))
         found += Counter(missed_but_told_to_be_faint=len(missed) if UNREADABLE in kinds else 0)
+    return found
+
+
+def look_at_layout(layout: str, count: int) -> Counter[str]:
+    """Return how many of ``count`` receipts in a layout are refused, and have all of their number covered."""
+    found = Counter(receipts=count, refused=0, covered=0, read_seconds=0)
+    for number in range(count):
+        seed = FIRST_SEED + number
+        _pen, page = receipt_in("one line" if layout == IN_PDF else layout, Random(f"{layout}{seed}"))
+        photo = clean_image(photographed(page.picture, Random(seed)))
+        content = scan(photo) if layout == IN_PDF else photo
+        before = time.process_time()
+        leaks = LeakScanner().judge("", read_file("", content), is_content=True)
+        seen = scanned_pages(content, 1)[0] if layout == IN_PDF else photo
+        bars = [bar for _kind, bar in proposed_bars(seen, frozenset())]
+        found["read_seconds"] += time.process_time() - before
+        found["refused"] += has_errors(leaks)
+        found["covered"] += bool(bars) and not shows_through(page, seed, bars)
     return found
 
 
@@ -73,7 +98,8 @@ def read_tables(count: int, root: Path) -> Counter[str]:
 
 def main() -> int:
     """Print all figures, and what one picture costs."""
-    receipts, tables = (int(word) for word in [*sys.argv[1:], "200", "40"][:2])
+    given = [int(word) for word in sys.argv[1:]]
+    receipts, tables, each = (*given, *(200, 40, 100)[len(given) :])
     os.environ[VARIABLE] = str(MODELS)
     with tempfile.TemporaryDirectory() as folder:
         os.environ["XDG_CACHE_HOME"] = folder
@@ -84,6 +110,12 @@ def main() -> int:
             seconds = (time.process_time() - before) / max(1, count)
             memory = resource.getrusage(resource.RUSAGE_SELF).ru_maxrss // 1024
             print(dict(found), f"{seconds:.2f} s of processor time each, {memory} MB at most", flush=True)
+        # Of the harmless ones, none should be refused or covered.
+        for layout in (*LAYOUTS, IN_PDF, "harmless") if each else ():
+            found = look_at_layout(layout, each)
+            seconds = found.pop("read_seconds") / each
+            print(layout, dict(found), f"{seconds:.2f} s of processor time each", flush=True)
+        print(resource.getrusage(resource.RUSAGE_SELF).ru_maxrss // 1024, "MB at most")
     return 0
 
 

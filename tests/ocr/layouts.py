@@ -11,10 +11,13 @@ from urllib.parse import quote
 import segno
 import zxingcpp
 from PIL import Image, ImageChops, ImageDraw, ImageFont, ImageOps
+from pypdf import PdfReader, PdfWriter
+from pypdf.generic import DecodedStreamObject
 
 from generator.privacy.clean_image import Bar
 from tests.ocr.photographs import font, tilt_of
 from tests.privacy import generators
+from tests.privacy.files import pdf
 
 _INK, _RULES = (35, 35, 50), ((60, 60, 60), (130, 130, 140), (200, 70, 70), (60, 140, 90))
 _LABELS = {
@@ -279,3 +282,21 @@ def receipt_in(layout: str, rng: Random) -> tuple[Pen, Sheet]:
     is_margin = patch.picture.width < 100
     page.put(patch, *((rng.randrange(1000, 1120), 160) if is_margin else (80, 650)))
     return pen, page.turned(rng.choice((90, 180, 270))) if layout == "page turned" else page
+
+
+def drawn_pdf(modules: Sequence[Sequence[int]]) -> bytes:
+    """Return a PDF with a word of text, and a square for each dark one of a code's ``modules``."""
+    writer = PdfWriter(clone_from=PdfReader(io.BytesIO(pdf())))
+    page = writer.pages[0]
+    squares = (
+        f"{20 + 2 * x} {90 - 2 * y} 2 2 re"
+        for y, row in enumerate(modules)
+        for x, dark in enumerate(row)
+        if dark
+    )
+    content = DecodedStreamObject()
+    content.set_data(page.get_contents().get_data() + f"\n0 g {' '.join(squares)} f".encode())
+    page.replace_contents(content)
+    stream = io.BytesIO()
+    writer.write(stream)
+    return stream.getvalue()

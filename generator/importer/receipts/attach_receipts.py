@@ -17,14 +17,14 @@ from generator.model.finding import Finding, Place, SetupError
 from generator.model.item import DisclosureItem
 from generator.model.receipt import CAPTION_LIMIT, ROLE, Receipt, is_caption, receipts_text, stored_name
 from generator.model.village import Village
-from generator.ocr.reader import use_models
+from generator.ocr.reader import use_models, why_not
 from generator.privacy.allowlist import load_allowances
 from generator.privacy.clean_image import KIND as PICTURE
 from generator.privacy.clean_image import Bar
 from generator.privacy.clean_receipt import ReceiptRejectedError, cleaned, wrong_suffix
 from generator.privacy.cover_numbers import proposed_bars
 from generator.privacy.extractors.extract import read_file
-from generator.privacy.extractors.text_piece import NO_TEXT, Extracted, Notice, Piece
+from generator.privacy.extractors.text_piece import NO_TEXT, UNCLEAR, Extracted, Notice, Piece
 from generator.privacy.leak_scanner import LeakScanner
 from generator.privacy.privacy_gate import finding_of
 from generator.privacy.stored_names import always_new
@@ -148,10 +148,9 @@ def attach_files(
         leaks = scanner.judge(outcome.shown, caption, is_content=True, is_new=always_new)
         try:
             kind, content = _cleaned(upload)
-            bars = proposed_bars(content, offices) if covers and kind == PICTURE else []
-            if bars:
-                covered += len(bars)
-                kind, content = _cleaned(replace(upload, bars=tuple(bar for _kind, bar in bars)))
+            if covers:
+                content, count = _covered(upload, kind, content, offices)
+                covered += count
         except ReceiptRejectedError as problem:
             findings.append(Finding.of(problem.code, Place(name), **problem.facts))
         else:
@@ -261,6 +260,20 @@ def _cleaned(upload: UploadedFile) -> tuple[str, bytes]:
     return cleaned(upload.content, upload.bars)
 
 
+def _covered(upload: UploadedFile, kind: str, content: bytes, offices: frozenset[str]) -> tuple[bytes, int]:
+    """Return the cleaned ``content`` of an upload with its personal numbers black, and the count of bars."""
+
+    def bars_on(picture: bytes) -> list[Bar]:
+        return [bar for _kind, bar in proposed_bars(picture, offices)]
+
+    if kind != PICTURE:
+        from generator.privacy.clean_pdf import covered_pdf
+
+        return covered_pdf(content, bars_on)
+    bars = bars_on(content)
+    return (_cleaned(replace(upload, bars=(*upload.bars, *bars)))[1] if bars else content), len(bars)
+
+
 def _suffix_findings(upload: UploadedFile, name: str) -> Iterator[Finding]:
     mismatch = wrong_suffix(upload.name, upload.content)
     if mismatch is not None:
@@ -269,10 +282,13 @@ def _suffix_findings(upload: UploadedFile, name: str) -> Iterator[Finding]:
 
 
 def _extract_text(content: bytes) -> Iterator[Extracted]:
-    """Yield the text of a cleaned file, less the notice that a picture has none: a person has checked it."""
+    """Yield the text of a cleaned file; a page without any holds nothing back: a person has checked it."""
     for extracted in read_file("", content):
         if not (isinstance(extracted, Notice) and extracted.where.endswith(NO_TEXT)):
             yield extracted
+        elif not why_not():
+            # Its letters are drawn as shapes, which the clerk would otherwise believe to have been read.
+            yield replace(extracted, where=extracted.where.removesuffix(NO_TEXT) + UNCLEAR)
 
 
 def _store_receipt(store: ReceiptStore, digest: str, kind: str, content: bytes) -> None:

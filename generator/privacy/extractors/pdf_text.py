@@ -4,16 +4,19 @@ from __future__ import annotations
 
 import io
 import logging
-from collections.abc import Callable, Iterator
+import unicodedata
+from collections.abc import Callable, Iterator, Sequence
 from typing import Any
 
 from pypdf import PageObject, PdfReader
 from pypdf.generic import DictionaryObject, IndirectObject, StreamObject
 
-from generator.ocr.reader import why_not
+from generator.ocr.reader import codes_drawn, why_not
+from generator.ocr.text_lines import Box, Shape
 from generator.privacy.extractors.decode_text import raw_runs
 from generator.privacy.extractors.image_metadata import read_packet
-from generator.privacy.extractors.picture_text import read_shown_text
+from generator.privacy.extractors.pdf_shapes import PageShapes
+from generator.privacy.extractors.picture_text import code_pieces, read_shown_text
 from generator.privacy.extractors.text_piece import (
     DAMAGED,
     ENCRYPTED,
@@ -25,13 +28,17 @@ from generator.privacy.extractors.text_piece import (
     Limits,
     Notice,
     Piece,
-    lines_of,
     unreadable,
     with_place,
 )
-from generator.privacy.joined_numbers import wrapped_numbers
+from generator.privacy.joined_numbers import rejoined_lines
 
 _GARBLED_SHARE = 0.3
+_CORNERS_OF_CODE = 80
+# Many fonts give a character as the radical that looks the same, which no label would match.
+_RADICALS = {code: unicodedata.normalize("NFKC", chr(code)) for code in range(0x2F00, 0x2FD6)} | {
+    0x2EA0: "民"
+}
 _ANNOTATION_KEYS = ("/Contents", "/T", "/V", "/DV", "/RC", "/Subj", "/TU", "/NM")
 # pypdf logs every oddity of a file to the terminal, values included.
 logging.getLogger("pypdf").setLevel(logging.CRITICAL)
@@ -63,12 +70,14 @@ def _document(
     pages = len(reader.pages)
     for number, page in enumerate(reader.pages[: limits.pages], start=1):
         place = f"page:{number}"
-        text = page.extract_text()
+        drawn = PageShapes()
+        text = page.extract_text(visitor_operand_before=None if why_not() else drawn.visit)
         is_readable = _is_readable(text)
         if is_readable:
-            yield from with_place(place, lines_of(text))
-            yield from (Piece(found, line, where=place) for line, found in wrapped_numbers(text))
+            lines = rejoined_lines(text.translate(_RADICALS))
+            yield from (Piece(line, line_number, where=place) for line_number, line in lines)
         yield from with_place(place, _shown(page, is_readable=is_readable))
+        yield from with_place(place, _drawn_codes(page, drawn.shapes))
         for note in _resolved(page.get("/Annots")) or ():
             yield from with_place(place, _annotation(_resolved(note)))
     if pages > limits.pages:
@@ -100,6 +109,13 @@ def _shown(page: PageObject, *, is_readable: bool) -> Iterator[Extracted]:
             yield unreadable(FORMAT)
         else:
             yield from read_shown_text(content)
+
+
+def _drawn_codes(page: PageObject, shapes: Sequence[Shape]) -> Iterator[Extracted]:
+    box = Box(*map(float, page.mediabox))
+    corners = sum(len(outline) for shape in shapes for outline in shape.outlines)
+    if corners >= _CORNERS_OF_CODE and min(box.width, box.height) > 0:
+        yield from code_pieces(codes_drawn(shapes, box), lambda _code: "")
 
 
 def scanned_pages(content: bytes, most: int) -> list[bytes]:

@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
+import math
 import re
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator, Sequence
 
 from generator.ocr.reader import PictureUnreadableError, read_picture, why_not
-from generator.ocr.text_lines import Box, Corner, PictureText, TextLine
+from generator.ocr.text_lines import Code, Corner, PictureText, TextLine
 from generator.privacy.detect_personal_data import detect_row
 from generator.privacy.extractors.text_piece import (
     DAMAGED,
@@ -19,11 +20,13 @@ from generator.privacy.extractors.text_piece import (
     Notice,
     Piece,
     Row,
+    joined,
     unreadable,
 )
 from generator.privacy.number_labels import NumberLabel, label_of_heading
-from generator.privacy.picture_numbers import ShownRow, blanked, shown_rows, text_in
+from generator.privacy.picture_numbers import blanked, shown_rows, text_in
 
+Area = tuple[Corner, ...]
 # Below these confidences, a line with digits may have been misread.
 _UNSURE, _DOUBTFUL, _FIGURES, _DIGITS = 0.7, 0.5, 6, 4
 _SURE = 0.9
@@ -49,49 +52,54 @@ def read_shown_text(content: bytes) -> Iterator[Extracted]:
 
 def pieces_of(text: PictureText) -> Iterator[Extracted]:
     """Yield the rows, laid-out numbers and codes of a picture, and notices of what could not be read."""
-    told: list[tuple[ShownRow, Box]] = []
+    told: list[Area] = []
     unclear: list[str] = []
     for row in shown_rows(text):
         lines = list(row.lines)
         for index, hit, boxes in row.numbers(frozenset()):
+            areas = [row.view.corners(box) for box in boxes]
             # One number is told once, however many readings show it.
-            area = _area(row.view, Box.around(boxes))
-            if any(other is not row and _is_same(area, known) for other, known in told):
+            if all(any(_lies_on(area, known) for known in told) for area in areas):
                 lines[index] = blanked(lines[index], hit.start, hit.end)
-            told.append((row, area))
+            told += areas
         pieces = tuple(Piece(line.text, where=_place(row.view, line)) for line in lines)
         yield Row(pieces) if len(pieces) > 1 else pieces[0]
-        is_unread = is_unclear if row.view is text else holds_doubtful_number
-        unclear += (_place(row.view, line) for line in lines if is_unread(line) and not _is_read(text, line))
+        for line in filter(is_unclear if row.view is text else holds_doubtful_number, lines):
+            area = row.view.corners(line.box)
+            is_told = any(_lies_on(area, known) for known in told)
+            if not is_told and not (row.view is text and _is_read_turned(text, area)):
+                unclear.append(_place(row.view, line))
     if unclear:
         yield unreadable(f"{unclear[0]};{UNCLEAR}")
-    if text.codes is None:
+    yield from code_pieces(text.codes, lambda code: _position(text, code.corners[0]))
+
+
+def code_pieces(codes: Sequence[Code] | None, place_of: Callable[[Code], str]) -> Iterator[Extracted]:
+    """Yield what each code says, or the notice that it was not read; ``codes`` is None without a reader."""
+    if codes is None:
         yield unreadable(NO_CODE_READER)
-    for code in text.codes or ():
-        place = _position(text, code.corners[0])
-        yield (
-            Piece(text_in(code), where=f"{place};code") if code.text else unreadable(f"{place};{UNREAD_CODE}")
-        )
+    for code in codes or ():
+        if code.text:
+            yield Piece(text_in(code), where=joined(place_of(code), "code"))
+        else:
+            yield unreadable(joined(place_of(code), UNREAD_CODE))
 
 
-def _is_read(text: PictureText, line: TextLine) -> bool:
+def _is_read_turned(text: PictureText, area: Area) -> bool:
     """Return whether a line that made no sense was read with confidence in another direction."""
-    area = _area(text, line.box)
-    others = ((view, other) for view in text.turned for other in view.lines if other.sureness > _SURE)
-    return line in text.lines and any(
-        not holds_doubtful_number(other) and _is_same(area, _area(view, other.box), 0.8)
-        for view, other in others
+    return any(
+        line.sureness > _SURE
+        and all(min(math.dist(at, own) for own in area) < 1 for at in view.corners(line.box))
+        for view in text.turned
+        for line in view.lines
     )
 
 
-def _area(view: PictureText, box: Box) -> Box:
-    return Box.around([Box(x, y, x, y) for x, y in view.corners(box)])
-
-
-def _is_same(one: Box, other: Box, share: float = 0.4) -> bool:
-    both = Box.around((one, other))
-    wide, high = one.width + other.width - both.width, one.height + other.height - both.height
-    return wide > 0 and high > 0 and wide * high > share * both.width * both.height
+def _lies_on(area: Area, other: Area) -> bool:
+    """Return whether the centre of an area is inside another."""
+    x, y = (sum(axis) / len(area) for axis in zip(*area, strict=True))
+    edges = zip(other, (*other[1:], other[0]), strict=True)
+    return len({(b[0] - a[0]) * (y - a[1]) > (b[1] - a[1]) * (x - a[0]) for a, b in edges}) == 1
 
 
 def is_unclear(line: TextLine) -> bool:

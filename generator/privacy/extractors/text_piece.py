@@ -93,7 +93,7 @@ def with_place(place: str, lifted: Iterable[Extracted]) -> Iterator[Extracted]:
 
 def joined(place: str, where: str | None) -> str:
     """Return the position ``where`` nested inside ``place``."""
-    return f"{place};{where}" if where else place
+    return f"{place};{where}" if place and where else place or where or ""
 
 
 def lines_of(text: str, where: str | None = None) -> Iterator[Piece]:
