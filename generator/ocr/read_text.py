@@ -36,7 +36,7 @@ _RED, _STAMPED = 40, 0.002
 # A line with a character below the first confidence is tried in other directions; there it needs the second.
 _CERTAIN, _LEGIBLE = 0.9, 0.6
 _WELL_READ, _CLOSE, _INKED = 0.96, 0.56, 200
-_OBLONG, _MOST_SLANTS = 1.3, 6
+_OBLONG, _MOST_SLANTS, _LONE_MARKS = 1.3, 6, 6
 
 
 class TextReader:
@@ -101,13 +101,12 @@ class TextReader:
                 turn, best = self._best_turn(black, line)
                 if turn and best.sureness >= _LEGIBLE:
                     lines[turn].append(best)
-        for marks in find_spaced(black):
-            if any(_is_print(line, Box.around(marks.boxes)) for line in text.lines):
-                continue
-            readings = [(turn, self._read_spaced(black, marks.boxes, turn)) for turn in marks.turns]
-            turn, best = max(readings, key=lambda reading: _weight(reading[1]))
-            if best.sureness >= _LEGIBLE and sum(map(str.isdigit, best.text)) > len(marks.boxes) / 2:
-                spaced[turn].append(best)
+        found = list(self._spaced_lines(text, black))
+        if not found and sum(len(line.text) == 1 for line in text.lines) >= _LONE_MARKS:
+            # A screen may show them light on dark.
+            found = list(self._spaced_lines(text, ImageChops.invert(black)))
+        for turn, line in found:
+            spaced[turn].append(line)
         return [replace(_view(text, lines[turn], turn), spaced=tuple(spaced[turn])) for turn in range(4)]
 
     def _read_aslant(self, text: PictureText, picture: Image.Image, aslant: Stretches) -> list[PictureText]:
@@ -136,6 +135,16 @@ class TextReader:
                 (turn, replace(read, box=place, marks=tuple(place.left + at for at in read.marks)))
             )
         return max(readings, key=lambda reading: _weight(reading[1]))
+
+    def _spaced_lines(self, text: PictureText, picture: Image.Image) -> Iterator[tuple[int, TextLine]]:
+        """Yield each line of digits that stand apart, with the quarter turns that set them upright."""
+        for marks in find_spaced(picture):
+            if any(_is_print(line, Box.around(marks.boxes)) for line in text.lines):
+                continue
+            readings = [(turn, self._read_spaced(picture, marks.boxes, turn)) for turn in marks.turns]
+            turn, best = max(readings, key=lambda reading: _weight(reading[1]))
+            if best.sureness >= _LEGIBLE and sum(map(str.isdigit, best.text)) > len(marks.boxes) / 2:
+                yield turn, best
 
     def _read_spaced(self, picture: Image.Image, boxes: Sequence[Box], turn: int) -> TextLine:
         strip = set_close(picture, boxes, turn)

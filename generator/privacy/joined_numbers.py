@@ -26,28 +26,40 @@ _LABEL_WORDS = {
     NumberLabel.PHONE: "电话",
 }
 NOT_PERSONAL = (NumberLabel.DOCUMENT, NumberLabel.CREDIT)
+_NARROWEST_CELL = 6
 _SHORTEST_ACCOUNT, _LONGEST_LABEL = 12, 14
-_LABEL_END = lazy_regex(r"(?:[号码证卡折]|电话|手机|方式|[账帐]户|TEL|NO)[\s:.)]*$")
+_LABEL_END = lazy_regex(r"(?:[号码证卡折]|电话|手机|方式|[账帐]户|TEL|NO)[\s:.)为是]*$")
 _DAY = lazy_regex("20[2-4][0-9]-?[01][0-9]-?[0-3][0-9]")
 
 
 def is_proven(digits: str) -> bool:
     """Return whether its check digit shows a number to be somebody's, whatever stands beside it."""
-    if len(digits) == 18 and digits[:17].isdigit() and (is_citizen_id(digits) or is_foreign_permit(digits)):
-        return True
-    return digits.isdigit() and is_own_card(digits)
+    return _is_identity(digits) or (digits.isdigit() and is_own_card(digits))
 
 
-def joined_number(groups: Sequence[str], label: NumberLabel, *, is_running: bool) -> str:
+def _is_identity(digits: str) -> bool:
+    return (
+        len(digits) == 18 and digits[:17].isdigit() and (is_citizen_id(digits) or is_foreign_permit(digits))
+    )
+
+
+def joined_number(
+    groups: Sequence[str], label: NumberLabel, *, is_running: bool, is_column: bool = False
+) -> str:
     """Return ``groups`` as one labelled text for the detectors, or "" unless they are one personal number.
 
     Figures in neighbouring cells join to anything, so a check digit or a label must say so; where the groups
-    run on as text does (``is_running``), the form of a mobile number is enough.
+    run on as text does (``is_running``), the form of a mobile number is enough. ``is_column`` says that
+    more figures of their length stand above or below them.
     """
     digits = "".join(groups)
     if "X" in digits[:-1] or len(digits) > MOST_DIGITS:
         return ""
-    if is_proven(digits):
+    is_whole = len(groups) == 1 or is_running or set(map(len, groups)) == {1}
+    is_cell = not is_column and all(len(group) >= _NARROWEST_CELL for group in groups[:-1])
+    # One run of figures in ten has a card's check digit, so a card must also be written like one.
+    is_card = digits.startswith("62") and len(digits) in (16, 19) and (is_whole or is_cell)
+    if _is_identity(digits) or (is_proven(digits) and (is_card or label in _LABEL_WORDS)):
         return digits
     if len(groups) > 1 and any(is_proven(group) or is_mobile(group) for group in groups):
         return ""
@@ -88,31 +100,39 @@ def rejoined_lines(text: str) -> Iterator[tuple[int, str]]:
             yield number, line
         has_phones = has_phones or label_of_heading(line) is NumberLabel.PHONE
         if index > reached and texts[index][-1:].isdigit():
-            found, count = _wrapped(texts[index : index + MOST_DIGITS], above, has_phones=has_phones)
+            found, count = _wrapped(texts, index, above, has_phones=has_phones)
             if found and (count > 1 or not any(hit.is_error for hit in detect(line))):
                 reached = index + count - 2
                 yield number, found
 
 
-def _wrapped(lines: Sequence[str], above: NumberLabel, *, has_phones: bool) -> tuple[str, int]:
-    """Return the personal number that begins at the end of the first line, and how many lines it takes."""
-    words = lines[0].rstrip("0123456789 -")
-    label = label_before(words, len(words)) if words else above
-    parts = lines[0][len(words) :].replace("-", " ").split()
+def _wrapped(lines: Sequence[str], at: int, above: NumberLabel, *, has_phones: bool) -> tuple[str, int]:
+    """Return the personal number that begins at the end of line ``at``, and how many lines it takes."""
+    words = lines[at].rstrip("0123456789 -")
+    label = label_alone(words) if words else above
+    parts = lines[at][len(words) :].replace("-", " ").split()
+    follows_figure = at > 0 and lines[at - 1].isdigit()
     # The figures of the cells before it may stand on the same line.
     for tail in dict.fromkeys(("".join(parts), parts[-1])):
         groups = [tail]
-        for line in lines[1:]:
+        for end, line in enumerate(lines[at + 1 : at + MOST_DIGITS], at + 2):
             packed = re.sub("(?<=[0-9])[ -]+(?=[0-9X]{1,4}(?![0-9.]))", "", line)
             head = GROUP.match(packed)
             if head is None:
                 break
             groups.append(head[0])
-            # In a narrow cell every line but the last is full.
-            is_cell = has_phones and len(set(map(len, groups[:-1]))) == 1 and len(head[0]) <= len(tail)
+            around = (*lines[max(0, at - 1) : at], *lines[end : end + 1])
+            is_column = any(other.isdigit() and len(other) == len(tail) for other in around)
+            is_cell = has_phones and not follows_figure and _is_phone_in_cell(groups)
             is_prose = bool(words) and bool(packed[head.end() :].strip())
-            if found := joined_number(groups, label, is_running=is_cell or is_prose):
+            if found := joined_number(groups, label, is_running=is_cell or is_prose, is_column=is_column):
                 return found, len(groups)
             if head.end() < len(packed):
                 break
     return ("" if words else joined_number(["".join(parts)], label, is_running=False)), 1
+
+
+def _is_phone_in_cell(groups: Sequence[str]) -> bool:
+    """Return whether lines are a mobile number of which all but the last fill a narrow cell."""
+    is_full = set(map(len, groups[:-1])) == {len(groups[0])} and len(groups[-1]) <= len(groups[0])
+    return is_full and len(groups[0]) >= 4 and is_mobile("".join(groups))

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Container, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from urllib.parse import unquote
 
@@ -25,10 +25,12 @@ from generator.privacy.number_labels import NumberLabel, label_before
 from generator.system.lazy_regex import lazy_regex
 
 # In heights of a line: the widest gap between groups of one number, and the farthest next line.
-_BESIDE, _BELOW = 2.5, 2.4
-_MOST_LINES, _LEAST_ALONE = 5, 7
+_BESIDE, _BELOW, _RULED = 2.5, 2.4, 4.0
+_MOST_LINES, _MOST_WAYS, _FULL_LINE, _LEAST_ALONE = 5, 4, 4, 7
 _LEGIBLE = 0.6
 _MISREAD = lazy_regex(r"(?<=[0-9]{2})[OIL|](?=[0-9]{2})")
+_NUMERALS = str.maketrans("〇○零一二三四五六七八九壹贰叁肆伍陆柒捌玖", "000123456789123456789")
+_SPELT = lazy_regex(f"[{''.join(map(chr, _NUMERALS))}]{{11,}}")
 # An invoice's own code: version, kind, code, number, amount, day, check code, checksum.
 _INVOICE = lazy_regex(
     r"01,[0-9]{2},(?:[0-9]{10}|[0-9]{12})?,(?:[0-9]{8}|[0-9]{20}),-?[0-9]{0,10}\.?[0-9]{0,2},20[0-9]{6},"
@@ -115,14 +117,17 @@ def _without_serials(view: PictureText, line: TextLine) -> TextLine:
 def _laid_out(view: PictureText, rows: Sequence[Sequence[TextLine]]) -> Iterator[ShownRow]:
     """Yield the personal numbers in a view whose digits or labels stand on several lines."""
     phrases = [phrase for row in rows for phrase in _phrases(row)]
+    edges = {row[0].box for row in rows}, {row[-1].box for row in rows}
+    below = {id(phrase): list(_below(phrase, phrases, *edges)) for phrase in phrases}
+    above = {id(lower): (phrase,) for phrase in phrases for lower in below[id(phrase)]}
     found: list[tuple[str, Phrase]] = []
     for phrase in phrases:
         first = phrase[0]
         words = normalise(first.line.text[: first.start])
-        label = label_before(words, len(words))
+        label = label_alone(words)
         if label is NumberLabel.NONE and not any(map(str.isdigit, words)):
             label = _label_near(view, first.line)
-        for lines in _continued((phrase,), phrases):
+        for lines in _continued((phrase,), below):
             groups = tuple(group for part in lines for group in part)
             is_prose = bool(words.strip()) and len(lines) == 2 and lines[1][0].box.right < first.box.left
             is_running = is_prose or (first.line in view.spaced and len(lines) == 1)
@@ -132,7 +137,9 @@ def _laid_out(view: PictureText, rows: Sequence[Sequence[TextLine]]) -> Iterator
             digits = [_digits(part) for part in lines]
             if first.line in view.spaced and len(lines) == 1:
                 digits = [_without_sides(digits[0])]
-            if text := joined_number(digits, label, is_running=is_running):
+            around = (*above.get(id(phrase), ()), *below[id(lines[-1])])
+            is_column = any(len(_digits(other)) == len(digits[0]) for other in around)
+            if text := joined_number(digits, label, is_running=is_running, is_column=is_column):
                 found.append((text, groups))
     # A check digit outweighs a label, under which any further digits would pass as well.
     found.sort(key=lambda number: (not number[0][0].isdigit(), -len(number[0])))
@@ -159,6 +166,7 @@ def _phrases(row: Sequence[TextLine]) -> Iterator[Phrase]:
     sequences: list[list[Group]] = []
     for line in row:
         text = _MISREAD.sub(lambda mark: "0" if mark[0] == "O" else "1", normalise(line.text))
+        text = _SPELT.sub(lambda run: run[0].translate(_NUMERALS), text)
         for match in GROUP.finditer(text):
             group = Group(line, *match.span(), match[0], line.part(*match.span()))
             if sequences and _follows(sequences[-1][-1], group):
@@ -181,25 +189,45 @@ def _follows(before: Group, group: Group) -> bool:
     return not between.strip(" -|[]·") and group.box.left - before.box.right < _BESIDE * group.box.height
 
 
-def _continued(lines: tuple[Phrase, ...], phrases: Sequence[Phrase]) -> Iterator[tuple[Phrase, ...]]:
-    """Yield ``lines``, and ``lines`` with each way in which they may go on below."""
+def _continued(
+    lines: tuple[Phrase, ...], below: Mapping[int, Sequence[Phrase]]
+) -> Iterator[tuple[Phrase, ...]]:
+    """Yield ``lines``, and ``lines`` with each way in which they may go on."""
     if sum(len(_digits(part)) for part in lines) > MOST_DIGITS:
         return
     yield lines
-    first, last = lines[-1][0], lines[-1][-1]
-    if len(lines) == _MOST_LINES or first.line.stands:
-        return
-    ends_line = not last.line.text[last.end :].strip(" -")
-    for phrase in phrases:
-        head = phrase[0]
-        height = max(head.box.height, last.box.height)
-        if head.line.stands or not 0.5 * height < head.box.middle - last.box.middle < _BELOW * height:
-            continue
-        is_under = head.box.left < last.box.right and phrase[-1].box.right > first.box.left
-        # Running text goes on at the left edge of its paragraph, which an indent may hide by two characters.
-        is_wrapped = ends_line and len(lines) == 1 and not head.line.text[: head.start].strip()
-        if is_under or (is_wrapped and head.box.left < last.box.right):
-            yield from _continued((*lines, phrase), phrases)
+    # Only the first line and the last are partly filled.
+    if len(lines) == 1 or (len(lines) < _MOST_LINES and len(_digits(lines[-1])) >= _FULL_LINE):
+        for phrase in below[id(lines[-1])]:
+            yield from _continued((*lines, phrase), below)
+
+
+def _below(
+    phrase: Phrase, phrases: Sequence[Phrase], firsts: Container[Box], lasts: Container[Box]
+) -> Iterator[Phrase]:
+    """Yield what may continue a phrase below; ``firsts`` and ``lasts`` are the rows' outer lines."""
+    first, last = phrase[0], phrase[-1]
+    middle, height = last.box.middle, last.box.height
+    # The lines of a ruled form lie far apart; there words lead up to the number.
+    has_words = bool(first.line.text[: first.start].strip())
+    reach = (_RULED if has_words or len(phrase) > _FULL_LINE else _BELOW) * height
+    near = [other for other in phrases if 0.5 * height < other[0].box.middle - middle < reach]
+    near = [other for other in near if not (first.line.stands or other[0].line.stands)]
+    under = [
+        other for other in near if other[0].box.left < last.box.right and other[-1].box.right > first.box.left
+    ]
+    # Running text goes on at the left edge of its paragraph.
+    is_prose = last.line.box in lasts or has_words
+    wrapped = [
+        other
+        for other in (near if is_prose and not last.line.text[last.end :].strip(" -") else ())
+        if other[0].box.left < last.box.right
+        and not other[0].line.text[: other[0].start].strip()
+        and (other[0].line.box in firsts or other[-1].line.box.right > first.line.box.left)
+    ]
+    for others in (under, [other for other in wrapped if other not in under]):
+        nearest = min((other[0].box.middle for other in others), default=0)
+        yield from [other for other in others if other[0].box.middle < nearest + height / 2][:_MOST_WAYS]
 
 
 def _label_near(view: PictureText, line: TextLine) -> NumberLabel:

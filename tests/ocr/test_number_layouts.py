@@ -88,6 +88,12 @@ def test_an_invoice_s_number_is_an_account_only_where_it_is_called_one(text: str
     assert [hit.kind for hit in detect(text)] == kinds
 
 
+def test_a_number_goes_on_below_the_rule_of_a_form():
+    sheet = printed([[f"联系电话：{PHONE[:5]}"], [PHONE[5:]]], (500,), height=90)
+
+    assert [kind for kind, _bar in proposed_bars(jpeg(sheet), frozenset())] == ["mobile", "mobile"]
+
+
 def test_an_office_s_telephone_in_a_code_is_not_covered():
     photo = jpeg(qr_picture(f"tel:{PHONE}"))
 
@@ -137,6 +143,7 @@ def test_a_masked_card_on_a_stored_receipt_does_not_hide_its_other_numbers(tmp_p
         (f"1 田某 1200 {CARD[:10]}\n{CARD[10:]} 已付", ["bank-card"]),
         (f"今领到人工费，田某 {PHONE[:5]}\n{PHONE[5:]}，已点清。", ["mobile"]),
         ("\n".join(f"电话{PHONE}"), ["mobile"]),
+        ("收款人田某 6200\n1500\n3000\n4509", []),
         ("存折账号\n7301045519023", ["account"]),
         ("人工费 13500\n120000\n交易流水号\n767654413460570592", []),
     ],
