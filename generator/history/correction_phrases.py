@@ -60,7 +60,7 @@ def _plain_text(name: str, change: ShownChange) -> str:
     if name == "cells" and "unsealed" in change.after:
         return _("名单里的数改了；这份名单没有写承诺")
     return {
-        "village": _("村名、网址、电话、户数或存续的情况改了"),
+        "village": _("村名、代码、网址、电话、户数或存续的情况改了"),
         "settings": _("网站的名称、电话、菜单或语言改了"),
         "look": _("本县给这一份用的模板改了"),
         "rules": _("规则改了：这一份的名称、列、单位、算法或依据和原来不同"),

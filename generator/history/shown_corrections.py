@@ -119,7 +119,8 @@ class _VillageCorrections:
         old, new = read_aspects(state[VILLAGE]), read_aspects(line.shown.get(VILLAGE, state[VILLAGE]))
         has_new_rules = any(old.get(name) != new.get(name) for name in ("setup", "village"))
         for record, aspects in line.shown.items():
-            if record != VILLAGE and record in state and aspects != state[record]:
+            # A township's office also holds the aspects of a deleted village itself, under its name.
+            if record.rpartition("/")[2] != VILLAGE and record in state and aspects != state[record]:
                 before, after = read_aspects(state[record]), read_aspects(aspects)
                 self._add_record(record, before, after, line, has_new_rules=has_new_rules)
         has_records = any(aspects for record, aspects in state.items() if record != VILLAGE)

@@ -103,7 +103,8 @@ def is_money_unknown(one: CountyCorrection) -> bool:
     made = one.correction
     is_list = made.subject.item is not None and made.subject.item.is_private
     # Amounts may have moved between the rows of a list, and a look or a rule can change any figure.
-    is_hidden = (is_list and made.kind == CHANGED) or made.kind in (RULES, LOOK)
+    is_hidden = (is_list and made.kind == CHANGED) or made.kind == LOOK
+    is_hidden = is_hidden or (made.kind == RULES and made.subject.item is not None)
     return made.kind == REGISTERED or made.changes.refusal is not None or (is_hidden and not one.money)
 
 

@@ -219,3 +219,19 @@ def test_one_change_of_the_rules_is_one_entry_of_the_printed_report(county: Show
     assert report.count("（规则改了）") == 1
     assert "同样的改动共 2 处，涉及 1 个村" in report
     assert "2 处金额不明" in report
+
+
+def test_a_village_that_is_dropped_loses_each_record_once(county: ShownCounty):
+    shutil.rmtree(county.root / VILLAGE)
+    county.publish("--drop", "qingshi")
+
+    assert county.told() == [(f"qingxi/qingshi {MONTH}", "整份撤下", "1000.00")]
+
+
+def test_a_month_that_a_schema_takes_off_the_site_is_told_with_its_amount(county: ShownCounty):
+    county.append(SCHEMA, '  valid_from: "2026-10-01"\n')
+    county.publish("--drop", "qingshi")
+
+    assert county.told() == [(MONTH, "整份撤下", "1000.00")]
+    assert "网站上不再有这一份" in county.served("corrections/index.html")
+    county.run("verify", county.www / "current")
