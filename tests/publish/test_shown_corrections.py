@@ -235,3 +235,16 @@ def test_a_month_that_a_schema_takes_off_the_site_is_told_with_its_amount(county
     assert county.told() == [(MONTH, "整份撤下", "1000.00")]
     assert "网站上不再有这一份" in county.served("corrections/index.html")
     county.run("verify", county.www / "current")
+
+
+def test_a_log_of_an_older_program_goes_on_without_a_correction(county: ShownCounty):
+    (entry,) = read_log((county.root / LOG).read_bytes())[0]
+    for folder in (county.root, county.www / "current"):
+        (folder / LOG).write_bytes(replace(entry, shown={}).line() + b"\n")
+    county.publish()
+    assert county.told() == []
+
+    county.edit(REGISTER, "村委会公开栏", "村口")
+    county.publish()
+    assert county.told() == [(MONTH, "登记改了", "0.00")]
+    county.run("verify", county.www / "current")
