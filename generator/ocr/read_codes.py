@@ -14,7 +14,7 @@ from generator.ocr.text_lines import Box, Code, Corner, Shape
 _FORMAT = zxingcpp.BarcodeFormat
 # The corners that the library gives lie on the outermost modules; a bar must reach beyond them.
 _MARGIN, _LEAST_MARGIN = 0.06, 8.0
-_TINY, _ENLARGED_SIDE = 400, 3_000
+_TINY, _TIMES, _ENLARGED_SIDE = 400, 4, 3_000
 _TILTS = (-22.5, 22.5, 45)
 _LEAST_SIDE, _PATCH = 20, 16
 _SQUARE = (_FORMAT.QRCode, _FORMAT.DataMatrix, _FORMAT.Aztec, _FORMAT.PDF417, _FORMAT.MaxiCode)
@@ -70,11 +70,10 @@ def _attempts(
     """Yield the picture straightened, sharpened and without a stamp's red, then as it is, then tilted."""
     if max(picture.size) < _TINY:
         # In a PDF or a workbook a code may have one pixel to a module, and no white around it.
-        times = 2 * _TINY // max(picture.size) + 2
         large = picture.convert("L").resize(
-            (picture.width * times, picture.height * times), Image.Resampling.NEAREST
+            (picture.width * _TIMES, picture.height * _TIMES), Image.Resampling.NEAREST
         )
-        yield ImageOps.expand(large, 10 * times, 255), 0, times, _FORMAT.AllReadable
+        yield ImageOps.expand(large, 10 * _TIMES, 255), 0, _TIMES, _FORMAT.AllReadable
     scale = max(1.0, min(2.0, _ENLARGED_SIDE / max(picture.size)))
     red = _evenly_lit(picture.getchannel("R"))
     straight = red.rotate(degrees, Image.Resampling.BICUBIC, expand=True, fillcolor=255)

@@ -9,6 +9,7 @@ from generator.ocr.text_lines import Box, Corner
 from generator.privacy.clean_image import Bar
 from generator.privacy.detect_personal_data import detect
 from generator.privacy.extractors.picture_text import holds_doubtful_number
+from generator.privacy.extractors.text_piece import UNREAD_CODE
 from generator.privacy.leaks import UNREADABLE
 from generator.privacy.picture_numbers import ShownRow, shown_rows, text_in
 
@@ -16,8 +17,8 @@ from generator.privacy.picture_numbers import ShownRow, shown_rows, text_in
 def proposed_bars(content: bytes, offices: frozenset[str]) -> list[tuple[str, Bar]]:
     """Return the kind of each personal number in the picture ``content``, and the bar that covers it.
 
-    A labelled number or a QR code that could not be read is covered whole, as ``unreadable``. Call
-    ``generator.ocr.reader.why_not`` first; raises PictureUnreadableError.
+    A labelled number that could not be read is covered whole, as ``unreadable``, and such a QR code as
+    ``unread-code``. Call ``generator.ocr.reader.why_not`` first; raises PictureUnreadableError.
     """
     text = read_picture(content)
     places: dict[int, list[tuple[str, Box]]] = {}
@@ -29,7 +30,7 @@ def proposed_bars(content: bytes, offices: frozenset[str]) -> list[tuple[str, Ba
     for code in text.codes or ():
         kinds = [hit.kind for hit in detect(text_in(code), offices=offices) if hit.is_error]
         if kinds or not code.text:
-            bars.append((kinds[0] if kinds else UNREADABLE, code.corners))
+            bars.append((kinds[0] if kinds else UNREAD_CODE, code.corners))
     return [(kind, tuple((x / text.width, y / text.height) for x, y in corners)) for kind, corners in bars]
 
 

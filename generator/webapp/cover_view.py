@@ -12,7 +12,7 @@ from werkzeug.datastructures import MultiDict
 from generator.importer.import_results import ImportedTable
 from generator.importer.receipts.attach_receipts import AttachResult, UploadedFile
 from generator.messages import N_, _
-from generator.messages.privacy_findings import KINDS
+from generator.messages.privacy_findings import KINDS, REASONS
 from generator.ocr.reader import why_not
 from generator.privacy.clean_image import Bar, clean_image
 from generator.privacy.clean_receipt import ReceiptRejectedError, form_of
@@ -70,6 +70,8 @@ def pictures_to_cover(
 
 
 def _why(kind: str) -> str:
+    if kind in REASONS:
+        return _(REASONS[kind])
     return _(_UNCLEAR) if kind == "unreadable" else _(KINDS[kind].message)
 
 

@@ -107,6 +107,7 @@ def test_a_code_that_cannot_be_read_is_told_and_holds_nothing_back():
     (leak,) = leaks_in(jpeg(torn))
 
     assert (leak.is_error, (leak.where or "").rpartition(";")[2]) == (False, "unread-code")
+    assert [kind for kind, _bar in proposed_bars(jpeg(torn), frozenset())] == ["unread-code"]
 
 
 def test_a_machine_that_reads_no_codes_says_so_and_its_result_hides_nothing_later(
