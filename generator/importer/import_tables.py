@@ -217,8 +217,7 @@ def _add_table(
     elif earlier is not None:
         facts = {"period": draft.period.title, "other": f"{earlier.file} {earlier.draft.sheet}".strip()}
         _hold(table, Finding.of("sheet-twice", Place(file), **facts))
-        if earlier.target.content != target.content:
-            earlier.state = HELD  # nothing says which of the two is meant
+        earlier.state = HELD  # nothing says which is meant, nor that July and August are one payment
     elif base is not None and is_outside(target.path, base):
         _hold(table, Finding.of("file-link", Place(target.shown)))
     elif not draft.is_sound or any(remark.finding.is_error for remark in kept_findings):

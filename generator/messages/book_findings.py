@@ -63,6 +63,10 @@ BOOKS: dict[str, Wording] = {
         N_("另一个账户的账请一起交；不是在村里的现金和银行账户之间转的，请写明类别"),
         "warning",
     ),
+    "sheet-days-turn-back": Wording(
+        N_("日期从 {before} 倒回了 {after}，像是到了下一个月或下一年"),
+        N_("请在这一行写明月份；跨年的账，每一行都写上年份，或者一个月一张表"),
+    ),
     "sheet-transfer-open": Wording(
         N_("这一笔和「{account}」的一笔（{row} 行）金额相同、方向相反，像是同一笔钱换了账户"),
         N_(

@@ -291,9 +291,9 @@ def _read_enum(text: str, column: Field, options: ParseOptions) -> Answer:
     if column.role == "category":
         # 慰问费 is not an allowed category, but can mean only one.
         meant = {word for part, word in options.suggested.items() if part in words}
-        # 工资 alone does not say whose: the cell stays empty, and the summary is asked.
-        if len(meant := meant - {""} or meant) == 1:
-            return meant.pop()
+        # 工资 does not say whose, and 工资福利 is no welfare: the cell stays empty, and the summary is asked.
+        if "" in meant or len(meant) == 1:
+            return min(meant)
     if column.role == "entity":
         # 青石村股份经济合作社 is the village's collective.
         spellings = [(part, word) for (name, part), word in options.spellings.items() if name == column.name]

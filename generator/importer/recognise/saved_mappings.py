@@ -6,6 +6,7 @@ from collections.abc import Iterable, Mapping
 from pathlib import Path
 
 from generator.config.county_config import CountyConfig
+from generator.importer.recognise.columns.debt_sides import side_of_debt
 from generator.importer.recognise.mapping_file import confirmed_path, confirmed_text, load_confirmed, merged
 from generator.importer.recognise.saved_answers import SavedAnswers, answers_path, wording_of
 from generator.model.item import DisclosureItem, Field
@@ -27,8 +28,9 @@ def holds_next_period(column: Field, item: DisclosureItem) -> bool:
     """Return whether what a clerk says of a whole column may hold for later sheets too."""
     if column.type != "string" or column.role in _OF_ONE_SHEET or _OF_ONE_TIME.search(column.name):
         return False
-    # A month of nothing but electricity bills says nothing of the next.
-    return not (column.role == "category" and "running_balance" in item.laws)
+    # A month of nothing but electricity bills says nothing of the next, nor a list of debts of one of claims.
+    is_of_debts = any(map(side_of_debt, column.constraints.get("enum", ())))
+    return not (column.role == "category" and ("running_balance" in item.laws or is_of_debts))
 
 
 class SavedMappings:

@@ -16,7 +16,13 @@ _IS_CLAIM = {"应收款": True, _OTHER_CLAIM: True, _LOAN: False, "应付款": F
 _OF_DIRECTION = re.compile("方向|借.?贷|债权.?债务|应收.?应付|性质")
 _ANY, _LENT = (
     re.compile(""),
-    re.compile("借给(?!本?村(?!民)|集体)|借出|出借|[借预]支|借走|[欠借]用?本?村(?:里|集体|委)"),
+    re.compile(
+        "借给(?!本?村(?!民)|集体)|借出|出借|[借预]支|借走|[欠借]用?本?村(?!民)|[向从找]本?村(?!民).{0,3}借"
+    ),
+)
+_PARTY, _DEBTOR = (
+    re.compile("(?:欠款|借款|债务|债权|出借|贷款)[人户方]"),
+    re.compile("^(?:欠款|借款|债务)[人户方]$"),
 )
 _DIRECTIONS = {
     **dict.fromkeys(("借", "借方", "借出", "应收", "债权"), True),
@@ -49,6 +55,11 @@ def side_of_debt(kind: str) -> str:
     return "" if kind not in _IS_CLAIM else _("债权") if _IS_CLAIM[kind] else _("债务")
 
 
+def leaves_side_open(kind: str, titles: Sequence[str]) -> bool:
+    """Return whether titles that name a kind do not say who owes: 农户借款明细表."""
+    return kind == _LOAN and not any(word in title for title in titles for word in ("贷款", "银行", "债务"))
+
+
 def _sides(rows: ListRows, record: Record, section: str, titles: Sequence[str]) -> Iterator[tuple[str, bool]]:
     """Yield each part of the sheet that says who owes, and whether it makes the row a claim."""
     for text in rows.texts(record, _OF_DIRECTION).values():
@@ -56,6 +67,9 @@ def _sides(rows: ListRows, record: Record, section: str, titles: Sequence[str]) 
             yield _("这一行的「{word}」").format(word=text), _DIRECTIONS[text]
     if lent := _LENT.search(" ".join(rows.texts(record, _ANY).values())):
         yield _("这一行的「{word}」").format(word=lent[0]), True
+    debtors = {bool(_DEBTOR.search(label.text)) for label, text in rows.texts(record, _PARTY).items() if text}
+    if debtors == {True}:
+        yield _("表头"), True
     named = [word for word in ("债权", "债务") if any(word in title for title in titles)]
     if section in _IS_CLAIM:
         yield _("上面的小标题"), _IS_CLAIM[section]

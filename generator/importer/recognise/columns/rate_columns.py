@@ -17,7 +17,7 @@ _UNITS = "平方米|平米|m2|公顷|公斤|小时|工日|[亩人户台间个件
 _PER = lazy_regex(rf"(?:[/每]|(?<=/.)[·.*•]?)({_UNITS})|([人户亩月])均")
 _SAME = {"平米": "平方米", "m2": "平方米"}
 _NOT_YEARLY = lazy_regex(
-    "一次性|一次[付交缴]|趸[交缴]|总[额价]|总(?:租金|承包)|[每按/][月季]|[月季][付租]|(?<![上下])半年"
+    "一次性|一次[付交缴]|趸[交缴]|总[额价]|总(?:租金|承包)|[每按/][月季]|[月季][付租]|(?<![上下])半年|^(?:月度?|季度?)$"
     "|(?<![0-9〇零二])(?:[两二三四五六七八九十2-9]|[1-9][0-9])年(?:一[付交缴]|共|合计|的?(?:租金|承包[费金款]))"
 )
 _YEARLY = lazy_regex("[每按/]年|(?<![半两二三四五六七八九十0-9])年[付租]|当年|本年|押金|保证金")
@@ -71,6 +71,7 @@ def doubt_amounts(draft: BlockDraft) -> None:
     """Ask about each amount whose meaning another column puts in doubt."""
     _doubt_product(draft)
     _doubt_remainder(draft)
+    _doubt_year_s_share(draft)
     for label, column in _money(draft):
         if not column.name.startswith("年租") or draft.vocabulary.is_confirmed(label.upper, label.lower):
             continue
@@ -84,6 +85,21 @@ def doubt_amounts(draft: BlockDraft) -> None:
             _doubt(draft, label, column, _("没有写明是一年的，还是整个合同期的（那是「合同总额」）"))
         elif draft.in_role("standard") is None and label.text != column.name:
             draft.say("sheet-heading-likely", label, column.name, column=column.name)
+
+
+def _doubt_year_s_share(draft: BlockDraft) -> None:
+    """Ask whether a mere 应收金额 is this year's, if it exceeds the rent or stands beside a 累计."""
+    money = _money(draft)
+    rents = next((draft.cells.figures(own) for own, column in money if column.name.startswith("年租")), {})
+    has_sums = any("累计" in own.text for own in draft.labels)
+    for label, column in money:
+        is_said = re.search("[本当]年|年度|[0-9]年", label.text) or draft.vocabulary.is_confirmed(
+            label.upper, label.lower
+        )
+        if column.name.startswith("本年") and rents and not is_said:
+            figures = draft.cells.figures(label)
+            if has_sums or any(figure > rents.get(row, figure) for row, figure in figures.items()):
+                _doubt(draft, label, column, _("没有写明是今年的，还是历年累计的"))
 
 
 def _money(draft: BlockDraft) -> list[tuple[HeadingLabel, Field]]:

@@ -26,6 +26,7 @@ from generator.readers.normalise_label import normalise_label, plain_heading
 from generator.system.lazy_regex import lazy_regex
 
 _ACCOUNT_HEADING = lazy_regex("(?:对方|对应|总账|明细|会计|[一二三]级)*科目(?:名称|全称)?")
+_STAFF_COSTS = lazy_regex("(?:工资|薪酬|报酬)[及和与、]?福利")
 _SIDES = ("income", "expense")
 
 
@@ -163,7 +164,8 @@ class _CategoryChooser:
         summary = without_names(summary, keywords) if side == "expense" else summary
         if not (span and span.usual) and (guess := doubtful_category(summary, keywords, side)):
             return guess, False
-        told = told_category(summary + self._text(record, self.place(record)), keywords, among)
+        own = _STAFF_COSTS.sub("工资", self._text(record, self.place(record)))
+        told = told_category(own, keywords, among) or told_category(summary + own, keywords, among)
         if told or (span and span.usual):
             record.inferred.add(self._kind)
             return told or (span.usual if span else ""), True

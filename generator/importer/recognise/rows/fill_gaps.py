@@ -7,6 +7,7 @@ from dataclasses import dataclass, field
 from decimal import Decimal
 
 from generator.importer.cell_findings import FindingFactory
+from generator.importer.recognise.columns.debt_sides import leaves_side_open, side_of_debt
 from generator.importer.recognise.columns.map_columns import ColumnPlan
 from generator.importer.recognise.last_balances import Series, series_columns
 from generator.importer.recognise.rows.category_words import category_of_the_rest, told_category
@@ -28,6 +29,7 @@ from generator.readers.grid import text_cell
 
 Spellings = Mapping[tuple[str, str], str]
 _TITLES = "标题:"
+_OF_A_GROUP = "组级集体"
 
 
 @dataclass(frozen=True, slots=True)
@@ -194,6 +196,9 @@ def _fill_series(
     opening = _opening_amount(records, item)
     opening = around.opening if opening is None else opening
     exact = [series for series in fitting if opening and around.closings[series] == opening]
+    if any(told_by_titles(lacking[name], around.texts, spellings) == _OF_A_GROUP for name in empty):
+        # The committee posts the collective's ledger under its own name, but never under a group's.
+        fitting = [series for series in fitting if _OF_A_GROUP in series]
     if len(exact) == 1 or (len(fitting) == 1 and opening is None):
         found = dict(zip(names, (exact or fitting)[0], strict=True))
         for name in empty:
@@ -219,8 +224,9 @@ def _fill_constant(
         return
     before = {row.get(name, "") for row in around.earlier}
     if word := told_by_titles(column, around.texts, spellings):
-        _fill(records, name, word, _("标题"), reporter, reading)
-    elif len(before) == 1 and (word := before.pop()):
+        if not leaves_side_open(word, around.texts):
+            _fill(records, name, word, _("标题"), reporter, reading)
+    elif len(before) == 1 and (word := before.pop()) and not side_of_debt(word):
         _fill(records, name, word, _("上期的表"), reporter, reading)
 
 

@@ -2,16 +2,21 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator, Sequence
 from datetime import date
 from itertools import pairwise
 
-from generator.importer.cell_findings import FindingFactory
+from generator.importer.cell_findings import CellFinding, FindingFactory
 from generator.importer.recognise.columns.header_rows import BY_CAPTION
 from generator.importer.recognise.columns.map_columns import ColumnPlan
 from generator.importer.recognise.last_balances import series_columns
 from generator.importer.recognise.rows.row_records import Record, TableRows
 from generator.model.item import DisclosureItem
 from generator.model.period import Period
+from generator.readers.grid import Grid
+
+# No entry is booked so many days late: without a month of its own, and with one.
+_DAYS_LATE, _MONTHS_LATE = 10, 200
 
 
 def put_in_order(
@@ -44,6 +49,36 @@ def put_in_order(
         if not all(map(str.isdecimal, numbers)) or any(int(a) >= int(b) for a, b in pairwise(numbers)):
             for record in records:
                 record.cells[serial.name] = ""
+
+
+def days_turning_back(
+    grid: Grid, records: Sequence[Record], plan: ColumnPlan, item: DisclosureItem, reporter: FindingFactory
+) -> Iterator[CellFinding]:
+    """Yield a finding where the dates that sort a ledger into periods have lost a new year or month."""
+    day, income = item.schema.name_of("date") or "", item.schema.name_of("income") or ""
+    entries = [record for record in records if record.cells.get(day) and not record.is_opening]
+    names = series_columns(item)
+    turns = sum(
+        bool(one.cells.get(income)) != bool(other.cells.get(income)) for one, other in pairwise(entries)
+    )
+    for one, other in pairwise(entries):
+        if (one.block, [one.cells[name] for name in names]) != (
+            other.block,
+            [other.cells[name] for name in names],
+        ):
+            continue
+        before, after = (date.fromisoformat(record.cells[day]) for record in (one, other))
+        is_run = other.has_balance or bool(one.cells.get(income)) == bool(other.cells.get(income))
+        split = plan.blocks[other.block].split_date
+        lacks_month = split is not None and grid.rows[other.row][split.month].is_blank
+        # Where income and expense are listed apart, the days begin anew once.
+        if (is_run or turns > 1) and (before - after).days > (_DAYS_LATE if lacks_month else _MONTHS_LATE):
+            column = plan.blocks[other.block].column_of(day)
+            place = split.day if split else column.index if column else None
+            yield reporter.remark(
+                "sheet-days-turn-back", other.row, place, under=day, before=before, after=after
+            )
+            return
 
 
 def _lacking_account(opening: Record, entry: Record, item: DisclosureItem) -> dict[str, str]:

@@ -1,0 +1,84 @@
+"""What a sheet leaves unsaid is asked, not assumed: who owes, which year, whose book, for how long."""
+
+from __future__ import annotations
+
+import pytest
+
+from tests.importer.test_clerks_sheets import errors
+from tests.importer.test_proof import column, sheet
+from tests.importer.test_what_books_mean import BOOK, lines
+
+LET = ("石桥村村集体2023年承包合同台账", "合同编号|标的|承包方|开始日期|到期日期")
+POND = "HT01|鱼塘|某养殖场|2021-01-01|2028-12-31"
+
+
+@pytest.mark.parametrize("title", ["农户欠款明细表", "农户借款情况表"])
+def test_a_title_that_does_not_say_who_owes_gives_no_kind(title: str):
+    report = sheet(f"石桥村村集体2023年第四季度{title}", "序号|对方|事由|期末余额", "1|某养殖场|承包费|4000")
+
+    assert [error.rpartition(":")[2] for error in errors(report)] == ["sheet-column-missing"]
+
+
+def test_a_loan_under_a_heading_of_debtors_is_asked_about():
+    rows = ("序号|种类|债务人|事由|期末余额", "1|借款|某养殖场|买种子|4000")
+
+    assert lines(sheet("石桥村村集体2023年第四季度债权债务明细表", *rows), "sheet-debt-side") == [3]
+
+
+def test_staff_costs_are_no_welfare():
+    rows = (
+        "10-08|付保洁员工资|工资福利||3000",
+        "10-09|付护林员工资|工资及福利||700",
+        "10-10|付十月份的|保洁工资||9",
+    )
+
+    assert column(sheet(BOOK, "日期|摘要|类别|收入|支出", *rows), "类别")[-3:] == [
+        "环境卫生",
+        "其他支出",
+        "环境卫生",
+    ]
+
+
+def test_what_is_due_beyond_a_year_s_rent_is_asked_about():
+    report = sheet(LET[0], f"{LET[1]}|年租金|应收金额", f"{POND}|6000|18000")
+
+    assert lines(report, "sheet-amount-meaning") == [2]
+
+
+def test_a_rent_beside_a_cell_that_says_month_is_asked_about():
+    report = sheet(LET[0], f"{LET[1]}|租金|计租方式", "HT01|门面|某商店|2023-01-01|2023-12-31|1000|月")
+
+    assert lines(report, "sheet-amount-meaning") == [2]
+
+
+@pytest.mark.parametrize(
+    "rows",
+    [
+        ("2023年1月31日", "日期|摘要|收入|支出|余额", "12月5日|收租金|3000||8000", "1月6日|付电费||500|7500"),
+        ("2023年10-11月", "月|日|摘要|收入|支出|余额", "10|28|收租金|3000||8000", "|3|付电费||500|7500"),
+    ],
+)
+def test_dates_that_have_lost_a_new_year_or_month_stop_the_import(rows: tuple[str, ...]):
+    assert lines(sheet("石桥村村集体现金日记账", *rows), "sheet-days-turn-back") == [5]
+
+
+def test_a_year_s_income_listed_before_its_expense_is_no_new_year():
+    rows = ("日期|摘要|收入|支出", "1月1日|上年结转|900|", "12月5日|收租金|3000|", "1月6日|付电费||500")
+
+    assert lines(sheet("石桥村村集体2023年现金日记账", *rows), "sheet-days-turn-back") == []
+
+
+def test_a_group_s_book_is_not_taken_for_the_village_s():
+    rows = ("日期|摘要|收入|支出|余额", "10-01|上月结转|||3000", "10-02|收鱼塘承包费|5000||8000")
+    report = sheet("石桥村三组2026年10月银行存款日记账", *rows)
+
+    assert set(column(report, "主体")) == {"组级集体"}
+
+
+def test_an_import_says_that_it_has_masked_a_name():
+    report = sheet(BOOK, "日期|摘要|收入|支出", "10-08|慰问癌症病人张大山||500", masks_names=True)
+
+    assert column(report, "摘要")[-1] == "慰问癌症病人某某"
+    assert "sheet-names-masked" in {
+        r.finding.code for _file, r in (*report.all_remarks(), *report.read_back())
+    }
