@@ -28,6 +28,7 @@ SPEAKERS = {
     "qingshi/search/0.json",
     "qingshi/search/1.json",
     "qingshi/search/titles.json",
+    "qingshi/shown.json",
     "qingshi/index.html",
     "qingshi/finance/index.html",
     "qingshi/finance/2026-04/index.html",
