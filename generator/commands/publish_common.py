@@ -20,6 +20,7 @@ from generator.git.ssh_signatures import Signer, find_signer
 from generator.messages import N_, _
 from generator.model.finding import Finding, SetupError
 from generator.model.log_signatures import NAMESPACE
+from generator.privacy.allowed_in_pages import PageAllowances, page_allowances
 from generator.privacy.allowlist import Allowlist, load_allowances, ruleset_hash
 from generator.privacy.leaks import Leak
 from generator.publish.check_release import ReleaseProblems
@@ -68,7 +69,9 @@ def publish_options(
     day = day_of_lists(config.settings)
     today = effective_date(None, None)
     return PublishOptions(
-        scan=_Scanner(tuple(phones), allowances, today),
+        scan=_Scanner(
+            tuple(phones), allowances, today, page_allowances(allowances, config, county.villages, today)
+        ),
         day=day,
         rules=ruleset_hash(phones, allowances, today),
         signer=_signer(config.root, key, signs),
@@ -163,6 +166,7 @@ class _Scanner:
     phones: tuple[str, ...]
     allowances: Allowlist
     day: date
+    in_pages: PageAllowances
 
     def __call__(self, folder: Path, only: Container[str]) -> list[Leak]:
         # A release without new files needs no scan, and the detectors are slow to import.
@@ -170,4 +174,4 @@ class _Scanner:
         from generator.privacy.scan_folder import scan_output
 
         leaks = scan_output(folder, offices=office_lines(self.phones), only=only)
-        return list(self.allowances.keep(leaks, self.day))
+        return list(self.in_pages.keep(self.allowances.keep(leaks, self.day)))

@@ -15,6 +15,7 @@ from generator.model.finding import Finding, Place
 from generator.model.site import File
 from generator.model.village import Contact, Township, Village
 from generator.ocr.reader import use_models
+from generator.privacy.allowed_in_pages import page_allowances
 from generator.privacy.allowlist import Allowlist, load_allowances
 from generator.privacy.detect_personal_data import office_lines
 from generator.privacy.extractors.extract import read_file
@@ -113,7 +114,8 @@ class PrivacyGate:
         for file in files:
             if _may_leak(file.path, file.content, links):
                 found += scanner.judge(file.path, read_file(file.path, file.content), is_content=False)
-        return [leak for leak in self._not_allowed(found) if leak.is_error]
+        allowed = page_allowances(self._allowlist, self._config, [village] if village else [], self._day)
+        return [leak for leak in allowed.keep(self._not_allowed(found)) if leak.is_error]
 
     def leaking_files(self, village: Village, folder: Path, names: Sequence[str]) -> list[str]:
         """Return those of the files ``names`` below ``folder`` that hold a blocking leak."""

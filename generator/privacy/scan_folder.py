@@ -39,6 +39,9 @@ _PICTURES = (".jpg", ".jpeg", ".png", ".webp", ".tif", ".tiff", ".gif", ".bmp", 
 SETTINGS = "site_config/county.yaml"
 # Files whose contacts are telephones of offices.
 NAMES = frozenset(("village.yaml", "township.yaml", "county.yaml"))
+# The program writes these itself, and they grow with the county. SQLite reads at most 2 GB from memory.
+_DOWNLOADS = ("downloads/county.sqlite", "downloads/county.zip")
+_DOWNLOAD_LIMITS = Limits(file_bytes=2_000_000_000, unpacked_bytes=2_000_000_000)
 _PHONES = ("phone", "office_phone")
 _ROOTS = {"content": "content", "private_content": ""}
 
@@ -152,7 +155,10 @@ def scan_output(
     """
     context = CountyContext(offices, ("",))
     entries = [entry for entry in _entries(folder, ()) if only is None or entry.shown in only]
-    return list(_scan(entries, context, tally or Tally(), Limits(), CleanTextCache(may_say)))
+    downloads = [entry for entry in entries if entry.shown in _DOWNLOADS]
+    others, tally = [entry for entry in entries if entry.shown not in _DOWNLOADS], tally or Tally()
+    leaks = list(_scan(others, context, tally, Limits(), CleanTextCache(may_say)))
+    return [*leaks, *_scan(downloads, context, tally, _DOWNLOAD_LIMITS)] if downloads else leaks
 
 
 def _scan(

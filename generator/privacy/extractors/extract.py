@@ -29,6 +29,7 @@ from generator.privacy.prefilter import may_match
 _OLE = b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1"
 _ZIP = (b"PK\x03\x04", b"PK\x05\x06", b"PK\x07\x08")
 _GZIP = b"\x1f\x8b"
+_SQLITE, _CHANGE_COUNTER = b"SQLite format 3\0", slice(24, 28)
 _IMAGES = (b"\xff\xd8\xff", b"\x89PNG\r\n\x1a\n", b"GIF8", b"II*\0", b"MM\0*", b"BM")
 _PHOTO_BOX, _READABLE_BRANDS = b"ftyp", (b"avif", b"avis")
 # Fonts, which hold no personal data.
@@ -93,6 +94,10 @@ class _Reading:
             from generator.privacy.extractors.image_metadata import read_image
 
             yield from read_image(content, limits)
+        elif _is_fresh_database(content):
+            from generator.privacy.extractors.sqlite_text import read_database
+
+            yield from read_database(content)
         elif content.startswith(_GZIP):
             yield from self._gunzip(name, content, depth)
         elif not content.startswith(_FONTS):
@@ -156,6 +161,11 @@ def extract_text(
 def _without_digests(text: str) -> str:
     """Return ``text`` without the digest lines of salts and list commitments."""
     return _DIGEST.sub("\x1e", text)
+
+
+def _is_fresh_database(content: bytes) -> bool:
+    """Return whether this is an SQLite file that was written once; in others deleted rows may linger."""
+    return content.startswith(_SQLITE) and int.from_bytes(content[_CHANGE_COUNTER]) == 1
 
 
 def _is_pdf(content: bytes) -> bool:
