@@ -40,6 +40,11 @@ _FOLDER = click.Path(file_okay=False, resolve_path=True, path_type=Path)
     metavar="COMMAND",
     help=N_("哪天夜里没有发布成，就运行这个命令，从标准输入读到原因，如 'mail -s 没有发布 root'"),
 )
+@click.option(
+    "--key",
+    type=click.Path(exists=True, dir_okay=False, resolve_path=True, path_type=Path),
+    help=N_("每次发布用这把 SSH 钥匙给公开日志签名（log_signatures: required 要有）；接收推送的用户要能读它"),
+)
 @click.option("--no-night", is_flag=True, help=N_("不装每天的定时发布，由您自己安排"))
 @click.option("--no-rules", is_flag=True, help=N_("不按 people.yaml 检查谁可以改什么"))
 @click.option("--force", is_flag=True, help=N_("换掉已有的钩子（原来的改名留着，不再运行）；不加则都运行"))
@@ -52,6 +57,7 @@ def install_server(
     no_night: bool,
     no_rules: bool,
     force: bool,
+    key: Path | None = None,
 ) -> None:
     """Make REPOSITORY (bare, new or there already) take pushes, and publish its main branch into TARGET."""
     stem = repository.name.removesuffix(".git")
@@ -66,7 +72,7 @@ def install_server(
         give_folders(user, (repository, target, work or workplace.parent))
         arguments = (repository, target, "--work", workplace, "--user", name)
         options = (*(("--alarm", alarm) if alarm is not None else ()), *(["--no-rules"] if no_rules else ()))
-        forced = ("--force",) if force else ()
+        forced = (*(("--force",) if force else ()), *(("--key", str(key)) if key is not None else ()))
         # Rerun as that user, so that root owns nothing in these folders.
         program = (sys.executable, "-P", "-m", "generator.cli", "install-server")
         code = run_as(user, [*program, *map(str, arguments), *options, *forced])
@@ -82,6 +88,8 @@ def install_server(
     if name and find_user(name).uid != os.geteuid():
         raise SetupError(_("要为用户 {user} 安装，请用 root 运行").format(user=name))
     _install(repository, target, workplace, alarm=alarm, no_rules=no_rules, force=force)
+    if key is not None:
+        run_git(repository, "config", "cunwu.key", str(key))
     if not name and not no_night:
         job = NightlyJob(repository, repository / "hooks" / NIGHT, "")
         line = job.cron_line(datetime.now().astimezone(), with_user=False)

@@ -6,6 +6,7 @@ from collections.abc import Iterator, Sequence
 from pathlib import Path
 
 from generator.messages import _
+from generator.model.manifest import HELD, KEPT, Manifest
 from generator.publish.kept_villages import KeepReason, KeptVillage
 from generator.publish.plan_release import ReleaseNotice
 
@@ -28,11 +29,23 @@ def notice_lines(notice: ReleaseNotice, target: Path) -> Iterator[str]:
         if village.reason is not KeepReason.ROLLBACK:
             message = _("{slug} 有公开过的网页撤下了（写了 --drop，或清除个人信息以后不能留旧网页）：{why}")
             yield message.format(slug=village.slug, why=_why(village))
+    if notice.hidden:
+        yield _(
+            "公开过的 {paths} 现在有错误，内容撤下了，网页上写明原因，也写进更正记录；请改好再推送"
+        ).format(paths=_listed(notice.hidden))
     if notice.withdrawn:
         yield _("撤下了 {count} 份公开过的记录，写进更正记录：{paths}").format(
             count=len(notice.withdrawn), paths=_listed(notice.withdrawn)
         )
     yield from _rollback_lines(notice, target)
+
+
+def kept_notes(manifest: Manifest | None) -> Iterator[str]:
+    """Yield which pages of a published site do not come from the commit that it names."""
+    if manifest is not None and (names := manifest.named(KEPT)):
+        yield _("因为有错误，这些还是以前的版本，不是仓库里现在的：{names}").format(names=_listed(names))
+    if manifest is not None and (names := manifest.named(HELD)):
+        yield _("这些村和县的门户停在退回以后的样子，不是仓库里现在的：{names}").format(names=_listed(names))
 
 
 def _rollback_lines(notice: ReleaseNotice, target: Path) -> Iterator[str]:
@@ -51,6 +64,8 @@ def _rollback_lines(notice: ReleaseNotice, target: Path) -> Iterator[str]:
 def _why(village: KeptVillage) -> str:
     if village.reason is KeepReason.GONE:
         return _("仓库里没有这个网址名（slug）的村了")
+    if village.reason is KeepReason.TAKEN:
+        return _("另一个村的 village.yaml 写了这个网址名（slug）")
     if village.reason is KeepReason.UNBUILT:
         return _("这个村没有生成，原因见生成时的提示")
     return _("公开过的 {paths} 生成不出网页了，原因请运行 cunwu check").format(paths=_listed(village.records))

@@ -15,6 +15,7 @@ import click
 
 from generator.builder.build_county import BuildPaths, run_build
 from generator.commands.common_options import root_option, workers_option
+from generator.commands.release_notice import kept_notes
 from generator.config.county_config import load_config
 from generator.config.settings import Settings, load_settings
 from generator.git.checkouts import worktree
@@ -81,6 +82,8 @@ def reproduce(commit: str, site: Path, root: Path, workers: int | None) -> None:
         by_lists = [
             mismatch for mismatch in mismatches if _is_caused_by_list(mismatch, lists, site, places.site)
         ]
+    for note in kept_notes(published):
+        click.echo(note)
     _print_mismatches(mismatches, by_lists, commit, day)
 
 

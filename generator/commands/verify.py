@@ -14,10 +14,11 @@ from pathlib import Path
 import click
 
 from generator.commands.common_options import day_of_lists, effective_date, root_option
+from generator.commands.release_notice import kept_notes
 from generator.config.county_config import load_config
 from generator.config.settings import load_settings
 from generator.config.translations import language_of_page
-from generator.git.file_hashes import contents_by_path
+from generator.git.file_hashes import logged_contents
 from generator.git.git_log import is_shallow
 from generator.git.purge.purge_record import ALLOWED
 from generator.git.run_git import has_git
@@ -30,6 +31,7 @@ from generator.model.publication_log import ROLLBACK, LogEntry, read_log
 from generator.publish.http_client import LARGEST, http_request
 from generator.publish.precompress import gunzip
 from generator.publish.release_folders import files_below
+from generator.publish.signing_duty import predates_signing
 from generator.publish.verify_commitments import commitment_paths, verify_commitments
 from generator.publish.verify_folder import FolderLook, ListReport, Memory, Watched, look_at_lists, reader_of
 from generator.publish.verify_signatures import (
@@ -123,7 +125,7 @@ def verify(
             )
         )
     if site:
-        notes += _rollback_notes(read, entries)
+        notes += (*_rollback_notes(read, entries), *kept_notes(manifest))
         findings += report_purges(root, entries, notes.append)
         findings += verify_corrections(read, entries)
         findings += verify_shown(read, entries)
@@ -131,7 +133,9 @@ def verify(
         findings += verify_growth(older.read_bytes(), log or b"")
     if head:
         findings += verify_head(entries, head)
-    findings += _check_signatures(root, entries, read, notes, skipped)
+    signing = list(_check_signatures(root, entries, read, notes, skipped))
+    # Where signatures have just become required, this check must not stop the publication that signs.
+    findings += (one for one in signing if site or one.code != "log-unsigned" or not predates_signing(root))
     if authority is not None:
         findings += verify_timestamps(entries, read, authority, notes.append)
     local_log = _bytes_at(root / LOG)
@@ -279,8 +283,7 @@ def _check_history(
     if is_shallow(settings.content):
         skipped.append(_("这份仓库没有完整的历史，没有核对以前的版本（git fetch --unshallow 取回）"))
         return
-    shown = settings.content.relative_to(root).as_posix()
-    versions = contents_by_path(settings.content, shown)
+    versions = logged_contents(root, settings.content, (path for one in entries for path in one.changes))
     if not versions:
         skipped.append(_("这里没有版本历史，没有核对以前的版本"))
         return

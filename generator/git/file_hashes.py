@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import hashlib
-from collections.abc import Container
+from collections.abc import Container, Iterable
 from pathlib import Path
 
 from generator.git.cat_file import BlobReader
@@ -36,3 +36,11 @@ def contents_by_path(
                 for path in paths:
                     digests_by_path.setdefault(path, set()).add(digest)
     return {path: frozenset(digests) for path, digests in digests_by_path.items()}
+
+
+def logged_contents(root: Path, content: Path, logged: Iterable[str]) -> dict[str, frozenset[str]]:
+    """Return ``contents_by_path`` of ``content``, and of ``logged`` paths in a former folder."""
+    shown = content.relative_to(root).as_posix()
+    moved = {f"/{path}" for path in logged if not path.startswith(f"{shown}/")}
+    former = contents_by_path(root, "", moved) if moved else {}
+    return contents_by_path(content, shown) | {path[1:]: digests for path, digests in former.items()}

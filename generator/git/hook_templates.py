@@ -154,6 +154,7 @@ main=$(git symbolic-ref HEAD) || exit 0
 printf '%s\\n' "$given" | grep -q " $main\\$" || exit 0
 target=$(git config cunwu.target) || exit 0
 work=$(git config cunwu.work) || exit 0
+CUNWU_KEY=${{CUNWU_KEY:-$(git config cunwu.key)}}
 unset $(git rev-parse --local-env-vars)
 fail() {{ # what went wrong
     echo {unpublished} "$1" >&2
@@ -171,6 +172,8 @@ done
 if ! git config user.email >/dev/null; then
     git config user.name {role} && git config user.email role@desk.invalid || fail "$work"
 fi
+# A git that was killed leaves its lock behind.
+find .git -maxdepth 1 -name index.lock -mmin +10 -delete
 git rebase --quit 2>/dev/null
 git fetch --quiet origin || fail "$work"
 git checkout --quiet --force -B "${{main#refs/heads/}}" "origin/${{main#refs/heads/}}" || fail "$work"
@@ -182,7 +185,7 @@ fi
 CUNWU_BRANCH=${{main#refs/heads/}}
 # Whoever pushed met the hook that looks at each commit: it need not be looked at twice.
 [ ! -x "$store/hooks/pre-receive" ] || CUNWU_RECEIVED=1
-export CUNWU CUNWU_BRANCH CUNWU_RECEIVED
+export CUNWU CUNWU_BRANCH CUNWU_KEY CUNWU_RECEIVED
 sh {publish} "$target" 2>&1
 """
 # The nightly job runs the same steps. Its output is saved, and piped to the alarm command on failure.

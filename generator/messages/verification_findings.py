@@ -90,7 +90,9 @@ VERIFICATION: dict[str, Wording] = {
     ),
     "log-unsigned": Wording(
         N_("本县规定日志要签名，最新的一条没有签名"),
-        N_("发布时加 --key 指定 SSH 钥匙，或加 --sign 用 git 设置里的钥匙"),
+        N_(
+            "发布时加 --key 指定 SSH 钥匙，或加 --sign 用 git 设置里的钥匙；服务器上用 cunwu install-server --key 指定"
+        ),
     ),
     "log-stamp-broken": Wording(N_("第 {number} 条日志的时间戳不成立：{problem}"), _ASK),
     "log-stamp-unknown": Wording(

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator, Mapping
+from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field
 from enum import Enum
 from functools import cached_property
@@ -12,6 +12,8 @@ from generator.config.county_config import CountyConfig
 from generator.model.manifest import NAME as MANIFEST
 from generator.model.manifest import UNBUILT, Manifest
 from generator.model.publication_log import record_changes
+from generator.model.shown_records import HELD, ShownVillage, read_aspects, read_shown
+from generator.model.shown_records import NAME as SHOWN
 from generator.publish.rollback_hold import folder_of
 from generator.publish.stage_release import manifest_in, names_in
 from generator.readers.find_files import County
@@ -24,6 +26,7 @@ class KeepReason(Enum):
     """Why the built site cannot replace a village's pages."""
 
     GONE = "gone"
+    TAKEN = "taken"
     RECORDS = "records"
     UNBUILT = "unbuilt"
     ROLLBACK = "rollback"
@@ -94,22 +97,44 @@ class SiteChange:
             slug = part.rpartition("/")[0]
             if self.served is None or self.built.parts.get(part) == root or slug in unbuilt:
                 continue
+            folder = self._served_folder(slug, folders.get(slug, ""))
+            if folders.get(slug, folder) != folder and f"{self._base}{folder}/village.yaml" in self.records:
+                yield KeptVillage(slug, folder, KeepReason.TAKEN)
+                continue
             lost = self._pages_of(self.served, slug) - self.built_pages(slug)
             if not lost:
                 continue
-            folder = self._served_folder(slug, folders.get(slug, ""))
             records = tuple(path for path in self._logged_by_folder.get(folder, ()) if _page_of(path) in lost)
             if part not in self.built.parts and records:
                 yield KeptVillage(slug, "" if folder in self.slugs else folder, KeepReason.GONE)
             elif unintended := tuple(path for path in records if not self._is_withdrawn(path)):
                 yield KeptVillage(slug, folder, KeepReason.RECORDS, unintended)
 
+    def newly_held(self, parts: Iterable[str]) -> Iterator[str]:
+        """Yield the records that are served whole and that an error holds back in the built ``parts``."""
+        for part in parts:
+            slug = part.rpartition("/")[0]
+            if self.former.parts.get(part) in (None, self.built.parts[part]):
+                continue
+            now = _shown_in(self.site, slug) or ShownVillage("")
+            held = [record for record, aspects in now.records.items() if _is_held(aspects)]
+            before = (_shown_in(self.served, slug) if held else None) or ShownVillage("")
+            yield from (
+                f"{slug}/{one}" for one in held if one in before.records and not _is_held(before.records[one])
+            )
+
     def served_records(self, kept: Collection[KeptVillage]) -> dict[str, str]:
         """Return the records as the release shows them: a change that gets no page is not logged."""
         records, stay = dict(self.records), {village.folder for village in kept}
+        addresses = {village.slug for village in kept}
         for folder, paths in self.changes.items():
             for path in paths:
-                if folder in stay or (path in records and not self._is_shown(path)):
+                is_there = path in records or path in self.county.stand_ins
+                if (
+                    folder in stay
+                    or self.slugs.get(folder) in addresses
+                    or (is_there and not self._is_shown(path))
+                ):
                     records.pop(path, None)
                     records.update({path: self.logged[path]} if path in self.logged else {})
         return records
@@ -150,20 +175,12 @@ class SiteChange:
         return path.rpartition("/")[2] in _OWN_FILES or _page_of(path) in self.built_pages(slug)
 
     def _served_folder(self, slug: str, today: str) -> str:
-        """Return the folder whose logged records the pages at ``slug`` show; the village may have moved."""
-        assert self.served is not None
-        pages = self._pages_of(self.served, slug)
-        homeless = [
-            folder
-            for folder in self._logged_by_folder
-            if folder == today or f"{self.slugs.get(folder)}/{MANIFEST}" not in self.former.parts
-        ]
-
-        def fit(folder: str) -> tuple[int, bool, bool]:
-            shown = sum(_page_of(path) in pages for path in self._logged_by_folder[folder])
-            return shown, folder == today, folder.endswith(f"/{slug}")
-
-        return max(homeless, key=fit, default=today)
+        """Return the folder whose records the pages at ``slug`` show; the village may have moved since."""
+        if (shown := _shown_in(self.served, slug)) is not None:
+            return shown.folder.removeprefix(self._base)
+        # The site of an older program does not say.
+        named = (folder for folder in self._logged_by_folder if folder.endswith(f"/{slug}"))
+        return today if today in self._logged_by_folder else next(named, today)
 
     def _is_withdrawn(self, path: str) -> bool:
         """Return whether a record was deleted on purpose: no unread file has taken its place."""
@@ -176,6 +193,17 @@ class SiteChange:
             if self.folder_of(other).rpartition("/")[2] == home.rpartition("/")[2]
             and not self._is_shown(other)
         )
+
+
+def _shown_in(site: Path | None, slug: str) -> ShownVillage | None:
+    try:
+        return read_shown((site / slug / SHOWN).read_bytes()) if site is not None else None
+    except OSError:
+        return None
+
+
+def _is_held(aspects: str) -> bool:
+    return read_aspects(aspects).get("state") == HELD
 
 
 def _page_of(path: str) -> str:

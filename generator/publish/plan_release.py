@@ -28,8 +28,8 @@ class ReleaseNotice:
     """What a publication must say besides its counts.
 
     ``kept`` villages keep their pages and ``lost`` ones could not. ``stand_ins`` are unreadable files whose
-    earlier version is used, ``withdrawn`` the published records that were deleted. ``ends_rollback`` is true
-    where pages that a rollback had put back are replaced, in the villages ``released``.
+    earlier version is used, ``withdrawn`` the published records that were deleted, ``hidden`` those that
+    an error holds back from now on. ``released`` villages leave a rollback; with ``ends_rollback`` all do.
     """
 
     kept: tuple[KeptVillage, ...] = ()
@@ -38,6 +38,7 @@ class ReleaseNotice:
     withdrawn: tuple[str, ...] = ()
     ends_rollback: bool = False
     released: tuple[str, ...] = ()
+    hidden: tuple[str, ...] = ()
 
 
 NO_NOTICE = ReleaseNotice()
@@ -94,6 +95,7 @@ def plan_release(
         lost=tuple(village for village in lost if village.part in change.former.parts),
         stand_ins=change.county.stand_ins,
         withdrawn=tuple(_withdrawn(change, records)),
+        hidden=tuple(change.newly_held(part for part in parts if part not in kept_parts)),
         ends_rollback=bool(was_held) and not held,
         released=tuple(
             slug

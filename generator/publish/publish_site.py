@@ -208,7 +208,9 @@ def _keep_unchanged(
     served = manifest_in(former)
     is_same = (served.files, served.parts) == (staged.manifest.files, staged.manifest.parts)
     is_same = is_same and all(served.named(fact) == staged.manifest.named(fact) for fact in (KEPT, HELD))
-    if former is None or entry.changes or not is_same:
+    newest = log.digest_of(len(log.entries)).encode()
+    is_unsigned = config.settings.requires_signatures and newest not in log.signatures
+    if former is None or entry.changes or not is_same or is_unsigned:
         return None
     log.write(config.root)
     return UnchangedSite(former, len(log.entries))

@@ -27,7 +27,8 @@ run() { # 程序的路径里可以有空格以外的任何字；参数原样交�
     $program "$@"
 }
 private() { # county.yaml 里写的名单文件夹
-    sed -n 's/^private_content:[[:space:]]*//p' site_config/county.yaml | tr -d "\"'" | sed 's/[[:space:]]*$//'
+    sed -n 's/^private_content:[[:space:]]*//p' site_config/county.yaml |
+        sed -e 's/[[:space:]]#.*//' -e 's/^#.*//' -e 's/[[:space:]]*$//' | tr -d "\"'"
 }
 
 command -v "${program%% *}" >/dev/null 2>&1 ||
@@ -86,6 +87,22 @@ if [ -n "$lists" ]; then
     fi
 fi
 
+# 仓库里的公开日志被删去、截短或改动了：正在公开的那一份接着它，或者是登记过的原样，就用那一份补回来。
+begins() { head -c "$(($(wc -c <"$2")))" "$1" | cmp -s - "$2"; } # 第一个文件以第二个开头
+for file in "$log" disclosure-log.sig.jsonl; do
+    served=$target/current/$file
+    [ -f "$served" ] || continue
+    if [ -f "$file" ]; then
+        begins "$file" "$served" && continue
+        begins "$served" "$file" || {
+            [ "$(($(wc -l <"$file")))" -le "$(($(wc -l <"$served")))" ] &&
+                git cat-file -e "$(git hash-object --no-filters "$served")" 2>/dev/null
+        } || continue
+    fi
+    cp "$served" "$file" || stop "不能写 $file"
+    printf '仓库里的 %s 和正在公开的不一样，已经照正在公开的补回来\n' "$file" >&2
+done
+
 # 看到过的那个版本：历史只往前长，就只看新的提交；每天第一次，或设置有变动，从头看一遍。
 # 记在这份克隆的 .git 里，不进缓存：能改缓存的人不能借它跳过检查。代码托管平台上每次都从头看。
 looked=$store/cunwu-looked
@@ -136,10 +153,32 @@ fi
 step "发布"
 set -- "$target"
 [ -z "${CUNWU_KEY:-}" ] || set -- "$@" --key "$CUNWU_KEY"
-run publish "$@" --if-changed || stop "没有通过发布前的核对，见上面"
-if [ -z "$last" ] && ! run verify "$target/current"; then
-    # 发布时核对过新的文件；这里连以前的也全部核对一遍。
-    printf '已经发布，但核对没有通过：请管理员查看；服务器上的文件坏了，用 cunwu publish --whole 重新发布\n' >&2
+said=$store/cunwu-said
+heard() { # 运行，照样显示，并且把它说的话留在 $said 里
+    run "$@" >"$said" 2>&1
+    heard_code=$?
+    cat "$said"
+    return "$heard_code"
+}
+is_damaged() { grep -Eq '\[site-(file-(changed|missing|extra)|part-changed)\]' "$said"; }
+run publish "$@" --if-changed 2>"$said"
+published=$?
+cat "$said" >&2
+if [ "$published" != 0 ]; then
+    # 生成好的网页被改动或删去了：再生成一次就补好。
+    is_damaged && { run build --whole || [ $? = 1 ]; } && run publish "$@" --if-changed ||
+        stop "没有通过发布前的核对，见上面"
+fi
+# 发布时核对过新的文件；每天第一次，连以前的也全部核对一遍。
+if [ -z "$last" ] && ! heard verify "$target/current"; then
+    # 停在退回以后的样子的网站不重新发布：那样退回就结束了。
+    if is_damaged && ! grep -q '^"held": ' "$target/current/manifest.json" &&
+        ! tail -n 1 "$log" | grep -q '"kind":"rollback"' &&
+        { run build --whole || [ $? = 1 ]; } && run publish "$@" --whole && run verify "$target/current"; then
+        printf '服务器上有文件被改动或损坏（见上面），已经重新发布好：请管理员查明原因\n' >&2
+    else
+        printf '已经发布，但核对没有通过：请管理员查看；服务器上的文件坏了，用 cunwu publish --whole 重新发布\n' >&2
+    fi
     code=${CUNWU_NIGHT:-0}
 else
     printf '%s %s\n' "$day" "$(git rev-parse HEAD)" >"$looked"
