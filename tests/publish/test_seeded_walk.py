@@ -1,0 +1,209 @@
+"""A random walk on a real server: what published records show stays, or a correction tells of it.
+
+The walk reads the served HTML and the auditor's report, not the program's own account of what it shows.
+"""
+
+from __future__ import annotations
+
+import gzip
+import json
+import os
+import re
+import zipfile
+from collections import Counter
+from collections.abc import Callable
+from pathlib import Path
+from random import Random
+
+import pytest
+
+from generator.model.publication_log import NAME as LOG
+from tests.commands.conftest import cunwu
+from tests.publish import walk_edits
+from tests.publish.hooked_server import COUNTY, LISTED, HookedServer
+from tests.publish.walk_edits import MISTAKES, SOUND, VILLAGES, Edit, Editor
+
+# `WALK_SEEDS="7 8" pytest -m soak` walks other ways.
+_SEEDS = [int(seed) for seed in os.environ.get("WALK_SEEDS", "1 2 3").split()]
+_ROWS = re.compile(r'<table class="rows.*?</table>', re.DOTALL)
+_ARTICLE = re.compile(r"<article.*</article>", re.DOTALL)
+_POSTED = re.compile(r"张贴.{0,40}?日")
+_LINKED = re.compile(r'(?:href|src)="((?:\.\./)+assets/[^"]*\.(?:css|js))"')
+
+
+def says(page: Path) -> tuple[str, ...]:
+    """Return the rows and the days of posting on a record's page."""
+    article = "".join(_ARTICLE.findall(page.read_text("utf-8")))
+    # The mark on a corrected row comes with a correction, and may come one build after it.
+    rows = (re.sub(r'<a class="[^"]*fix.*?</a>', "", table) for table in _ROWS.findall(article))
+    return (*(_text(table) for table in rows), *_POSTED.findall(_text(_ROWS.sub("", article)))[:1])
+
+
+def _text(markup: str) -> str:
+    return " ".join(re.sub(r"<[^>]*>", " ", markup).split())
+
+
+class Walk:
+    """Takes steps on a server, and after each compares what is served with what was."""
+
+    def __init__(self, folder: Path, seed: int) -> None:
+        self.server, self.draw = HookedServer(folder), Random(seed)
+        self.server.begin()
+        self.editor = Editor(self.server, self.draw)
+        self.pages, self.told = self._pages(), self._corrections()
+        self.forbidden: list[str] = []
+        # The villages whose pages a rollback changed, while nothing of theirs has been pushed since.
+        self.held: set[str] = set()
+
+    def edit(self, *edits: Edit) -> None:
+        for edit in edits:
+            print(" ", edit.__name__)
+            edit(self.editor)
+        self.server.git("add", "--all")
+        touched = self.server.git("diff", "--cached", "--name-only", "--no-renames").split()
+        is_local = all(path.count("/") > 2 and path.startswith("content/") for path in touched)
+        self.held -= {path.split("/")[2] for path in touched} if is_local else set(VILLAGES)
+        self.server.send_lists()
+        said = self.server.push()
+        assert "没有发布，" not in said, said
+        self._compare(said, still=self.held)
+
+    def rewind(self) -> None:
+        tip = self.server.git("rev-parse", "HEAD")
+        for refspec in (f"+HEAD~{self.draw.randint(1, 2)}:main", ":main"):
+            assert self.server.attempt("origin", refspec).returncode != 0
+        assert self.server.git("ls-remote", "origin", "main").startswith(tip)
+        self._compare("", still=set(VILLAGES))
+
+    def night(self) -> None:
+        done = self.server.night()
+        assert "没有发布，" not in done.stdout and "核对没有通过" not in done.stdout, done.stdout
+        assert bool(done.returncode) == ("请改好再推送" in done.stdout), done.stdout
+        assert self.editor.faults or self.held or not done.returncode, done.stdout
+        self._compare(done.stdout, still=self.held)
+
+    def rollback(self) -> None:
+        before = self.pages
+        done = self.server.on_server("rollback", self.server.www, "--push")
+        assert not done.returncode or "不能退回" in done.stderr, done.stderr
+        self._compare(done.stdout)
+        differing = (page for page in before.keys() & self.pages if before[page] != self.pages[page])
+        self.held |= {page.partition("/")[0] for page in differing if "/finance/" in page}
+
+    def expiry(self) -> None:
+        self.forbidden += LISTED
+        self.edit(lambda editor: editor.sub(COUNTY, 'as_of: "2026-09-25"', 'as_of: "2026-10-20"'))
+
+    def erasure(self) -> None:
+        name = (
+            f"张某{'甲乙丙丁戊己庚辛壬癸'[len(self.forbidden) % 10]}{'春夏秋冬'[len(self.forbidden) // 10]}"
+        )
+        self.edit(lambda editor: editor.sub(editor.ledger(), r"记-001,[^,]+", f"记-001,付{name}修路"))
+        if name not in self.server.git("log", "--patch", "-3"):
+            return
+        (self.server.folder / "name").write_text(name, "utf-8")
+        why = ("--kind", "name", "--role", "县管理员", "--reason", "误写姓名", "--key", self.server.key)
+        value = ("--value-from", self.server.folder / "name")
+        done = cunwu("privacy", "purge", *value, *why, "--yes", "--push", cwd=self.server.root)
+        assert done.returncode == 0, done.stdout + done.stderr
+        self.server.follow()
+        self.forbidden.append(name)
+        self.pages = {page: text for page, text in self.pages.items() if name not in "".join(text)}
+        self.held.clear()
+        self._compare(done.stdout + done.stderr, is_erasure=True)
+
+    def _compare(self, said: str, still: set[str] | None = None, *, is_erasure: bool = False) -> None:
+        """Check everything that must hold after a step which printed ``said``; ``still`` may not change."""
+        pages, told = self._pages(), self._corrections()
+        new = set(told if is_erasure else told - self.told)
+        for page, before in self.pages.items():
+            now = pages.get(page)
+            is_expired = "/subsidy/" in page and LISTED[0] in self.forbidden and now is not None
+            if now == before or is_expired:
+                continue
+            assert page.partition("/")[0] not in (still or ()), f"{page} did not stay\n{said}"
+            assert now is not None or re.search("撤下|已退回", said), f"{page} went unannounced\n{said}"
+            assert any(_tells(path, page) for path, _line in new), f"{page}: {before} → {now}\n{said}"
+        self.pages, self.told = pages, told
+        assert self._holders() == [], said
+        assert (self.server.www / "current" / LOG).read_bytes() == (self.server.root / LOG).read_bytes()
+        self.server.verify()
+
+    def _pages(self) -> dict[str, tuple[str, ...]]:
+        """Return what each record's page says; its styles and scripts must be served too."""
+        current, pages = self.server.www / "current", {}
+        for slug in VILLAGES:
+            for page in (current / slug).glob("*/20*/index.html"):
+                for link in _LINKED.findall(page.read_text("utf-8")):
+                    assert Path(os.path.normpath(page.parent / link)).is_file(), link
+                pages[page.parent.relative_to(current).as_posix()] = says(page)
+        return pages
+
+    def _corrections(self) -> Counter[tuple[str, str]]:
+        found = self.server.corrections()
+        return Counter((one["file"], json.dumps([one["kind"], one["changes"]])) for one in found)
+
+    def _holders(self) -> list[Path]:
+        """Return the files on the served disk, of any release, that hold an erased or expired name."""
+        spellings = [name.encode(codec) for name in self.forbidden for codec in ("utf-8", "unicode_escape")]
+        files = (path for path in self.server.www.rglob("*") if spellings and path.is_file())
+        return [path for path in files if any(one in _unpacked(path) for one in spellings)]
+
+
+def _unpacked(path: Path) -> bytes:
+    if path.suffix == ".zip":
+        with zipfile.ZipFile(path) as archive:
+            return b"".join(map(archive.read, archive.namelist()))
+    return gzip.decompress(path.read_bytes()) if path.suffix == ".gz" else path.read_bytes()
+
+
+def _tells(path: str, page: str) -> bool:
+    """Return whether a correction of ``path`` explains a change on ``page``; later balances follow it."""
+    slug, item, stem = page.split("/")
+    corrected = re.search(rf"/{slug}/{item}/([^.]+)", path)
+    return corrected is not None and corrected[1] <= stem
+
+
+def walk(folder: Path, seed: int, rounds: int) -> None:
+    """Walk ``rounds`` times through every kind of step, in an order and with edits that ``seed`` draws."""
+    walker = Walk(folder, seed)
+    draw = walker.draw
+
+    def sound() -> None:
+        walker.edit(*draw.sample(SOUND, draw.randint(1, 2)))
+
+    def mistake() -> None:
+        walker.edit(draw.choice(MISTAKES), *draw.sample(SOUND, draw.randint(0, 1)))
+
+    def undo() -> None:
+        walker.edit(walk_edits.undo_mistakes)
+
+    def rollback() -> None:
+        walker.edit(draw.choice((walk_edits.amount, walk_edits.wording, walk_edits.template)))
+        walker.rollback()
+        walker.edit(walk_edits.amount)
+
+    every: list[Callable[[], None]] = [
+        sound,
+        mistake,
+        undo,
+        rollback,
+        walker.rewind,
+        walker.night,
+        walker.erasure,
+    ]
+    steps = [*every * rounds, *[sound, mistake, walker.night] * (rounds - 1), walker.expiry]
+    draw.shuffle(steps)
+    for step in steps:
+        print(step.__name__)
+        step()
+
+
+def test_a_short_walk_changes_nothing_unseen_and_leaves_no_name(tmp_path: Path):
+    walk(tmp_path, seed=0, rounds=1)
+
+
+@pytest.mark.soak
+@pytest.mark.parametrize("seed", _SEEDS)
+def test_a_long_walk_changes_nothing_unseen_and_leaves_no_name(tmp_path: Path, seed: int):
+    walk(tmp_path, seed, rounds=4)
