@@ -28,7 +28,7 @@ from generator.system.lazy_regex import lazy_regex
 _BESIDE, _BELOW, _RULED = 2.5, 2.4, 4.0
 _MOST_LINES, _MOST_WAYS, _FULL_LINE, _LEAST_ALONE = 5, 4, 4, 7
 _LEGIBLE = 0.6
-_MISREAD = lazy_regex(r"(?<=[0-9]{2})[OIL|](?=[0-9]{2})")
+_MISREAD = lazy_regex(r"(?<=[0-9]{2})[OIL](?=[0-9]{2})")
 _NUMERALS = str.maketrans("〇○零一二三四五六七八九壹贰叁肆伍陆柒捌玖", "000123456789123456789")
 _SPELT = lazy_regex(f"[{''.join(map(chr, _NUMERALS))}]{{11,}}")
 # An invoice's own code: version, kind, code, number, amount, day, check code, checksum.
