@@ -77,6 +77,12 @@ def test_a_keyword_in_the_payee_s_name_or_in_money_handed_on_decides_no_category
     )
 
 
+def test_a_loan_repaid_with_its_interest_is_not_all_interest():
+    report = sheet(BOOK, PLAIN, "10-03|收承包户还借款及利息|10300|", "10-04|收借款利息|300|")
+
+    assert column(report, "类别")[-2:] == ["其他收入", "利息"]
+
+
 def test_a_part_in_a_register_is_no_record_although_it_fills_every_column():
     report = sheet(
         *LAND, "1|集体林地|林地|后山|300|自用", "|其中：公益林|林地|后山|200|自用", "2|堰塘|水面|二组|20|发包"

@@ -82,3 +82,39 @@ def test_an_import_says_that_it_has_masked_a_name():
     assert "sheet-names-masked" in {
         r.finding.code for _file, r in (*report.all_remarks(), *report.read_back())
     }
+
+
+def test_rent_of_later_years_is_not_taken_for_arrears():
+    report = sheet(LET[0], f"{LET[1]}|年租金|已收金额|未收金额", f"{POND}|5000|5000|35000")
+
+    assert lines(report, "sheet-amount-meaning") == [2]
+
+
+def test_a_year_s_rent_that_is_partly_paid_goes_in():
+    report = sheet(LET[0], f"{LET[1]}|年租金|已收金额|未收金额", f"{POND}|5000|3000|2000")
+
+    assert column(report, "本年应收") == ["5000.00"]
+
+
+def test_a_loan_of_which_a_remark_says_that_it_was_repaid_is_asked_about():
+    rows = ("序号|种类|债权人|事由|借款金额|还款情况", "1|借款|农商行|修路|100000|已还5万元")
+
+    assert lines(sheet("石桥村村集体2023年第四季度债务明细表", *rows), "sheet-amount-meaning") == [2]
+
+
+def test_land_that_is_not_let_is_not_called_idle():
+    rows = ("序号|资源名称|类型|总面积（亩）|已发包面积|未发包面积", "1|茶园|园地|120|20|100")
+
+    assert lines(sheet("石桥村村集体2023年资源登记簿", *rows), "sheet-amount-meaning") == [2]
+
+
+def test_a_list_of_those_who_are_no_longer_paid_is_refused():
+    report = sheet("石桥村2023年10月取消低保人员名单", "序号|组别|户主|保障人数|金额", "1|一组|张大山|1|420")
+
+    assert [error.rpartition(":")[2] for error in errors(report)] == ["sheet-other-list"]
+
+
+def test_a_row_that_counts_several_households_is_asked_about():
+    rows = ("序号|组别|户主|户数|金额", "1|一组|张大山|20|10000", "2|二组|李桂花|1|500")
+
+    assert lines(sheet("石桥村2023年第三季度耕地地力保护补贴发放表", *rows), "sheet-not-household") == [3]

@@ -16,7 +16,7 @@ from generator.importer.recognise.columns.section_labels import with_told_cells
 from generator.importer.recognise.columns.table_setting import setting_of
 from generator.importer.recognise.import_context import SheetContext
 from generator.importer.recognise.join_tables import closings_before
-from generator.importer.recognise.other_books import other_book
+from generator.importer.recognise.other_books import other_book, other_list
 from generator.importer.recognise.parsed_table import NoDraftError, ParsedTable, TableContext, drafts_of
 from generator.importer.recognise.rows.ditto_marks import without_ditto_marks
 from generator.importer.recognise.rows.fill_categories import CategorySources
@@ -89,6 +89,8 @@ def draft_table(
         raise UnidentifiedTableError("schema-not-valid", item=latest.title, period=time.period.title)
     if book := other_book(item, titles, (grid.name, sheet.stem)):
         raise UnidentifiedTableError("sheet-other-book", book=book)
+    if word := other_list(item, titles):
+        raise UnidentifiedTableError("sheet-other-list", word=word)
     require_kind(item, time)
     village, village_error = _village_of_table(sheet, table, first, grid)
     confirmed = sheet.context.confirmed(village, name)

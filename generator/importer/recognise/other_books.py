@@ -1,4 +1,4 @@
-"""Tells a cash book from the books that have its columns and record no payments: debts, costs, plans."""
+"""Tells a cash book or a list from sheets that have its columns and record no payments."""
 
 from __future__ import annotations
 
@@ -20,8 +20,20 @@ _OTHER = lazy_regex(
     r"|\((?:预算|计划|预计)\)|(?:预算|计划|预计)(?:收支|收入|支出)(?:明细|表)|预算(?:明细|方案|草案|表)"
 )
 _SUBJECT_NAMED = lazy_regex(rf"(?<!对方)科目(?:名称)?:?[0-9.]*({_SUBJECTS}|应[收付]|内部往来)")
+_NOT_PAID = lazy_regex(
+    "取消|停[发保]|退[出保回]|清退|核减|追[回缴]|不符合|不予|未(?:通过|发|领)|欠发|发放失败"
+)
 _OF_MONEY = lazy_regex("日记[账帐]|(?:现金|银行|存款)(?:收支|明细|流水|[账帐](?![号户]))")
 _OF_PAYMENTS = lazy_regex("收支|流水|财务公[开示]|(?:收入|支出)明细")
+
+
+def other_list(item: DisclosureItem, titles: Sequence[str]) -> str:
+    """Return the word by which a list says that those on it are not paid, or ""."""
+    if item.schema.name_of("person") is None or item.schema.name_of("amount") is None:
+        return ""
+    # A note above the table may well say who has left the list.
+    found = (_NOT_PAID.search(normalise_label(title)) for title in titles[:1])
+    return next((match[0] for match in found if match), "")
 
 
 def other_book(item: DisclosureItem, titles: Sequence[str], names: Sequence[str]) -> str:

@@ -21,6 +21,7 @@ _COUNT = "[0-9一二两三四五六七八九十百]+"
 _MANY = lazy_regex(
     rf"..等(?:{_COUNT}[户人名家]?|农?户|人)?\)?$|(?<![0-9一])(?!1户|一户){_COUNT}户\)?$|^(?:全[村组]|其[他余它]|各农?户)"
 )
+_OF_COUNT, _SEVERAL = re.compile("户数"), lazy_regex("(?:[2-9]|[1-9][0-9]+)户?")
 _GROUP = lazy_regex(rf"(?:.*村)?第?{_COUNT}[社队]|.+(?:组|生产队)")
 _OF_KINSHIP = re.compile("关系|称谓|成员身份")
 # Who fetched the money, or looks after the person, is no row of the list.
@@ -75,7 +76,7 @@ def ask_about_households(rows: ListRows, schema: TableSchema, scheme: str) -> li
         name = normalise_label(record.cells.get(person, ""))
         if _GROUP.fullmatch(name):
             groups.append(record)
-        elif _MANY.search(name):
+        elif _MANY.search(name) or any(map(_SEVERAL.fullmatch, rows.texts(record, _OF_COUNT).values())):
             doubts[record.row, record.block] = _("这一行写的像是好几户")
     if members:
         doubts = {

@@ -26,6 +26,8 @@ _YEARS = lazy_regex("(?<![0-9])(?:[2-9两二三四五六七八九十]|[1-9][0-9]
 _BY_SIZE = lazy_regex("(?:[/每]|元一)(平方米|平米|公顷|[亩间台])")
 _PRICE = lazy_regex(r"(?:(?<=[亩米间台年])|(?=[0-9.]+(?:元|/)))([0-9]+(?:\.[0-9]+)?)(?![0-9年月%])")
 _MONTHLY_SUM = lazy_regex(r"月保障金额?(?:\(元\))?")
+_OF_THE_YEAR = lazy_regex("[本当]年|年度|[0-9]年")
+_REPAID = lazy_regex("已经?[归偿]?[还付收交缴]|(?<![未没不])[还结付]清|还了")
 _REMAINS = lazy_regex("余|尚|未|末|现")
 
 
@@ -72,6 +74,10 @@ def doubt_amounts(draft: BlockDraft) -> None:
     _doubt_product(draft)
     _doubt_remainder(draft)
     _doubt_year_s_share(draft)
+    _doubt_repaid_in_words(draft)
+    for own in draft.labels_of("闲置") if not draft.labels_of("自用") else ():
+        if "未发包" in own.text and not draft.vocabulary.is_confirmed(own.upper, own.lower):
+            _doubt(draft, own, draft.vocabulary.schema.field_named("闲置"), _("也可能是集体自己在用"))
     for label, column in _money(draft):
         if not column.name.startswith("年租") or draft.vocabulary.is_confirmed(label.upper, label.lower):
             continue
@@ -88,18 +94,34 @@ def doubt_amounts(draft: BlockDraft) -> None:
 
 
 def _doubt_year_s_share(draft: BlockDraft) -> None:
-    """Ask whether a mere 应收金额 is this year's, if it exceeds the rent or stands beside a 累计."""
+    """Ask whether a mere 应收 or 已收 is this year's, if it exceeds the rent or stands beside a 累计."""
     money = _money(draft)
     rents = next((draft.cells.figures(own) for own, column in money if column.name.startswith("年租")), {})
-    has_sums = any("累计" in own.text for own in draft.labels)
-    for label, column in money:
-        is_said = re.search("[本当]年|年度|[0-9]年", label.text) or draft.vocabulary.is_confirmed(
-            label.upper, label.lower
+    for rule in draft.setting.laws.get("sums", {}).get("rules", ()) if rents else ():
+        due = [(own, column) for own, column in money if column.name in rule["of"]]
+        parts = due or [pair for pair in money if pair[1].name in (rule["is"], *rule.get("less", ()))]
+        is_said = any(
+            _OF_THE_YEAR.search(own.text) or draft.vocabulary.is_confirmed(own.upper, own.lower)
+            for own, _column in parts
         )
-        if column.name.startswith("本年") and rents and not is_said:
-            figures = draft.cells.figures(label)
-            if has_sums or any(figure > rents.get(row, figure) for row, figure in figures.items()):
-                _doubt(draft, label, column, _("没有写明是今年的，还是历年累计的"))
+        if is_said or not parts or not rule["of"][0].startswith("本年"):
+            continue
+        figures = [draft.cells.figures(own) for own, _column in parts]
+        exceeds = any(sum(own.get(row, 0) for own in figures) > rent for row, rent in rents.items())
+        if exceeds or any("累计" in own.text for own in draft.labels):
+            _doubt(draft, *parts[0], _("没有写明是今年的，还是历年累计的"))
+
+
+def _doubt_repaid_in_words(draft: BlockDraft) -> None:
+    """Ask whether a mere 金额 is what remains, where a remark says that some of it was repaid."""
+    closing = draft.in_role("closing")
+    if closing is None or _REMAINS.search(closing.text) or draft.in_role("opening"):
+        return
+    texts = (text for own in draft.labels for text in draft.cells.texts(own).values())
+    repaid = next(filter(None, map(_REPAID.search, texts)), None)
+    if repaid and not draft.vocabulary.is_confirmed(closing.upper, closing.lower):
+        column = draft.vocabulary.schema.field_named(str(draft.vocabulary.schema.name_of("closing")))
+        _doubt(draft, closing, column, _("看不出是否已经减去表里写着「{word}」的数").format(word=repaid[0]))
 
 
 def _money(draft: BlockDraft) -> list[tuple[HeadingLabel, Field]]:

@@ -49,7 +49,7 @@ _ACCOUNTS: Mapping[str, Mapping[str, tuple[str, ...]]] = {
 # Accounts that span several categories and mean none by themselves.
 WIDE_ACCOUNTS = tuple(name for side in _ACCOUNTS.values() for name, kinds in side.items() if not kinds[0])
 _TRANSFER = "内部转账"
-_FIXED_DEPOSIT = lazy_regex("[转存]入?定期|定期(?:存款)?(?:到期|转|支取)|定期存款$")
+_FIXED_DEPOSIT = lazy_regex("[转存]入?.{0,4}定期|定期(?:存款)?(?:到期|转|支取)|定期存款$")
 _PAID_IN = lazy_regex("存入|缴存|存现")
 _LOAN = lazy_regex("[借贷]款|还[贷本]|付息")
 # Money that the village only holds, or hands on, is not what its other words say.
@@ -58,7 +58,7 @@ _HELD = lazy_regex("(?<!质量)保证金|押金|征[地收用]|拆迁|代[收缴
 _NO_FLOW = {"income": lazy_regex("退[回还款来]"), "expense": lazy_regex("上[缴交解]|入股|投资|出资|股金")}
 # What follows a keyword that is only part of the payee's name: 水电站, 卫生院, 养老服务中心.
 _OF_A_NAME = lazy_regex("(?:服务|管理|有限)?(?:[站院所厂店局]|中心|公司|协会|合作社)")
-_OF_INTEREST = lazy_regex("[利贴]息")
+_OF_INTEREST = lazy_regex("(?<![及和与、本])[利贴]息")
 _CADRE_INSURANCE = lazy_regex("(?:干部|书记|支书|主任|两委).{0,8}(?:保险|社保|医保|养老金)")
 _AND = lazy_regex("[及和与、]")
 _PARTS = lazy_regex(r"[\W\d_]+")
