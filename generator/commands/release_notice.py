@@ -17,7 +17,10 @@ def notice_lines(notice: ReleaseNotice, target: Path) -> Iterator[str]:
     """Yield one line for each thing that the publisher must know."""
     for path in notice.stand_ins:
         yield _("{path} 有错，先照它上一个读得了的版本发布，网页都还在；请改好再推送").format(path=path)
-    broken = [village for village in notice.kept if village.reason is not KeepReason.ROLLBACK]
+    if notice.absent:
+        yield _("这些村没有发布，也没有以前的网页可以留着：{names}").format(names=_listed(notice.absent))
+    kept = [village for village in notice.kept if village.slug not in notice.absent]
+    broken = [village for village in kept if village.reason is not KeepReason.ROLLBACK]
     for village in broken:
         yield _("{slug} 的网页保持上一次公开的样子，这个村的新改动都没有发布：{why}").format(
             slug=village.slug, why=_why(village)

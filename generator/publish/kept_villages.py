@@ -105,7 +105,7 @@ class SiteChange:
             if not lost:
                 continue
             records = tuple(path for path in self._logged_by_folder.get(folder, ()) if _page_of(path) in lost)
-            if part not in self.built.parts and records:
+            if part not in self.built.parts:
                 yield KeptVillage(slug, "" if folder in self.slugs else folder, KeepReason.GONE)
             elif unintended := tuple(path for path in records if not self._is_withdrawn(path)):
                 yield KeptVillage(slug, folder, KeepReason.RECORDS, unintended)

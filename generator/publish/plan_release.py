@@ -39,6 +39,8 @@ class ReleaseNotice:
     ends_rollback: bool = False
     released: tuple[str, ...] = ()
     hidden: tuple[str, ...] = ()
+    # The slugs of those kept villages that have never been served.
+    absent: tuple[str, ...] = ()
 
 
 NO_NOTICE = ReleaseNotice()
@@ -96,6 +98,7 @@ def plan_release(
         stand_ins=change.county.stand_ins,
         withdrawn=tuple(_withdrawn(change, records)),
         hidden=tuple(change.newly_held(part for part in parts if part not in kept_parts)),
+        absent=tuple(village.slug for village in kept if village.part not in kept_parts),
         ends_rollback=bool(was_held) and not held,
         released=tuple(
             slug
