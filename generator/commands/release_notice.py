@@ -25,6 +25,8 @@ def notice_lines(notice: ReleaseNotice, target: Path) -> Iterator[str]:
         yield _("{slug} 的网页保持上一次公开的样子，这个村的新改动都没有发布：{why}").format(
             slug=village.slug, why=_why(village)
         )
+    if any(village.reason in (KeepReason.GONE, KeepReason.TAKEN) for village in broken):
+        yield _("县的门户（各村的链接、搜索、订阅、下载）也保持上一次的样子")
     if broken:
         advice = _("请改好再推送。确实要撤下的，由管理员运行 cunwu publish {target} --drop {slug} --push")
         yield advice.format(target=target, slug=broken[0].slug)

@@ -36,7 +36,7 @@ class KeepReason(Enum):
 class KeptVillage:
     """A village whose served pages stay; ``records`` are those whose pages would vanish.
 
-    ``folder`` holds the records that stay in the log as they are, "" where they go on at another address.
+    ``folder`` holds the records that stay in the log as they are.
     """
 
     slug: str
@@ -98,7 +98,7 @@ class SiteChange:
             if self.served is None or self.built.parts.get(part) == root or slug in unbuilt:
                 continue
             folder = self._served_folder(slug, folders.get(slug, ""))
-            if folders.get(slug, folder) != folder and f"{self._base}{folder}/village.yaml" in self.records:
+            if (heir := folders.get(slug, folder)) != folder and not self._has_moved(folder, heir):
                 yield KeptVillage(slug, folder, KeepReason.TAKEN)
                 continue
             lost = self._pages_of(self.served, slug) - self.built_pages(slug)
@@ -106,7 +106,7 @@ class SiteChange:
                 continue
             records = tuple(path for path in self._logged_by_folder.get(folder, ()) if _page_of(path) in lost)
             if part not in self.built.parts:
-                yield KeptVillage(slug, "" if folder in self.slugs else folder, KeepReason.GONE)
+                yield KeptVillage(slug, folder, KeepReason.GONE)
             elif unintended := tuple(path for path in records if not self._is_withdrawn(path)):
                 yield KeptVillage(slug, folder, KeepReason.RECORDS, unintended)
 
@@ -181,6 +181,10 @@ class SiteChange:
         # The site of an older program does not say.
         named = (folder for folder in self._logged_by_folder if folder.endswith(f"/{slug}"))
         return today if today in self._logged_by_folder else next(named, today)
+
+    def _has_moved(self, folder: str, heir: str) -> bool:
+        """Return whether the village of ``folder`` now lies in ``heir``, which is new to the log."""
+        return f"{self._base}{folder}/village.yaml" not in self.records and heir not in self._logged_by_folder
 
     def _is_withdrawn(self, path: str) -> bool:
         """Return whether a record was deleted on purpose: no unread file has taken its place."""

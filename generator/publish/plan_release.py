@@ -88,9 +88,13 @@ def plan_release(
     parts = dict(change.built.parts)
     for village in left_out:
         parts.pop(village.part, None)
+        # A village stands at one address only: its new slug waits.
+        parts.pop(f"{change.slugs.get(village.folder)}/{MANIFEST}", None)
+    # Pages that a rollback put back remain so, for whatever reason they stay.
+    back = [village.folder for village in kept if is_back or village.folder in was_held]
     kept_parts = _kept_parts(change, target, kept, day, registers)
     parts |= kept_parts
-    files, carried = _portal_files(change, kept)
+    files, carried = _portal_files(change, kept, is_back=bool(back))
     records = change.served_records(left_out)
     notice = ReleaseNotice(
         kept=tuple(kept),
@@ -99,7 +103,7 @@ def plan_release(
         withdrawn=tuple(_withdrawn(change, records)),
         hidden=tuple(change.newly_held(part for part in parts if part not in kept_parts)),
         absent=tuple(village.slug for village in kept if village.part not in kept_parts),
-        ends_rollback=bool(was_held) and not held,
+        ends_rollback=bool(was_held) and not back,
         released=tuple(
             slug
             for folder, slug in change.slugs.items()
@@ -108,16 +112,15 @@ def plan_release(
         ),
     )
     return ReleasePlan(
-        Manifest(files, parts, {**change.built.facts, **_facts(notice)}),
+        Manifest(files, parts, {**change.built.facts, **_facts(notice, back)}),
         records,
         carried.union(kept_parts),
         notice,
     )
 
 
-def _facts(notice: ReleaseNotice) -> dict[str, str]:
+def _facts(notice: ReleaseNotice, held: Sequence[str]) -> dict[str, str]:
     """Return what the manifest says of the pages that do not come from its commit."""
-    held = [village.folder for village in notice.kept if village.reason is KeepReason.ROLLBACK]
     kept = [village.slug for village in notice.kept if village.reason is not KeepReason.ROLLBACK]
     named = {HELD: held, KEPT: [*kept, *notice.stand_ins]}
     return {fact: "\n".join(sorted(names)) for fact, names in named.items() if names}
@@ -144,14 +147,16 @@ def _kept_parts(
         shutil.rmtree(draft)
 
 
-def _portal_files(change: SiteChange, kept: Sequence[KeptVillage]) -> tuple[dict[str, str], frozenset[str]]:
+def _portal_files(
+    change: SiteChange, kept: Sequence[KeptVillage], *, is_back: bool
+) -> tuple[dict[str, str], frozenset[str]]:
     """Return the files outside the villages, and those of them that come from the served release.
 
     Kept pages need the styles and scripts that they name. The portal's search, feeds and downloads quote the
-    villages, so they stay back as long as one village does.
+    villages, so they stay back as long as one village does; its links stay while an address is in doubt.
     """
     built, former = change.built.files, change.former.files
-    if any(village.reason is KeepReason.ROLLBACK for village in kept):
+    if is_back or any(village.reason in (KeepReason.GONE, KeepReason.TAKEN) for village in kept):
         return {path: built[path] for path in built if path.startswith(_ASSETS)} | former, frozenset(former)
     carried = {
         path: former[path] for path in former if kept and path.startswith(_ASSETS) and path not in built

@@ -159,7 +159,8 @@ def test_a_site_that_was_made_in_a_shallow_clone_is_made_anew_once_that_is_whole
 
 
 def test_a_site_without_a_history_does_not_replace_one_with_corrections(records: Records, tmp_path: Path):
-    site, www = small_site(records.root / "site", commit="a" * 40), tmp_path / "www"
+    head = records.git("rev-parse", "HEAD").strip()
+    site, www = small_site(records.root / "site", commit=head), tmp_path / "www"
     assert run("publish", www, "--root", records.root).exit_code == 0
     shutil.rmtree(records.root / ".git")
     shutil.rmtree(site)

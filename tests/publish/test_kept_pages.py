@@ -56,6 +56,7 @@ MISTAKES = {
     "key of the village": lambda county: county.append(OWN, 'household: "386"\n'),
     "key of the township": lambda county: county.edit("content/qingxi/township.yaml", "name:", "nmae:"),
     "no village.yaml": lambda county: county.git("rm", "--quiet", OWN),
+    "new slug": lambda county: county.edit(OWN, "slug: qingshi", "slug: qinshi"),
     "slug of the neighbour": lambda county: county.edit(OWN, "slug: qingshi", "slug: zhuyuan"),
     "deleted village": lambda county: county.git("rm", "-r", "--quiet", VILLAGE),
     "name of the file": lambda county: county.git("mv", AUGUST, AUGUST.replace("-08", "-8")),
@@ -65,7 +66,10 @@ MISTAKES = {
 
 
 @pytest.mark.parametrize(
-    "name", with_soak(MISTAKES, "key of the township", "no village.yaml", "name of the folder", "schema")
+    "name",
+    with_soak(
+        MISTAKES, "key of the township", "no village.yaml", "name of the folder", "schema", "deleted village"
+    ),
 )
 def test_a_mistake_leaves_pages_and_log_as_they_were_and_is_told(county: HookedServer, name: str):
     before = logged(county, "content/")
@@ -76,6 +80,7 @@ def test_a_mistake_leaves_pages_and_log_as_they_were_and_is_told(county: HookedS
     assert "请改好再推送" in said
     assert "维修水渠" in county.page(MONTH) and "修剪竹林" in county.page(NEXT_DOOR)
     assert logged(county, "content/") == before
+    assert "qingshi/" in county.page("index.html") and not (county.www / "current/qinshi").exists()
     assert "以前的版本" in county.run("verify", county.www / "current")
 
 
@@ -149,6 +154,10 @@ def test_a_rollback_holds_until_what_it_was_made_for_changes(county: HookedServe
     assert "仍停在退回以后的样子" in publish(county)
     assert "写错的话" not in county.page(MONTH) and "补种竹苗" in county.page(NEXT_DOOR)
     county.verify()
+    county.git("mv", AUGUST, f"{AUGUST}.txt")
+    assert "退回到此结束" not in publish(county)
+    county.verify()
+    county.git("mv", f"{AUGUST}.txt", AUGUST)
     county.write(file, source.replace("维修水渠", "改好的话"))
     assert "退回到此结束" in publish(county)
     assert "改好的话" in county.page(MONTH)

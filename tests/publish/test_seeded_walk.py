@@ -27,16 +27,18 @@ from tests.publish.walk_edits import MISTAKES, SOUND, VILLAGES, Edit, Editor
 _SEEDS = [int(seed) for seed in os.environ.get("WALK_SEEDS", "1 2 3").split()]
 _ROWS = re.compile(r'<table class="rows.*?</table>', re.DOTALL)
 _ARTICLE = re.compile(r"<article.*</article>", re.DOTALL)
-_POSTED = re.compile(r"张贴.{0,40}?日")
+_POSTED = re.compile(r"<br>(.*?)张贴（.*?）</p>")
 _LINKED = re.compile(r'(?:href|src)="((?:\.\./)+assets/[^"]*\.(?:css|js))"')
 
 
 def says(page: Path) -> tuple[str, ...]:
     """Return the rows and the days of posting on a record's page."""
     article = "".join(_ARTICLE.findall(page.read_text("utf-8")))
-    # The mark on a corrected row comes with a correction, and may come one build after it.
-    rows = (re.sub(r'<a class="[^"]*fix.*?</a>', "", table) for table in _ROWS.findall(article))
-    return (*(_text(table) for table in rows), *_POSTED.findall(_text(_ROWS.sub("", article)))[:1])
+    rows = _ROWS.findall(article)
+    return (
+        *(_text(table) for table in rows),
+        *map(_text, _POSTED.findall(article.rpartition("谁审核的")[2])),
+    )
 
 
 def _text(markup: str) -> str:
@@ -51,6 +53,11 @@ class Walk:
         self.server.begin()
         self.editor = Editor(self.server, self.draw)
         self.pages, self.told = self._pages(), self._corrections()
+        # A walk that cannot read the pages would find every step harmless.
+        assert all(re.search(r"\.00 .*9 月 20 日", " ".join(text)) for text in self.pages.values()), (
+            self.pages
+        )
+        assert len(self.pages) == 3
         self.forbidden: list[str] = []
         # The villages whose pages a rollback changed, while nothing of theirs has been pushed since.
         self.held: set[str] = set()
@@ -121,6 +128,7 @@ class Walk:
             is_expired = "/subsidy/" in page and LISTED[0] in self.forbidden and now is not None
             if now == before or is_expired:
                 continue
+            print("   ", page)
             assert page.partition("/")[0] not in (still or ()), f"{page} did not stay\n{said}"
             assert now is not None or re.search("撤下|已退回", said), f"{page} went unannounced\n{said}"
             assert any(_tells(path, page) for path, _line in new), f"{page}: {before} → {now}\n{said}"
@@ -141,7 +149,14 @@ class Walk:
 
     def _corrections(self) -> Counter[tuple[str, str]]:
         found = self.server.corrections()
-        return Counter((one["file"], json.dumps([one["kind"], one["changes"]])) for one in found)
+        told = Counter((one["file"], json.dumps([one["kind"], one["changes"]])) for one in found)
+        # The report lists a change that waits behind a rollback at once; the page does when it is served.
+        for slug in VILLAGES:
+            for page in (self.server.www / "current" / slug).glob("*/20*/index.html"):
+                told[page.parent.as_posix(), "on its page"] = page.read_text("utf-8").count(
+                    '<div class="fix">'
+                )
+        return told
 
     def _holders(self) -> list[Path]:
         """Return the files on the served disk, of any release, that hold an erased or expired name."""
@@ -175,6 +190,10 @@ def walk(folder: Path, seed: int, rounds: int) -> None:
     def mistake() -> None:
         walker.edit(draw.choice(MISTAKES), *draw.sample(SOUND, draw.randint(0, 1)))
 
+    def undone_mistake() -> None:
+        mistake()
+        undo()
+
     def undo() -> None:
         walker.edit(walk_edits.undo_mistakes)
 
@@ -192,7 +211,7 @@ def walk(folder: Path, seed: int, rounds: int) -> None:
         walker.night,
         walker.erasure,
     ]
-    steps = [*every * rounds, *[sound, mistake, walker.night] * (rounds - 1), walker.expiry]
+    steps = [*every * rounds, *[sound, undone_mistake, undone_mistake] * (rounds - 1), walker.expiry]
     draw.shuffle(steps)
     for step in steps:
         print(step.__name__)

@@ -124,12 +124,13 @@ def unit(edit: Editor) -> None:
 
 
 def template(edit: Editor) -> None:
-    blocks = (
-        "",
-        "{% block body %}{% endblock %}\n",
-        "{% block body %}<p>已核对</p>{{ super() }}{% endblock %}\n",
-    )
-    edit.server.write(TEMPLATE, _LAYOUT + edit.draw.choice(blocks))
+    block = f"{{% block body %}}<p>{edit.draw.choice(_WORKS)}</p>{{{{ super() }}}}{{% endblock %}}\n"
+    edit.server.write(TEMPLATE, _LAYOUT + block)
+
+
+def hiding_template(edit: Editor) -> None:
+    edit.faults.setdefault(edit.server.root / TEMPLATE, None)
+    edit.server.write(TEMPLATE, _LAYOUT + "{% block body %}{% endblock %}\n")
 
 
 def style(edit: Editor) -> None:
@@ -202,5 +203,5 @@ SOUND: tuple[Edit, ...] = (
 )
 MISTAKES: tuple[Edit, ...] = (
     *(cell_typo, village_typo, township_typo, slug_typo, register_typo),
-    *(misnamed_record, deleted_record, deleted_village, late_schema),
+    *(misnamed_record, deleted_record, deleted_village, late_schema, hiding_template),
 )
