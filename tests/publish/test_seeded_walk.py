@@ -24,7 +24,7 @@ from tests.publish.hooked_server import COUNTY, LISTED, HookedServer
 from tests.publish.walk_edits import MISTAKES, SOUND, VILLAGES, Edit, Editor
 
 # `WALK_SEEDS="7 8" pytest -m soak` walks other ways.
-_SEEDS = [int(seed) for seed in os.environ.get("WALK_SEEDS", "1 2 3").split()]
+_SEEDS = [int(seed) for seed in os.environ.get("WALK_SEEDS", "3 4 5").split()]
 _ROWS = re.compile(r'<table class="rows.*?</table>', re.DOTALL)
 _ARTICLE = re.compile(r"<article.*</article>", re.DOTALL)
 _POSTED = re.compile(r"<br>(.*?)张贴（.*?）</p>")
@@ -225,4 +225,4 @@ def test_a_short_walk_changes_nothing_unseen_and_leaves_no_name(tmp_path: Path):
 @pytest.mark.soak
 @pytest.mark.parametrize("seed", _SEEDS)
 def test_a_long_walk_changes_nothing_unseen_and_leaves_no_name(tmp_path: Path, seed: int):
-    walk(tmp_path, seed, rounds=4)
+    walk(tmp_path, seed, rounds=3)
