@@ -82,7 +82,6 @@ def test_one_changed_row_rewrites_only_what_shows_it(county):
         "shiqiao/index.html",
         "shiqiao/search/0.json",
         "shiqiao/search/titles.json",
-        "shiqiao/shown.json",
         "shiqiao/manifest.json",
         "manifest.json",
     }
