@@ -93,5 +93,5 @@ def test_what_cannot_be_read_is_held_back_and_what_only_looks_damaged_or_unexpec
 
     assert warnings == {
         *("cell-characters-lost", "cell-formula-error", "cell-narrow", "cell-number-cut", "cell-turned-date"),
-        *("file-unexpected", "register-stray", "seal-missing", "yaml-comment", "yaml-folded"),
+        *("file-unexpected", "list-missing", "register-stray", "seal-missing", "yaml-comment", "yaml-folded"),
     }
