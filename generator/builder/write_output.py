@@ -86,7 +86,7 @@ def _remove(folder: Path, name: str) -> bool:
     path = folder / name
     try:
         path.unlink()
-    except FileNotFoundError:
+    except (FileNotFoundError, NotADirectoryError):  # a page has taken the place of its folder
         return False
     except IsADirectoryError:
         shutil.rmtree(path)
