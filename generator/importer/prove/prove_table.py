@@ -44,9 +44,9 @@ def prove_table(draft: ParsedTable, closings: Closings) -> tuple[ParsedTable, Ta
     ledger = _LedgerProof(draft, sides, balance, closings(draft.village, draft.item, draft.period))
     remarks = [remark for claim in draft.claims for remark in ledger.check(claim)]
     draft = replace(draft, remarks=(*draft.remarks, *remarks))
-    is_money = draft.item.schema.field_named(balance).unit == "元"
-    verdict = TableVerdict(tuple(ledger.tallies()), wants_figure=True, guessed=_guessed(draft, sides))
-    return draft, verdict if is_money else TableVerdict()
+    if draft.item.schema.field_named(balance).unit != "元":
+        return draft, TableVerdict()
+    return draft, TableVerdict(tuple(ledger.tallies()), wants_figure=True, guessed=_guessed(draft, sides))
 
 
 def _guessed(draft: ParsedTable, sides: tuple[str, str]) -> tuple[tuple[str, Decimal], ...]:

@@ -14,16 +14,12 @@ from generator.model.item import TableSchema
 _LOAN, _OTHER_CLAIM = "借款", "其他债权"
 _IS_CLAIM = {"应收款": True, _OTHER_CLAIM: True, _LOAN: False, "应付款": False, "其他债务": False}
 _OF_DIRECTION = re.compile("方向|借.?贷|债权.?债务|应收.?应付|性质")
-_ANY, _LENT = (
-    re.compile(""),
-    re.compile(
-        "借给(?!本?村(?!民)|集体)|借出|出借|[借预]支|借走|[欠借]用?本?村(?!民)|[向从找]本?村(?!民).{0,3}借"
-    ),
+_ANY_HEADING = re.compile("")
+_LENT = re.compile(
+    "借给(?!本?村(?!民)|集体)|借出|出借|[借预]支|借走|[欠借]用?本?村(?!民)|[向从找]本?村(?!民).{0,3}借"
 )
-_PARTY, _DEBTOR = (
-    re.compile("(?:欠款|借款|债务|债权|出借|贷款)[人户方]"),
-    re.compile("^(?:欠款|借款|债务)[人户方]$"),
-)
+_PARTY = re.compile("(?:欠款|借款|债务|债权|出借|贷款)[人户方]")
+_DEBTOR = re.compile("^(?:欠款|借款|债务)[人户方]$")
 _DIRECTIONS = {
     **dict.fromkeys(("借", "借方", "借出", "应收", "债权"), True),
     **dict.fromkeys(("贷", "贷方", "借入", "应付", "债务"), False),
@@ -65,7 +61,7 @@ def _sides(rows: ListRows, record: Record, section: str, titles: Sequence[str]) 
     for text in rows.texts(record, _OF_DIRECTION).values():
         if text in _DIRECTIONS:
             yield _("这一行的「{word}」").format(word=text), _DIRECTIONS[text]
-    if lent := _LENT.search(" ".join(rows.texts(record, _ANY).values())):
+    if lent := _LENT.search(" ".join(rows.texts(record, _ANY_HEADING).values())):
         yield _("这一行的「{word}」").format(word=lent[0]), True
     debtors = {bool(_DEBTOR.search(label.text)) for label, text in rows.texts(record, _PARTY).items() if text}
     if debtors == {True}:

@@ -73,11 +73,9 @@ def doubt_amounts(draft: BlockDraft) -> None:
     """Ask about each amount whose meaning another column puts in doubt."""
     _doubt_product(draft)
     _doubt_remainder(draft)
-    _doubt_year_s_share(draft)
+    _doubt_cumulative_rent(draft)
     _doubt_repaid_in_words(draft)
-    for own in draft.labels_of("闲置") if not draft.labels_of("自用") else ():
-        if "未发包" in own.text and not draft.vocabulary.is_confirmed(own.upper, own.lower):
-            _doubt(draft, own, draft.vocabulary.schema.field_named("闲置"), _("也可能是集体自己在用"))
+    _doubt_idle_land(draft)
     for label, column in _money(draft):
         if not column.name.startswith("年租") or draft.vocabulary.is_confirmed(label.upper, label.lower):
             continue
@@ -93,7 +91,7 @@ def doubt_amounts(draft: BlockDraft) -> None:
             draft.say("sheet-heading-likely", label, column.name, column=column.name)
 
 
-def _doubt_year_s_share(draft: BlockDraft) -> None:
+def _doubt_cumulative_rent(draft: BlockDraft) -> None:
     """Ask whether a mere 应收 or 已收 is this year's, if it exceeds the rent or stands beside a 累计."""
     money = _money(draft)
     rents = next((draft.cells.figures(own) for own, column in money if column.name.startswith("年租")), {})
@@ -122,6 +120,13 @@ def _doubt_repaid_in_words(draft: BlockDraft) -> None:
     if repaid and not draft.vocabulary.is_confirmed(closing.upper, closing.lower):
         column = draft.vocabulary.schema.field_named(str(draft.vocabulary.schema.name_of("closing")))
         _doubt(draft, closing, column, _("看不出是否已经减去表里写着「{word}」的数").format(word=repaid[0]))
+
+
+def _doubt_idle_land(draft: BlockDraft) -> None:
+    """Ask whether land that is not let is idle, where no column has what the collective uses itself."""
+    for own in draft.labels_of("闲置") if not draft.labels_of("自用") else ():
+        if "未发包" in own.text and not draft.vocabulary.is_confirmed(own.upper, own.lower):
+            _doubt(draft, own, draft.vocabulary.schema.field_named("闲置"), _("也可能是集体自己在用"))
 
 
 def _money(draft: BlockDraft) -> list[tuple[HeadingLabel, Field]]:
