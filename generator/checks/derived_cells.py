@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from decimal import Decimal
 from itertools import groupby
@@ -34,6 +34,16 @@ def complete_package(package: Package) -> Package:
         return package
     completed = {resource.path: resource for resource, _amounts in _complete_in_order(package)}
     return replace(package, resources=tuple(completed[resource.path] for resource in package.resources))
+
+
+def complete_without_gaps(resources: Sequence[Resource]) -> list[Resource]:
+    """Return ``resources``, in order of item and period, completed as if each missing period were 本期无."""
+    return [resource for resource, _amounts in _complete_all(resources, lambda _name: _Always())]
+
+
+class _Always:
+    def __contains__(self, _period: object) -> bool:
+        return True
 
 
 def shortened_items(package: Package) -> frozenset[str]:
@@ -74,13 +84,20 @@ def _has_open_cells(resource: Resource) -> bool:
 
 def _complete_in_order(package: Package) -> Iterator[tuple[Resource, Amounts]]:
     """Yield each completed resource with its derived amounts, in order of dependency."""
-    groups = [list(group) for _name, group in groupby(package.resources, key=lambda entry: entry.item.name)]
+    return _complete_all(
+        package.resources, lambda name: frozenset(read_stem(line.stem) for line in nil_lines(package, name))
+    )
+
+
+def _complete_all(
+    resources: Sequence[Resource], nil_of: Callable[[str], Nil]
+) -> Iterator[tuple[Resource, Amounts]]:
+    groups = [list(group) for _name, group in groupby(resources, key=lambda entry: entry.item.name)]
     others: dict[str, Sequence[Resource]] = {}
     # Ledgers come first: a statement sums them up, and they depend on no other item.
     for group in sorted(groups, key=lambda group: "cross_total" in group[0].item.laws):
         name = group[0].item.name
-        nil = frozenset(read_stem(line.stem) for line in nil_lines(package, name))
-        done = list(_complete_item(group, nil, others))
+        done = list(_complete_item(group, nil_of(name), others))
         yield from done
         others[name] = [resource for resource, _amounts in done if _is_countable(resource)]
 

@@ -22,6 +22,8 @@ from generator.git.run_git import git_output
 from generator.history.erasures import read_erasures
 from generator.messages import _
 from generator.model.finding import Finding, SetupError
+from generator.model.publication_log import NAME as LOG
+from generator.model.publication_log import read_log
 from generator.model.village import Village
 from generator.privacy.extractors.decode_text import decode_or_none
 from generator.privacy.extractors.text_piece import Piece
@@ -84,10 +86,17 @@ def confirm_purge(root: Path, patterns: ValuePatterns, before: Inspection | None
     broken = [text for key, text in after.errors.items() if before and key not in before.errors]
     reasons = (erasure.record.reason for erasure in read_erasures(root))
     is_in_reason = any(patterns.removed_from_text(reason) != reason for reason in reasons)
+    is_account = _is_logged_author(root, patterns)
+    if is_account:
+        click.echo(
+            _("没有清除干净：它是公开日志里的账号或密钥名称。日志不能改写，请以后换一个名称"), err=True
+        )
     for place in after.places:
         message = _("没有清除干净：{place} 读起来还有，写法不同。请照文件里的写法再清除一次")
         if is_in_reason:
             message = _("没有清除干净：{place} 还有。以前一次清除的原因里写了它，那里的再清除也去不掉")
+        elif is_account:
+            message = _("没有清除干净：{place} 还有")
         click.echo(message.format(place=place), err=True)
     for problem in broken:
         message = _("清除以后不合要求，会从网站上撤下：{problem}。请运行 cunwu check，改好再推送")
@@ -97,7 +106,13 @@ def confirm_purge(root: Path, patterns: ValuePatterns, before: Inspection | None
         click.echo(message.format(title=title), err=True)
     if unread := after.errors.get(("", "", "")):
         click.echo(_("生成不了网页，没能核对：{problem}").format(problem=unread), err=True)
-    return not (after.places or broken or after.unseen or unread)
+    return not (after.places or broken or after.unseen or unread or is_account)
+
+
+def _is_logged_author(root: Path, patterns: ValuePatterns) -> bool:
+    entries = read_log((root / LOG).read_bytes())[0] if (root / LOG).is_file() else []
+    authors = {author for entry in entries for names in entry.by.values() for author in names.split(",")}
+    return any(patterns.are_shown_in(author.partition(":")[2]) for author in authors)
 
 
 def cells_with_value(path: Path, shown: str, patterns: ValuePatterns) -> Iterator[str]:

@@ -6,7 +6,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from decimal import Decimal
 
 from generator.history.correction_kinds import CHANGED, LOOK, REGISTER, REMOVED, RESTORED, RULES
-from generator.model.shown_records import CLOSED, CUT, HELD, MISSING
+from generator.model.shown_records import CLOSED, CUT, HELD, MISSING, UNSEALED
 from generator.model.table import ZERO
 
 Aspects = Mapping[str, str]
@@ -43,9 +43,11 @@ def changed_aspects(before: Aspects, after: Aspects, *, has_new_rules: bool) -> 
             if before.get(name) != after.get(name):
                 yield name
         # The cells of a list are known only until it has a commitment, which then takes over.
-        is_comparable = ("unsealed" in before) == ("unsealed" in after)
+        is_comparable = (UNSEALED in before) == (UNSEALED in after)
+        if UNSEALED in after and not is_comparable:
+            yield UNSEALED
         is_changed = is_comparable and before.get("cells") != after.get("cells")
-        if is_changed and (has_new_rules or "unsealed" in after):
+        if is_changed and (has_new_rules or UNSEALED in after):
             yield "cells"
         elif before.get("order") != after.get("order") and "order" in before and "order" in after:
             yield "order"
@@ -68,7 +70,7 @@ def kind_of(names: Sequence[str], before: Aspects, after: Aspects) -> str:
         return REMOVED if now in (None, HELD, MISSING) else RESTORED
     if "state" in names or "look" in names:
         return REMOVED if now in (None, HELD) else LOOK
-    if "rules" in names or ("cells" in names and "unsealed" not in after):
+    if "rules" in names or ("cells" in names and UNSEALED not in after):
         return RULES
     return REGISTER if OF_REGISTER.issuperset(names) else CHANGED
 

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from generator.history.aspect_changes import is_taken_off, totals_in
 from generator.history.correction_kinds import CHANGED, Correction, ShownChange
 from generator.messages import _
-from generator.model.shown_records import CUT, HELD, MISSING, NIL
+from generator.model.shown_records import CUT, HELD, MISSING, NIL, UNSEALED
 
 
 def author_text(correction: Correction) -> str:
@@ -61,8 +61,12 @@ def shown_lines(change: ShownChange | None) -> Iterator[str]:
 def _plain_text(name: str, change: ShownChange) -> str:
     if name == "look" and change.is_of_village:
         return _("本县的模板、样式、脚本或用词改了；网页看起来有什么不同，程序说不出，请打开网页核对")
-    if name == "cells" and "unsealed" in change.after:
+    if name == "cells" and UNSEALED in change.after:
         return _("名单里的数改了；这份名单没有写承诺")
+    if name == UNSEALED:
+        if name in change.after:
+            return _("名单的承诺去掉了：从这时起只能比数，换了姓名看不出")
+        return _("名单又写了承诺，和去掉以前的不同；其间换没换姓名，程序看不出")
     return {
         "village": _("村名、代码、网址、电话、户数或存续的情况改了"),
         "settings": _("网站的名称、电话、菜单或语言改了"),

@@ -4,16 +4,18 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator
 from datetime import date
+from itertools import groupby
+from operator import itemgetter
 from struct import Struct
 from typing import Any, TypeVar
 
 from generator.git.git_log import Commit, FileChange, GitLogItem
 from generator.git.queries import LastCommit
-from generator.history.timeline import FileVersion, add_version, main_line, passed_by
+from generator.history.timeline import FileVersion, add_version, main_line, move_village, passed_by
 
 # A packed change: its position in the log, its commit, similarity, and lengths of blob, path and former path.
 _HEAD = Struct("<IIBBHH")
-_OUTSIDE = "/"
+_OUTSIDE, _VILLAGE_FILE = "/", "/village.yaml"
 Entry = tuple[int, int, FileChange]
 Chains = dict[str, tuple[FileVersion, ...]]
 T = TypeVar("T")
@@ -189,17 +191,22 @@ class HistoryIndex:
                 sources.setdefault((merge, change.path), []).append((change.blob, self._commits[place]))
                 if change.blob:
                     passed.setdefault(merge, {}).setdefault(change.path, {})[change.blob] = None
-        for _number, place, change in sorted(entries, key=lambda entry: -entry[1]):
-            if place not in self._since:
-                continue
-            brought = sources.get((place, change.path)) or sources.get((place, change.former), [])
-            source = brought[0][1] if brought else None
-            blobs = passed_by(change, passed.get(place, {}))
+        on_line = sorted((entry for entry in entries if entry[1] in self._since), key=lambda entry: -entry[1])
+        for place, same in groupby(on_line, itemgetter(1)):
             commit, since = self._commits[place], self._since[place]
-            version = FileVersion(
-                change.path, change.blob, commit, source, since, blobs, tuple(brought) if blobs else ()
-            )
-            add_version(chains, change, version)
+            changes = [change for _number, _place, change in same]
+            for change in changes:
+                brought = sources.get((place, change.path)) or sources.get((place, change.former), [])
+                source = brought[0][1] if brought else None
+                blobs = passed_by(change, passed.get(place, {}))
+                version = FileVersion(
+                    change.path, change.blob, commit, source, since, blobs, tuple(brought) if blobs else ()
+                )
+                add_version(chains, change, version)
+            for change in changes:
+                if change.former.endswith(_VILLAGE_FILE) and change.path.endswith(_VILLAGE_FILE):
+                    old, new = (path.removesuffix(_VILLAGE_FILE) for path in (change.former, change.path))
+                    move_village(chains, old, new, commit)
 
 
 def _interned(commit: Commit, shared: dict[Any, Any]) -> Commit:

@@ -11,7 +11,12 @@ from typing import Any, BinaryIO
 
 from generator.config.county_config import CountyConfig
 from generator.history.first_line import first_line_digest
-from generator.history.public_versions import log_by_folder, record_of, with_gone_villages, with_moved_folders
+from generator.history.public_versions import (
+    VILLAGE_FILE,
+    log_by_folder,
+    with_gone_villages,
+    with_moved_folders,
+)
 from generator.model.publication_log import NAME as LOG
 from generator.model.publication_log import LogEntry, days_of, read_log
 from generator.reports.village_summaries import digest_of, pack_text, unpack_text
@@ -117,8 +122,8 @@ def _vanished(places: Iterable[str], config: CountyConfig) -> list[str]:
 
 def _record_hashes(folder: Path) -> dict[str, str]:
     return {
-        record_of(path.as_posix()): hashlib.sha256(path.read_bytes()).hexdigest()
-        for path in folder.glob("*/*")
+        path.relative_to(folder).as_posix(): hashlib.sha256(path.read_bytes()).hexdigest()
+        for path in (*folder.glob("*/*"), folder / VILLAGE_FILE)
         if path.is_file()
     }
 

@@ -17,7 +17,7 @@ from generator.history.public_versions import (
     public_versions,
 )
 from generator.model.publication_log import ROLLBACK
-from generator.model.shown_records import HELD
+from generator.model.shown_records import HELD, UNSEALED
 
 
 @dataclass(frozen=True, slots=True)
@@ -65,24 +65,30 @@ def logged_lines(told: str) -> list[LoggedLine]:
 
 
 def served_versions(told: str) -> dict[str, tuple[PublicVersion, ...]]:
-    """Return ``public_versions`` without those that an error held back: nobody saw what they hold."""
+    """Return ``public_versions`` without those that an error held back: nobody saw what they hold.
+
+    A list that only lost its commitment was not taken away.
+    """
     found = public_versions(told)
-    lines = logged_lines(told) if is_held(told) else []
-    for record in found.keys() & {
-        name for line in lines for name, text in line.shown.items() if is_held(text)
-    }:
+    lines = logged_lines(told) if _is_irregular(told) else []
+    irregular = {name for line in lines for name, text in line.shown.items() if _is_irregular(text)}
+    for record in found.keys() & irregular:
         logged = {version.line: version for version in found.pop(record)}
         served: list[PublicVersion] = []
         waiting, aspects = None, ""
         for line in lines:
             waiting, aspects = logged.get(line.number, waiting), line.shown.get(record, aspects)
-            if waiting is not None and not is_held(aspects) and (served or waiting.digest):
+            if waiting is not None and not _is_irregular(aspects) and (served or waiting.digest):
                 served.append(
                     replace(waiting, line=line.number, day=line.day, as_of=line.as_of, is_back=line.is_back)
                 )
                 waiting = None
         found |= {record: tuple(served)} if served else {}
     return found
+
+
+def _is_irregular(aspects: str) -> bool:
+    return is_held(aspects) or f"{UNSEALED}=" in aspects
 
 
 def is_held(aspects: str) -> bool:

@@ -21,9 +21,10 @@ from generator.readers.find_files import TOWNSHIP
 _RECORD = re.compile(r"(?P<folder>.+)/(?P<record>[^/\n]+/[0-9][^/\n]*\.(?:csv|yaml))")
 HEAD_MARK, GONE_MARK = "# ", "-"
 # In a village's part of the log, what begins the line of a record's aspects, that of a file's authors,
-# and that of the register's SHA-256.
+# and that of the SHA-256 of the register or of the village's own file.
 SHOWN_MARK, BY_MARK, REGISTERED_MARK = "=", "@", "%"
-REGISTER_FILE = "publications.csv"
+REGISTER_FILE, VILLAGE_FILE = "publications.csv", "village.yaml"
+_OWN_FILE = re.compile(rf"^{REGISTERED_MARK}(\w+) {re.escape(VILLAGE_FILE)}$", re.MULTILINE)
 # Stands for the kind of the first publication where erasures precede it in the log.
 FIRST = "first"
 
@@ -70,9 +71,10 @@ class PublicContents:
         limit = len(self._versions)
         following: str | None = None
         for shown in reversed(public):
-            found = known.get(shown.digest, ())
+            # The version that a purge published is the one before it, without the erased value.
+            found, digest = known.get(shown.digest, ()), self._erased.get(shown.digest, shown.digest)
             # A site that was put back shows what the history had already left behind.
-            free = len(self._versions) if shown.is_back else limit + (shown.digest == following)
+            free = len(self._versions) if shown.is_back else limit + (digest == following)
             left = [place for place in found if place < free]
             in_time = [place for place in left if self._versions[place].since <= shown.day]
             place = next(reversed(in_time or left), None)
@@ -81,7 +83,7 @@ class PublicContents:
                 place -= 1
             places.append(place)
             if place is not None and not shown.is_back:
-                limit, following = place, shown.digest
+                limit, following = place, digest
         return places[::-1]
 
     def _positions(self) -> dict[str, list[int]]:
@@ -148,9 +150,9 @@ def log_by_folder(entries: Sequence[LogEntry]) -> dict[str, str]:
         for path, digest in sorted(entry.changes.items()):
             if match := _RECORD.fullmatch(path):
                 lines.setdefault(match["folder"], []).append(f"{digest or GONE_MARK} {match['record']}\n")
-            elif path.endswith(f"/{REGISTER_FILE}"):
-                own = lines.setdefault(path.rpartition("/")[0], [])
-                own.append(f"{REGISTERED_MARK}{digest or ''} {REGISTER_FILE}\n")
+            elif path.endswith((f"/{REGISTER_FILE}", f"/{VILLAGE_FILE}")):
+                folder, _slash, name = path.rpartition("/")
+                lines.setdefault(folder, []).append(f"{REGISTERED_MARK}{digest or ''} {name}\n")
         for folder, records in entry.shown.items():
             own = lines.setdefault(folder, [])
             own += (f"{SHOWN_MARK}{aspects or GONE_MARK} {record}\n" for record, aspects in records.items())
@@ -195,7 +197,7 @@ def with_moved_folders(
 ) -> dict[str, str]:
     """Return the log texts ``told``, the text of a moved village joined to that of its new folder.
 
-    Each vanished folder in ``left`` continues as the folder in which most of its records turned up unchanged,
+    Each vanished folder in ``left`` continues as the folder in which most of its files turned up unchanged,
     or else as a new folder of its name.
     ``present`` returns the SHA-256 of the records in one of ``folders``, logged or not.
     """
@@ -212,6 +214,7 @@ def with_moved_folders(
             record: next((version.digest for version in reversed(versions) if version.digest), "")
             for record, versions in public_versions(joined[folder]).items()
         }
+        states[VILLAGE_FILE] = "".join(_OWN_FILE.findall(joined[folder])[-1:])
         found = Counter(places[one] for one in states.items() if places.get(one, folder) != folder)
         name = folder.rpartition("/")[2]
         namesake = None if name == TOWNSHIP else named.get(name)
@@ -249,7 +252,7 @@ def _first_seen(
             block = text.removeprefix(HEAD_MARK).split(f"\n{HEAD_MARK}", 1)[0]
             for line in block.strip("\n").split("\n")[1:]:
                 digest, record = line.split(" ", 1)
-                yield folder, record, digest
+                yield folder, record, digest.removeprefix(REGISTERED_MARK)
     for folder in folders:
         if folder not in texts:
             for record, digest in present(folder).items():

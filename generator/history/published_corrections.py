@@ -29,6 +29,7 @@ from generator.history.public_versions import (
 )
 from generator.history.record_corrections import CorrectionHistory, PublishedFile, corrections_of
 from generator.history.register_versions import RegisterVersions
+from generator.history.shown_amounts import ShownAmounts
 from generator.history.shown_corrections import record_name
 from generator.history.timeline import NO_TIMELINE, FileVersion, Timeline, VillageHistory
 from generator.model.publication_log import NAME as LOG
@@ -112,7 +113,9 @@ def read_corrections(
     path = f"{config.shown(config.settings.content)}/{package.village.folder}/{REGISTER_FILE}"
     with BlobReader(config.settings.content) as reader:
         purges = [erasure.line for erasure in erasures]
-        entries = without_masked(corrections_of(published, reader.read, erased, purges))
+        amounts = ShownAmounts(package, timeline, config, reader.read, erased)
+        files = (replace(file, amounts=amounts) for file in published)
+        entries = without_masked(corrections_of(files, reader.read, erased, purges))
         entries = tuple(with_erasure(one, erasures) for one in entries)
         register = RegisterVersions(
             package.register, path, timeline, checked_village.as_of, reader.read, erased

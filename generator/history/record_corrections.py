@@ -38,6 +38,7 @@ from generator.history.correction_kinds import (
     kind_titles,
 )
 from generator.history.public_versions import PublicContents, PublicVersion, record_of
+from generator.history.shown_amounts import ShownAmounts
 from generator.history.timeline import FileVersion, unmerged
 from generator.model.period import read_stem
 from generator.readers.record_path import RecordPath
@@ -71,6 +72,7 @@ class PublishedFile:
     ``public`` are the versions that publications showed, followed by the one that the next will show. It is
     empty where the log does not know the file. Until ``last``, before the log, the days of commits decide.
     ``content`` is what the file holds now. ``is_shallow`` says that the clone lacks older commits.
+    ``amounts`` knows what its empty derived cells showed.
     """
 
     path: str
@@ -81,6 +83,7 @@ class PublishedFile:
     public: Sequence[PublicVersion] = ()
     content: bytes | None = None
     is_shallow: bool = False
+    amounts: ShownAmounts | None = None
 
 
 def corrections_of(
@@ -216,7 +219,7 @@ def _by_log(
     first = file.public[0]
     places = contents.places_of(file.public)
     place, since = next((own for own in places[:1] if own is not None), -1), first.day
-    sound = _public_tables(first, file, contents)
+    sound, last = _public_tables(first, file, contents), first
     for (before, after), own in zip(pairwise(file.public), places[1:], strict=True):
         made = place if own is None else own
         if (before.digest, record_of(before.path)) == (after.digest, record_of(after.path)):
@@ -230,7 +233,10 @@ def _by_log(
             unread = "before" if sound is None else "after"
             changes = MISSING if file.is_shallow else FileChanges(refusal=LOST, unread=unread)
         else:
-            changes = compare_read(sound, found, file.subject)
+            if file.amounts is None or isinstance(sound, CompareProblem) or isinstance(found, CompareProblem):
+                changes = compare_read(sound, found, file.subject)
+            else:
+                changes = file.amounts.compare((sound, last), (found, after), file.subject)
             if not changes and _is_erased_change(before, after, erased, purges):
                 changes = ERASED_CHANGE
         if not before.digest:
@@ -250,7 +256,7 @@ def _by_log(
         place = made
         # A version that cannot be read is skipped; a lost one cannot be compared with the next.
         if after.digest and (found is None or changes.unread != "after"):
-            sound = found
+            sound, last = found, after
 
 
 def _is_erased_change(

@@ -35,15 +35,13 @@ from generator.history.correction_kinds import (
     ShownChange,
 )
 from generator.history.logged_lines import LoggedLine, is_held, logged_lines
-from generator.history.public_versions import REGISTER_FILE, PublicVersion, record_of
+from generator.history.public_versions import REGISTER_FILE, VILLAGE_FILE, PublicVersion, record_of
 from generator.model.item import TableSchema
 from generator.model.publication_log import SET_UP
 from generator.model.resource import Package, Resource
-from generator.model.shown_records import CUT, MISSING, NIL, VILLAGE, ShownVillage, read_aspects
+from generator.model.shown_records import CUT, MISSING, NIL, UNSEALED, VILLAGE, ShownVillage, read_aspects
 from generator.readers.record_path import RecordPath, shown_subject
 from generator.readers.source_file import SEAL_SUFFIX
-
-_REGISTER, _VILLAGE_FILE = REGISTER_FILE, "village.yaml"
 
 
 def record_name(resource: Resource) -> str:
@@ -151,7 +149,7 @@ class _VillageCorrections:
         has_records = any(aspects for record, aspects in state.items() if record != VILLAGE)
         for name in ("village", "settings", "look") if new and has_records else ():
             if old.get(name) != new.get(name) and (has_new_rules or name != "look"):
-                path = f"{self._folder}/{_VILLAGE_FILE}" if name == "village" else SET_UP
+                path = f"{self._folder}/{VILLAGE_FILE}" if name == "village" else SET_UP
                 subject = RecordPath(path, self._package.village.folder, "", "", None, TableSchema(()))
                 author = line.by.get(path.rpartition("/")[2], "")
                 change = ShownChange((name,), old, new, is_of_village=True)
@@ -188,15 +186,19 @@ class _VillageCorrections:
         if not names:
             return
         kind = kind_of(names, before, after)
-        files = {_REGISTER if name in OF_REGISTER else SET_UP for name in names if name != "receipts"}
+        files = {REGISTER_FILE if name in OF_REGISTER else SET_UP for name in names if name != "receipts"}
         if NIL in before:
-            files = {_REGISTER}
+            files = {REGISTER_FILE}
         elif names == ["order"]:
             files = {record}
+        elif UNSEALED in names and not has_new_rules:
+            files = (files - {SET_UP}) | {record}
         elif "state" in names:
             files.add(record)
         changed = {*line.by, *line.files, *([SET_UP] if has_new_rules else [])}
-        author = _joined(line.by.get(name, "") for name in files & changed)
+        # The log does not know who changed a list in the lists' repository.
+        of_list = [""] if UNSEALED in after and {"money", "cells"} & set(names) else []
+        author = _joined((*(line.by.get(name, "") for name in files & changed), *of_list))
         path, subject = self._subject(record)
         money = moved_totals(last, after, names)
         self._add(path, subject, kind, ShownChange(tuple(names), last, after, money), line, author)
@@ -206,7 +208,12 @@ class _VillageCorrections:
         own = self.entries[place]
         if own.kind == MOVED and own.after is not None:
             after = read_aspects(line.shown.get(record_of(own.after.path), ""))
-        self.entries[place] = replace(own, list_money=totals_difference(last, after))
+        money = totals_difference(last, after)
+        self.entries[place] = replace(own, list_money=money)
+        if UNSEALED in last and own.kind in (CHANGED, PUT_BACK):
+            # What differs between the two commitments was told while the list had none.
+            change = ShownChange((UNSEALED, "money"), last, after, money)
+            self.entries[place] = replace(own, changes=FileChanges(), shown=change)
 
     def _add_after_nil(self, state: Mapping[str, str], line: LoggedLine) -> set[str]:
         """Add a correction for each new record of a period that was shown as 本期无; return those 本期无."""

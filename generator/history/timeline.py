@@ -158,21 +158,40 @@ def unmerged(versions: Iterable[FileVersion]) -> Iterator[FileVersion]:
 def add_version(chains: dict[str, list[FileVersion]], change: FileChange, version: FileVersion) -> None:
     """Add what ``change`` made to the ``chains`` of versions.
 
-    A renamed file's versions are carried over to its new path, unless the two only look alike. Identity is
-    the path: a village or an item that is renamed keeps the names of its files.
+    A renamed file's versions are carried over to its new path, unless the two only look alike or that path
+    has versions of its own. One that leaves its folder is also taken away from it, with all its versions.
+    Identity is the path: a village or an item that is renamed keeps the names of its files.
     """
     if not change.former:
         chains.setdefault(change.path, []).append(version)
         return
-    former = chains.get(change.former, [])
-    has_same_name = change.former.rpartition("/")[2] == change.path.rpartition("/")[2]
-    if has_same_name or change.similarity >= _SAME_FILE:
+    former, own = chains.get(change.former, []), chains.get(change.path, [])[:-1]
+    old_folder, _slash, old_name = change.former.rpartition("/")
+    folder, _slash, name = change.path.rpartition("/")
+    is_same = (old_name == name or change.similarity >= _SAME_FILE) and former[: len(own)] == own
+    chains[change.path] = [*(former if is_same else chains.get(change.path, [])), version]
+    if is_same and old_folder == folder:
         chains.pop(change.former, None)
-        chains[change.path] = [*former, version]
-        return
-    gone = FileVersion(change.former, "", version.commit, version.source, version.since)
-    chains.setdefault(change.former, []).append(gone)
-    chains.setdefault(change.path, []).append(version)
+    else:
+        chains[change.former] = [
+            *former,
+            replace(version, path=change.former, blob="", passed=(), brought=()),
+        ]
+
+
+def move_village(chains: dict[str, list[FileVersion]], old: str, new: str, commit: Commit) -> None:
+    """Carry all that the folder ``old`` had over to ``new``, after the ``commit`` that renamed it.
+
+    Git pairs neither a file that was deleted earlier nor one that was rewritten on the way.
+    """
+    for path in [path for path, chain in chains.items() if path.startswith(f"{old}/") and not chain[-1].blob]:
+        *earlier, gone = chains.pop(path)
+        goal = f"{new}{path.removeprefix(old)}"
+        arrived = [version for version in chains.get(goal, [])[-1:] if version.commit == commit]
+        if arrived and gone.commit == commit:
+            chains[goal] = [*earlier, *arrived]
+        elif arrived or goal not in chains:
+            chains[goal] = [*earlier, replace(gone, path=goal), *arrived]
 
 
 def main_line(commits: Iterable[Commit]) -> Iterator[tuple[Commit, tuple[Commit, ...]]]:

@@ -20,6 +20,8 @@ VILLAGE = "."
 HELD, CUT, CLOSED, MISSING = "held", "cut", "closed", "missing"
 # The aspect, and the suffix of the name, of a period that the register declares to have nothing (本期无).
 NIL = "nil"
+# The aspect of a list that is shown without a commitment.
+UNSEALED = "unsealed"
 # Digests are written in letters: a run of digits could look like somebody's number.
 _LETTERS = str.maketrans("0123456789", "ghijklmnop")
 _DIGEST_BYTES = 7

@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from datetime import date
 from pathlib import Path
 
-from generator.history.public_versions import is_record
+from generator.history.public_versions import is_record, record_of
 from generator.model.manifest import HELD, KEPT, Manifest
 from generator.model.manifest import NAME as MANIFEST
 from generator.model.publication_log import ROLLBACK
@@ -165,13 +165,19 @@ def _portal_files(
 
 
 def _withdrawn(change: SiteChange, records: Collection[str]) -> list[str]:
-    """Return the published records that leave the site; one that only moved to another folder stays."""
+    """Return the published records that leave the site, not those renamed or moved with their village."""
     paths = [path for paths in change.changes.values() for path in paths if is_record(path)]
     gone = [path for path in paths if path in change.logged and path not in records]
     new = [path for path in paths if gone and path in records and path not in change.logged]
-    digests = {change.records[path] for path in new}
-    # Village, item and file: a village that goes to another township may be edited on the way.
-    names = {tuple(path.split("/")[-3:]) for path in new}
-    left = (path for path in gone if change.folder_of(path) not in change.slugs)
-    moved = {path for path in left if tuple(path.split("/")[-3:]) in names}
-    return sorted(path for path in gone if change.logged[path] not in digests and path not in moved)
+    arrived = {(change.folder_of(path), change.records[path]) for path in new}
+    # A village that gets another folder may be edited on the way.
+    of_new_folders = (path for path in new if f"{path.rsplit('/', 2)[0]}/village.yaml" not in change.logged)
+    carried = {record_of(path) for path in of_new_folders}
+
+    def has_moved(path: str) -> bool:
+        folder = change.folder_of(path)
+        if folder in change.slugs:
+            return (folder, change.logged[path]) in arrived
+        return record_of(path) in carried
+
+    return sorted(path for path in gone if not has_moved(path))

@@ -68,7 +68,8 @@ def test_a_file_keeps_its_versions_through_a_renaming(records: Records, after: s
     third = records.commit("2026-02-03")
 
     assert [version.commit.id for version in timeline(records).of(after)] == [first, second, third]
-    assert timeline(records).of(LEDGER) == ()
+    left = [(version.commit.id, bool(version.blob)) for version in timeline(records).of(LEDGER)]
+    assert left == ([] if "/xi/finance/" in after else [(first, True), (second, False)])
 
 
 def test_a_new_period_that_looks_like_one_taken_away_is_not_the_same_file(records: Records):

@@ -77,12 +77,14 @@ class ShownCounty:
         self.git("add", "--all")
         self.git("commit", "--quiet", "--allow-empty", "--message", "改", *options)
 
-    def publish(self, *options: str) -> None:
-        """Commit, build and publish; a table with an error is held back, and the rest goes out."""
+    def publish(self, *options: str) -> str:
+        """Commit, build and publish, and return the notices; a table with an error is held back."""
         self.commit()
         built = cunwu("build", "--workers", "1", cwd=self.root)
         assert built.returncode in (0, 1), built.stderr
-        self.run("publish", self.www, *options)
+        done = cunwu("publish", self.www, *options, cwd=self.root)
+        assert done.returncode == 0, done.stdout + done.stderr
+        return done.stderr
 
     def corrections(self) -> list[dict[str, Any]]:
         report = self.run("diff", "--corrections", "2026-01-01", "2099-12-31", "--format", "json")

@@ -46,6 +46,7 @@ def test_an_account_that_pushed_while_its_village_was_kept_is_named(tmp_path: Pa
 
     push("admin")
     county.edit(AUGUST, "1000.00", "9000.00")
+    county.edit(AUGUST, "记-001,", "记-001,first")
     county.git("mv", other, misnamed)
     push("first")
     assert "41,000.00" not in county.served("finance/2026-08/index.html")
@@ -53,6 +54,10 @@ def test_an_account_that_pushed_while_its_village_was_kept_is_named(tmp_path: Pa
     push("second")
 
     assert [one["author"] for one in county.corrections()] == ["账号 first 推送"]
+    (tmp_path / "name").write_text("first", "utf-8")
+    why = ("--kind", "name", "--role", "县管理员", "--reason", "误写姓名", "--unsigned", "--yes")
+    done = cunwu("privacy", "purge", "--value-from", tmp_path / "name", *why, cwd=county.root)
+    assert done.returncode and "账号或密钥名称" in done.stderr and "写法不同" not in done.stderr
 
 
 @pytest.mark.parametrize(
@@ -125,9 +130,7 @@ def test_a_record_that_is_edited_while_its_village_moves_is_not_called_withdrawn
     county.write("content/yunxi/township.yaml", 'name: 云溪镇\ncode: "999902000000"\n')
     county.edit(AUGUST, "1000.00", "1001.00")
     county.git("mv", VILLAGE, "content/yunxi/qingshi")
-    county.commit()
-    cunwu("build", "--workers", "1", cwd=county.root)
 
-    said = county.run("publish", county.www)
+    said = county.publish()
 
     assert "1,001.00" in county.served("finance/2026-08/index.html") and "撤下了" not in said

@@ -1,0 +1,163 @@
+"""A record that moves, loses its neighbour or loses its commitment is reported as what it became."""
+
+from __future__ import annotations
+
+import shutil
+from pathlib import Path
+
+import pytest
+
+from tests.publish.shown_county import AUGUST, HEAD, LINE, LIST, REGISTER, VILLAGE, ShownCounty
+from tests.publish.test_returning_records import RAISED, amounts, county_with_list
+
+JULY, SEPTEMBER = f"{VILLAGE}/finance/2026-07.csv", f"{VILLAGE}/finance/2026-09.csv"
+# August closes with 49000.00.
+CARRIED = f"""{HEAD}001,2026-09-01,,结转,村委会,银行,上月结转,,,,
+002,2026-09-03,记-001,买树苗,村委会,银行,维修养护,,70.00,,
+"""
+BLANK = "上月结转,,,,"
+SEAL = f"{VILLAGE}/subsidy/2026Q2--elderly.sealed.yaml"
+
+
+@pytest.fixture(scope="module")
+def made(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    county = ShownCounty(tmp_path_factory.mktemp("moved"))
+    county.begin()
+    county.run("new-village", "qingxi", "zhuyuan", "竹园村", "999901202000")
+    county.write(SEPTEMBER, CARRIED)
+    county.append(REGISTER, LINE.replace("2026-08", "2026-09"))
+    county.publish()
+    return county.root.parent
+
+
+@pytest.fixture
+def county(made: Path, tmp_path: Path) -> ShownCounty:
+    shutil.copytree(made, tmp_path, symlinks=True, dirs_exist_ok=True)
+    return ShownCounty(tmp_path)
+
+
+def delete_august(county: ShownCounty) -> None:
+    (county.root / AUGUST).unlink()
+    county.edit(REGISTER, LINE, "")
+
+
+def changes_of(county: ShownCounty, file: str) -> list[dict]:
+    return [one for one in county.corrections() if one["file"] == file and one["kind"] == "改动"]
+
+
+@pytest.mark.parametrize("is_held_between", [False, pytest.param(True, marks=pytest.mark.soak)])
+def test_an_opening_typed_in_as_the_month_before_goes_is_told_with_both_figures(
+    county: ShownCounty, is_held_between: bool
+):
+    delete_august(county)
+    if is_held_between:
+        county.publish()
+    county.edit(SEPTEMBER, BLANK, "上月结转,,,9000.00,")
+    county.publish()
+
+    (told,) = changes_of(county, SEPTEMBER)
+
+    assert told["money"] == "40000.00" and "49000.00 → 9000.00" in "".join(told["changes"])
+    assert "49,000.00" in county.served("corrections/index.html").replace("49000", "49,000")
+
+
+def test_an_opening_typed_in_as_it_was_shown_is_no_correction(county: ShownCounty):
+    delete_august(county)
+    county.edit(SEPTEMBER, BLANK, "上月结转,,,49000.00,")
+    county.publish()
+
+    assert county.told() == [("2026年8月 财务收支", "整份撤下", "1000.00")]
+
+
+def test_an_opening_left_to_a_month_that_is_added_before_it_is_told(county: ShownCounty):
+    county.write(JULY, f"{HEAD}001,2026-07-01,,期初,村委会,银行,期初,,,20000.00,\n")
+    county.edit(AUGUST, "期初,,,50000.00,", BLANK)
+    county.publish()
+
+    assert county.told() == [("2026年8月 财务收支", "改动", "30000.00")]
+
+
+def test_a_table_that_goes_to_another_village_is_withdrawn_with_its_amount_and_reason(county: ShownCounty):
+    county.edit(SEPTEMBER, BLANK, "上月结转,,,49000.00,")
+    county.publish()
+    (county.root / "content/qingxi/zhuyuan/finance").mkdir(exist_ok=True)
+    county.git("mv", SEPTEMBER, SEPTEMBER.replace("qingshi", "zhuyuan"))
+    county.edit(REGISTER, LINE.replace("2026-08", "2026-09"), "")
+    county.commit("--message", "更正原因: 交错了村")
+
+    said = county.publish()
+
+    told = [(one["village"], one["kind"], one["money"], one["reason"]) for one in county.corrections()]
+
+    assert told == [("青石村", "整份撤下", "70.00", "交错了村")]
+    assert f"撤下了 1 份公开过的记录，写进更正记录：{SEPTEMBER}" in said
+    assert "找不到" not in county.served("corrections/index.html")
+
+
+@pytest.mark.soak
+def test_a_village_that_moves_keeps_the_versions_of_deleted_and_rewritten_records(county: ShownCounty):
+    (county.root / SEPTEMBER).unlink()
+    county.edit(REGISTER, LINE.replace("2026-08", "2026-09"), "")
+    county.publish()
+    county.edit(AUGUST, "1000.00", "1001.00")
+    # Other quoting leaves git nothing by which to know the file again.
+    (county.root / AUGUST).write_bytes((county.root / AUGUST).read_bytes().replace(b",\n", b',""\n'))
+    county.git("mv", VILLAGE, "content/qingxi/qingshicun")
+
+    said = county.publish()
+
+    assert amounts(county) == [("改动", "1.00"), ("整份撤下", "70.00")]
+    assert "找不到" not in county.served("corrections/index.html") and "撤下了" not in said
+
+
+@pytest.mark.soak
+def test_a_table_renamed_to_a_month_that_was_withdrawn_loses_neither_history(county: ShownCounty):
+    delete_august(county)
+    county.edit(SEPTEMBER, BLANK, "上月结转,,,49000.00,")
+    county.publish()
+    county.git("mv", SEPTEMBER, AUGUST)
+    county.commit()
+    county.write(AUGUST, (county.root / AUGUST).read_text("utf-8").replace("2026-09", "2026-08"))
+    county.edit(REGISTER, "2026-09,", "2026-08,")
+    county.publish()
+
+    told = county.corrections()
+
+    withdrawn = sorted((one["title"], one["money"]) for one in told if one["kind"] == "整份撤下")
+    assert withdrawn == [("2026年8月 财务收支", "1000.00"), ("2026年9月 财务收支", "70.00")]
+    assert "找不到" not in str(told)
+
+
+def test_a_purge_leaves_each_of_three_changes_back_and_forth_its_own_reason(county: ShownCounty):
+    county.edit(AUGUST, "维修水渠", "付张某甲修渠")
+    county.publish()
+    for step, (old, new) in enumerate([("1000", "1100"), ("1100", "1000"), ("1000", "1100")]):
+        county.edit(AUGUST, f",{old}.00", f",{new}.00")
+        county.commit("--message", f"更正原因: 第{step}次")
+        county.publish()
+    county.commit()
+    (county.root.parent / "name").write_text("张某甲", "utf-8")
+    why = ("--kind", "name", "--role", "县管理员", "--reason", "误写姓名", "--unsigned", "--yes")
+    county.run("privacy", "purge", "--value-from", county.root.parent / "name", *why)
+    county.publish()
+
+    told = {
+        one["reason"]: "".join(one["changes"]) for one in county.corrections() if one["money"] == "100.00"
+    }
+
+    assert sorted(told) == ["第0次", "第1次", "第2次"] and "1100.00 → 1000.00" in told["第1次"]
+
+
+def test_a_list_that_is_unsealed_changed_and_sealed_again_counts_once(tmp_path: Path):
+    county = county_with_list(tmp_path)
+    (county.root / SEAL).unlink()
+    county.publish()
+    county.write(LIST, RAISED)
+    county.publish()
+    county.run("privacy", "seal")
+    county.publish()
+
+    told = county.corrections()
+
+    assert amounts(county) == [("改动", "0.00"), ("改动", "0.00"), ("改动", "50.00")]
+    assert [one["is_money_known"] for one in told] == [True, False, False]
