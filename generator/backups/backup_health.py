@@ -23,7 +23,7 @@ from generator.publish.server_health import BAD, DOUBTFUL, GOOD, ONE_NIGHT, Heal
 
 
 def backup_reading(state: ServerState, now: datetime) -> HealthReading:
-    """Return how the last backup went, and whether it is still where it was put, if that is a folder."""
+    """Return how the last backup went, and whether the server's key opens it and finds it whole."""
     return HealthReading("backup", *_judge(state, now))
 
 
@@ -38,12 +38,14 @@ def _judge(state: ServerState, now: datetime) -> tuple[str, str, str]:
         return DOUBTFUL, _("没有备份：这块磁盘坏了，名单和票据就可能找不回来"), advice
     if outcome.problem:
         return BAD, _("最近一次备份没有成：{problem}").format(problem=outcome.problem), again
+    try:
+        restic = open_backups(repository, place)
+        snapshots = restic.snapshots()
+        restic.check_structure()
+    except SetupError as problem:
+        return BAD, str(problem), again
     if outcome.place != place:
-        # A restored server has made no backup itself, so the place is asked.
-        try:
-            snapshots = open_backups(repository, place).snapshots()
-        except SetupError as problem:
-            return BAD, str(problem), again
+        # A restored server has made no backup itself.
         if not snapshots or not continues(stored_log(repository), snapshots[-1]):
             return DOUBTFUL, _("还没有备份过"), again if tip_of(repository) else ""
         outcome = BackupOutcome(snapshots[-1].moment.isoformat(), place, snapshots[-1].tags["erasures"])
@@ -51,8 +53,8 @@ def _judge(state: ServerState, now: datetime) -> tuple[str, str, str]:
     told = _("最近一次备份：{moment}，在 {place}").format(
         moment=moment.astimezone().strftime("%Y-%m-%d %H:%M"), place=without_password(place)
     )
-    if folder is not None and not any(folder.glob("snapshots/*")):
-        return BAD, _("{folder} 里找不到备份").format(folder=folder), again
+    if not snapshots or snapshots[-1].moment < moment:
+        return BAD, _("{place} 里找不到最近一次备份").format(place=without_password(place)), again
     if now - moment > ONE_NIGHT:
         return BAD, told, again
     if outcome.erasures != erasure_tag(state):

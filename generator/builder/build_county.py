@@ -67,6 +67,7 @@ class BuildReport:
     errors: list[dict[str, Any]] = field(default_factory=list)
     warnings: int = 0
     staged: int = 0
+    reminders: list[dict[str, Any]] = field(default_factory=list)
 
     @property
     def unbuilt(self) -> set[str]:
@@ -242,6 +243,7 @@ class _Build:
             site = self._sites.get(village.slug)
             report.errors += site.errors
             report.warnings += site.warnings
+            report.reminders += site.reminders
 
     def write_portal(self) -> None:
         """Write the county's portal and the audit site."""

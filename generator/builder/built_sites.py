@@ -41,6 +41,8 @@ class BuiltSite:
     records: str = ""
     # The ``first_line_digest`` of a line of the log that leaves the pages as they are; "" if there is none.
     first_line: str = ""
+    # The warnings that a build prints like errors, since a page lacks something because of them.
+    reminders: Sequence[dict[str, Any]] = ()
 
     def foresaw(self, first_line: str) -> bool:
         """Return whether the site was made without a log, and is the same with only that line in it."""
@@ -91,7 +93,8 @@ def built_site(cache: CacheDatabase, name: str) -> BuiltSite:
 def _encode(site: BuiltSite) -> bytes:
     days = [day and day.toordinal() for day in (site.as_of, site.valid_until)]
     rest = (site.errors, site.warnings, site.receipts, site.root, site.inputs, site.records, site.first_line)
-    return json.dumps([site.fingerprint, *days, site.stamps, *rest]).encode("ascii") + b"\n" + site.summary
+    fields = [site.fingerprint, *days, site.stamps, *rest, site.reminders]
+    return json.dumps(fields).encode("ascii") + b"\n" + site.summary
 
 
 def _decode(value: bytes) -> BuiltSite:

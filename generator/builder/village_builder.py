@@ -191,6 +191,7 @@ def _built_site(
         summary=pack_text(json.dumps(summary, ensure_ascii=False, sort_keys=True)),
         errors=[finding_as_dict(finding) for finding in findings if finding.is_error],
         warnings=leaks + sum(not finding.is_error for finding in findings),
+        reminders=[finding_as_dict(finding) for finding in findings if finding.code == "display-endless"],
         receipts=digest.receipts,
         root=root,
         records=digest.records,

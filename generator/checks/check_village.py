@@ -11,6 +11,7 @@ from generator.checks.check_context import CheckContext
 from generator.checks.dates import ageing_days
 from generator.checks.derived_cells import complete_package
 from generator.checks.obligations import (
+    NOTHING_TO_REPORT,
     Obligation,
     calendar_findings,
     nil_lines,
@@ -68,6 +69,7 @@ def check_village(package: Package, config: CountyConfig, as_of: date) -> Checke
         *line_findings(package, config),
         *calendar_findings(package, obligations, config),
         *_missing_lists(obligations, config),
+        *_endless_lists(package, config),
     )
     next_change = _next_change(package, obligations, config, as_of)
     return CheckedVillage(replace(package, findings=findings), obligations, as_of, next_change)
@@ -91,6 +93,23 @@ def _missing_lists(obligations: Iterable[Obligation], config: CountyConfig) -> I
         resource, display = obligation.resource, obligation.display
         if resource is not None and resource.is_forgotten and display is not None and display.is_running:
             yield Finding.of("list-missing", Place(resource.path), day=display.end.isoformat())
+
+
+def _endless_lists(package: Package, config: CountyConfig) -> Iterator[Finding]:
+    """Yield a warning for each list that is not displayed because its newest posting has no last day."""
+    for resource in package.resources:
+        item = resource.item
+        if not item.is_private or item.names_during == item.names_after:
+            continue
+        own = (line for line in package.publications if (line.item, line.stem) == (item.name, resource.stem))
+        posted = (line for line in own if line.kind != NOTHING_TO_REPORT and line.posted_from)
+        line = max(posted, key=lambda line: line.attempt, default=None)
+        if line is None or line.posted_from is None or line.posted_to is not None:
+            continue
+        # Nobody will display what hung before the county began to disclose here.
+        if line.posted_from >= config.settings.disclosure_start:
+            place = Place(package.publications_path, line.line, "张贴止")
+            yield Finding.of("display-endless", place, item=item.title, period=resource.period.title)
 
 
 def _readable(resources: Iterable[Resource]) -> dict[str, list[Resource]]:

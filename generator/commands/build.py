@@ -180,5 +180,5 @@ def print_report(report: BuildReport, seconds: float) -> None:
             errors=len(report.errors), warnings=report.warnings
         )
     )
-    for finding in report.errors:
+    for finding in (*report.errors, *report.reminders):
         click.echo(f"  {finding['file']} {finding_line(finding)}", err=True)

@@ -15,12 +15,14 @@ import click
 from generator.backups.backup_health import backup_reading
 from generator.backups.former_places import former_readings
 from generator.git.run_git import git_output
-from generator.git.server_state import read_state
+from generator.git.server_state import read_state, stored_setting
 from generator.git.server_user import owner_of, run_as
 from generator.messages import N_, _
 from generator.model.publication_log import CHINA
 from generator.publish.outcome_health import examine_outcomes
 from generator.publish.server_health import BAD, DOUBTFUL, GOOD, ServerPlaces, examine
+from generator.publish.store_health import examine_store
+from generator.scaffold.template_files import script_folder
 
 _SHOWN = {GOOD: N_("好"), DOUBTFUL: N_("留意"), BAD: N_("要改")}
 
@@ -52,6 +54,7 @@ def doctor(folder: Path, certificates: tuple[Path, ...], form: str) -> None:
     ]
     if places.store is not None and places.target is not None:
         state = read_state(places.store)
+        readings += examine_store(state, script_folder() / "publish.sh")
         readings += (backup_reading(state, now), *former_readings(state))
     is_good = all(reading.state != BAD for reading in readings)
     if form == "json":
@@ -66,7 +69,8 @@ def doctor(folder: Path, certificates: tuple[Path, ...], form: str) -> None:
 
 
 def _places(folder: Path, certificates: tuple[Path, ...]) -> ServerPlaces:
-    if git_output(folder, "rev-parse", "--is-bare-repository") != "true":
+    # From the file: a repository that git cannot open any more is a server's all the same.
+    work, target = (stored_setting(folder, name) for name in ("work", "target"))
+    if not target and git_output(folder, "rev-parse", "--is-bare-repository") != "true":
         return ServerPlaces(folder, certificates=certificates)
-    work, target = (git_output(folder, "config", f"cunwu.{name}") for name in ("work", "target"))
     return ServerPlaces(Path(work or folder), folder, Path(target) if target else None, certificates)

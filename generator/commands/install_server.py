@@ -119,12 +119,16 @@ def install_server(
             click.echo(line)
     if site:
         click.echo(install_site(site, target, has_systemd=has_systemd))
+    path = None
     if is_for_another and not no_night:
         path = job.install(Path("/etc"), datetime.now().astimezone(), has_systemd=has_systemd)
         click.echo(_("每天北京时间 4:17 由 {user} 发布一次：{path}").format(user=name, path=path))
     elif not name and not no_night:
         line = job.cron_line(datetime.now().astimezone(), with_user=False)
         click.echo(_("每天还要发布一次，请写进这个用户的 crontab：{line}").format(line=line))
+    if is_for_another:
+        # So that the doctor misses the job once it is gone.
+        run_as(find_user(name), ["git", "-C", str(repository), "config", "cunwu.schedule", str(path or "")])
     if place:
         back_up_as_owner(repository, place)
 

@@ -18,6 +18,7 @@ from generator.backups.backup_state import (
 )
 from generator.backups.continue_log import lacks_purge, later_lines, lost_records, settle_log, stale_lists
 from generator.backups.logged_lists import changed_lists, unproved_lists
+from generator.backups.logged_state import changed_set_up, outdated_parts
 from generator.backups.restore_backup import choose_snapshot, restore_backup
 from generator.commands.backup import become_owner, full_place, prepare_place, repository_argument
 from generator.commands.common_options import day_of_lists
@@ -50,6 +51,7 @@ from generator.system.file_lock import file_lock
 )
 @click.option("--no-newer-log", is_flag=True, help=N_("问过了，谁也没有更新的公开日志：从仓库里的接着记"))
 @click.option("--lists-synced", is_flag=True, help=N_("交名单的人都运行过 cunwu sync 了：照这里的名单发布"))
+@click.option("--accept-older", is_flag=True, help=N_("备份以后改的设置、登记簿等找不回来了：照这里旧的发布"))
 def restore(
     repository: Path,
     place: str,
@@ -58,6 +60,7 @@ def restore(
     kept: Path | None,
     no_newer_log: bool,
     lists_synced: bool = False,
+    accept_older: bool = False,
 ) -> None:
     """Restore the server at REPOSITORY and publish; exit 3 until it can, and 1 where something is lost."""
     if bool(place) != bool(key):
@@ -79,6 +82,7 @@ def restore(
             _require_log_end(state, given, newest, is_vouched=no_newer_log)
             if not lists_synced:
                 _require_proved_lists(repository, given)
+            _require_last_shown(repository, given, accepts_older=accept_older)
             settle_log(state, given or LogFile())
     except HaltError:
         raise
@@ -173,6 +177,22 @@ def _require_proved_lists(repository: Path, given: LogFile | None) -> None:
         )
 
 
+def _require_last_shown(repository: Path, given: LogFile | None, *, accepts_older: bool) -> None:
+    """Raise HaltError where a file or a setting is older here than the old server last showed it."""
+    entries, own = read_log(given.log if given else b"")[0], stored_log(repository).count(b"\n")
+    outdated = list(outdated_parts(repository, entries, own)) if len(entries) > own else []
+    if outdated and accepts_older:
+        click.echo(_("下面的退回到以前的样子：") + _listed(outdated), err=True)
+    elif outdated:
+        raise HaltError(
+            _(
+                "还没有发布：下面的在旧服务器上改过、公开过，这里的还是改以前的。"
+                "请从改它们的克隆推送（收下，先不发布），再运行一次这条命令；找不回来了，加 --accept-older"
+            )
+            + _listed(outdated)
+        )
+
+
 def _listed(paths: Iterable[str]) -> str:
     return "".join(f"\n  {path}" for path in paths)
 
@@ -195,10 +215,14 @@ def _publish(state: ServerState) -> None:
         click.echo(
             _("这些记录的票据没有找回，请交它们的人运行 cunwu sync：") + _listed(lacking.receipts), err=True
         )
-    differing = changed_lists(entries, read_log(stored_log(state.repository))[0])
+    now = read_log(stored_log(state.repository))[0]
+    differing = changed_lists(entries, now)
     if differing:
         text = _("这些名单和旧服务器最后公开的不一样，请交它们的人核对，运行 cunwu sync：")
         click.echo(text + _listed(differing), err=True)
-    if lacking.lists or lacking.receipts or differing:
+    if set_up := changed_set_up(entries, now):
+        text = _("这些设置和旧服务器最后公开的不一样，请改过它们的人核对，运行 cunwu sync：")
+        click.echo(text + _listed(set_up), err=True)
+    if lacking.lists or lacking.receipts or differing or set_up:
         raise SystemExit(1)
     click.echo(_("已恢复：公开日志接着第 {number} 条记，网页要的名单和票据都在").format(number=len(entries)))

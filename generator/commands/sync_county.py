@@ -19,11 +19,9 @@ from generator.git.run_git import feed_git, git_output, last_line, must_git, out
 from generator.git.server_user import require_owner
 from generator.messages import N_, _
 from generator.model.finding import HaltError, SetupError
+from generator.publish.publication_proof import publication_proof
 from generator.submissions.carry_along import CarryAlong, lists_address
 from generator.submissions.left_behind import left_behind, off_main
-
-# The publishing script begins the line of each step so.
-_STEP = "== "
 
 
 @click.command(name="sync")
@@ -52,7 +50,7 @@ def sync_county(address: str, root: Path, before_push: bool, receipts: bool) -> 
 
 
 def _sync(root: Path, address: str) -> bool:
-    """Return whether everything has arrived, and no server said that it did not publish."""
+    """Return whether everything has arrived, and no publication is known to have failed."""
     require_owner(root)
     top = repository_root(root)
     if top is None:
@@ -67,7 +65,8 @@ def _sync(root: Path, address: str) -> bool:
     _pull(top, remote, tracked)
     has_news = commit_of(top, "HEAD") != commit_of(top, tracked)
     settings = load_settings(root, needs_private=False)
-    along = CarryAlong(root, settings, lists_address(top, must_git(top, "remote", "get-url", "--", remote)))
+    address = must_git(top, "remote", "get-url", "--", remote)
+    along = CarryAlong(root, settings, lists_address(top, address))
     _carry(along, publishes=not has_news)
     said = "\n".join(along.said)
     if has_news:
@@ -89,14 +88,12 @@ def _sync(root: Path, address: str) -> bool:
         click.echo(line, err=True)
     # A hook that runs after the push cannot fail it, so its words are the only sign.
     lines = (line.removeprefix("remote:").strip() for line in said.splitlines())
-    if left or along.notes or any(line.startswith(_("没有发布")) for line in lines):
+    is_refused = any(line.startswith(_("没有发布")) for line in lines)
+    proof = publication_proof(root, settings, address, said, has_sent=has_news or along.has_sent)
+    if left or along.notes or is_refused:
         return False
-    if has_news and _STEP not in said:
-        click.echo(
-            _("远端没有说发布了没有：代码托管平台请看流水线，自己的服务器请运行 cunwu doctor"), err=True
-        )
-    click.echo(_("已同步"))
-    return True
+    click.echo(proof.told, err=proof.has_failed)
+    return not proof.has_failed
 
 
 def _connect(top: Path, branch: str, address: str) -> str:

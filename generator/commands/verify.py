@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import json
-import time
 import urllib.parse
 from collections.abc import Callable, Iterator
 from datetime import date
@@ -20,7 +19,6 @@ from generator.git.file_hashes import CommittedVersions
 from generator.git.git_log import is_shallow
 from generator.git.purge.purge_record import ALLOWED
 from generator.git.run_git import has_git
-from generator.git.server_user import would_leave_root_files
 from generator.messages import N_, _
 from generator.model.finding import Finding
 from generator.model.log_signatures import NAME as SIGNATURES
@@ -30,7 +28,14 @@ from generator.model.publication_log import ROLLBACK, LogEntry, read_log
 from generator.publish.release_folders import walk_files
 from generator.publish.signing_duty import predates_signing
 from generator.publish.verify_commitments import commitment_paths, verify_commitments
-from generator.publish.verify_folder import FolderLook, ListReport, Memory, Watched, look_at_lists, reader_of
+from generator.publish.verify_folder import (
+    FolderLook,
+    ListReport,
+    Watched,
+    look_at_lists,
+    memory_of,
+    reader_of,
+)
 from generator.publish.verify_signatures import (
     report_purges,
     unsigned_newest,
@@ -54,7 +59,6 @@ from generator.publish.verify_site import (
 from generator.publish.web_reader import WebReader
 from generator.reports.finding_json import finding_as_dict
 from generator.reports.finding_text import line_with_file
-from generator.system.file_stats import racy_threshold
 from generator.system.packed_paths import PackedPaths
 
 _SHOWN = 50
@@ -108,7 +112,7 @@ def verify(
     if site:
         notes.append(_("网站：{site}").format(site=site))
         watched = Watched(read, withheld)
-        folder_check = None if folder is None else FolderLook(folder, _verify_cache(root, site, reads_all))
+        folder_check = None if folder is None else FolderLook(folder, memory_of(root, site, reads_all))
         mismatches = list(verify_site(watched, names, folder_check))
         if folder_check is not None:
             watched.days |= folder_check.days
@@ -241,21 +245,10 @@ def _check_lists(root: Path, notes: list[str], skipped: list[str], *, reads_all:
         skipped.append(_("这里没有名单的仓库，不查名单"))
     if private is None or not private.is_dir():
         return ListReport(0, 0, ())
-    report = look_at_lists(load_config(root), _verify_cache(root, "", reads_all))
+    report = look_at_lists(load_config(root), memory_of(root, "", reads_all))
     if report.count:
         notes.append(_("还没有删除的名单 {count} 份：逐行核对了承诺").format(count=report.count))
     return report
-
-
-def _verify_cache(root: Path, site: str, reads_all: bool) -> Memory:
-    """Return the cache for ``site`` ("" for the lists); only a county's own folder has a cache file.
-
-    The cache holds inodes and change times, so a copy that a pipeline restored matches no file.
-    """
-    may_cache = (root / "site_config" / "county.yaml").is_file() and not would_leave_root_files(root)
-    path = root / "build" / "state" / "verified" / ("site" if site else "lists") if may_cache else None
-    place = str(Path(site).absolute()) if site else ""
-    return Memory(path, place, racy_threshold(time.time_ns()), forgets=reads_all)
 
 
 def _check_history(

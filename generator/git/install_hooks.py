@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import os
 from collections.abc import Mapping
 from dataclasses import dataclass
 from pathlib import Path
@@ -75,7 +76,7 @@ def _install(path: Path, script: str, *, force: bool) -> InstalledHook:
     is_there = path.exists() or path.is_symlink()
     if is_there and _is_ours(path):
         chained_name = chained.name if chained.exists() else ""
-        if path.read_text(encoding="utf-8") == script:
+        if path.read_text(encoding="utf-8") == script and os.access(path, os.X_OK):
             return InstalledHook(path, False, chained_name)
         _write(path, script)
         return InstalledHook(path, True, chained_name)

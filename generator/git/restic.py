@@ -101,6 +101,10 @@ class Restic:
         """Check the structure of all backups, and read back the ``part``-th of ``parts`` of their bytes."""
         self._run("check", f"--read-data-subset={part}/{parts}")
 
+    def check_structure(self) -> None:
+        """Check that every file that a backup needs is there, without writing anything."""
+        self._run("check", "--no-lock")
+
     def fetch(self, snapshot: ResticSnapshot, folder: Path) -> None:
         """Write the files of ``snapshot`` into ``folder``; the repository may be read-only."""
         self._run("restore", "--no-lock", "--verify", "--target", str(folder), snapshot.name)

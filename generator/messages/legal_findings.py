@@ -173,5 +173,10 @@ STATUTES: dict[str, Wording] = {
         N_("请延长张贴；日期写错的，请改正"),
         "warning",
     ),
+    "display-endless": Wording(
+        N_("{item} {period}是列有个人的名单，没有写张贴止，网站上不显示名单"),
+        N_("请写上公示的最后一天，如 2026-10-15"),
+        "warning",
+    ),
     "display-order": Wording(N_("张贴止 {end} 早于张贴起 {start}"), N_("请核对这两个日期")),
 }

@@ -18,6 +18,7 @@ TIMESTAMPS = "disclosure-log.tsr"
 START = "0" * 64
 # Stands in a line's authors for every file of the set-up: schemas, settings, look.
 SET_UP = "site_config"
+SET_UP_PATHS = (SET_UP, "schemas", "mkdocs.yml")
 PUBLICATION, PURGE, ROLLBACK = "publication", "purge", "rollback"
 LISTS_PURGE, RECEIPT_ERASURE = "lists-purge", "receipt-erasure"
 # No release from before such a line may be kept or served again.

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from datetime import date, timedelta
+from pathlib import Path
 
 from generator.config.county_config import CountyConfig, load_config
 from generator.git.run_git import feed_git, git_output
@@ -11,12 +12,15 @@ from generator.messages import _
 from generator.model.finding import SetupError
 from generator.model.manifest import HELD, KEPT
 from generator.model.publication_log import NAME as LOG
-from generator.model.publication_log import ROLLBACK, read_log
+from generator.model.publication_log import ROLLBACK, SET_UP_PATHS, read_log
 from generator.publish.lacking_files import lacking_files
-from generator.publish.release_folders import current_release
+from generator.publish.release_folders import CURRENT, current_release, walk_files
 from generator.publish.server_health import BAD, DOUBTFUL, GOOD, HealthReading, ServerPlaces, is_publishing
 from generator.publish.stage_release import manifest_in
+from generator.publish.verify_folder import FolderLook, memory_of, reader_of
+from generator.publish.verify_site import manifest_of_site, verify_log, verify_site
 from generator.readers.receipt_store import erased_receipts
+from generator.system.packed_paths import PackedPaths
 
 # The State Council's notice comes out in November or early December.
 _NOTICE_DUE = timedelta(days=31)
@@ -70,19 +74,51 @@ def _served(places: ServerPlaces) -> HealthReading:
     advice = _("用接收推送的用户运行 sh {script}，看它说的原因").format(
         script=places.store / "hooks/cunwu-night"
     )
+    if release is None and places.target and (places.target / CURRENT).is_symlink():
+        told = _("网站打不开：{link} 指向的文件夹不在了").format(link=places.target / CURRENT)
+        return HealthReading("served", BAD, told, advice)
     if release is None:
         return HealthReading("served", BAD, _("推送过了，但还没有发布成"), advice)
+    if damaged := _damaged_files(places, release):
+        told = _("正在公开的网站有 {count} 个文件缺了、多了或被改动了：{paths}").format(**_some(damaged))
+        again = _("在 {folder} 里用接收推送的用户运行 cunwu publish {target} --whole --push")
+        return HealthReading("served", BAD, told, again.format(folder=places.root, target=places.target))
     manifest = manifest_in(release)
     if manifest.named(KEPT):
         return HealthReading("served", BAD, _("有的村没有生成，网页还是以前的样子"), advice)
-    commit = manifest.facts.get("commit", "")
-    compare = ("diff", "--quiet", "--end-of-options", commit, "HEAD", "--", "*.csv")
-    if manifest.named(HELD) or (commit and feed_git(places.store, *compare).returncode == 1):
+    if manifest.named(HELD) or _is_behind(places.store, places.root, manifest.facts.get("commit", "")):
         last = read_log((release / LOG).read_bytes())[0][-1:] if (release / LOG).is_file() else []
         is_meant = manifest.named(HELD) or any(entry.kind == ROLLBACK for entry in last)
         state = DOUBTFUL if is_meant or is_publishing(places.store) else BAD
-        return HealthReading("served", state, _("网站上的不是最新推送的表：没有发布成，或退回过"), advice)
+        return HealthReading(
+            "served", state, _("网站上的不是最新推送的记录或设置：没有发布成，或退回过"), advice
+        )
     return HealthReading("served", GOOD, _("正在公开 {release}").format(release=release.name))
+
+
+def _damaged_files(places: ServerPlaces, release: Path) -> list[str]:
+    """Return the served files that differ from the manifests; those that passed are not read again."""
+    assert places.target is not None
+    read = reader_of(release)
+    look = FolderLook(release, memory_of(places.root, str(places.target / CURRENT), reads_all=False))
+    findings = list(verify_site(read, PackedPaths(walk_files(release)), look))
+    if manifest := manifest_of_site(read):
+        findings += verify_log(read(LOG), manifest.root)
+    return list(dict.fromkeys(finding.place.file for finding in findings if finding.is_error))
+
+
+def _is_behind(store: Path, work: Path, served: str) -> bool:
+    """Return whether records or settings were pushed after the commit ``served``, and not published."""
+
+    def differs(commit: str, *paths: str) -> bool:
+        words = ("diff", "--quiet", "--end-of-options", commit, "HEAD", "--", *paths)
+        return bool(commit) and feed_git(store, *words).returncode == 1
+
+    # A setting that changes no page makes no release, but the publishing script notes how far it came.
+    note = work / ".git/cunwu-looked"
+    looked = note.read_text("utf-8").strip().partition(" ")[2] if note.is_file() else ""
+    has_set_up = differs(served, *SET_UP_PATHS) and differs(looked, *SET_UP_PATHS)
+    return has_set_up or differs(served, "*.csv", "content", ":(exclude,glob)**/.*")
 
 
 def holidays_reading(config: CountyConfig, today: date) -> HealthReading:

@@ -25,8 +25,11 @@ def record_hashes(config: CountyConfig, moment: datetime | None = None) -> dict[
 
     ``moment`` has no effect; existing programs pass it.
     """
-    content = config.settings.content
-    shown = config.shown(content)
+    return hashes_below(config.settings.content, config.shown(config.settings.content))
+
+
+def hashes_below(content: Path, shown: str) -> dict[str, str]:
+    """Return the SHA-256 of every record file in the folder ``content``, which the log calls ``shown``."""
     return {f"{shown}/{path}": _sha256(content / path) for path in sorted(_files(str(content), ""))}
 
 

@@ -6,15 +6,17 @@ import os
 import re
 import shutil
 from collections.abc import Iterator
+from contextlib import suppress
 from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
+from itertools import chain, islice
 from pathlib import Path
 
 from generator.config.config_reader import load_section
 from generator.config.engine_version import engine_of, is_older
 from generator.git.certificates import certificate_end
 from generator.git.run_git import git_output
-from generator.git.server_state import lists_beside, stored_setting
+from generator.git.server_state import lists_beside, own_key
 from generator.messages import _
 from generator.model.publication_log import NAME as LOG
 from generator.model.publication_log import read_log
@@ -59,29 +61,14 @@ def examine(places: ServerPlaces, now: datetime, engine: str) -> Iterator[Health
     yield _programs()
     yield _clock(places, now)
     yield _owner(places)
-    yield from _disk(places)
+    yield from _disks(places)
     yield _identity(places)
-    yield _versions(places, engine)
+    if (places.root / "site_config").is_dir():
+        yield _versions(places, engine)
     yield _private_root(places)
     yield from _certificates(places, now)
     if places.store is not None:
         yield _last_night(places.store, now)
-        if places.target is not None:
-            yield _hooks(places.store)
-
-
-def _hooks(store: Path) -> HealthReading:
-    lists = Path(stored_setting(store, "lists") or lists_beside(store))
-    hooks = [
-        folder / (git_output(folder, "rev-parse", "--git-path", "hooks") or "hooks") / name
-        for folder in (store, lists)
-        if (folder / "HEAD").is_file()
-        for name in ("pre-receive", "post-receive")
-    ]
-    if idle := [str(hook) for hook in hooks if not os.access(hook, os.X_OK)]:
-        told = _("钩子不在，或不能运行，推送不会检查或发布：{files}").format(files="、".join(idle))
-        return HealthReading("hooks", BAD, told, _("再运行一次 cunwu install-server"))
-    return HealthReading("hooks", GOOD, _("钩子都能运行"))
 
 
 def _programs() -> HealthReading:
@@ -119,6 +106,10 @@ def _owner(places: ServerPlaces) -> HealthReading:
         if folder is not None and folder.exists()
     ]
     foreign = [folder for folder in folders if folder.stat().st_uid != os.geteuid()]
+    if places.store is not None and not foreign:
+        # One folder that root left in a repository is enough to refuse a push.
+        tops = (places.store, lists_beside(places.store), own_key(places.store).parent, places.root / ".git")
+        foreign = [folder for top in tops for folder in islice(_foreign_folders(top), 1)]
     if not foreign:
         return HealthReading("owner", GOOD, _("文件夹都属于现在这个用户"))
     return HealthReading(
@@ -129,12 +120,21 @@ def _owner(places: ServerPlaces) -> HealthReading:
     )
 
 
-def _disk(places: ServerPlaces) -> Iterator[HealthReading]:
-    folder = next(
-        candidate
-        for candidate in (places.target, places.root, Path("/"))
-        if candidate is not None and candidate.exists()
-    )
+def _foreign_folders(top: Path) -> Iterator[Path]:
+    inner = (Path(place, name) for place, folders, _files in os.walk(top) for name in folders)
+    for folder in chain([top], inner):
+        with suppress(OSError):  # git makes and removes folders during a push
+            if folder.lstat().st_uid != os.geteuid():
+                yield folder
+
+
+def _disks(places: ServerPlaces) -> Iterator[HealthReading]:
+    folders = [folder for folder in (places.store, places.root, places.target) if folder and folder.exists()]
+    for folder in reversed({folder.stat().st_dev: folder for folder in folders or [Path("/")]}.values()):
+        yield from _disk(folder)
+
+
+def _disk(folder: Path) -> Iterator[HealthReading]:
     free, total = shutil.disk_usage(folder).free, shutil.disk_usage(folder).total
     is_full = free < min(_LEAST_SPACE, total * _LEAST_SHARE * 4)
     message = _("{folder} 还有 {free:.1f} GB").format(folder=folder, free=free / 1024**3)

@@ -6,6 +6,7 @@ import json
 import os
 import re
 import sys
+import time
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field
@@ -15,6 +16,7 @@ from pathlib import Path
 from typing import Any
 
 from generator.config.county_config import CountyConfig
+from generator.git.server_user import would_leave_root_files
 from generator.model.finding import Finding, HaltError, Place
 from generator.model.manifest import NAME as MANIFEST
 from generator.model.village import Village
@@ -25,7 +27,13 @@ from generator.publish.village_trees import TREES
 from generator.readers.find_files import walk_county
 from generator.readers.package_reader import PackageReader
 from generator.system.cache_file import read_cache, write_cache
-from generator.system.file_stats import StatUnreliableError, digest, file_stat_digest, tree_stats
+from generator.system.file_stats import (
+    StatUnreliableError,
+    digest,
+    file_stat_digest,
+    racy_threshold,
+    tree_stats,
+)
 from generator.system.parallel_map import parallel_map
 
 _FORM = 1
@@ -85,6 +93,17 @@ class Memory:
             return
         with suppress(HaltError):
             write_cache(self.path, json.dumps([_FORM, self.place, now]).encode())
+
+
+def memory_of(root: Path, site: str, reads_all: bool) -> Memory:
+    """Return the cache for ``site`` ("" for the lists); only a county's own folder has a cache file.
+
+    The cache holds inodes and change times, so a copy that a pipeline restored matches no file.
+    """
+    may_cache = (root / "site_config" / "county.yaml").is_file() and not would_leave_root_files(root)
+    path = root / "build" / "state" / "verified" / ("site" if site else "lists") if may_cache else None
+    place = str(Path(site).absolute()) if site else ""
+    return Memory(path, place, racy_threshold(time.time_ns()), forgets=reads_all)
 
 
 @dataclass(frozen=True, slots=True)

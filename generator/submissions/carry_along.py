@@ -28,7 +28,7 @@ class CarryAlong:
     """What travels with the records of the county at ``root``.
 
     ``address`` is that of the lists' repository, for a clone that has no remote of its own. Afterwards
-    ``notes`` tell what did not travel, and ``said`` is what the remote answered.
+    ``notes`` tell what did not travel, ``has_sent`` whether anything did, and ``said`` is the answer.
     """
 
     def __init__(
@@ -37,6 +37,7 @@ class CarryAlong:
         self._root, self._settings, self._address, self._extra = root, settings, address, extra or {}
         self.notes: list[str] = []
         self.said: list[str] = []
+        self.has_sent = False
 
     def connect(self) -> None:
         """Give the lists' clone its remote, and make the clone where it is missing, if the county allows."""
@@ -89,6 +90,7 @@ class CarryAlong:
             self.notes.append(_("名单没有传送：{why}").format(why=_("连不上名单的仓库，或没有权限")))
         if commit_of(top, "HEAD") not in (None, commit_of(top, tracked)):
             self.said += carrier.push([f"HEAD:{upstream}"], publishes=publishes)
+            self.has_sent = True
         assert self._settings.private_content is not None  # the clone was found by it
         self._settings.private_content.mkdir(exist_ok=True)
         if unsaved_files(top, [self._settings.private_content, top / PURGES]):
@@ -155,6 +157,7 @@ class CarryAlong:
             self.notes.append(message.format(count=len(unsent) - len(sound)))
         for names in in_batches(sound):
             self.said += carrier.send({name: store.get(name) or b"" for name in names}, publishes=publishes)
+            self.has_sent = True
 
     def _lists(self) -> Path | None:
         """Return the top of the lists' clone; None where they are in no repository of their own."""
