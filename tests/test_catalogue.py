@@ -61,7 +61,7 @@ _DATA_MODULES = {
     "pages/downloads/list_totals.py",
     "system/crash.py",  # it reports that the catalogue failed to load
 }
-_DATA = {"元", "一二三四", "其中", "原表未注明"}
+_DATA = {"元", "一二三四", "其中", "原表未注明", "张贴止", "== 生成", "== 登记"}
 # Folders that know the words of forms and of privacy as data; what they say stands in messages/.
 _DATA_FOLDERS = ("privacy/", "importer/")
 

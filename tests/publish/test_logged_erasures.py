@@ -144,7 +144,9 @@ def test_a_restore_waits_for_the_purged_lists_that_an_auditor_s_log_names(server
     assert halted.returncode == 3 and "git push --force" in halted.stderr, halted.stderr
     assert not (server.www / "current").exists()
     Repo(lists).git("push", "--force", "origin", "main")
-    done = server.restore("--log", server.kept)
+    # The log says only that the list was held back after the backup, not that the purge was the reason.
+    assert "--lists-synced" in server.restore("--log", server.kept).stderr
+    done = server.restore("--log", server.kept, "--lists-synced")
 
     assert done.returncode == 1 and "[seal-stale]" in done.stdout, done.stdout + done.stderr
     assert (server.www / "current" / LOG).read_bytes().startswith(server.kept.read_bytes())
