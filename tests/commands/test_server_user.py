@@ -249,6 +249,7 @@ def test_the_doctor_finds_a_server_well_and_says_what_to_do_where_it_is_not(serv
         "backup",
     }
     assert "换新的证书" in readings["certificate"]["advice"]
+    assert server.foreign() == []
     for name in ("cunwu-night.txt", "cunwu-night.good"):
         os.utime(store / name, (0, 0))
     late = server.run(server.program, "doctor", store)
