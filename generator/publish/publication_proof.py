@@ -14,7 +14,14 @@ from generator.git.run_git import feed_git, git_output, must_git, run_git
 from generator.git.server_state import stored_setting
 from generator.messages import _
 from generator.model.publication_log import NAME as LOG
-from generator.model.publication_log import SET_UP_PATHS, LogEntry, read_log, record_changes, state_after
+from generator.model.publication_log import (
+    ROLLBACK,
+    SET_UP_PATHS,
+    LogEntry,
+    read_log,
+    record_changes,
+    state_after,
+)
 from generator.model.shown_records import HELD, MISSING, read_aspects, shown_after
 from generator.publish.record_hashes import hashes_below
 
@@ -57,10 +64,14 @@ def publication_proof(
         if is_server
         else _("代码托管平台请等流水线做完，再运行一次 cunwu sync；自己的服务器请运行 cunwu doctor")
     )
-    if unlogged := _unlogged(root, settings, entries):
+    unlogged = _unlogged(root, settings, entries)
+    is_waiting = git_output(root, "config", _WAITING) == str(len(entries))
+    if not is_waiting and _is_rolled_back(entries, unlogged):
+        return PublicationProof(_("已送到，但网站停在管理员退回以后的样子，不是仓库里现在的"))
+    if unlogged:
         told = _("已送到，但公开日志里还没有 {count} 个文件现在的样子，不算发布：{paths}。{advice}")
         return PublicationProof(told.format(advice=advice, **_some(unlogged)), is_server)
-    if git_output(root, "config", _WAITING) == str(len(entries)):
+    if is_waiting:
         told = _("已送到，但不知道发布了没有：远端没有说已发布，公开日志也没有新的一条。{advice}")
         return PublicationProof(told.format(advice=advice), is_server)
     if not _is_set_up_logged(root):
@@ -94,6 +105,14 @@ def _unlogged(root: Path, settings: Settings, entries: Sequence[LogEntry]) -> li
             if (None if blob is None else hashlib.sha256(blob).hexdigest()) != logged.get(path):
                 found.append(path)
     return found
+
+
+def _is_rolled_back(entries: Sequence[LogEntry], unlogged: Sequence[str]) -> bool:
+    """Return whether a rollback is the last line, or is why the site lacks all of ``unlogged``."""
+    kinds = {
+        next((entry.kind for entry in reversed(entries) if path in entry.changes), "") for path in unlogged
+    }
+    return kinds == {ROLLBACK} or any(entry.kind == ROLLBACK for entry in entries[-1:])
 
 
 def _is_set_up_logged(root: Path) -> bool:
