@@ -10,7 +10,7 @@ from generator.model.shown_records import CLOSED, CUT, HELD, MISSING, UNSEALED
 from generator.model.table import ZERO
 
 Aspects = Mapping[str, str]
-OF_REGISTER = frozenset(("register", "posted", "declared"))
+OF_REGISTER = frozenset(("register", "posted", "until", "declared"))
 _UNSEEN = (None, HELD, CUT, MISSING)
 
 

@@ -62,7 +62,7 @@ def _plain_text(name: str, change: ShownChange) -> str:
     if name == "look" and change.is_of_village:
         return _("本县的模板、样式、脚本或用词改了；网页看起来有什么不同，程序说不出，请打开网页核对")
     if name == "cells" and UNSEALED in change.after:
-        return _("名单里的数改了；这份名单没有写承诺")
+        return _("名单里姓名以外的内容改了；这份名单没有写承诺")
     if name == UNSEALED:
         if name in change.after:
             return _("名单的承诺去掉了：从这时起只能比数，换了姓名看不出")
@@ -107,3 +107,6 @@ def _register_lines(change: ShownChange) -> Iterator[str]:
     old, new = (one.get("posted", _("没有")) for one in (change.before, change.after))
     if old != new:
         yield _("张贴日：{old} → {new}").format(old=old, new=new)
+    old, new = (one.get("until", _("没有")) for one in (change.before, change.after))
+    if old != new and "register" in change.before and "register" in change.after:
+        yield _("张贴止：{old} → {new}").format(old=old, new=new)

@@ -123,8 +123,8 @@ class _VillageCorrections:
     def name_authors(self, line: LoggedLine) -> None:
         """Give the corrections of files in ``line`` the authors that it names."""
         for record, place in self._of_files.get(line.number, {}).items():
-            if record in line.by:
-                author = _joined((line.by[record], *self._unshown.get(record, ())))
+            own = [line.by.get(record, "")] if record in {*line.by, *line.files} else []
+            if author := _joined((*own, *self._unshown.get(record, ()))):
                 self.entries[place] = replace(self.entries[place], author=author)
         for record, aspects in line.shown.items():
             if not is_held(aspects):

@@ -10,10 +10,9 @@ from pathlib import Path
 
 from generator.config.county_config import CountyConfig
 from generator.git.cat_file import BlobReader
-from generator.git.proved_authors import KEY, UNKNOWN, Push, authors_by_path, joint_authors
+from generator.git.proved_authors import UNKNOWN, Push, authors_by_path, joint_authors
 from generator.git.run_git import git_output
 from generator.history.public_versions import record_of
-from generator.model.manifest import HELD, KEPT
 from generator.model.publication_log import ROLLBACK, SET_UP, LogEntry, record_changes, state_after
 from generator.model.shown_records import NAME, VILLAGE, ShownChanges, ShownVillage, read_shown, shown_after
 from generator.publish.release_folders import current_release
@@ -43,8 +42,7 @@ def with_shown_changes(
     old, new = (manifest.facts.get("commit", "") for manifest in (former, staged.manifest))
     authors = {} if entry.kind == ROLLBACK else authors_by_path(config.root, old, new, pushes)
     by = {path: authors[path] for path in entry.changes if path in authors}
-    was_kept = entry.kind != ROLLBACK and old and (former.named(KEPT) or former.named(HELD))
-    if was_kept or any(name.startswith(KEY) for own in by.values() for name in own):
+    if entry.kind != ROLLBACK and old and entry.changes:
         by = _with_earlier_parts(config.root, (old, new), by, entries, entry, pushes)
     if any(VILLAGE in records for records in shown.values()):
         of_set_up = (path for path in authors if path.startswith(_SET_UP_PATHS) and path not in _NOT_DRAWN)
@@ -63,7 +61,7 @@ def _with_earlier_parts(
 ) -> dict[str, set[str]]:
     """Return ``by``, which is of the ``span`` from the served commit to the new one, for whole changes.
 
-    One may have begun under another name, or before the served commit in a village that was kept.
+    One may have begun under another name, or before the served commit while it got no page.
     """
     (old, new), logged = span, state_after(entries)
     since = cache(lambda commit: authors_by_path(root, commit, new, pushes))

@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 import shutil
+import subprocess
 from pathlib import Path
 
 import pytest
 
+from tests.git.repositories import left_alone
 from tests.publish.shown_county import AUGUST, HEAD, LINE, LIST, REGISTER, VILLAGE, ShownCounty
 from tests.publish.test_returning_records import RAISED, amounts, county_with_list
 
@@ -161,3 +163,42 @@ def test_a_list_that_is_unsealed_changed_and_sealed_again_counts_once(tmp_path: 
 
     assert amounts(county) == [("改动", "0.00"), ("改动", "0.00"), ("改动", "50.00")]
     assert [one["is_money_known"] for one in told] == [True, False, False]
+
+
+@pytest.mark.soak
+def test_a_household_that_changes_its_group_in_an_unsealed_list_is_told(tmp_path: Path):
+    county = county_with_list(tmp_path, seals=False)
+    county.edit(LIST, "002,一组", "002,二组")
+    county.publish()
+
+    assert [(one["kind"], one["is_money_known"]) for one in county.corrections()] == [("改动", False)]
+
+
+@pytest.mark.soak
+def test_a_posting_that_ends_earlier_is_told_with_both_days(county: ShownCounty):
+    county.edit(REGISTER, LINE, LINE.replace("2026-10-05", "2026-10-04"))
+    county.publish()
+
+    assert "张贴止：2026-10-05 → 2026-10-04" in county.corrections()[0]["changes"]
+
+
+@pytest.mark.soak
+def test_an_account_that_edits_a_month_which_is_held_back_is_named(county: ShownCounty):
+    store = county.root.parent / "county.git"
+    county.run("install-server", store, county.www, "--no-night")
+    steps = [
+        ("admin", AUGUST, "1000.00", "1000.00"),
+        ("wang", AUGUST, "1000.00", "一千"),
+        ("li", SEPTEMBER, "70.00", "670.00"),
+        ("wang", AUGUST, "一千", "1000.00"),
+    ]
+    for account, file, old, new in steps:
+        county.edit(file, old, new)
+        county.commit()
+        command = ["git", "-C", str(county.root), "push", "--quiet", str(store), "HEAD:main"]
+        subprocess.run(command, env=left_alone() | {"CUNWU_USER": account}, capture_output=True, check=True)
+        county.git("pull", "--quiet", str(store), "main")
+
+    assert [(one["money"], one["author"]) for one in changes_of(county, SEPTEMBER)] == [
+        ("600.00", "账号 li 推送")
+    ]

@@ -101,6 +101,7 @@ class ShownAspects:
         first = obligation.publication if obligation is not None else None
         register = aspects_text(
             posted=first.posted_from.isoformat() if first is not None and first.posted_from else "",
+            until=first.posted_to.isoformat() if first is not None and first.posted_to else "",
             register=aspect_digest(
                 *(_sign_off(line) for line in lines if line.kind != CORRECTED),
                 *(line.receipts for line in lines if line.receipts and line.kind != CORRECTED),
@@ -221,9 +222,9 @@ def _sum(table: Table, name: str) -> Decimal:
 def _cells(book: VillageData, resource: Resource, obligation: Obligation | None) -> str:
     """Return a digest of what rules add to the cells or take from them: masks, warnings, lateness."""
     if resource.item.is_private:
-        # A commitment vouches for a list. Without one there is no salt, so only its numbers are digested.
-        numbers = [f.name for f in resource.item.schema.fields if f.is_numeric and not f.privacy]
-        unsealed = [resource.table.texts.get(name, ()) for name in numbers] if resource.seal is None else []
+        # A commitment vouches for a list. Without one there is no salt, so names are not digested.
+        public = [field.name for field in resource.item.schema.fields if not field.privacy]
+        unsealed = [resource.table.texts.get(name, ()) for name in public] if resource.seal is None else []
         return aspect_digest(*map("\n".join, unsealed))
     # Other cells are printed as their file has them, and the log has the digest of that.
     masked = (resource.table, *resource.parts.values()) if resource.is_masked else ()
