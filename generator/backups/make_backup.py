@@ -145,6 +145,7 @@ def _gather(state: ServerState, home: Path | None, now: datetime, stage: Path) -
     facts = {
         "purges": sorted(parts.purges_in(state.repository)),
         "lists_tip": tip,
+        "place": without_password(parts.backup_place(state.repository)),
         "last_days": last_days,
         "pinned_day": pinned and pinned.isoformat(),
         "settings": {name: git_output(state.repository, "config", f"cunwu.{name}") for name in _SETTINGS},

@@ -76,8 +76,11 @@ def restore_backup(
         for name, value in settings.items():
             if value and git_output(state.repository, "config", f"cunwu.{name}") is None:
                 run_git(state.repository, "config", f"cunwu.{name}", value)
-        if restic.place != parts.backup_place(state.repository):
-            remember_place(state.repository, restic.place, snapshot.tags["erasures"])
+        # What was restored from may be a copy of the place that the old server wrote to.
+        place = without_password(parts.backup_place(state.repository))
+        for former in sorted({without_password(restic.place), facts.get("place", "")} - {place, ""}):
+            remember_place(state.repository, former, snapshot.tags["erasures"])
+            yield _("以后备份到 {place}；{former} 里的不再清理").format(place=place, former=former)
 
 
 def _take_over_backups(repository: Path, restic: Restic) -> None:

@@ -45,7 +45,12 @@ def backup(repository: Path, place: str, if_erased: bool, forget: str = "") -> N
         forget_place(repository, forget)
     try:
         if place:
-            _tell_place(repository, place, is_new=choose_place(repository, place))
+            had_backups = read_outcome(repository).place == place and read_outcome(repository).erasures
+            is_new = choose_place(repository, place)
+            if is_new and had_backups:
+                lost = _("{place} 里原来的备份不在了，现在另起一份。要是磁盘没有挂上：删去这一份，挂上再备份")
+                click.echo(lost.format(place=without_password(place)), err=True)
+            _tell_place(repository, place, is_new=is_new)
         if not backup_place(repository):
             raise SetupError(_("还没有说备份到哪里。请加 --to 和另一块磁盘上的文件夹"))
         if not tip_of(repository):

@@ -145,3 +145,26 @@ def test_the_pages_claim_no_review_and_a_silent_village_shows_what_is_missing(pl
     assert "原表没有写谁审核" in old and "原表未注明" not in old
     assert "这里还没有公开任何内容" in home and "该公开、还没公开" in home
     assert "dictionary/finance/" in calendar and "dictionary/debts/" not in calendar
+
+
+@pytest.mark.parametrize(
+    ("name", "title"),
+    [
+        ("白云乡/石板王村/2025/3月.csv", ""),
+        ("清溪镇/王村/2025/3月.csv", ""),
+        ("杂/3月.csv", "清溪镇王村2025年3月"),
+        ("王村/2025/作废/3月.csv", ""),
+    ],
+)
+def test_a_ledger_of_a_namesake_or_a_void_one_is_not_taken(
+    place: Path, tmp_path: Path, name: str, title: str
+):
+    shutil.copytree(place, tmp_path, ignore=shutil.ignore_patterns("旧账"), dirs_exist_ok=True)
+    for file, text in {name: ledger(title, "3月3日", 700), "王村/2022/3月.csv": wang(2022, 3, 700)}.items():
+        (tmp_path / "旧账" / file).parent.mkdir(parents=True)
+        (tmp_path / "旧账" / file).write_text(text, "utf-8")
+
+    done = imported(tmp_path)
+
+    assert set(months(tmp_path, WANG)) - set(months(place, WANG)) == {"2022-03"}, done.stdout + done.stderr
+    assert name.rpartition("/")[0] in done.stdout

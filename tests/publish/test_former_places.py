@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import shutil
+
 import pytest
 
 from tests.commands.conftest import cunwu
@@ -20,3 +22,28 @@ def test_a_former_place_is_a_fault_after_an_erasure_until_it_is_forgotten(tmp_pa
     assert f"要改  以前备份的地方 {server.disk}" in cunwu("doctor", server.store).stdout
     server.run("backup", server.store, "--forget", server.disk)
     assert str(server.disk) not in cunwu("doctor", server.store).stdout
+
+
+@pytest.mark.soak
+def test_a_restore_from_a_copy_names_the_place_that_the_old_server_wrote_to(tmp_path):
+    server = BackedUp(tmp_path)
+    server.begin()
+    shutil.copytree(server.disk, tmp_path / "copy")
+    server.destroy()
+
+    done = cunwu(
+        "restore", server.store, "--from", tmp_path / "copy", "--key", server.secret, "--no-newer-log"
+    )
+
+    assert f"{server.disk} 里的不再清理" in done.stdout, done.stderr
+    assert f"以前备份的地方 {server.disk}" in cunwu("doctor", server.store).stdout
+
+
+@pytest.mark.soak
+def test_a_new_backup_in_an_emptied_place_says_that_the_old_ones_are_gone(tmp_path):
+    server = BackedUp(tmp_path)
+    server.begin()
+    shutil.rmtree(server.disk)
+    server.disk.mkdir()
+
+    assert "原来的备份不在了" in cunwu("backup", server.store, "--to", server.disk).stderr

@@ -31,6 +31,8 @@ from generator.readers.source_file import read_bytes
 
 _YEAR = re.compile(r"(?<![0-9])(?:19|20)[0-9]{2}(?![0-9])")
 _TITLE_ROWS = 3
+# In the name of a folder whose files no longer count.
+VOID = "作废"
 # The findings of a sheet that does not say of which year it is.
 _UNDATED = frozenset({"sheet-period-absent", "sheet-date-year"})
 
@@ -109,7 +111,7 @@ def _sorted_document(
 
 
 def _village_of_folders(file: FolderFile, index: CountyIndex) -> Village | None:
-    """Return the one village that a file's folders name; a township's folder decides among namesakes."""
+    """Return the one village that a file's folders name; it must lie in a township that they name."""
     townships = {
         office.township
         for folder in file.folders
@@ -120,10 +122,17 @@ def _village_of_folders(file: FolderFile, index: CountyIndex) -> Village | None:
         by_address = [village for village in index.villages if folder in (village.slug, village.code)]
         named = by_address or index.villages_called(folder) or villages_in(index, folder)
         if villages := [village for village in named if village.kind in ("village", "community")]:
-            if len(villages) > 1:
+            if townships and not by_address:
                 villages = [village for village in villages if village.township in townships]
-            return villages[0] if len(villages) == 1 else None
+            if len(villages) != 1 or _is_longer_name(folder, villages[0]):
+                return None
+            return villages[0]
     return None
+
+
+def _is_longer_name(folder: str, village: Village) -> bool:
+    """Return whether a folder's name only ends in that of ``village``, as 石板王庄村 does in 王庄村."""
+    return re.search(f"(?![县区市镇乡道年度月])[\u4e00-\u9fff]{re.escape(village.name)}", folder) is not None
 
 
 def _period_of(file: FolderFile, grid: Grid) -> Period | None:

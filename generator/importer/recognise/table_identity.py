@@ -140,7 +140,7 @@ def village_of(county_index: CountyIndex, given: GivenIdentity, texts: Sequence[
     chosen = given.village
     for text in texts:
         found = villages_in(county_index, text)
-        if chosen is None and (other := _longer_name(text, found)):
+        if chosen is None and (other := foreign_namesake(county_index, text, found)):
             raise UnidentifiedTableError("sheet-village-unknown", name=other)
         if chosen is None and len(found) > 1:
             raise UnidentifiedTableError(
@@ -159,11 +159,21 @@ def village_of(county_index: CountyIndex, given: GivenIdentity, texts: Sequence[
     raise UnidentifiedTableError("sheet-village-absent")
 
 
-def _longer_name(text: str, found: Sequence[Village]) -> str:
-    """Return the name of another village that ends in that of a known one: 大王庄村 is not 王庄村."""
+def foreign_namesake(county_index: CountyIndex, text: str, found: Sequence[Village]) -> str:
+    """Return what ``text`` calls a village that is not the one ``found`` in it; "" if nothing says so.
+
+    大王庄村 is not 王庄村, and 白云乡王庄村 is not the 王庄村 of another township.
+    """
     words = normalise_label(text)
-    matches = (re.search(f"[大小东西南北前后新老]{re.escape(village.name)}", words) for village in found)
-    return next((match[0] for match in matches if match), "")
+    offices = [office for office in county_index.villages if office.kind == "township"]
+    names = longest_names(text, (office.name for office in offices))
+    townships = {office.township: office.name for office in offices if office.name in names}
+    for village in (village for village in found if village.kind in ("village", "community")):
+        if longer := re.search(f"[大小东西南北前后新老上中下]{re.escape(village.name)}", words):
+            return longer[0]
+        if townships and village.township not in townships:
+            return f"{min(townships.values())}{village.name}"
+    return ""
 
 
 def _contradicts(found: Sequence[Village], chosen: Village) -> bool:
