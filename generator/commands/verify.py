@@ -27,7 +27,7 @@ from generator.model.publication_log import NAME as LOG
 from generator.model.publication_log import ROLLBACK, LogEntry, read_log
 from generator.publish.release_folders import walk_files
 from generator.publish.signing_duty import predates_signing
-from generator.publish.verify_commitments import commitment_paths, verify_commitments
+from generator.publish.verify_commitments import commitment_paths, replaced_commitments, verify_commitments
 from generator.publish.verify_folder import (
     FolderLook,
     ListReport,
@@ -223,6 +223,10 @@ def _check_commitments(
     count = len(commitment_paths(paths))
     if count:
         notes.append(_("只显示户数和合计的名单 {count} 份：和登记过的承诺核对了").format(count=count))
+        for path in replaced_commitments(read, paths, entries):
+            notes.append(
+                _("{path} 不是最初公开的承诺，证明不了原来的户数和合计：请看更正记录").format(path=path)
+            )
         yield from verify_commitments(read, paths, entries, language_of_page(root, read("index.html") or b""))
 
 

@@ -11,6 +11,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from generator.config.county_config import mask_digits
+from generator.git.queries import reaches
 from generator.git.run_git import feed_git, git_output, lines_of_git
 
 # In the server's repository: "old new account" for each push, written by its hook.
@@ -64,7 +65,9 @@ def authors_by_path(root: Path, old: str, new: str, pushes: Sequence[Push]) -> d
     accounts: dict[str, str] = {}
     in_range = {commit for commit, _signer, _paths in commits}
     for push in pushes:
-        if push.new in in_range and push.account and _COMMIT.fullmatch(push.old):
+        is_named = push.new in in_range and push.account and _COMMIT.fullmatch(push.old)
+        # A purge pushes everybody's commits anew, and is the author of none.
+        if is_named and reaches(root, push.new, push.old):
             for commit in lines_of_git(root, "rev-list", push.new, f"^{push.old}", f"^{old}", "--"):
                 accounts.setdefault(commit, push.account)
     authors: dict[str, list[set[str]]] = {}

@@ -110,7 +110,33 @@ def _entered(table: TableChange) -> Decimal:
     changed = (
         [one for one in row.cells if (one.column, row.after.line) not in typed] for row in entered.changed
     )
-    return sum((_largest(cells, money) for cells in changed), sum(whole, ZERO))
+    of_rows = zip(changed, entered.changed, strict=True)
+    return sum(
+        (max(_largest(cells, money), _rebooked(row, table)) for cells, row in of_rows), sum(whole, ZERO)
+    )
+
+
+def _rebooked(row: RowChange, table: TableChange) -> Decimal:
+    """Return the amount of a ledger's row that went to another entity, account or category."""
+    roles = {field.name: field.role for field in table.schema.fields}
+    moved = {roles.get(cell.column) for cell in row.cells} & {"entity", "account", "category"}
+    if not moved or "balance" not in roles.values():
+        return ZERO
+    names, effects = table.difference.columns.names, table.entered.effects
+    after = dict(zip(names, row.after.cells, strict=True))
+    before = after | {cell.column: cell.before for cell in row.cells}
+    old, new = (
+        " ".join(one[n] for n in names if roles.get(n) in ("entity", "account")) for one in (before, after)
+    )
+    is_renamed = any(e.is_gone and e.series == old for e in effects) and any(
+        e.is_new and e.series == new for e in effects
+    )
+    if is_renamed and "category" not in moved:
+        return ZERO
+    amounts = _factors(tuple(field for field in table.schema.fields if field.role in MONEY_ROLES))
+    return _largest(
+        [CellChange(name, "", text) for one in (before, after) for name, text in one.items()], amounts
+    )
 
 
 def _followed(table: TableChange) -> Decimal:

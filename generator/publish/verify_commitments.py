@@ -34,9 +34,8 @@ def verify_commitments(
 ) -> Iterator[Finding]:
     """Yield a finding where an expired list's page differs from its commitment, or that is not logged.
 
-    ``paths`` are the site's files, and are gone through twice; ``language`` is that of its pages. The log
-    first recorded each commitment while the list still existed, so a logged commitment proves that today's
-    totals are the original ones.
+    ``paths`` are the site's files, and are gone through twice; ``language`` is that of its pages. That
+    today's totals are the first ones follows only for what ``replaced_commitments`` leaves out.
     """
     commitment_files = commitment_paths(paths)
     if not commitment_files:
@@ -61,6 +60,18 @@ def verify_commitments(
             matches = _page_states(text.decode("utf-8", "replace"), commitment)
         if not matches:
             yield Finding.of("seal-page-differs", Place(page or path))
+
+
+def replaced_commitments(read: Read, paths: Iterable[str], entries: Sequence[LogEntry]) -> list[str]:
+    """Return the commitments among ``paths`` that took the place of another one in the log."""
+    firsts: dict[str, str] = {}
+    later = set()
+    for entry in entries:
+        for path, digest in entry.changes.items():
+            if digest and path.endswith(SEAL_SUFFIX) and firsts.setdefault(path, digest) != digest:
+                later.add(digest)
+    candidates = commitment_paths(paths) if later else ()
+    return [path for path in candidates if hashlib.sha256(read(path) or b"").hexdigest() in later]
 
 
 def _pages(paths: Iterable[str], commitments: Container[str]) -> dict[str, str]:

@@ -202,3 +202,31 @@ def test_an_account_that_edits_a_month_which_is_held_back_is_named(county: Shown
     assert [(one["money"], one["author"]) for one in changes_of(county, SEPTEMBER)] == [
         ("600.00", "账号 li 推送")
     ]
+
+
+@pytest.mark.parametrize(
+    ("old", "new"), [("村委会,银行,维修养护", "村集体,银行,维修养护"), ("维修养护", "水电费")]
+)
+def test_an_entry_booked_elsewhere_counts_beside_another_change(county: ShownCounty, old: str, new: str):
+    county.edit(AUGUST, "002,", "002,2026-08-01,,期初,村集体,银行,期初,,,8000.00,\n003,")
+    county.append(AUGUST, "004,2026-08-04,记-002,买纸,村委会,银行,办公费,,10.00,,\n")
+    county.publish()
+    before = county.told()
+    county.edit(AUGUST, old, new)
+    county.edit(AUGUST, ",10.00", ",11.00")
+    county.publish()
+
+    assert [one[2] for one in county.told() if one not in before] == ["1001.00"]
+
+
+@pytest.mark.soak
+def test_verify_says_that_an_expired_list_s_commitment_is_not_the_first(tmp_path: Path):
+    county = county_with_list(tmp_path)
+    county.edit("site_config/county.yaml", "2026-09-25", "2026-10-20")
+    county.publish()
+    assert "不是最初公开的承诺" not in county.run("verify", county.www / "current")
+    county.write(LIST, RAISED)
+    county.run("privacy", "seal")
+    county.publish()
+
+    assert "不是最初公开的承诺" in county.run("verify", county.www / "current")
