@@ -1,7 +1,8 @@
 """Building the package: what a county's own repository starts with goes into the wheel.
 
 The schemas, the provinces' profiles, the made-up county and the lock lie at the top of this repository, where
-they are worked on; an installed engine finds them in its own folder ``generator/scaffold/template_files``.
+they are worked on; an installed engine finds them in its own folder
+``generator/_internal/scaffold/template_files``.
 """
 
 from __future__ import annotations
@@ -24,7 +25,7 @@ class BuildWithStarter(build_py):
         super().run()
         if self.editable_mode:
             return
-        goal = Path(self.build_lib) / "generator" / "scaffold" / "shipped"
+        goal = Path(self.build_lib) / "generator/_internal/scaffold/shipped"
         if goal.exists():
             shutil.rmtree(goal)
         goal.mkdir(parents=True)

@@ -1,14 +1,19 @@
-"""cunwu (村务): villages' records become checked, published sites."""
+"""cunwu (村务): villages' records become checked, published sites.
+
+Programs use ``generator.api``. What lies in ``generator._internal`` may change with any commit.
+"""
 
 from __future__ import annotations
 
 import sys
 from collections.abc import Sequence
-from importlib.machinery import ModuleSpec, PathFinder
+from importlib.machinery import ModuleSpec
+
+_CURRENT = ("_internal", "_compat", "api", "cli")
 
 
-class _ModuleFinder:
-    """Finds the package's modules; one that is not there may have had the name in an earlier version.
+class _FormerModuleFinder:
+    """Finds the modules of released versions, none of which lies under its name any more.
 
     It is asked first, because a folder that an update emptied may still hold compiled files, and Python takes
     such a folder for a package.
@@ -16,15 +21,13 @@ class _ModuleFinder:
 
     @staticmethod
     def find_spec(name: str, path: Sequence[str] | None = None, target: object = None) -> ModuleSpec | None:
-        """Return how to load the module ``name``; None where it is not ours, or never was one."""
-        if not name.startswith("generator."):
+        """Return how to load the module once called ``name``; None where no version had one."""
+        package, _dot, module = name.partition(".")
+        if package != "generator" or not module or module.partition(".")[0] in _CURRENT:
             return None
-        found = PathFinder.find_spec(name, path)
-        if found is not None and found.loader is not None:
-            return found
-        from generator.system.former_names import find_module
+        from generator._compat.former_modules import find_module
 
         return find_module(name)
 
 
-sys.meta_path.insert(0, _ModuleFinder)
+sys.meta_path.insert(0, _FormerModuleFinder)

@@ -21,20 +21,24 @@ from importlib import import_module
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from generator.checks.derived_cells import complete_package
-from generator.config.county_config import CountyConfig, load_config
-from generator.messages import _
-from generator.model.finding import Finding, SetupError
-from generator.model.resource import Package, Resource
-from generator.model.village import Village
-from generator.readers.find_files import walk_county
-from generator.readers.package_reader import PackageReader
+from generator._compat.former_members import add_former_members
+from generator._internal.checks.arithmetic.derived_cells import complete_package
+from generator._internal.config.county_config import CountyConfig, load_config
+from generator._internal.messages import _
+from generator._internal.model.finding import Finding, SetupError
+from generator._internal.model.resource import Package, Resource
+from generator._internal.model.village import Village
+from generator._internal.records.find_files import walk_county
+from generator._internal.records.package_reader import PackageReader
 
 if TYPE_CHECKING:
-    from generator.builder.build_county import BuildReport
-    from generator.reports.county_check import CheckResult
+    from generator._internal.build.build_county import BuildReport
+    from generator._internal.reports.county_check import CheckResult
 
 __all__ = ["CountyRecords", "RecordTable", "SetupError", "Village", "open_county"]
+
+# What these classes return has the members that it had in released versions, too.
+add_former_members()
 
 
 def open_county(root: str | Path) -> CountyRecords:
@@ -95,14 +99,14 @@ class CountyRecords:
 
     def check(self, as_of: date, *, workers: int = 1) -> CheckResult:
         """Return all that ``cunwu check`` finds in the records as on ``as_of``."""
-        from generator.reports.county_check import check_county
+        from generator._internal.reports.county_check import check_county
 
         return check_county(self._config.root, as_of=as_of, workers=workers)
 
     def build(self, as_of: date, *, workers: int = 1) -> BuildReport:
         """Write the sites into ``site/`` below the county's root, as ``cunwu build`` does."""
-        from generator.builder.build_county import run_build
-        from generator.builder.build_paths import BuildPaths
+        from generator._internal.build.build_county import run_build
+        from generator._internal.build.build_paths import BuildPaths
 
         root = self._config.root
         return run_build(root, BuildPaths.below(root), as_of=as_of, workers=workers)

@@ -16,18 +16,18 @@ from importlib import import_module
 from pathlib import Path
 from typing import Any
 
-from generator.system.crash import exit_crashed
-from generator.system.verbose import VERBOSE, tell_step
+from generator._internal.system.crash import exit_crashed
+from generator._internal.system.verbose import VERBOSE, tell_step
 
 try:
     import click
 
-    from generator.messages import N_, _, use_language
-    from generator.messages.languages import SOURCE, Language
+    from generator._internal.messages import N_, _, use_language
+    from generator._internal.messages.languages import SOURCE, Language
 except Exception:
     exit_crashed()
 
-# verb → what it does. Its module in generator.commands and its function bear the verb's name.
+# verb → what it does. Its module and its function bear the verb's name.
 VERBS: dict[str, str] = {
     "init": N_("建立一个县自己的公开仓库：cunwu init 文件夹"),
     "upgrade": N_("把仓库升级到现在的程序：先说会改什么，加 --apply 才改"),
@@ -64,6 +64,28 @@ VERBS: dict[str, str] = {
     "docs": N_("写出使用手册的网页：cunwu docs 手册，用浏览器打开里面的 index.html"),
     "export-docs": N_("把一个村导出为普通的 MkDocs 文档目录"),
 }
+# The verbs in each folder of ``commands``.
+_FOLDERS = {
+    "county": (
+        "init",
+        "upgrade",
+        "check",
+        "build",
+        "serve",
+        "new-village",
+        "village",
+        "items",
+        "owners",
+        "comment",
+        "words",
+        "docs",
+        "export-docs",
+    ),
+    "clerk": ("new", "template", "import", "poster", "attach", "desk", "sync"),
+    "auditor": ("diff", "verify", "reproduce", "export"),
+    "server": ("publish", "rollback", "server-config", "install-server", "backup", "restore", "doctor"),
+    "privacy": ("privacy",),
+}
 # These verbs' names are taken, by Python and by other modules.
 _MODULES = {"import": "import_sheets", "village": "change_village", "sync": "sync_county"}
 # Only verbs that write no files follow CUNWU_LANG: files are always in the county's language.
@@ -88,7 +110,10 @@ class LazyGroup(click.Group):
         if cmd_name not in VERBS:
             return None
         module = _MODULES.get(cmd_name, cmd_name.replace("-", "_"))
-        command: click.Command = getattr(import_module(f"generator.commands.{module}"), module)
+        folder = next(name for name, verbs in _FOLDERS.items() if cmd_name in verbs)
+        command: click.Command = getattr(
+            import_module(f"generator._internal.commands.{folder}.{module}"), module
+        )
         if cmd_name not in _TRANSLATED_COMMANDS and command.callback is not None:
             command.callback = _in_source_language(command.callback)
         command.help = _(VERBS[cmd_name])
@@ -165,7 +190,7 @@ def main() -> None:
 
 
 def _run_verb() -> None:
-    from generator.model.finding import HaltError, SetupError
+    from generator._internal.model.finding import HaltError, SetupError
 
     # Loaded modules live until the end, so frequent garbage collection would find nothing.
     gc.set_threshold(_GC_THRESHOLD)
@@ -229,7 +254,7 @@ def _language_from_environment() -> Language | None:
     code = os.environ.get(ASKED, "")
     if code in ("", SOURCE):
         return None
-    from generator.config.translations import load_language
+    from generator._internal.config.translations import load_language
 
     return load_language(Path.cwd(), code)
 

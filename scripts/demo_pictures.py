@@ -15,7 +15,7 @@ from pathlib import Path
 
 from PIL import Image, ImageDraw, ImageFilter
 
-from generator.model.receipt import stored_name
+from generator._internal.model.receipt import stored_name
 
 FOLDER = Path(__file__).resolve().parents[1] / "site_config" / "demo_receipts"
 WIDTH, HEIGHT = 800, 600

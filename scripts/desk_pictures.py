@@ -3,8 +3,8 @@
     .venv/bin/python scripts/desk_pictures.py
 
 Copies the sample county into a folder that is thrown away, builds it, hands in a sheet as a clerk would, and
-writes generator/manual/village.png and generator/pages/pictures/*.png. The clock stands still, so that the
-same desk gives the same pictures, but for the reviewer's key name, which is drawn by lot.
+writes generator/manual/village.png and generator/_internal/site/pictures/*.png. The clock stands still, so
+that the same desk gives the same pictures, but for the reviewer's key name, which is drawn by lot.
 """
 
 from __future__ import annotations
@@ -28,13 +28,13 @@ from werkzeug.exceptions import NotFound
 from werkzeug.middleware.shared_data import SharedDataMiddleware
 from werkzeug.serving import make_server
 
-from generator.webapp.access_control import AccessControl, free_port
-from generator.webapp.app import create_app
-from generator.webapp.app_context import AppContext
+from generator._internal.desk.web.access_control import AccessControl, free_port
+from generator._internal.desk.web.app import create_app
+from generator._internal.desk.web.app_context import AppContext
 
 ROOT = Path(__file__).resolve().parents[1]
-PICTURES = ROOT / "generator" / "pages" / "pictures"
-VILLAGE_PICTURE = ROOT / "generator" / "manual" / "village.png"
+PICTURES = ROOT / "generator/_internal/site/pictures"
+VILLAGE_PICTURE = ROOT / "generator/manual/village.png"
 CHROMIUM = "/usr/bin/chromium"
 FLAGS = ("--no-sandbox", "--disable-gpu", "--disable-background-networking", "--disable-component-update")
 # The browser's own words (choose a file, the order of a date) are English where it has no other language

@@ -17,7 +17,7 @@ trap 'rm -f "$lock"' EXIT
 python3 -c '
 import sys, zipfile
 try:
-    sys.stdout.buffer.write(zipfile.ZipFile(sys.argv[1]).read("generator/scaffold/shipped/requirements/run.lock"))
+    sys.stdout.buffer.write(zipfile.ZipFile(sys.argv[1]).read("generator/_internal/scaffold/shipped/requirements/run.lock"))
 except (KeyError, zipfile.BadZipFile):
     sys.exit(sys.argv[1] + " 不是 cunwu 的安装包，或者不完整")' "$wheel" >"$lock"
 

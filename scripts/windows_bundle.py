@@ -23,7 +23,7 @@ import zipfile
 from collections.abc import Iterator
 from pathlib import Path
 
-from generator.ocr.reader import KNOWN_MODELS
+from generator._internal.formats.ocr.reader import KNOWN_MODELS
 
 ROOT = Path(__file__).resolve().parents[1]
 NAME = "cunwu-desk"

@@ -19,11 +19,11 @@ from babel.messages.extract import extract_from_dir
 from babel.messages.pofile import read_po, write_po
 
 ROOT = Path(__file__).parents[1]
-LOCALE = ROOT / "generator" / "locale"
+LOCALE = ROOT / "generator/locale"
 POT = LOCALE / "cunwu.pot"
 TERMS_POT = LOCALE / "schemas.pot"
 TRADITIONAL = LOCALE / "zh_Hant"
-READING = ROOT / "generator" / "manual" / "villagers.md"
+READING = ROOT / "generator/manual/villagers.md"
 # What a message in Python is marked by; ``ngettext`` has a form for each number.
 MARKS = ("_", "N_", "ngettext")
 
@@ -43,8 +43,8 @@ def _in_python(fileobj: BinaryIO, keywords, comment_tags, options) -> Iterator[t
 _METHODS = [
     ("**.py", _in_python),
     ("**.j2", "jinja2.ext:babel_extract"),
-    ("engine/theme/**.html", "jinja2.ext:babel_extract"),
-    ("engine/theme/assets/**.js", "javascript"),
+    ("_internal/site/mkdocs/theme/**.html", "jinja2.ext:babel_extract"),
+    ("_internal/site/mkdocs/theme/assets/**.js", "javascript"),
 ]
 _OPTIONS = {"**.j2": {"trimmed": "true", "silent": "false"}}
 _KEYWORDS = {"_": None, "gettext": None, "ngettext": (1, 2)}
@@ -62,7 +62,9 @@ def extract_catalogue() -> bytes:
 @cache
 def _messages() -> Catalog:
     catalogue = _empty()
-    found = extract_from_dir(ROOT / "generator", _METHODS, _OPTIONS, keywords=_KEYWORDS)
+    found = extract_from_dir(
+        ROOT / "generator", _METHODS, _OPTIONS, keywords=_KEYWORDS, directory_filter=lambda _path: True
+    )
     for file, _line, message, _comments, _context in found:
         catalogue.add(message, locations=[(f"generator/{file}", 0)])
     return catalogue
@@ -70,8 +72,8 @@ def _messages() -> Catalog:
 
 @cache
 def _terms() -> Catalog:
-    from generator.config.county_config import load_config
-    from generator.config.po_export import terms_of
+    from generator._internal.config.county_config import load_config
+    from generator._internal.config.po_export import terms_of
 
     catalogue = _empty()
     for text, file in terms_of(load_config(ROOT)).items():

@@ -8,16 +8,16 @@ from datetime import date
 from functools import cache
 from pathlib import Path
 
-from generator.checks.check_village import CheckedVillage, check_village
-from generator.checks.receipt_checks import read_with_receipts
-from generator.checks.registry import require_valid_checks
-from generator.checks.succession import succession_findings, successions
-from generator.config.county_config import CountyConfig, load_config
-from generator.config.yaml_document import read_yaml
-from generator.model.finding import Finding
-from generator.model.resource import Package
-from generator.readers.find_files import walk_county
-from generator.readers.package_reader import PackageReader
+from generator._internal.checks.check_village import CheckedVillage, check_village
+from generator._internal.checks.receipt_checks import read_with_receipts
+from generator._internal.checks.registry import require_valid_checks
+from generator._internal.checks.succession import succession_findings, successions
+from generator._internal.config.county_config import CountyConfig, load_config
+from generator._internal.config.yaml_document import read_yaml
+from generator._internal.model.finding import Finding
+from generator._internal.model.resource import Package
+from generator._internal.records.find_files import walk_county
+from generator._internal.records.package_reader import PackageReader
 from tests.copies import lay
 
 ROOT = Path(__file__).parents[1]

@@ -10,8 +10,8 @@ import os
 from collections.abc import Callable
 from pathlib import Path
 
-from generator.model.receipt import Receipt
-from generator.privacy.clean_image import clean_image
+from generator._internal.model.receipt import Receipt
+from generator._internal.privacy.redact.clean_image import clean_image
 from tests.counties import changed, written
 from tests.receipts import kept, named_in_ledger, photograph
 

@@ -7,7 +7,7 @@ from collections.abc import Collection
 from datetime import date
 from pathlib import Path
 
-from generator.config.county_config import load_config
+from generator._internal.config.county_config import load_config
 from tests.copies import lay
 from tests.counties import lean
 

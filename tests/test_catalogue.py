@@ -7,63 +7,50 @@ import importlib
 import re
 from collections import Counter
 
-from generator.messages import WORDING, Wording
+from generator._internal.messages import WORDING, Wording
 from tests.catalogue import MARKS, POT, ROOT, extract_catalogue
 
 _CHINESE = re.compile(r"[\u4e00-\u9fff]")
 # Words of the law, of forms and of tables' columns, that code compares with and never prints as its own.
 _DATA_MODULES = {
-    "readers/amounts.py",
-    "readers/cell_parser.py",
-    "readers/date_parser.py",
-    "readers/grid.py",
-    "readers/header_names.py",
-    "readers/normalise_label.py",
-    "readers/number_format.py",
-    "readers/numerals.py",
-    "readers/text_file.py",
-    "readers/units.py",
-    "checks/quorum.py",
-    "checks/obligations.py",
+    "checks/elections/quorum.py",
+    "checks/calendar/obligations.py",
     "checks/receipt_checks.py",
-    "submissions/submit.py",
-    "webapp/build_submission.py",
-    "submissions/submission_contents.py",
-    "submissions/publication_lines.py",
-    "submissions/submission_message.py",
-    "submissions/posting.py",
+    "desk/submissions/submit.py",
+    "desk/web/build_submission.py",
+    "desk/submissions/submission_contents.py",
+    "desk/submissions/publication_lines.py",
+    "desk/submissions/submission_message.py",
+    "desk/submissions/posting.py",
     "exports/sqlite_export.py",
-    "engine/poster_pdf.py",
+    "site/mkdocs/poster_pdf.py",
     "git/trailers.py",
-    "readers/publications_file.py",
-    "pages/public_table.py",
+    "records/publications_file.py",
+    "site/public_table.py",
     "model/list_commitment.py",
     "exports/export_tables.py",
-    "pages/search_index/search_text.py",
-    "pages/templating/escaping.py",
+    "site/search/search_text.py",
+    "site/templating/escaping.py",
     "importer/receipts/attach_receipts.py",
     "importer/write/register_entry.py",
-    "compat/former_totals.py",
-    "readers/look_alikes.py",
-    "submissions/revert_balances.py",
-    "config/regex_safety.py",
-    "config/forbidden_columns.py",
-    "config/schemas.py",
-    "readers/damaged_text.py",
+    "_compat/former_totals.py",
+    "desk/submissions/revert_balances.py",
+    "config/catalogue/regex_safety.py",
+    "config/catalogue/forbidden_columns.py",
+    "config/catalogue/schemas.py",
     "scaffold/init_answers.py",
     "scaffold/plan_villages.py",
     "scaffold/village_list.py",
     "messages/languages.py",
     "git/commit_text.py",
-    "readers/quoting.py",
-    "history/masked_by_hand.py",
+    "history/corrections/published_corrections.py",
     "model/site.py",
-    "pages/downloads/list_totals.py",
+    "site/downloads/list_totals.py",
     "system/crash.py",  # it reports that the catalogue failed to load
 }
 _DATA = {"元", "一二三四", "其中", "原表未注明", "张贴止", "== 生成", "== 登记"}
 # Folders that know the words of forms and of privacy as data; what they say stands in messages/.
-_DATA_FOLDERS = ("privacy/", "importer/")
+_DATA_FOLDERS = ("privacy/", "importer/", "formats/")
 
 
 def test_the_template_of_messages_is_current():
@@ -73,7 +60,7 @@ def test_the_template_of_messages_is_current():
 def test_chinese_in_python_goes_through_the_catalogue():
     loose = []
     for path in sorted((ROOT / "generator").rglob("*.py")):
-        name = path.relative_to(ROOT / "generator").as_posix()
+        name = path.relative_to(ROOT / "generator").as_posix().removeprefix("_internal/")
         if name in _DATA_MODULES or name.startswith(_DATA_FOLDERS):
             continue
         module = ast.parse(path.read_text(encoding="utf-8"))
@@ -107,8 +94,8 @@ def _docstrings(module):
 def test_no_finding_is_worded_twice_under_one_code():
     tables = [
         getattr(module, name)
-        for path in sorted((ROOT / "generator" / "messages").glob("*.py"))
-        for module in [importlib.import_module(f"generator.messages.{path.stem}")]
+        for path in sorted((ROOT / "generator/_internal/messages/findings").glob("*.py"))
+        for module in [importlib.import_module(f"generator._internal.messages.findings.{path.stem}")]
         for name, value in vars(module).items()
         if name.isupper()
         and isinstance(value, dict)

@@ -7,13 +7,13 @@ from pathlib import Path
 
 import pytest
 
-from generator.messages import WORDING
-from generator.messages.import_findings import SHEETS
-from generator.messages.permission_findings import PERMISSIONS
-from generator.messages.privacy_findings import PRIVACY
-from generator.messages.receipt_findings import ATTACHING
-from generator.messages.verification_findings import VERIFICATION
-from generator.model.finding import Finding, Place
+from generator._internal.messages import WORDING
+from generator._internal.messages.findings.import_findings import SHEETS
+from generator._internal.messages.findings.permission_findings import PERMISSIONS
+from generator._internal.messages.findings.privacy_findings import PRIVACY
+from generator._internal.messages.findings.receipt_findings import ATTACHING
+from generator._internal.messages.findings.verification_findings import VERIFICATION
+from generator._internal.model.finding import Finding, Place
 from tests.counties import EXAMPLES, ROOT, county_at, examples, promise_of, verdict_on
 from tests.makers import MAKERS
 

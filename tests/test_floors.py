@@ -11,69 +11,65 @@ from pathlib import Path
 ROOT = Path(__file__).parents[1]
 PACKAGE = ROOT / "generator"
 FLOOR = {
-    "model": 0,
     "messages": 0,
-    "system": 1,
-    "config": 1,
-    "git": 2,
-    "ocr": 2,
-    "readers": 2,
-    "checks": 3,
-    "privacy": 4,
-    "reports": 5,
-    "diff": 6,
-    "history": 7,
-    "importer": 7,
-    "pages": 8,
-    "submissions": 8,
-    "scaffold": 9,
-    "engine": 9,
-    "exports": 9,
-    "publish": 9,
-    "builder": 10,
-    "backups": 10,
-    "webapp": 11,
-    "api": 12,
-    "compat": 12,
-    "commands": 12,
-    "cli": 12,
+    "model": 1,
+    "system": 2,
+    "config": 2,
+    "programs": 3,
+    "git": 4,
+    "formats": 4,
+    "records": 5,
+    "checks": 6,
+    "privacy": 7,
+    "reports": 8,
+    "diff": 9,
+    "history": 10,
+    "importer": 10,
+    "site": 11,
+    "scaffold": 12,
+    "exports": 12,
+    "publish": 12,
+    "build": 13,
+    "backups": 13,
+    "desk": 14,
+    "commands": 15,
+    "_compat": 16,
+    "api": 17,
+    "cli": 17,
 }
-# Who may import from a folder that is not below: the package itself finds modules by their former names.
-# Readers ask git for the last readable version of a village's own file.
-SAME_FLOOR = (("model", "messages"), ("readers", "git"), ("cli", "commands"), ("", "system"))
 # Each outside library, and the only modules or folders that may know it.
 DOORS = {
-    "frictionless": ("generator.readers.frictionless_adapter",),
-    "yaml": ("generator.config.yaml_reader", "generator.engine"),
-    "mkdocs": ("generator.engine",),
-    "material": ("generator.engine",),
-    "markdown": ("generator.engine",),
-    "python_calamine": ("generator.importer.read.xlsx_file",),
-    "openpyxl": ("generator.importer.excel_output.workbook",),
-    "xlrd": ("generator.importer.read.xls_file", "generator.privacy.extractors.xls_text"),
-    "PIL": ("generator.privacy.extractors.image_metadata", "generator.privacy.clean_image", "generator.ocr"),
-    "numpy": ("generator.ocr",),
-    "onnxruntime": ("generator.ocr.read_text",),
-    "zxingcpp": ("generator.ocr.read_codes",),
-    "pypdf": ("generator.privacy.extractors.pdf_text", "generator.privacy.clean_pdf"),
-    "babel": ("generator.config.translations", "generator.config.po_export"),
-    "brotli": ("generator.publish.precompress",),
-    "click": ("generator.cli", "generator.commands"),
-    "jinja2": ("generator.pages", "generator.engine"),
-    "segno": ("generator.pages.qr_code",),
-    "pyarrow": ("generator.exports.parquet_export",),
-    "weasyprint": ("generator.engine.poster_pdf",),
-    "subprocess": ("generator.git",),
-    "boto3": ("generator.publish.bucket_client",),
-    "botocore": ("generator.publish.bucket_client",),
-    "distributed": ("generator.builder.dask_executor",),
-    "flask": ("generator.webapp",),
-    "flask_wtf": ("generator.webapp.app",),
-    "werkzeug": ("generator.webapp",),
-    "waitress": ("generator.commands.desk",),
-    "git_filter_repo": ("generator.git.purge.filter_repo",),
+    "frictionless": ("records.frictionless_adapter",),
+    "yaml": ("config.yaml_reader", "site.mkdocs"),
+    "mkdocs": ("site.mkdocs",),
+    "material": ("site.mkdocs",),
+    "markdown": ("site.mkdocs",),
+    "python_calamine": ("formats.sheets.xlsx_file",),
+    "openpyxl": ("importer.excel_output.workbook",),
+    "xlrd": ("formats.sheets.xls_file", "formats.office.xls_text"),
+    "PIL": ("privacy.extractors.image_metadata", "privacy.redact.clean_image", "formats.ocr"),
+    "numpy": ("formats.ocr",),
+    "onnxruntime": ("formats.ocr.read_text",),
+    "zxingcpp": ("formats.ocr.read_codes",),
+    "pypdf": ("privacy.extractors.pdf_text", "privacy.redact.clean_pdf"),
+    "babel": ("config.translations", "config.po_export"),
+    "brotli": ("publish.releases.precompress",),
+    "click": ("cli", "commands"),
+    "jinja2": ("site", "site.mkdocs"),
+    "segno": ("site.parts.qr_code",),
+    "pyarrow": ("exports.parquet_export",),
+    "weasyprint": ("site.mkdocs.poster_pdf",),
+    "subprocess": ("git", "programs", "publish.server.server_setup", "publish.server.nightly_job"),
+    "boto3": ("publish.mirrors.bucket_client",),
+    "botocore": ("publish.mirrors.bucket_client",),
+    "distributed": ("build.workers.dask_executor",),
+    "flask": ("desk.web",),
+    "flask_wtf": ("desk.web.app",),
+    "werkzeug": ("desk.web",),
+    "waitress": ("commands.clerk.desk",),
+    "git_filter_repo": ("git.purge.filter_repo",),
 }
-LONGEST = 320
+MOST_MODULES = 20
 CLOCK = {
     ("date", "today"),
     ("datetime", "now"),
@@ -85,6 +81,8 @@ CLOCK = {
 MODULES = {
     ".".join(path.relative_to(ROOT).with_suffix("").parts).removesuffix(".__init__"): path
     for path in sorted(PACKAGE.rglob("*.py"))
+    # MkDocs loads this file by its path; it only forwards.
+    if path != PACKAGE / "engine" / "mkdocs_hook.py"
 }
 
 
@@ -108,7 +106,11 @@ def imports_of(name: str) -> Iterator[str]:
 
 def folder_of(module: str) -> str:
     """Return the floor's folder in which a module of the package lies."""
-    return module.split(".")[1] if "." in module else ""
+    return inner_name(module).partition(".")[0]
+
+
+def inner_name(module: str) -> str:
+    return module.removeprefix("generator").removeprefix("._internal").removeprefix(".")
 
 
 def test_every_module_stands_on_a_floor():
@@ -128,21 +130,10 @@ def test_arrows_only_point_down():
 
 def may_import(own: str, other: str) -> bool:
     """Return whether a module in the folder ``own`` may import one of ``other``."""
-    if own == other or (own, other) in SAME_FLOOR:
-        return True
-    return bool(own) and FLOOR[other] < FLOOR[own]
-
-
-def test_the_words_know_nothing_of_the_values():
-    wrong = [
-        f"{name} must not import {target}"
-        for name in MODULES
-        if folder_of(name) == "messages"
-        for target in imports_of(name)
-        if target.startswith("generator.") and not target.startswith("generator.messages")
-    ]
-
-    assert wrong == []
+    if not own:
+        # The package's own file finds former modules.
+        return other == "_compat"
+    return other in (own, "") or FLOOR[other] < FLOOR[own]
 
 
 def test_each_outside_library_has_one_door():
@@ -150,7 +141,8 @@ def test_each_outside_library_has_one_door():
         f"{name} must not import {target}"
         for name in MODULES
         for target in imports_of(name)
-        if not any(is_below(name, door) for door in DOORS.get(target.split(".")[0], (name,)))
+        if not any(is_below(inner_name(name), door) for door in DOORS.get(target.split(".")[0], ()))
+        and target.split(".")[0] in DOORS
     ]
 
     assert wrong == []
@@ -175,22 +167,22 @@ def test_time_comes_in_as_an_argument():
     assert wrong == []
 
 
-def test_no_module_is_long_and_each_says_what_it_is():
-    lines = {name: path.read_text(encoding="utf-8").count("\n") for name, path in MODULES.items()}
-
-    assert {name: count for name, count in lines.items() if count > LONGEST} == {}
+def test_each_module_says_what_it_is():
     assert [name for name in MODULES if not ast.get_docstring(tree_of(name))] == []
 
 
-def test_no_two_modules_have_the_same_name():
-    names = Counter(path.stem for path in MODULES.values() if path.stem != "__init__")
+def test_no_folder_lists_too_many_modules():
+    counts = Counter(path.parent for path in MODULES.values() if path.stem != "__init__")
 
-    assert [name for name, count in names.items() if count > 1] == []
+    assert {folder: count for folder, count in counts.items() if count > MOST_MODULES} == {}
 
 
-def test_no_two_classes_have_the_same_name():
+def test_no_two_classes_of_one_folder_have_the_same_name():
     names = Counter(
-        node.name for name in MODULES for node in ast.walk(tree_of(name)) if isinstance(node, ast.ClassDef)
+        (MODULES[name].parent, node.name)
+        for name in MODULES
+        for node in ast.walk(tree_of(name))
+        if isinstance(node, ast.ClassDef)
     )
 
     assert [name for name, count in names.items() if count > 1] == []

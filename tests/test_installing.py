@@ -29,7 +29,7 @@ FILES = (
     "scripts/audit.py",
     "action.yml",
     "Containerfile",
-    "generator/scaffold/files/install.sh",
+    "generator/_internal/scaffold/files/install.sh",
 )
 # They change what pip says and where it puts things, not what it takes.
 ASIDE = {"--quiet", "--disable-pip-version-check", "--no-cache-dir", "--target"}

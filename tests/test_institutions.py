@@ -6,8 +6,8 @@ from pathlib import Path
 
 import pytest
 
-from generator.config.county_config import load_config
-from generator.messages import WORDING
+from generator._internal.config.county_config import load_config
+from generator._internal.messages import WORDING
 from tests.sample import ROOT
 
 PROMISES = load_config(ROOT)

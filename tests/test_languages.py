@@ -8,7 +8,7 @@ import re
 import pytest
 from babel.messages.catalog import Catalog
 
-from generator.config.translations import placeholder_problem
+from generator._internal.config.translations import placeholder_problem
 from tests.catalogue import (
     LOCALE,
     MARKS,

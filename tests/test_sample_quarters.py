@@ -8,8 +8,8 @@ from itertools import pairwise
 
 import pytest
 
-from generator.model.period import Period
-from generator.model.resource import Package, Resource
+from generator._internal.model.period import Period
+from generator._internal.model.resource import Package, Resource
 from tests.counties import sample_packages
 
 _PACKAGES = {package.village.slug: package for package in sample_packages()[1]}

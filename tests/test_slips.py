@@ -8,15 +8,15 @@ from pathlib import Path
 
 import pytest
 
-from generator.checks.check_village import check_village
-from generator.checks.registry import require_valid_checks
-from generator.config.county_config import CountyConfig, load_config
-from generator.config.yaml_document import read_yaml
-from generator.model.finding import Finding
-from generator.model.resource import Resource
-from generator.model.village import Village
-from generator.readers.find_files import County, SourceFile, walk_county
-from generator.readers.package_reader import PackageReader
+from generator._internal.checks.check_village import check_village
+from generator._internal.checks.registry import require_valid_checks
+from generator._internal.config.county_config import CountyConfig, load_config
+from generator._internal.config.yaml_document import read_yaml
+from generator._internal.model.finding import Finding
+from generator._internal.model.resource import Resource
+from generator._internal.model.village import Village
+from generator._internal.records.find_files import County, SourceFile, walk_county
+from generator._internal.records.package_reader import PackageReader
 from tests.sample import AS_OF, ROOT, copy_sample
 
 FOLDER = Path(__file__).parent / "slips"

@@ -17,11 +17,11 @@ from random import Random
 
 import yaml
 
-from generator.config.county_config import CountyConfig, load_config
-from generator.model.village import Village
-from generator.privacy.expire_lists import commit_to_lists
-from generator.readers.find_files import County, walk_county
-from generator.system.parallel_map import parallel_map
+from generator._internal.config.county_config import CountyConfig, load_config
+from generator._internal.model.village import Village
+from generator._internal.privacy.redact.expire_lists import commit_to_lists
+from generator._internal.records.find_files import County, walk_county
+from generator._internal.system.parallel_map import parallel_map
 from tests.bench import documents, ledgers, lists
 from tests.bench.documents import quoted
 from tests.bench.names import ROOT, BenchVillage, names_file, plan_villages

@@ -15,11 +15,11 @@ NUMBERS = ("数量", "标准", "金额")
 
 
 def _ours() -> Callable[[Path, Path], int]:
-    from generator.diff.manual_changes import entered_of
-    from generator.diff.table_diff import TableDiff, compare_tables
-    from generator.diff.text_table import TextTable, parse_text_table
-    from generator.model.item import Field, TableSchema
-    from generator.readers.text_file import detect_and_decode
+    from generator._internal.diff.manual_changes import entered_of
+    from generator._internal.diff.table_diff import TableDiff, compare_tables
+    from generator._internal.diff.text_table import TextTable, parse_text_table
+    from generator._internal.formats.cells.text_file import detect_and_decode
+    from generator._internal.model.item import Field, TableSchema
 
     fields = tuple(
         Field(

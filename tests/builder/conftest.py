@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from generator.builder.build_county import BuildPaths, BuildReport, run_build
+from generator._internal.build.build_county import BuildPaths, BuildReport, run_build
 from tests.builder import furnished
 from tests.counties import changed
 from tests.once import made_once

@@ -7,7 +7,7 @@ import subprocess
 import sys
 from pathlib import Path
 
-from generator.builder.build_county import BuildPaths, BuildReport, run_build
+from generator._internal.build.build_county import BuildPaths, BuildReport, run_build
 from tests.counties import AS_OF, ROOT, county_at, lean
 from tests.sample import tree
 

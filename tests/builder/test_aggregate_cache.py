@@ -8,9 +8,14 @@ from functools import partial
 from pathlib import Path
 from typing import Any
 
-from generator.builder.build_portal import AggregateCache
-from generator.reports.village_summaries import SummaryCache, VillageSummary, digest_of_villages, pack_text
-from generator.system.cache_database import open_database
+from generator._internal.build.portal.build_portal import AggregateCache
+from generator._internal.reports.village_summaries import (
+    SummaryCache,
+    VillageSummary,
+    digest_of_villages,
+    pack_text,
+)
+from generator._internal.system.cache_database import open_database
 
 
 def village(slug: str, **told: Any) -> VillageSummary:

@@ -13,8 +13,8 @@ from pathlib import Path
 
 import pytest
 
-from generator.builder import village_builder
-from generator.model.finding import SetupError
+from generator._internal.build import village_builder
+from generator._internal.model.finding import SetupError
 from tests.builder.conftest import LIGHT, build
 from tests.sample import copy_sample, tree
 

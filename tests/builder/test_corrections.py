@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from generator.builder.build_county import BuildPaths, BuildReport, run_build
+from generator._internal.build.build_county import BuildPaths, BuildReport, run_build
 from tests.builder.furnished import furnished
 from tests.counties import AS_OF, changed
 from tests.git.recording import Records

@@ -10,10 +10,10 @@ from pathlib import Path
 
 import pytest
 
-from generator.builder.build_county import BuildPaths, BuildReport, run_build
-from generator.model.manifest import read_manifest
-from generator.publish.release_folders import files_below
-from generator.publish.verify_site import verify_site
+from generator._internal.build.build_county import BuildPaths, BuildReport, run_build
+from generator._internal.model.manifest import read_manifest
+from generator._internal.publish.releases.release_folders import files_below
+from generator._internal.publish.verify.verify_site import verify_site
 from tests.builder.furnished import furnished
 from tests.counties import AS_OF, changed
 

@@ -13,13 +13,12 @@ from typing import Any
 
 import pytest
 
-from generator.builder.build_county import BuildPaths, BuildReport, run_build
-from generator.builder.dask_batches import brief_of, run_batch
-from generator.builder.dask_executor import DaskExecutor
-from generator.builder.digests import config_digest
-from generator.builder.jobs import BuildContext
-from generator.config.county_config import load_config
-from generator.model.finding import SetupError
+from generator._internal.build.build_county import BuildPaths, BuildReport, run_build
+from generator._internal.build.digests import config_digest
+from generator._internal.build.jobs import BuildContext
+from generator._internal.build.workers.dask_executor import DaskExecutor, brief_of, run_batch
+from generator._internal.config.county_config import load_config
+from generator._internal.model.finding import SetupError
 from tests.builder.conftest import LIGHT
 from tests.clusters import Cluster, started
 from tests.sample import AS_OF, copy_sample
@@ -40,7 +39,7 @@ def preload(folder: Path, deed: str) -> list[str]:
     script = folder / "deed.py"
     script.write_text(
         "import os, time, pathlib\n"
-        "from generator.builder.village_builder import VillageBuilder\n"
+        "from generator._internal.build.village_builder import VillageBuilder\n"
         "def instead(self, task, build=VillageBuilder.build):\n"
         "    if task.village.slug == 'shiqiao':\n"
         f"        {deed}\n"

@@ -157,7 +157,8 @@ def test_a_file_in_the_place_of_a_folder_is_named_and_nothing_else_is_touched(co
 def lock_held(root: Path) -> Iterator[subprocess.Popen[bytes]]:
     """Let another process hold the lock of the builds below ``root``."""
     program = (
-        "import sys, time; from pathlib import Path; from generator.builder.build_lock import build_lock\n"
+        "import sys, time; from pathlib import Path; "
+        "from generator._internal.build.build_lock import build_lock\n"
         "with build_lock(Path(sys.argv[1])): print('held', flush=True); time.sleep(600)"
     )
     process = subprocess.Popen(

@@ -8,12 +8,12 @@ from pathlib import Path
 
 import pytest
 
-from generator.builder import find_changes
-from generator.builder.find_changes import ContentRoot
-from generator.git import run_git
-from generator.git.queries import read_head_state
-from generator.git.work_tree import index_digests
-from generator.system.cache_database import open_database
+from generator._internal.build import find_changes
+from generator._internal.build.find_changes import ContentRoot
+from generator._internal.git import run_git
+from generator._internal.git.queries import read_head_state
+from generator._internal.git.work_tree import index_digests
+from generator._internal.system.cache_database import open_database
 from tests.git.recording import Records
 
 FOLDERS = {"dong/xi", "dong/xi-2", "nan/xi"}

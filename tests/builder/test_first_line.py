@@ -9,8 +9,8 @@ from pathlib import Path
 
 import pytest
 
-from generator.builder.build_county import BuildPaths, run_build
-from generator.model.publication_log import NAME as LOG
+from generator._internal.build.build_county import BuildPaths, run_build
+from generator._internal.model.publication_log import NAME as LOG
 from tests.builder.furnished import WRITTEN, pages
 from tests.once import made_once
 from tests.publish.shown_county import AUGUST, LINE, LIST, PERSONS, REGISTER, ShownCounty

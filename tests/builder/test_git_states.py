@@ -11,9 +11,9 @@ from pathlib import Path
 
 import pytest
 
-from generator.builder.build_county import BuildPaths, run_build
-from generator.builder.executors import ProcessPool
-from generator.system import file_stats
+from generator._internal.build.build_county import BuildPaths, run_build
+from generator._internal.build.workers.executors import ProcessPool
+from generator._internal.system import file_stats
 from tests.builder.furnished import LEDGER, NOTE, WRITTEN, build, pages
 from tests.counties import AS_OF, ROOT, changed
 from tests.git.recording import Records
@@ -60,7 +60,7 @@ def actions(records: Records, tmp_path: Path) -> dict[str, Callable[[], object]]
 
     def windows() -> None:
         """Check a ledger out as git does on Windows, in a county that was made by ``cunwu init``."""
-        shutil.copy2(ROOT / "generator/scaffold/files/gitattributes", root / ".gitattributes")
+        shutil.copy2(ROOT / "generator/_internal/scaffold/files/gitattributes", root / ".gitattributes")
         records.git("config", "core.autocrlf", "true")
         (root / LEDGER).unlink()
         records.git("checkout", "-q", "--", LEDGER)

@@ -10,8 +10,8 @@ from pathlib import Path
 
 import pytest
 
-from generator.builder import page_groups
-from generator.pages import pagination
+from generator._internal.build.portal import page_groups
+from generator._internal.site.parts import pagination
 from tests.builder import furnished
 from tests.languages import speak
 

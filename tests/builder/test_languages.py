@@ -9,9 +9,9 @@ from pathlib import Path
 
 import pytest
 
-from generator.model.finding import SetupError
-from generator.model.manifest import read_manifest
-from generator.publish.verify_site import verify_site
+from generator._internal.model.finding import SetupError
+from generator._internal.model.manifest import read_manifest
+from generator._internal.publish.verify.verify_site import verify_site
 from tests.builder.conftest import build
 from tests.languages import make_up, speak
 from tests.sample import copy_sample, tree

@@ -14,14 +14,14 @@ from typing import Any
 
 import pytest
 
-from generator.builder import build_county
-from generator.builder.build_county import BuildPaths, run_build
-from generator.builder.built_sites import BuiltSite
-from generator.builder.config_cache import read_config
-from generator.builder.jobs import BuildContext, BuildResult, Result, VillageJob
-from generator.reports.county_check import check_county
-from generator.reports.village_summaries import SummaryCache, VillageSummary, pack_text
-from generator.system import parallel_map
+from generator._internal.build import build_county
+from generator._internal.build.build_county import BuildPaths, run_build
+from generator._internal.build.built_sites import BuiltSite
+from generator._internal.build.config_cache import read_config
+from generator._internal.build.jobs import BuildContext, BuildResult, Result, VillageJob
+from generator._internal.reports.county_check import check_county
+from generator._internal.reports.village_summaries import SummaryCache, VillageSummary, pack_text
+from generator._internal.system import parallel_map
 from tests import counties
 from tests.builder import furnished
 from tests.pages.test_city import summary_of

@@ -7,10 +7,10 @@ from datetime import date
 
 import pytest
 
-from generator.config.county_config import load_config
-from generator.model.site import File
-from generator.privacy.privacy_gate import PrivacyGate
-from generator.readers.find_files import walk_county
+from generator._internal.config.county_config import load_config
+from generator._internal.model.site import File
+from generator._internal.privacy.scan.privacy_gate import PrivacyGate
+from generator._internal.records.find_files import walk_county
 from tests.sample import ROOT
 
 OFFICE = "000-10010001"

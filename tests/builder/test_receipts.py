@@ -6,12 +6,12 @@ from pathlib import Path
 
 import pytest
 
-from generator.builder import digests
-from generator.config.county_config import load_config
-from generator.importer.receipts.attach_receipts import ReceiptTarget, UploadedFile, attach_files
-from generator.model.finding import SetupError
-from generator.readers.find_files import walk_county
-from generator.reports.county_check import check_county
+from generator._internal.build import digests
+from generator._internal.config.county_config import load_config
+from generator._internal.importer.receipts.attach_receipts import ReceiptTarget, UploadedFile, attach_files
+from generator._internal.model.finding import SetupError
+from generator._internal.records.find_files import walk_county
+from generator._internal.reports.county_check import check_county
 from tests.builder.conftest import LIGHT, build
 from tests.end_to_end.conftest import commit
 from tests.receipts import paper, photograph
@@ -126,7 +126,7 @@ def test_a_second_build_reads_no_picture(attached, monkeypatch):
     def read(*_arguments: object) -> bytes:
         raise AssertionError("a picture was read")
 
-    monkeypatch.setattr("generator.readers.receipt_store.ReceiptFolder.get", read)
+    monkeypatch.setattr("generator._internal.records.receipt_store.ReceiptFolder.get", read)
 
     assert build(county).built == 0
 
@@ -136,7 +136,7 @@ def test_a_county_without_receipts_asks_the_store_nothing(county, monkeypatch):
         raise AssertionError("the store was asked")
 
     monkeypatch.setattr(digests, "receipt_stat", ask)
-    monkeypatch.setattr("generator.readers.receipt_store.ReceiptFolder.get", ask)
+    monkeypatch.setattr("generator._internal.records.receipt_store.ReceiptFolder.get", ask)
 
     assert build(county).built == 5
 

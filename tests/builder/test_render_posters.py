@@ -5,9 +5,9 @@ from __future__ import annotations
 from datetime import UTC, date, datetime
 from pathlib import Path
 
-from generator.builder.render_posters import open_posters
-from generator.model.publication_log import NAME as LOG
-from generator.model.publication_log import next_entry
+from generator._internal.build.posters.render_posters import open_posters
+from generator._internal.model.publication_log import NAME as LOG
+from generator._internal.model.publication_log import next_entry
 from tests.pages.drawing import SmallCounty
 
 DAY, NOON = date(2026, 10, 20), datetime(2026, 10, 20, 12, tzinfo=UTC)

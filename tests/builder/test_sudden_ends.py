@@ -17,8 +17,8 @@ from pathlib import Path
 
 import pytest
 
-from generator.builder import build_county as building
-from generator.builder.build_county import BuildPaths, run_build
+from generator._internal.build import build_county as building
+from generator._internal.build.build_county import BuildPaths, run_build
 from tests.builder.furnished import LEDGER, NOTE, WRITTEN, build, command, furnished, pages, started
 from tests.counties import AS_OF, ROOT, changed
 
@@ -190,7 +190,7 @@ def test_a_build_for_an_earlier_day_says_what_a_clean_build_of_that_day_says(cop
 _LOADED = """
 import sys
 from generator.cli import main
-from generator.system import file_stats
+from generator._internal.system import file_stats
 file_stats.RACY_NS = 0
 sys.argv = ["cunwu", *sys.argv[1:]]
 try:

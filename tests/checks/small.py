@@ -7,18 +7,18 @@ from datetime import date
 from decimal import Decimal
 from typing import Any
 
-from generator.checks.check_context import CheckContext
-from generator.checks.registry import ALL_CHECKS
-from generator.config.due_dates import load_workdays
-from generator.config.statutes import Article, Statutes
-from generator.model.finding import Finding
-from generator.model.item import DisclosureItem, Field, TableSchema
-from generator.model.period import Period
-from generator.model.resource import Resource
-from generator.model.table import Table
-from generator.model.village import Village
-from generator.readers.csv_file import read_csv
-from generator.readers.table_reader import TableReader
+from generator._internal.checks.check_context import CheckContext
+from generator._internal.checks.registry import ALL_CHECKS
+from generator._internal.config.catalogue.due_dates import load_workdays
+from generator._internal.config.catalogue.statutes import Article, Statutes
+from generator._internal.model.finding import Finding
+from generator._internal.model.item import DisclosureItem, Field, TableSchema
+from generator._internal.model.period import Period
+from generator._internal.model.resource import Resource
+from generator._internal.model.table import Table
+from generator._internal.model.village import Village
+from generator._internal.records.csv_file import read_csv
+from generator._internal.records.table_reader import TableReader
 from tests.counties import AS_OF, ROOT
 
 VILLAGE = Village("xi", "溪口村", "999901201000", "village", "dong", "dong/xi")

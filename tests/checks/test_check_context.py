@@ -6,8 +6,8 @@ from datetime import date
 
 import pytest
 
-from generator.checks.check_context import CheckContext, cited, rule_rows
-from generator.config.county_config import load_config
+from generator._internal.checks.check_context import CheckContext, cited, rule_rows
+from generator._internal.config.county_config import load_config
 from tests.checks.small import LAW, article, context_of, read, resource_of
 from tests.counties import ROOT
 

@@ -8,7 +8,7 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from generator.readers.numerals import read_sum
+from generator._internal.formats.cells.numerals import read_sum
 from tests.checks.small import found, read
 from tests.hypothesis_examples import scaled
 

@@ -7,14 +7,14 @@ from pathlib import Path
 
 import pytest
 
-from generator.checks.continuity import continuity
-from generator.checks.registry import check_sequence
-from generator.model.finding import Finding
-from generator.model.item import DisclosureItem
-from generator.model.period import Period
-from generator.model.resource import Resource
-from generator.readers.csv_file import read_csv
-from generator.readers.table_reader import TableReader
+from generator._internal.checks.arithmetic.continuity import continuity
+from generator._internal.checks.registry import check_sequence
+from generator._internal.model.finding import Finding
+from generator._internal.model.item import DisclosureItem
+from generator._internal.model.period import Period
+from generator._internal.model.resource import Resource
+from generator._internal.records.csv_file import read_csv
+from generator._internal.records.table_reader import TableReader
 from tests.checks.small import VILLAGE
 from tests.counties import changed, sample_packages, verdict_on, written
 

@@ -8,8 +8,8 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from generator.checks.cross_table import nearest
-from generator.model.resource import Resource
+from generator._internal.checks.cross_table import nearest
+from generator._internal.model.resource import Resource
 from tests.checks.small import LAW, article, context_of, findings_of, found, read, resource_of
 from tests.hypothesis_examples import scaled
 

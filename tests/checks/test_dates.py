@@ -6,9 +6,9 @@ from datetime import date
 
 import pytest
 
-from generator.checks.dates import ageing_days
-from generator.model.finding import Finding, Place
-from generator.model.resource import Resource
+from generator._internal.checks.calendar.dates import ageing_days
+from generator._internal.model.finding import Finding, Place
+from generator._internal.model.resource import Resource
 from tests.checks.small import LAW, article, context_of, findings_of, found, read, resource_of
 
 STEP = {"from": "起", "to": "止", **LAW}

@@ -8,12 +8,12 @@ from dataclasses import replace
 
 import pytest
 
-from generator.checks.derived_cells import complete_package, redundant_cells
-from generator.config.county_config import load_config
-from generator.importer.write.shorten_records import shorten_county
-from generator.model.finding import SetupError
-from generator.pages.public_table import csv_bytes
-from generator.readers.package_reader import PackageReader
+from generator._internal.checks.arithmetic.derived_cells import complete_package, redundant_cells
+from generator._internal.config.county_config import load_config
+from generator._internal.importer.write.shorten_records import shorten_county
+from generator._internal.model.finding import SetupError
+from generator._internal.records.package_reader import PackageReader
+from generator._internal.site.public_table import csv_bytes
 from tests.counties import changed, county_at, sample_packages, verdict_on, written
 from tests.sample import copy_sample
 

@@ -12,11 +12,11 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from generator.checks.balances import ledger_flows, statement_flows
-from generator.checks.check_village import check_village
-from generator.checks.ledger_arithmetic import money
-from generator.readers.csv_file import read_csv
-from generator.readers.table_reader import TableReader
+from generator._internal.checks.arithmetic.balances import ledger_flows, statement_flows
+from generator._internal.checks.arithmetic.ledger_arithmetic import money
+from generator._internal.checks.check_village import check_village
+from generator._internal.records.csv_file import read_csv
+from generator._internal.records.table_reader import TableReader
 from tests.counties import AS_OF, changed, sample_packages, verdict_on, written
 from tests.hypothesis_examples import scaled
 

@@ -13,8 +13,8 @@ from time import process_time
 
 import pytest
 
-from generator.checks.check_context import CheckContext
-from generator.model.resource import Resource
+from generator._internal.checks.check_context import CheckContext
+from generator._internal.model.resource import Resource
 from tests.checks.small import CHECKS, context_of, resource_of, table_of
 from tests.checks.trials import HEAD, TRIALS, Trial
 

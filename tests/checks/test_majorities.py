@@ -7,9 +7,9 @@ from pathlib import Path
 
 import pytest
 
-from generator.checks.quorum import BODIES, MODES
-from generator.config.county_config import load_config
-from generator.pages.portal.check_descriptions import cited_by
+from generator._internal.checks.elections.quorum import BODIES, MODES
+from generator._internal.config.county_config import load_config
+from generator._internal.site.portal.dictionary_pages import cited_by
 from tests.counties import ROOT, changed, county_at, verdict_on
 
 Spoil = Callable[..., list[str]]

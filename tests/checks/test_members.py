@@ -9,7 +9,7 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from generator.model.table import Table
+from generator._internal.model.table import Table
 from tests.checks.small import LAW, article, context_of, findings_of, found, read, resource_of, table_of
 from tests.hypothesis_examples import scaled
 

@@ -9,7 +9,7 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from generator.checks.number_rules import money_or_count, rounded
+from generator._internal.checks.arithmetic.number_rules import money_or_count, rounded
 from tests.checks.small import LAW, article, context_of, findings_of, found, read, table_of
 from tests.hypothesis_examples import scaled
 

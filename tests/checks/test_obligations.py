@@ -8,10 +8,10 @@ from pathlib import Path
 
 import pytest
 
-from generator.checks.check_village import check_village
-from generator.checks.obligations import Obligation
-from generator.model.resource import Package, Resource
-from generator.model.table import Table
+from generator._internal.checks.calendar.obligations import Obligation
+from generator._internal.checks.check_village import check_village
+from generator._internal.model.resource import Package, Resource
+from generator._internal.model.table import Table
 from tests.counties import changed, county_at, sample_packages, verdict_on, written
 
 REGISTER = "content/dong/xi/publications.csv"

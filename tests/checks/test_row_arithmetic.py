@@ -7,8 +7,8 @@ from typing import Any
 
 import pytest
 
-from generator.model.item import Field, TableSchema
-from generator.model.table import Table
+from generator._internal.model.item import Field, TableSchema
+from generator._internal.model.table import Table
 from tests.checks.small import findings_of, read, resource_of
 
 

@@ -6,8 +6,8 @@ from typing import Any
 
 import pytest
 
-from generator.model.item import Field, TableSchema
-from generator.model.table import Table
+from generator._internal.model.item import Field, TableSchema
+from generator._internal.model.table import Table
 from tests.checks.small import LAW, article, context_of, findings_of, found, read, resource_of
 
 

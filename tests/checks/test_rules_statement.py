@@ -6,9 +6,9 @@ from pathlib import Path
 
 import pytest
 
-from generator.checks.registry import require_valid_checks
-from generator.config.county_config import load_config
-from generator.model.finding import SetupError
+from generator._internal.checks.registry import require_valid_checks
+from generator._internal.config.county_config import load_config
+from generator._internal.model.finding import SetupError
 from tests.counties import changed, county_at
 
 TIES, FIGURES, MATTERS = "schemas/ties.yaml", "schemas/figures.yaml", "schemas/matters.yaml"

@@ -11,14 +11,14 @@ from pathlib import Path
 
 import pytest
 
-from generator.checks.check_village import check_village
-from generator.config.county_config import CountyConfig, load_config
-from generator.model.finding import Finding
-from generator.model.period import Period
-from generator.model.resource import Package, Resource
-from generator.readers.csv_file import read_csv
-from generator.readers.document_file import read_document
-from generator.readers.table_reader import TableReader
+from generator._internal.checks.check_village import check_village
+from generator._internal.config.county_config import CountyConfig, load_config
+from generator._internal.model.finding import Finding
+from generator._internal.model.period import Period
+from generator._internal.model.resource import Package, Resource
+from generator._internal.records.csv_file import read_csv
+from generator._internal.records.document_file import read_document
+from generator._internal.records.table_reader import TableReader
 from tests.checks.small import VILLAGE
 from tests.counties import AS_OF, BASE, ROOT
 

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from generator.checks.registry import check_resource
+from generator._internal.checks.registry import check_resource
 from tests.checks.small import context_of
 from tests.checks.test_continuity import file_of
 from tests.counties import changed, verdict_on

@@ -8,10 +8,10 @@ from pathlib import Path
 
 import pytest
 
-from generator.checks.succession import succession_findings, successions
-from generator.model.resource import Package, Resource
-from generator.model.village import Village
-from generator.reports.county_check import check_county
+from generator._internal.checks.succession import succession_findings, successions
+from generator._internal.model.resource import Package, Resource
+from generator._internal.model.village import Village
+from generator._internal.reports.county_check import check_county
 from tests.checks.small import VILLAGE
 from tests.checks.test_continuity import BANK, CASH, ledger
 from tests.counties import AS_OF, EXAMPLES, county_at

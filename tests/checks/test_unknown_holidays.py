@@ -6,8 +6,8 @@ from datetime import date
 
 import pytest
 
-from generator.config.county_config import load_config
-from generator.publish.outcome_health import holidays_reading
+from generator._internal.config.county_config import load_config
+from generator._internal.publish.server.outcome_health import holidays_reading
 from tests.commands.conftest import cunwu
 from tests.counties import county_at, written
 from tests.sample import ROOT

@@ -6,12 +6,12 @@ from pathlib import Path
 
 import pytest
 
-from generator.commands.change_village import change_village as group
-from generator.config.county_config import load_config
-from generator.model.village import Village
-from generator.pages.village.related_villages import relatives_of
-from generator.publish.web_server import redirects_by_code
-from generator.readers.find_files import walk_county
+from generator._internal.commands.county.change_village import change_village as group
+from generator._internal.config.county_config import load_config
+from generator._internal.model.village import Village
+from generator._internal.publish.server.web_server import redirects_by_code
+from generator._internal.records.find_files import walk_county
+from generator._internal.site.village.related_villages import relatives_of
 from tests.commands.conftest import cunwu
 from tests.sample import tree
 

@@ -6,7 +6,7 @@ from datetime import UTC, date, datetime
 
 import pytest
 
-from generator.commands.common_options import china_date, effective_date
+from generator._internal.commands.common_options import china_date, effective_date
 
 
 @pytest.mark.parametrize(

@@ -9,8 +9,8 @@ from pathlib import Path
 
 import pytest
 
-from generator.git.install_hooks import install_hooks
-from generator.scaffold.template_files import script_folder
+from generator._internal.git.hooks.install_hooks import install_hooks
+from generator._internal.scaffold.template_files import script_folder
 from tests.commands.conftest import cunwu
 from tests.git.repositories import Repo, left_alone
 from tests.sample import ROOT
@@ -44,7 +44,7 @@ def test_a_verb_that_does_not_finish_never_ends_with_one(monkeypatch, error, cod
     def fail(*arguments: object, **keywords: object) -> None:
         raise error
 
-    monkeypatch.setattr("generator.builder.build_county.run_build", fail)
+    monkeypatch.setattr("generator._internal.build.build_county.run_build", fail)
 
     assert cunwu("build").returncode == code
 
@@ -79,7 +79,7 @@ def test_a_hook_refuses_after_a_crash_and_does_not_speak_of_personal_data(tmp_pa
 
 def test_a_crash_in_one_village_is_noted_for_the_script_until_a_build_succeeds(small, monkeypatch):
     with monkeypatch.context() as patch:
-        patch.setattr("generator.builder.village_builder.VillageBuilder.build", lambda *given: 1 / 0)
+        patch.setattr("generator._internal.build.village_builder.VillageBuilder.build", lambda *given: 1 / 0)
         assert cunwu("build", "--workers", "1", cwd=small).returncode == 1
     assert (small / "build/state/crashed").exists()
 

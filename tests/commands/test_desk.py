@@ -8,8 +8,8 @@ from pathlib import Path
 import pytest
 from click.testing import CliRunner
 
-from generator.commands import desk as command
-from generator.webapp import access_control
+from generator._internal.commands.clerk import desk as command
+from generator._internal.desk.web import access_control
 
 
 def test_what_is_not_handed_in_never_lies_among_the_records(county: Path):

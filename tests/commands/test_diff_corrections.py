@@ -11,10 +11,10 @@ from subprocess import CompletedProcess
 
 import pytest
 
-from generator.config.county_config import load_config
-from generator.model.publication_log import NAME as LOG
-from generator.model.publication_log import START, next_entry
-from generator.publish.record_hashes import record_hashes
+from generator._internal.config.county_config import load_config
+from generator._internal.model.publication_log import NAME as LOG
+from generator._internal.model.publication_log import START, next_entry
+from generator._internal.publish.releases.record_hashes import record_hashes
 from tests.commands.conftest import cunwu
 from tests.counties import changed, county_at
 from tests.git.recording import Records

@@ -41,7 +41,7 @@ def demo(installed: Path, tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 def test_the_wheel_is_what_runs(installed: Path, tmp_path: Path):
     python = installed.with_name("python")
-    code = "import generator.scaffold.template_files as s; print(s.shipped_folder())"
+    code = "import generator._internal.scaffold.template_files as s; print(s.shipped_folder())"
     done = subprocess.run(
         [python, "-c", code], capture_output=True, text=True, cwd=tmp_path, env=without_source(), check=True
     )

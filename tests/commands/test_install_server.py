@@ -72,7 +72,7 @@ def made(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Hub]:
         lean(county_at(hub.clone.root))
         written(hub.clone.root, "site_config/people.yaml", PEOPLE)
         written(hub.clone.root, ".gitignore", "/site/\n/site-audit/\n/build/\n")
-        mkdocs = Path(__file__).parents[2] / "generator/scaffold/files/mkdocs.yml"
+        mkdocs = Path(__file__).parents[2] / "generator/_internal/scaffold/files/mkdocs.yml"
         (hub.clone.root / "mkdocs.yml").write_bytes(mkdocs.read_bytes())
         hub.commit("起点")
         done = cunwu("install-server", hub.store, hub.www)

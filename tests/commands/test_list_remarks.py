@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from generator.privacy.named_facts import NO_FACT, masked_cells
+from generator._internal.privacy.detectors.named_facts import NO_FACT, masked_cells
 from tests.commands.conftest import cunwu
 from tests.counties import ROOT, changed, county_at, lean
 

@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from generator.commands.common_options import effective_date
+from generator._internal.commands.common_options import effective_date
 from tests.commands.conftest import cunwu
 from tests.counties import ROOT, changed, county_at, lean
 

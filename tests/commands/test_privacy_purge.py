@@ -8,10 +8,10 @@ from random import Random
 import pytest
 from click.testing import CliRunner, Result
 
-from generator.commands.privacy_hooks import install_hook
-from generator.commands.privacy_purge import purge
-from generator.git.purge.purge_record import read_purge_record, verify_record
-from generator.git.purge.value_patterns import REMOVED
+from generator._internal.commands.privacy.privacy_hooks import install_hook
+from generator._internal.commands.privacy.privacy_purge import purge
+from generator._internal.git.purge.purge_record import read_purge_record, verify_record
+from generator._internal.git.purge.value_patterns import REMOVED
 from tests.git.repositories import Repo, allow, make_key
 from tests.privacy import files
 from tests.privacy.generators import citizen, mobile

@@ -7,12 +7,12 @@ from pathlib import Path
 
 import pytest
 
-from generator.publish.release_folders import files_below
+from generator._internal.publish.releases.release_folders import files_below
 from tests.commands.conftest import cunwu
 from tests.counties import county_at, lean, written
 from tests.git.repositories import Repo
 
-FILES = Path(__file__).parents[2] / "generator" / "scaffold" / "files"
+FILES = Path(__file__).parents[2] / "generator/_internal/scaffold/files"
 
 
 @pytest.fixture

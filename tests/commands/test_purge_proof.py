@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from generator.git.purge.value_patterns import REMOVED, ValuePatterns
+from generator._internal.git.purge.value_patterns import REMOVED, ValuePatterns
 from tests.commands.conftest import cunwu
 from tests.counties import ROOT, changed, county_at, lean, written
 from tests.git.repositories import Repo

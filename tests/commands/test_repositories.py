@@ -11,15 +11,15 @@ from pathlib import Path
 import pytest
 from click.testing import CliRunner, Result
 
+from generator._internal.config.county_config import load_config
+from generator._internal.git.repository_health import require_git
+from generator._internal.model.finding import SetupError
+from generator._internal.model.manifest import Manifest, manifest_of
+from generator._internal.model.publication_log import NAME as LOG
+from generator._internal.model.publication_log import next_entry
+from generator._internal.model.site import File
+from generator._internal.publish.releases.record_hashes import record_hashes
 from generator.cli import verbs
-from generator.config.county_config import load_config
-from generator.git.repository_health import require_git
-from generator.model.finding import SetupError
-from generator.model.manifest import Manifest, manifest_of
-from generator.model.publication_log import NAME as LOG
-from generator.model.publication_log import next_entry
-from generator.model.site import File
-from generator.publish.record_hashes import record_hashes
 from tests.counties import county_at, lean
 from tests.git.recording import Records
 from tests.sample import tree

@@ -9,8 +9,8 @@ import pytest
 from openpyxl import Workbook
 from openpyxl.styles import Font
 
-from generator.scaffold.plan_villages import listed_county, plan_villages
-from generator.scaffold.village_list import ListError, read_village_list
+from generator._internal.scaffold.plan_villages import listed_county, plan_villages
+from generator._internal.scaffold.village_list import ListError, read_village_list
 from tests.commands.conftest import cunwu
 
 COUNTY = "999921000000"

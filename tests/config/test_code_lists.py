@@ -8,8 +8,8 @@ from pathlib import Path
 import pytest
 import yaml
 
-from generator.config.county_config import load_config
-from generator.model.finding import SetupError
+from generator._internal.config.county_config import load_config
+from generator._internal.model.finding import SetupError
 from tests.counties import changed
 from tests.sample import ROOT
 

@@ -7,8 +7,8 @@ import re
 
 import pytest
 
-from generator.config.code_owners import code_owners
-from generator.config.people import People, Person
+from generator._internal.config.code_owners import code_owners
+from generator._internal.config.people import People, Person
 
 STAFF = People(
     reviewers=(

@@ -6,8 +6,8 @@ from pathlib import Path
 
 import pytest
 
-from generator.config.settings import ContactChannels, load_settings
-from generator.model.finding import SetupError
+from generator._internal.config.settings import ContactChannels, load_settings
+from generator._internal.model.finding import SetupError
 from tests.sample import copy_sample
 
 

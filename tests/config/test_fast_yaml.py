@@ -6,8 +6,8 @@ import pytest
 from hypothesis import example, given, settings
 from hypothesis import strategies as st
 
-from generator.config.yaml_document import read_plain
-from generator.config.yaml_reader import read_any
+from generator._internal.config.yaml_document import read_plain
+from generator._internal.config.yaml_reader import read_any
 from tests.hypothesis_examples import scaled
 from tests.sample import ROOT
 

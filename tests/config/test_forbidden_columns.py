@@ -7,9 +7,9 @@ from pathlib import Path
 
 import pytest
 
-from generator.config.county_config import load_config
-from generator.config.forbidden_columns import personal_heading
-from generator.model.finding import SetupError
+from generator._internal.config.catalogue.forbidden_columns import personal_heading
+from generator._internal.config.county_config import load_config
+from generator._internal.model.finding import SetupError
 from tests.sample import ROOT
 
 

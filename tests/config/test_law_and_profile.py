@@ -7,9 +7,9 @@ from pathlib import Path
 
 import pytest
 
-from generator.config.county_config import load_config
-from generator.config.due_dates import DueDate, load_profile, load_workdays
-from generator.model.period import Period
+from generator._internal.config.catalogue.due_dates import DueDate, load_profile, load_workdays
+from generator._internal.config.county_config import load_config
+from generator._internal.model.period import Period
 from tests.counties import ROOT
 
 

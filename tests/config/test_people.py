@@ -6,9 +6,9 @@ from pathlib import Path
 
 import pytest
 
-from generator.config.people import FILE, Person, load_staff, with_person
-from generator.model.finding import SetupError
-from generator.scaffold.template_files import template_text
+from generator._internal.config.people import FILE, Person, load_staff, with_person
+from generator._internal.model.finding import SetupError
+from generator._internal.scaffold.template_files import template_text
 
 GOOD = "reviewers:\n  - {name: qingshi-1, role: 村务监督委员会, places: [qingxi/qingshi, baiyun]}\n"
 

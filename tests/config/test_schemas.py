@@ -8,8 +8,8 @@ from pathlib import Path
 
 import pytest
 
-from generator.config.county_config import load_config
-from generator.model.period import Period
+from generator._internal.config.county_config import load_config
+from generator._internal.model.period import Period
 from tests.counties import ROOT, changed, verdict_on, written
 
 FINANCE, OLD = "schemas/finance.yaml", "schemas/finance--2025.yaml"

@@ -7,9 +7,9 @@ from pathlib import Path
 
 import pytest
 
-from generator.config.county_config import load_config
-from generator.config.settings import load_settings
-from generator.model.finding import SetupError
+from generator._internal.config.county_config import load_config
+from generator._internal.config.settings import load_settings
+from generator._internal.model.finding import SetupError
 from tests.counties import changed
 
 SETTINGS = "site_config/county.yaml"

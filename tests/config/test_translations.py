@@ -8,11 +8,11 @@ from pathlib import Path
 
 import pytest
 
-from generator.config.translations import load_language, load_languages, placeholder_problem
-from generator.messages import _, ngettext, translate_term, use_language
-from generator.messages.translate import lazy_messages, translate_again
-from generator.model.finding import SetupError
-from generator.model.period import Period
+from generator._internal.config.translations import load_language, load_languages, placeholder_problem
+from generator._internal.messages import _, ngettext, translate_term, use_language
+from generator._internal.messages.translate import lazy_messages, translate_again
+from generator._internal.model.finding import SetupError
+from generator._internal.model.period import Period
 
 HEAD = 'msgid ""\nmsgstr ""\n"Content-Type: text/plain; charset=utf-8\\n"\n'
 
@@ -28,7 +28,9 @@ def test_a_county_of_one_language_reads_no_catalogue(tmp_path: Path):
 
 
 def test_the_command_line_starts_without_the_library_of_catalogues():
-    program = "import sys, generator.cli, generator.config.county_config; print('babel' in sys.modules)"
+    program = (
+        "import sys, generator.cli, generator._internal.config.county_config; print('babel' in sys.modules)"
+    )
     told = subprocess.run([sys.executable, "-c", program], capture_output=True, text=True, check=True)
 
     assert told.stdout == "False\n"

@@ -6,8 +6,8 @@ from pathlib import Path
 
 import pytest
 
-from generator.config.county_config import load_config
-from generator.model.finding import SetupError
+from generator._internal.config.county_config import load_config
+from generator._internal.model.finding import SetupError
 from tests.counties import changed, county_at
 
 FINANCE, PURCHASE = "schemas/finance.yaml", "schemas/purchase.yaml"

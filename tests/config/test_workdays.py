@@ -9,8 +9,8 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from generator.config.due_dates import load_workdays
-from generator.model.finding import SetupError
+from generator._internal.config.catalogue.due_dates import load_workdays
+from generator._internal.model.finding import SetupError
 from tests.counties import ROOT, written
 from tests.hypothesis_examples import scaled
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from generator.config.yaml_document import YamlProblem, read_yaml
+from generator._internal.config.yaml_document import YamlProblem, read_yaml
 
 KEYS = {"标题", "日期", "发布", "正文", "条款", "条", "内容"}
 

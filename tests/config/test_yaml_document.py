@@ -8,7 +8,7 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from generator.config.yaml_document import read_yaml
+from generator._internal.config.yaml_document import read_yaml
 from tests.hypothesis_examples import scaled
 
 

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from generator.diff.daff_format import highlight
-from generator.diff.table_diff import TableDiff, compare_tables
-from generator.diff.text_table import TextTable, parse_text_table
+from generator._internal.diff.daff_format import highlight
+from generator._internal.diff.table_diff import TableDiff, compare_tables
+from generator._internal.diff.text_table import TextTable, parse_text_table
 from tests.diff.test_table_diff import KEYED
 
 

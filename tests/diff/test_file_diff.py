@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pytest
 
-from generator.config.county_config import CountyConfig, load_config
-from generator.diff.file_diff import FileChanges, compare_versions
-from generator.readers.record_path import parse_record_path
+from generator._internal.config.county_config import CountyConfig, load_config
+from generator._internal.diff.file_diff import FileChanges, compare_versions
+from generator._internal.records.record_path import parse_record_path
 from tests.sample import ROOT
 
 LEDGER = "content/qingxi/qingshi/finance/2026-03.csv"

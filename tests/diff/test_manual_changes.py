@@ -6,13 +6,13 @@ from decimal import Decimal
 
 import pytest
 
-from generator.config.schemas import load_catalogue
-from generator.config.settings import load_settings
-from generator.diff.diff_phrases import effect_text, moves_text
-from generator.diff.manual_changes import ManualChanges, entered_of, largest_of
-from generator.diff.table_diff import TableDiff, compare_tables
-from generator.diff.text_table import TextTable, parse_text_table
-from generator.model.item import DisclosureItem
+from generator._internal.config.catalogue.schemas import load_catalogue
+from generator._internal.config.settings import load_settings
+from generator._internal.diff.diff_phrases import effect_text, moves_text
+from generator._internal.diff.manual_changes import ManualChanges, entered_of, largest_of
+from generator._internal.diff.table_diff import TableDiff, compare_tables
+from generator._internal.diff.text_table import TextTable, parse_text_table
+from generator._internal.model.item import DisclosureItem
 from tests.sample import ROOT
 
 LEDGER = "序号,日期,凭证号,摘要,主体,账户,类别,收入,支出,结余,备注\n"

@@ -10,9 +10,9 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from generator.diff.table_diff import TableDiff, compare_tables
-from generator.diff.text_table import CompareProblem, TextTable, normalise_number, parse_text_table
-from generator.model.item import Field, TableSchema
+from generator._internal.diff.table_diff import TableDiff, compare_tables
+from generator._internal.diff.text_table import CompareProblem, TextTable, normalise_number, parse_text_table
+from generator._internal.model.item import Field, TableSchema
 
 KEYED = TableSchema(
     (

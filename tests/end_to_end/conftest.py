@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from generator.builder.build_county import BuildPaths, BuildReport, run_build
+from generator._internal.build.build_county import BuildPaths, BuildReport, run_build
 from tests.sample import AS_OF, copy_sample, tree
 
 DATA = Path(__file__).parent / "data"

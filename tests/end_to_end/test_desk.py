@@ -12,8 +12,8 @@ from random import Random
 import pytest
 from playwright.sync_api import Browser, Locator, Page
 
-from generator.builder.build_county import BuildPaths, run_build
-from generator.ocr.reader import VARIABLE, read_picture
+from generator._internal.build.build_county import BuildPaths, run_build
+from generator._internal.formats.ocr.reader import VARIABLE, read_picture
 from tests.end_to_end.browsing import DESK, PHONE
 from tests.ocr.conftest import MODELS
 from tests.ocr.photographs import jpeg, ledger_page, photographed, printed

@@ -7,9 +7,9 @@ from pathlib import Path
 
 import pytest
 
-from generator.builder.build_county import BuildPaths, BuildReport, run_build
-from generator.git.install_hooks import install_hooks
-from generator.reports.county_check import check_county
+from generator._internal.build.build_county import BuildPaths, BuildReport, run_build
+from generator._internal.git.hooks.install_hooks import install_hooks
+from generator._internal.reports.county_check import check_county
 from tests.commands.conftest import cunwu
 from tests.counties import AS_OF, county_at, lean
 from tests.git.repositories import Repo

@@ -9,12 +9,12 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Browser, Page
 
-from generator.commands.common_options import china_date
-from generator.publish.caddy_config import caddy_config
-from generator.publish.last_days import names_of_day, write_last_days
-from generator.publish.nginx_config import nginx_config
-from generator.publish.village_trees import DisplayedList, TreeMetadata, VillageTree
-from generator.publish.web_server import ServerOptions
+from generator._internal.commands.common_options import china_date
+from generator._internal.publish.last_days import names_of_day, write_last_days
+from generator._internal.publish.releases.village_trees import DisplayedList, TreeMetadata, VillageTree
+from generator._internal.publish.server.caddy_config import caddy_config
+from generator._internal.publish.server.nginx_config import nginx_config
+from generator._internal.publish.server.web_server import ServerOptions
 from tests.end_to_end.browsing import hosted
 from tests.end_to_end.web_servers import NAME, Server, caddy, free_port, nginx
 

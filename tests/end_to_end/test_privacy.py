@@ -9,10 +9,10 @@ from pathlib import Path
 
 import pytest
 
-from generator.checks.check_village import check_village
-from generator.config.county_config import load_config
-from generator.readers.find_files import walk_county
-from generator.readers.package_reader import PackageReader
+from generator._internal.checks.check_village import check_village
+from generator._internal.config.county_config import load_config
+from generator._internal.records.find_files import walk_county
+from generator._internal.records.package_reader import PackageReader
 from tests.sample import AS_OF, ROOT
 
 

@@ -7,9 +7,9 @@ from collections.abc import Iterator
 import pytest
 from playwright.sync_api import Browser, ViewportSize
 
-from generator.config.county_config import load_config
-from generator.importer.receipts.attach_receipts import ReceiptTarget, UploadedFile, attach_files
-from generator.readers.find_files import walk_county
+from generator._internal.config.county_config import load_config
+from generator._internal.importer.receipts.attach_receipts import ReceiptTarget, UploadedFile, attach_files
+from generator._internal.records.find_files import walk_county
 from tests.end_to_end.browsing import DESK, PHONE
 from tests.end_to_end.conftest import build
 from tests.receipts import paper, photograph

@@ -16,10 +16,10 @@ import pytest
 from click.testing import CliRunner
 from playwright.sync_api import Browser
 
-from generator.builder.build_county import BuildPaths, run_build
+from generator._internal.build.build_county import BuildPaths, run_build
+from generator._internal.publish.releases.release_folders import files_below
+from generator._internal.site.mkdocs.site_menu import PASSING_ROBOTS
 from generator.cli import verbs
-from generator.engine.site_menu import PASSING_ROBOTS
-from generator.publish.release_folders import files_below
 from tests.counties import AS_OF, ROOT, county_at, lean
 from tests.end_to_end.web_servers import (
     NAME,

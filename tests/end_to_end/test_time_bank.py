@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 from click.testing import CliRunner
 
-from generator.commands.new import new
+from generator._internal.commands.clerk.new import new
 from tests.end_to_end.conftest import DATA, build
 from tests.pages.parsing import Parsed
 from tests.sample import lean_sample

@@ -7,9 +7,9 @@ from pathlib import Path
 
 import pytest
 
-from generator.config.settings import Settings
-from generator.engine.page_renderer import PageRenderer
-from generator.model.site import File, NavEntry, Page, Site
+from generator._internal.config.settings import Settings
+from generator._internal.model.site import File, NavEntry, Page, Site
+from generator._internal.site.mkdocs.page_renderer import PageRenderer
 
 ROOT = Path(__file__).parents[2]
 NASTY = "<b>&\"' {{ 7*7 }} {% raw %} *星* _线_ `码` </title><script>alert(1)</script>"

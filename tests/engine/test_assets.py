@@ -7,11 +7,11 @@ import re
 import shutil
 from pathlib import Path
 
-from generator.config.settings import Settings
-from generator.engine.assets import theme_files
-from generator.engine.page_renderer import PageRenderer
-from generator.engine.theme_folder import content_of
-from generator.model.site import Site
+from generator._internal.config.settings import Settings
+from generator._internal.model.site import Site
+from generator._internal.site.mkdocs.assets import theme_files
+from generator._internal.site.mkdocs.page_renderer import PageRenderer
+from generator._internal.site.mkdocs.theme_folder import content_of
 
 
 def test_every_asset_of_a_page_is_among_the_theme_files(

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from generator.engine.css_trimmer import trim
+from generator._internal.site.mkdocs.css_trimmer import trim
 
 PAGE = '<html class="no-js"><body class="box wide">'
 

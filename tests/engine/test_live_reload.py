@@ -11,7 +11,7 @@ from urllib.request import urlopen
 
 import pytest
 
-from generator.engine.live_reload import server_for
+from generator._internal.site.mkdocs.live_reload import server_for
 
 
 @pytest.fixture

@@ -7,9 +7,9 @@ from pathlib import Path
 
 import pytest
 
-import generator.engine
+import generator._internal.site.mkdocs
 
-ASSETS = Path(generator.engine.__file__).parent / "theme" / "assets"
+ASSETS = Path(generator._internal.site.mkdocs.__file__).parent / "theme" / "assets"
 
 
 @pytest.mark.parametrize("path", sorted(ASSETS.glob("*.js")), ids=lambda path: path.name)

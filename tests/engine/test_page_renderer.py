@@ -9,10 +9,10 @@ from pathlib import Path
 
 import pytest
 
-from generator.config.settings import Settings
-from generator.engine.page_renderer import PageRenderer
-from generator.model.finding import SetupError
-from generator.model.site import NavEntry, Page, Site
+from generator._internal.config.settings import Settings
+from generator._internal.model.finding import SetupError
+from generator._internal.model.site import NavEntry, Page, Site
+from generator._internal.site.mkdocs.page_renderer import PageRenderer
 from tests.engine.conftest import NASTY, village_named
 from tests.engine.reading import links_in, words_in
 

@@ -8,8 +8,8 @@ import sys
 import pypdf
 import pytest
 
-from generator.engine.poster_pdf import pdf_of
-from generator.model.finding import SetupError
+from generator._internal.model.finding import SetupError
+from generator._internal.site.mkdocs.poster_pdf import pdf_of
 
 FONT = '"Noto Sans CJK SC", sans-serif'
 

@@ -10,10 +10,10 @@ from pathlib import Path
 
 import pytest
 
-from generator.config.settings import Settings
-from generator.engine.assets import public_files, theme_files
-from generator.engine.page_renderer import PageRenderer
-from generator.model.site import File, Page, Site
+from generator._internal.config.settings import Settings
+from generator._internal.model.site import File, Page, Site
+from generator._internal.site.mkdocs.assets import public_files, theme_files
+from generator._internal.site.mkdocs.page_renderer import PageRenderer
 from tests.engine.conftest import NASTY
 
 _FEED = re.compile(r'<link rel="alternate" type="application/atom\+xml" title="([^"]*)" href="([^"]*)">')

@@ -11,10 +11,10 @@ import pytest
 from mkdocs.commands.build import build
 from mkdocs.config import load_config
 
-from generator.config.settings import Settings
-from generator.engine.mkdocs_export import write_docs_tree
-from generator.engine.page_renderer import PageRenderer
-from generator.model.site import Page, Site
+from generator._internal.config.settings import Settings
+from generator._internal.model.site import Page, Site
+from generator._internal.site.mkdocs.mkdocs_export import write_docs_tree
+from generator._internal.site.mkdocs.page_renderer import PageRenderer
 from tests.engine.reading import links_in, words_in
 
 
@@ -42,10 +42,10 @@ def test_an_exported_site_reads_the_same_under_stock_mkdocs(
 def test_plain_mkdocs_build_prints_one_village(
     root: Path, settings: Settings, village: Site, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ):
-    source = ModuleType("generator.engine.load_site")
+    source = ModuleType("generator._internal.site.mkdocs.load_site")
     source.load_site = lambda root, village_slug: village
-    monkeypatch.setitem(sys.modules, "generator.engine.load_site", source)
-    monkeypatch.setattr("generator.config.settings.load_settings", lambda root: settings)
+    monkeypatch.setitem(sys.modules, "generator._internal.site.mkdocs.load_site", source)
+    monkeypatch.setattr("generator._internal.config.settings.load_settings", lambda root: settings)
 
     build(load_config(str(root / "mkdocs.yml"), site_dir=str(tmp_path)))
 

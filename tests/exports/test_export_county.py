@@ -13,11 +13,11 @@ from pathlib import Path
 
 import pytest
 
-from generator.exports.export_county import FORMATS, ExportResult, export_county
-from generator.exports.sqlite_export import NAME
-from generator.model.finding import SetupError
-from generator.model.publication_log import NAME as LOG
-from generator.model.publication_log import next_entry
+from generator._internal.exports.export_county import FORMATS, ExportResult, export_county
+from generator._internal.exports.sqlite_export import NAME
+from generator._internal.model.finding import SetupError
+from generator._internal.model.publication_log import NAME as LOG
+from generator._internal.model.publication_log import next_entry
 from tests.git.repositories import Repo
 from tests.sample import AS_OF, ROOT, copy_sample, lean_sample
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from generator.git.cat_file import BlobReader
+from generator._internal.git.cat_file import BlobReader
 from tests.git.recording import Records
 
 

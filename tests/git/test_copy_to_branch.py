@@ -7,9 +7,9 @@ from pathlib import Path
 
 import pytest
 
-from generator.git.copy_to_branch import copy_to_branch
-from generator.model.finding import SetupError
-from generator.publish.release_folders import files_below
+from generator._internal.git.remote.copy_to_branch import copy_to_branch
+from generator._internal.model.finding import SetupError
+from generator._internal.publish.releases.release_folders import files_below
 from tests.git.repositories import Repo
 
 

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from generator.git.run_program import run_program
+from generator._internal.programs.run_program import run_program
 
 
 def test_git_answers_in_english_on_a_chinese_desktop(tmp_path: Path, monkeypatch: pytest.MonkeyPatch):

@@ -9,8 +9,8 @@ from random import Random
 
 import pytest
 
-from generator.git.install_hooks import install_hooks
-from generator.model.finding import SetupError
+from generator._internal.git.hooks.install_hooks import install_hooks
+from generator._internal.model.finding import SetupError
 from tests.git.repositories import Repo
 from tests.privacy.generators import citizen, mobile
 

@@ -13,8 +13,8 @@ from typing import Any
 
 import pytest
 
-from generator.git.restic import Restic
-from generator.model.finding import SetupError
+from generator._internal.model.finding import SetupError
+from generator._internal.programs.restic import Restic
 
 pytestmark = pytest.mark.soak
 
@@ -82,7 +82,10 @@ def test_restic_ends_when_the_program_that_started_it_is_killed(backups):
     (key,) = Path(backups.place).glob("keys/*")
     key.unlink()
     os.mkfifo(key)
-    code = f"from generator.git.restic import Restic; Restic({backups.place!r}, 'key').snapshots()"
+    code = (
+        f"from generator._internal.programs.restic import Restic; "
+        f"Restic({backups.place!r}, 'key').snapshots()"
+    )
     with subprocess.Popen([sys.executable, "-c", code]) as program, key.open("wb") as pipe:
         program.kill()
         watch = select.poll()

@@ -9,16 +9,16 @@ from random import Random
 
 import pytest
 
-from generator.git.copy_to_branch import copy_to_branch
-from generator.git.file_hashes import contents_by_path
-from generator.git.install_hooks import install_hooks
-from generator.git.purge.find_value import survey
-from generator.git.purge.purge_history import PurgeRequest, purge_history, require_fit
-from generator.git.purge.value_patterns import REMOVED, ValuePatterns
-from generator.git.remote_sync import create_bundle, holds_bundle, read_bundle
-from generator.git.repository import CommitAuthor, Repository
-from generator.privacy.embedded_texts import embedded_texts
-from generator.publish.release_folders import files_below
+from generator._internal.git.file_hashes import contents_by_path
+from generator._internal.git.hooks.install_hooks import install_hooks
+from generator._internal.git.purge.find_value import survey
+from generator._internal.git.purge.purge_history import PurgeRequest, purge_history, require_fit
+from generator._internal.git.purge.value_patterns import REMOVED, ValuePatterns
+from generator._internal.git.remote.copy_to_branch import copy_to_branch
+from generator._internal.git.remote.remote_sync import create_bundle, holds_bundle, read_bundle
+from generator._internal.git.repository import CommitAuthor, Repository
+from generator._internal.privacy.scan.embedded_texts import embedded_texts
+from generator._internal.publish.releases.release_folders import files_below
 from tests.git.repositories import Repo
 from tests.privacy.generators import mobile
 

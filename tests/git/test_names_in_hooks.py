@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from generator.git.install_hooks import install_hooks
+from generator._internal.git.hooks.install_hooks import install_hooks
 from tests.commands.conftest import cunwu
 from tests.git.repositories import Repo
 

@@ -12,8 +12,8 @@ from random import Random
 
 import pytest
 
-from generator.git.purge.find_value import SearchResult, survey
-from generator.git.purge.purge_history import (
+from generator._internal.git.purge.find_value import SearchResult, survey
+from generator._internal.git.purge.purge_history import (
     PurgeRefusedError,
     PurgeRequest,
     PurgeResult,
@@ -22,9 +22,9 @@ from generator.git.purge.purge_history import (
     require_fit,
     require_reachable,
 )
-from generator.git.purge.purge_record import read_purge_record
-from generator.git.purge.value_patterns import REMOVED, ValuePatterns, ValueTooShortError
-from generator.privacy.embedded_texts import embedded_texts
+from generator._internal.git.purge.purge_record import read_purge_record
+from generator._internal.git.purge.value_patterns import REMOVED, ValuePatterns, ValueTooShortError
+from generator._internal.privacy.scan.embedded_texts import embedded_texts
 from tests.git.repositories import Repo
 from tests.privacy import files
 from tests.privacy.generators import citizen_x, mobile

@@ -9,8 +9,8 @@ from pathlib import Path
 
 import pytest
 
-from generator.compat.former_caches import read_versions
-from generator.git.queries import NO_VERSIONS, LastCommit
+from generator._compat.former_caches import read_versions
+from generator._internal.git.queries import NO_VERSIONS, LastCommit
 
 WHO = {"GIT_AUTHOR_NAME": "甲", "GIT_AUTHOR_EMAIL": "a@example.invalid"}
 WHO |= {"GIT_COMMITTER_NAME": "甲", "GIT_COMMITTER_EMAIL": "a@example.invalid"}

@@ -7,10 +7,10 @@ from pathlib import Path
 
 import pytest
 
-from generator.git.commit_messages import list_notes, list_ref_commits
-from generator.git.locked_keys import WrongPassphraseError, make_locked_key, unlocked
-from generator.git.repository import Blob, CommitAuthor, GitRefusedError, Repository
-from generator.model.finding import SetupError
+from generator._internal.git.commit_messages import list_notes, list_ref_commits
+from generator._internal.git.repository import Blob, CommitAuthor, GitRefusedError, Repository
+from generator._internal.model.finding import SetupError
+from generator._internal.programs.locked_keys import WrongPassphraseError, make_locked_key, unlocked
 from tests.git.repositories import Repo
 
 MAKER = CommitAuthor("报账员", datetime(2026, 10, 20, 1, 0, tzinfo=UTC))

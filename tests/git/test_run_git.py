@@ -6,14 +6,14 @@ from pathlib import Path
 
 import pytest
 
-from generator.compat.former_caches import read_versions
-from generator.diff.snapshots import renamed_between
-from generator.git.cat_file import BlobReader
-from generator.git.commit_messages import list_notes, list_ref_commits
-from generator.git.file_hashes import contents_by_path
-from generator.git.git_log import list_commits
-from generator.git.purge.find_value import list_objects
-from generator.git.queries import (
+from generator._compat.former_caches import read_versions
+from generator._internal.diff.snapshots import renamed_between
+from generator._internal.git.cat_file import BlobReader
+from generator._internal.git.commit_messages import list_notes, list_ref_commits
+from generator._internal.git.file_hashes import contents_by_path
+from generator._internal.git.git_log import list_commits
+from generator._internal.git.purge.find_value import list_objects
+from generator._internal.git.queries import (
     list_changes,
     list_messages,
     list_refs,
@@ -21,10 +21,10 @@ from generator.git.queries import (
     short_length,
     uncommitted_paths,
 )
-from generator.git.repository import Repository
-from generator.git.repository_health import head_commit
-from generator.git.run_git import git_output
-from generator.model.finding import SetupError
+from generator._internal.git.repository import Repository
+from generator._internal.git.repository_health import head_commit
+from generator._internal.git.run_git import git_output
+from generator._internal.model.finding import SetupError
 from tests.git.recording import Records
 
 ROWS = "".join(f"{number},第{number * 37 % 101}户\n" for number in range(40))

@@ -11,15 +11,15 @@ from pathlib import Path
 
 import pytest
 
-from generator.git.purge.purge_record import (
+from generator._internal.git.purge.purge_record import (
     PurgeRecord,
     list_records,
     read_purge_record,
     verify_record,
     write_record,
 )
-from generator.git.ssh_signatures import PURGE, Signer, find_signer, verify_signature
-from generator.model.finding import SetupError
+from generator._internal.git.ssh_signatures import PURGE, Signer, find_signer, verify_signature
+from generator._internal.model.finding import SetupError
 from tests.git.repositories import Repo, allow, make_key
 
 TEXT = "清除记录\n".encode()

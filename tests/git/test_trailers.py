@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from generator.git.trailers import NO_TRAILERS, Trailers, read_trailers
+from generator._internal.git.trailers import NO_TRAILERS, Trailers, read_trailers
 
 
 def test_the_four_lines_of_the_desk_are_read():

@@ -11,13 +11,13 @@ from random import Random
 
 import pytest
 
-from generator.compat.former_caches import read_versions
-from generator.git.git_log import Commit, FileChange, GitLogItem, list_commits, stream_commits
-from generator.git.queries import read_head_state
-from generator.git.trailers import NO_TRAILERS
-from generator.history.history_cache import HistoryCache, PackedHistory
-from generator.history.history_index import HistoryIndex
-from generator.history.timeline import (
+from generator._compat.former_caches import read_versions
+from generator._internal.git.git_log import Commit, FileChange, GitLogItem, list_commits, stream_commits
+from generator._internal.git.queries import read_head_state
+from generator._internal.git.trailers import NO_TRAILERS
+from generator._internal.history.history_cache import HistoryCache, PackedHistory
+from generator._internal.history.history_index import HistoryIndex
+from generator._internal.history.timeline import (
     FileVersion,
     Timeline,
     add_version,
@@ -25,7 +25,7 @@ from generator.history.timeline import (
     passed_by,
     read_timeline,
 )
-from generator.system.cache_database import open_database
+from generator._internal.system.cache_database import open_database
 from tests.git.recording import Records
 
 FOLDERS = ["dong/xi", "dong/bei", "dong/_township", "_county"]
@@ -220,7 +220,7 @@ def test_only_new_commits_are_read_until_the_history_is_rewritten(
         records.write("content/dong/xi/caf\udce9.csv", day)
         commits.append(records.commit(day))
         with monkeypatch.context() as patch:
-            patch.setattr("generator.git.git_log.stream_commits", watched)
+            patch.setattr("generator._internal.git.git_log.stream_commits", watched)
             CachedHistory(records.root, "content", memory)
             CachedHistory(records.root, "content", memory)
         require_same(records.root, "content", memory)

@@ -6,13 +6,13 @@ from datetime import UTC, date, datetime
 from pathlib import Path
 from random import Random
 
-from generator.config.county_config import load_config
-from generator.history.log_cache import LogCache
-from generator.history.published_corrections import with_log
-from generator.history.timeline import NO_TIMELINE
-from generator.model.publication_log import NAME, PUBLICATION, START, LogEntry
-from generator.reports.village_summaries import unpack_text
-from generator.system.cache_database import open_database
+from generator._internal.config.county_config import load_config
+from generator._internal.history.corrections.published_corrections import with_log
+from generator._internal.history.log_cache import LogCache
+from generator._internal.history.timeline import NO_TIMELINE
+from generator._internal.model.publication_log import NAME, PUBLICATION, START, LogEntry
+from generator._internal.reports.village_summaries import unpack_text
+from generator._internal.system.cache_database import open_database
 from tests.counties import county_at, lean
 
 FOLDERS = ("dong/xi", "dong/_township")

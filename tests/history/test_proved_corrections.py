@@ -9,13 +9,16 @@ from typing import Any
 
 import pytest
 
-from generator.history.corrections_report import (
+from generator._internal.history.corrections.corrections_report import (
     corrections_csv,
     corrections_html,
     corrections_json,
     corrections_text,
 )
-from generator.history.county_corrections import CountyCorrections, read_county_corrections
+from generator._internal.history.corrections.county_corrections import (
+    CountyCorrections,
+    read_county_corrections,
+)
 from tests.pages.drawing import ledger
 from tests.pages.test_correction_pages import LINE, RIGHT, ROWS
 from tests.pages.test_public_corrections import SEPTEMBER, VILLAGE, Public

@@ -8,12 +8,17 @@ from pathlib import Path
 
 import pytest
 
-from generator.config.county_config import CountyConfig, load_config
-from generator.git.cat_file import BlobReader
-from generator.history.public_versions import PublicVersion
-from generator.history.record_corrections import MOVED, Correction, PublishedFile, corrections_of
-from generator.history.timeline import read_timeline
-from generator.readers.record_path import parse_record_path
+from generator._internal.config.county_config import CountyConfig, load_config
+from generator._internal.git.cat_file import BlobReader
+from generator._internal.history.corrections.record_corrections import (
+    MOVED,
+    Correction,
+    PublishedFile,
+    corrections_of,
+)
+from generator._internal.history.public_versions import PublicVersion
+from generator._internal.history.timeline import read_timeline
+from generator._internal.records.record_path import parse_record_path
 from tests.git.recording import Records
 from tests.sample import ROOT
 

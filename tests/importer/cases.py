@@ -10,8 +10,8 @@ from typing import Any
 import xlwt
 from openpyxl.comments import Comment
 
-from generator.importer.recognise.table_identity import GivenIdentity
-from generator.readers.header_names import ColumnMapping
+from generator._internal.formats.cells.header_names import ColumnMapping
+from generator._internal.importer.recognise.identity.table_identity import GivenIdentity
 from tests.importer.making import (
     ENTRIES,
     EXPENSE,

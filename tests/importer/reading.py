@@ -6,15 +6,15 @@ from dataclasses import dataclass
 from functools import cache
 from pathlib import Path
 
-from generator.config.county_config import CountyConfig, load_config
-from generator.importer.read.open_file import open_workbook
-from generator.importer.recognise.import_context import ImportContext
-from generator.importer.recognise.recognise_tables import RecognisedWorkbook, recognise_tables
-from generator.importer.recognise.table_identity import CountyIndex, GivenIdentity
-from generator.importer.write.table_csv import csv_content
-from generator.model.period import Period
-from generator.readers.find_files import County, walk_county
-from generator.readers.header_names import ColumnMapping
+from generator._internal.config.county_config import CountyConfig, load_config
+from generator._internal.formats.cells.header_names import ColumnMapping
+from generator._internal.importer.read.open_file import open_workbook
+from generator._internal.importer.recognise.identity.table_identity import CountyIndex, GivenIdentity
+from generator._internal.importer.recognise.import_context import ImportContext
+from generator._internal.importer.recognise.recognise_tables import RecognisedWorkbook, recognise_tables
+from generator._internal.importer.write.table_csv import csv_content
+from generator._internal.model.period import Period
+from generator._internal.records.find_files import County, walk_county
 
 ROOT = Path(__file__).parents[2]
 

@@ -14,8 +14,8 @@ from pathlib import Path
 import pytest
 from PIL import Image
 
-from generator.config.county_config import load_config
-from generator.importer.receipts.attach_receipts import (
+from generator._internal.config.county_config import load_config
+from generator._internal.importer.receipts.attach_receipts import (
     FILE_LIMIT,
     AttachResult,
     ReceiptTarget,
@@ -23,13 +23,13 @@ from generator.importer.receipts.attach_receipts import (
     attach_files,
     detach_receipt,
 )
-from generator.importer.receipts.list_receipts import named_receipts, unused_receipts
-from generator.messages.receipt_findings import ATTACHING
-from generator.model.finding import SetupError
-from generator.model.receipt import Receipt, read_receipts
-from generator.privacy.require_receipt_store import require_receipt_store
-from generator.readers.find_files import walk_county
-from generator.readers.receipt_store import look_up, store_of
+from generator._internal.importer.receipts.list_receipts import named_receipts, unused_receipts
+from generator._internal.messages.findings.receipt_findings import ATTACHING
+from generator._internal.model.finding import SetupError
+from generator._internal.model.receipt import Receipt, read_receipts
+from generator._internal.privacy.scan.require_receipt_store import require_receipt_store
+from generator._internal.records.find_files import walk_county
+from generator._internal.records.receipt_store import look_up, store_of
 from tests.counties import AS_OF, changed, county_at, verdict_on, written
 from tests.privacy.generators import citizen, mobile
 from tests.privacy.test_clean_image import bomb

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pytest
 
-from generator.importer.read.cell_edits import parse_cell_name, with_edits
-from generator.readers.grid import Grid, Kind, Workbook
-from generator.readers.text_file import read_text_grid
+from generator._internal.formats.cells.grid import Grid, Kind, Workbook
+from generator._internal.formats.cells.text_file import read_text_grid
+from generator._internal.importer.read.cell_edits import parse_cell_name, with_edits
 
 
 def book(text: str) -> Workbook:

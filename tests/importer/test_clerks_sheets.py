@@ -6,10 +6,10 @@ from datetime import date
 
 import pytest
 
-from generator.config.county_config import load_config
-from generator.importer.import_results import ImportReport
-from generator.importer.import_tables import ImportOptions, import_tables
-from generator.readers.header_names import ColumnMapping
+from generator._internal.config.county_config import load_config
+from generator._internal.formats.cells.header_names import ColumnMapping
+from generator._internal.importer.import_results import ImportReport
+from generator._internal.importer.import_tables import ImportOptions, import_tables
 from tests.importer.making import text, xlsx
 from tests.importer.reading import ROOT
 

@@ -6,8 +6,8 @@ from collections.abc import Sequence
 
 import pytest
 
-from generator.importer.import_results import ImportReport
-from generator.readers.header_names import ColumnMapping
+from generator._internal.formats.cells.header_names import ColumnMapping
+from generator._internal.importer.import_results import ImportReport
 from tests.importer.making import text, xlsx
 from tests.importer.test_clerks_sheets import errors, put, told
 

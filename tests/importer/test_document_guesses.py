@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from generator.importer.documents.document_yaml import rows_of
+from generator._internal.importer.documents.document_yaml import rows_of
 from tests.commands.test_import_documents import errors, imported
 from tests.importer import test_statements
 from tests.importer.test_word_documents import SIGNED, body, open_texts, read

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from generator.config.county_config import load_config
-from generator.importer.documents.recognise_document import recognise_document
-from generator.importer.documents.text_source import DocumentTable
+from generator._internal.config.county_config import load_config
+from generator._internal.importer.documents.fields.recognise_document import recognise_document
+from generator._internal.importer.documents.reading.text_source import DocumentTable
 from tests.importer.reading import ROOT
 
 

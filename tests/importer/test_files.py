@@ -12,7 +12,7 @@ import pytest
 import xlwt
 from xlwt import CompoundDoc
 
-from generator.importer.read.open_file import SHEET_LIMIT, open_workbook
+from generator._internal.importer.read.open_file import SHEET_LIMIT, open_workbook
 from tests.importer.cases import PLAIN
 from tests.importer.making import repacked, text, xls, xlsx, zipped
 from tests.importer.reading import read

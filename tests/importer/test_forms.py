@@ -8,7 +8,7 @@ from collections.abc import Callable
 
 import pytest
 
-from generator.importer.read.open_file import open_workbook
+from generator._internal.importer.read.open_file import open_workbook
 from tests.importer.making import ENTRIES, HEADING, LEDGER, TITLE, repacked, text, xls, xlsx, zipped
 from tests.importer.reading import read
 

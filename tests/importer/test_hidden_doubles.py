@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from generator.importer.import_results import ImportReport
-from generator.readers.header_names import ColumnMapping
+from generator._internal.formats.cells.header_names import ColumnMapping
+from generator._internal.importer.import_results import ImportReport
 from tests.importer.making import xlsx
 from tests.importer.test_clerks_sheets import errors, put
 from tests.importer.test_proof import cell, column, sheet

@@ -8,13 +8,13 @@ from pathlib import Path
 
 import pytest
 
-from generator.config.county_config import load_config
-from generator.importer.import_results import ImportReport
-from generator.importer.import_tables import ImportOptions, import_tables
-from generator.importer.recognise.table_identity import GivenIdentity
-from generator.importer.write.shorten_records import shorten_county
-from generator.model.finding import SetupError
-from generator.readers.header_names import ColumnMapping
+from generator._internal.config.county_config import load_config
+from generator._internal.formats.cells.header_names import ColumnMapping
+from generator._internal.importer.import_results import ImportReport
+from generator._internal.importer.import_tables import ImportOptions, import_tables
+from generator._internal.importer.recognise.identity.table_identity import GivenIdentity
+from generator._internal.importer.write.shorten_records import shorten_county
+from generator._internal.model.finding import SetupError
 from tests.counties import county_at
 from tests.importer.making import HEADING, changed, identity, mobile, text, with_column, xlsx
 
@@ -260,7 +260,7 @@ def test_a_county_without_a_private_root_takes_no_list_of_persons(root):
 
 
 def _all_text(report: ImportReport) -> str:
-    from generator.commands.import_report import report_facts, report_lines
+    from generator._internal.commands.clerk.import_report import report_facts, report_lines
 
     return json.dumps(report_facts(report), ensure_ascii=False) + "\n".join(
         report_lines(report, is_dry=False)
@@ -433,7 +433,7 @@ def test_a_village_may_be_told_apart_from_its_office(root):
 
 
 def _asked(root: Path, *, village: str) -> GivenIdentity:
-    from generator.readers.find_files import walk_county
+    from generator._internal.records.find_files import walk_county
 
     return GivenIdentity(village=walk_county(load_config(root)).village_named(village))
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from generator.importer.import_results import ImportReport
+from generator._internal.importer.import_results import ImportReport
 from tests.importer.test_columns_by_contents import column, imported, stops
 
 # The sample's account closes September with 130396.47.

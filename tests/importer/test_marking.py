@@ -12,10 +12,10 @@ import pytest
 from openpyxl.comments import Comment
 from openpyxl.styles import Font
 
-from generator.importer.cell_findings import CellFinding
-from generator.importer.excel_output.annotated_workbook import marked_copy
-from generator.importer.import_tables import ImportOptions, import_tables
-from generator.importer.read.open_file import open_workbook
+from generator._internal.importer.cell_findings import CellFinding
+from generator._internal.importer.excel_output.annotated_workbook import marked_copy
+from generator._internal.importer.import_tables import ImportOptions, import_tables
+from generator._internal.importer.read.open_file import open_workbook
 from tests.importer.making import ENTRIES, HEADING, TITLE, changed, identity, repacked, text, xls, xlsx
 from tests.importer.reading import county, read
 
@@ -145,10 +145,10 @@ def test_what_is_personal_is_not_repeated():
 
 def remarks_hiding(content: bytes) -> list[CellFinding]:
     """Return the remarks that the importer makes, which knows what is personal."""
-    from generator.importer.recognise.import_context import ImportContext
-    from generator.importer.recognise.recognise_tables import recognise_tables
-    from generator.importer.recognise.table_identity import CountyIndex, GivenIdentity
-    from generator.privacy.detect_personal_data import detect
+    from generator._internal.importer.recognise.identity.table_identity import CountyIndex, GivenIdentity
+    from generator._internal.importer.recognise.import_context import ImportContext
+    from generator._internal.importer.recognise.recognise_tables import recognise_tables
+    from generator._internal.privacy.detectors.detect_personal_data import detect
 
     config, walked = county()
     knowledge = ImportContext(

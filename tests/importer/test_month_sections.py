@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from generator.importer.import_results import ImportReport
-from generator.importer.recognise.rows.row_words import Role
+from generator._internal.importer.import_results import ImportReport
+from generator._internal.importer.recognise.rows.row_words import Role
 from tests.importer.test_clerks_sheets import errors
 from tests.importer.test_proof import LIST, column, sheet
 from tests.importer.test_what_books_mean import lines

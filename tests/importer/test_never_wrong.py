@@ -10,7 +10,7 @@ from random import Random
 
 import pytest
 
-from generator.importer.import_tables import ImportOptions, import_tables
+from generator._internal.importer.import_tables import ImportOptions, import_tables
 from tests.hypothesis_examples import scaled
 from tests.importer.habits import LEDGER_HABITS, LIST_HABITS, UNHEARD, USUAL, Sheet, ledger, subsidy_list
 from tests.importer.making import xlsx

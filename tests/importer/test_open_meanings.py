@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from generator.importer.import_results import ImportReport
-from generator.importer.recognise.rows.row_words import Role
+from generator._internal.importer.import_results import ImportReport
+from generator._internal.importer.recognise.rows.row_words import Role
 from tests.importer.making import xlsx
 from tests.importer.test_clerks_sheets import errors, put
 from tests.importer.test_proof import column, sheet

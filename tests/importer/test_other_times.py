@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from generator.importer.recognise.rows.row_words import Role
+from generator._internal.importer.recognise.rows.row_words import Role
 from tests.importer.test_clerks_sheets import errors
 from tests.importer.test_proof import LIST, column, hint, sheet
 from tests.importer.test_what_books_mean import lines

@@ -4,16 +4,16 @@ from __future__ import annotations
 
 import pytest
 
-from generator.importer.account.hidden_cells import hidden_parts
-from generator.importer.cell_findings import HIDDEN, FindingFactory
-from generator.importer.read.open_file import kind_of_text, kind_of_zip
-from generator.importer.recognise.value_aliases import spellings_for
-from generator.importer.write.table_csv import csv_content
-from generator.model.item import Field, TableSchema
-from generator.readers.amounts import read_amount
-from generator.readers.grid import BLANK, Grid, formatted_cell, text_cell
-from generator.readers.header_names import ColumnMapping
-from generator.readers.text_file import TextProblem, read_text_grid
+from generator._internal.formats.cells.amounts import read_amount
+from generator._internal.formats.cells.grid import BLANK, Grid, formatted_cell, text_cell
+from generator._internal.formats.cells.header_names import ColumnMapping
+from generator._internal.formats.cells.text_file import TextProblem, read_text_grid
+from generator._internal.importer.account.hidden_cells import hidden_parts
+from generator._internal.importer.cell_findings import HIDDEN, FindingFactory
+from generator._internal.importer.read.open_file import kind_of_text, kind_of_zip
+from generator._internal.importer.recognise.value_aliases import spellings_for
+from generator._internal.importer.write.table_csv import csv_content
+from generator._internal.model.item import Field, TableSchema
 
 
 def speaker(*personal: str, hides_all: bool = False) -> FindingFactory:

@@ -7,12 +7,12 @@ from typing import Any
 
 import pytest
 
-from generator.importer.account.cell_fates import Fate, account_for, without_fate
-from generator.importer.cell_findings import FindingFactory
-from generator.importer.import_results import ImportReport
-from generator.importer.prove.verdict import GivenFigure, Witness
-from generator.importer.recognise.rows.row_words import Role
-from generator.readers.grid import Grid, text_cell
+from generator._internal.formats.cells.grid import Grid, text_cell
+from generator._internal.importer.account.cell_fates import Fate, account_for, without_fate
+from generator._internal.importer.cell_findings import FindingFactory
+from generator._internal.importer.import_results import ImportReport
+from generator._internal.importer.prove.verdict import GivenFigure, Witness
+from generator._internal.importer.recognise.rows.row_words import Role
 from tests.importer.making import xlsx
 from tests.importer.test_clerks_sheets import errors, put
 

@@ -7,14 +7,14 @@ from pathlib import Path
 
 import pytest
 
-from generator.config.county_config import load_config
-from generator.importer.import_results import REPLACED, ImportedTable, ImportReport
-from generator.importer.import_tables import ImportOptions, import_tables
-from generator.importer.receipts.receipt_changes import ReceiptChange
-from generator.importer.recognise.table_identity import GivenIdentity
-from generator.importer.write.import_target import SAME
-from generator.model.period import read_stem
-from generator.model.receipt import Receipt
+from generator._internal.config.county_config import load_config
+from generator._internal.importer.import_results import REPLACED, ImportedTable, ImportReport
+from generator._internal.importer.import_tables import ImportOptions, import_tables
+from generator._internal.importer.receipts.receipt_changes import ReceiptChange
+from generator._internal.importer.recognise.identity.table_identity import GivenIdentity
+from generator._internal.importer.write.import_target import SAME
+from generator._internal.model.period import read_stem
+from generator._internal.model.receipt import Receipt
 from tests.counties import AS_OF, county_at
 from tests.receipts import LEDGER, named_in_ledger, spot_in
 

@@ -7,7 +7,7 @@ from io import BytesIO
 import pytest
 from openpyxl import Workbook
 
-from generator.importer.recognise.rows.row_words import Role
+from generator._internal.importer.recognise.rows.row_words import Role
 from tests.importer.making import xlsx
 from tests.importer.test_clerks_sheets import put, told
 from tests.importer.test_columns_by_contents import LAND, LIST, column, imported, rows_of, stops

@@ -6,7 +6,7 @@ from decimal import Decimal
 
 import pytest
 
-from generator.readers.header_names import ColumnMapping
+from generator._internal.formats.cells.header_names import ColumnMapping
 from tests.importer.test_clerks_sheets import errors
 from tests.importer.test_hidden_doubles import DEBTS
 from tests.importer.test_proof import LEDGER, LIST, column, sheet

@@ -10,9 +10,9 @@ from typing import Any
 
 import pytest
 
-from generator.importer.write.table_csv import csv_content, difference, parse_table_rows
-from generator.model.period import read_stem
-from generator.readers.find_files import list_files
+from generator._internal.importer.write.table_csv import csv_content, difference, parse_table_rows
+from generator._internal.model.period import read_stem
+from generator._internal.records.find_files import list_files
 from tests.importer.making import xlsx
 from tests.importer.reading import ROOT, asked_for, county, read
 

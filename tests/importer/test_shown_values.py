@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 import xlwt
 
-from generator.readers.number_format import shown_number, shown_text
+from generator._internal.formats.cells.number_format import shown_number, shown_text
 from tests.importer.making import ENTRIES, HEADING, TITLE, changed, xls, xlsx
 from tests.importer.reading import read
 

@@ -8,12 +8,12 @@ from pathlib import Path
 
 import pytest
 
-from generator.checks.check_village import check_village
-from generator.config.county_config import load_config
-from generator.importer.import_results import ImportReport
-from generator.importer.import_tables import ImportOptions, import_tables
-from generator.readers.find_files import walk_county
-from generator.readers.package_reader import PackageReader
+from generator._internal.checks.check_village import check_village
+from generator._internal.config.county_config import load_config
+from generator._internal.importer.import_results import ImportReport
+from generator._internal.importer.import_tables import ImportOptions, import_tables
+from generator._internal.records.find_files import walk_county
+from generator._internal.records.package_reader import PackageReader
 from tests.commands.conftest import cunwu
 from tests.counties import county_at
 from tests.importer.making import HEADING, text

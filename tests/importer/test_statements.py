@@ -4,10 +4,13 @@ from __future__ import annotations
 
 import pytest
 
-from generator.importer.documents.document_yaml import rows_of
-from generator.importer.documents.identify_document import identify_document
-from generator.importer.documents.recognise_document import RecognisedDocument, recognise_document
-from generator.importer.documents.text_source import read_source
+from generator._internal.importer.documents.document_yaml import rows_of
+from generator._internal.importer.documents.fields.recognise_document import (
+    RecognisedDocument,
+    recognise_document,
+)
+from generator._internal.importer.documents.identify_document import identify_document
+from generator._internal.importer.documents.reading.text_source import read_source
 from tests.importer.test_word_documents import index, open_texts
 
 BALANCE = """资产负债表

@@ -8,8 +8,8 @@ import openpyxl
 import pytest
 from openpyxl.styles import Alignment
 
-from generator.importer.import_results import ImportReport
-from generator.importer.recognise.rows.row_words import Role
+from generator._internal.importer.import_results import ImportReport
+from generator._internal.importer.recognise.rows.row_words import Role
 from tests.importer.test_clerks_sheets import errors, put
 from tests.importer.test_hidden_doubles import DEBTS
 from tests.importer.test_proof import LEDGER, LIST, PLAIN, cell, column, sheet

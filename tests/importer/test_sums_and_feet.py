@@ -7,11 +7,11 @@ from decimal import Decimal
 
 import pytest
 
-from generator.compat.former_totals import RunningTotals
-from generator.importer.read.open_file import unscrambled
-from generator.importer.recognise.footers import Footer
-from generator.model.item import Field
-from generator.readers.grid import Grid, text_cell
+from generator._compat.former_totals import RunningTotals
+from generator._internal.formats.cells.grid import Grid, text_cell
+from generator._internal.importer.read.open_file import unscrambled
+from generator._internal.importer.recognise.footers import Footer
+from generator._internal.model.item import Field
 
 FIELDS = {
     "收入": Field("收入", "number", {}, role="income"),

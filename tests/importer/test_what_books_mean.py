@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pytest
 
-from generator.importer.import_results import ImportReport
-from generator.importer.recognise.rows.row_words import Role
-from generator.readers.header_names import ColumnMapping
+from generator._internal.formats.cells.header_names import ColumnMapping
+from generator._internal.importer.import_results import ImportReport
+from generator._internal.importer.recognise.rows.row_words import Role
 from tests.importer.test_proof import column, sheet
 
 BOOK = "石桥村村集体2026年10月银行存款日记账"

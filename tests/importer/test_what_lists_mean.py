@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pytest
 
-from generator.importer.import_results import ImportReport
-from generator.importer.recognise.rows.row_words import Role
-from generator.readers.header_names import ColumnMapping
+from generator._internal.formats.cells.header_names import ColumnMapping
+from generator._internal.importer.import_results import ImportReport
+from generator._internal.importer.recognise.rows.row_words import Role
 from tests.importer.making import xlsx
 from tests.importer.test_clerks_sheets import put
 from tests.importer.test_columns_by_contents import ASSETS, LAND, LIST, column, imported, rows_of, stops

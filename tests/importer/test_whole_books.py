@@ -8,11 +8,11 @@ from pathlib import Path
 
 import pytest
 
-from generator.config.county_config import load_config
-from generator.importer.import_results import ImportReport
-from generator.importer.import_tables import ImportOptions, import_tables
-from generator.importer.recognise.table_identity import GivenIdentity
-from generator.readers.header_names import ColumnMapping
+from generator._internal.config.county_config import load_config
+from generator._internal.formats.cells.header_names import ColumnMapping
+from generator._internal.importer.import_results import ImportReport
+from generator._internal.importer.import_tables import ImportOptions, import_tables
+from generator._internal.importer.recognise.identity.table_identity import GivenIdentity
 from tests.commands.conftest import cunwu
 from tests.importer.making import xlsx
 from tests.importer.test_columns_by_contents import column, rows_of

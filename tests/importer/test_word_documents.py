@@ -6,13 +6,16 @@ from functools import cache
 
 import pytest
 
-from generator.config.county_config import load_config
-from generator.importer.documents.document_account import settled_lines
-from generator.importer.documents.document_yaml import rows_of
-from generator.importer.documents.identify_document import identify_document, is_document_text
-from generator.importer.documents.recognise_document import RecognisedDocument, recognise_document
-from generator.importer.documents.text_source import read_source
-from generator.importer.recognise.table_identity import CountyIndex
+from generator._internal.config.county_config import load_config
+from generator._internal.importer.documents.document_yaml import rows_of
+from generator._internal.importer.documents.fields.document_account import settled_lines
+from generator._internal.importer.documents.fields.recognise_document import (
+    RecognisedDocument,
+    recognise_document,
+)
+from generator._internal.importer.documents.identify_document import identify_document, is_document_text
+from generator._internal.importer.documents.reading.text_source import read_source
+from generator._internal.importer.recognise.identity.table_identity import CountyIndex
 from tests.importer.reading import ROOT
 from tests.importer.word_files import ARTICLES, PICTURE, numbered, run, table, word_file
 

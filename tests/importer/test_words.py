@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from generator.messages.import_findings import SHEETS
+from generator._internal.messages.findings.import_findings import SHEETS
 from tests.importer.cases import CASES
 from tests.importer.reading import read
 from tests.importer.test_files import FILES

@@ -9,7 +9,7 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from pathlib import Path
 
-from generator.engine.manual import CHAPTERS, FOLDER
+from generator._internal.site.mkdocs.manual import CHAPTERS, FOLDER
 from tests.git.repositories import left_alone
 from tests.wheel import without_source
 

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from generator.engine.manual import CHAPTERS
+from generator._internal.site.mkdocs.manual import CHAPTERS
 from tests.commands.conftest import cunwu
 
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 
-from generator.engine.manual import FOLDER
+from generator._internal.site.mkdocs.manual import FOLDER
 
 _CODE = re.compile(r"`([^`]+)`")
 

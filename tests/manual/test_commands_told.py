@@ -9,9 +9,9 @@ from pathlib import Path
 import click
 import pytest
 
+from generator._internal.commands.county.docs import GROUPS, PLACE, commands_of, examples, options_of
+from generator._internal.messages import WORDING
 from generator.cli import verbs
-from generator.commands.docs import GROUPS, PLACE, commands_of, examples, options_of
-from generator.messages import WORDING
 from tests.manual.blocks import PAGES
 from tests.pages.parsing import Parsed
 

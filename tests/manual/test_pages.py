@@ -10,8 +10,8 @@ from urllib.parse import unquote, urlsplit
 import pytest
 from axe_playwright_python.sync_playwright import Axe
 
-from generator.engine.manual import CHAPTERS, FOLDER, reading_pages, url_of
-from generator.messages.languages import SOURCE
+from generator._internal.messages.languages import SOURCE
+from generator._internal.site.mkdocs.manual import CHAPTERS, FOLDER, reading_pages, url_of
 from tests.catalogue import draw_reading
 from tests.end_to_end.browsing import DESK, PHONE
 from tests.manual.blocks import README, ROOT

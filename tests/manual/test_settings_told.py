@@ -10,16 +10,16 @@ from typing import Any
 import pytest
 import yaml
 
-from generator.checks.registry import ALL_CHECKS, CONTINUITY
-from generator.config.county_config import load_config
-from generator.config.due_dates import load_profile
-from generator.config.people import load_staff
-from generator.config.schemas import load_item
-from generator.config.settings import load_settings
-from generator.config.statutes import load_statutes
-from generator.privacy.allowlist import load_allowances
-from generator.readers.village_file import read_township, read_village
-from generator.scaffold.template_files import template_text
+from generator._internal.checks.registry import ALL_CHECKS, CONTINUITY
+from generator._internal.config.catalogue.due_dates import load_profile
+from generator._internal.config.catalogue.schemas import load_item
+from generator._internal.config.catalogue.statutes import load_statutes
+from generator._internal.config.county_config import load_config
+from generator._internal.config.people import load_staff
+from generator._internal.config.settings import load_settings
+from generator._internal.privacy.allowlist import load_allowances
+from generator._internal.records.village_file import read_township, read_village
+from generator._internal.scaffold.template_files import template_text
 from tests.manual.asked import noted
 from tests.manual.tables import named, named_below, rows_below
 from tests.sample import ROOT

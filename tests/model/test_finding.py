@@ -6,11 +6,11 @@ import string
 
 import pytest
 
-from generator.messages import WORDING
-from generator.messages.arithmetic_findings import ARITHMETIC_WORDING
-from generator.messages.legal_findings import STATUTES
-from generator.messages.record_findings import RECORDS
-from generator.model.finding import Finding, Place, SetupError, Severity
+from generator._internal.messages import WORDING
+from generator._internal.messages.findings.arithmetic_findings import ARITHMETIC_WORDING
+from generator._internal.messages.findings.legal_findings import STATUTES
+from generator._internal.messages.findings.record_findings import RECORDS
+from generator._internal.model.finding import Finding, Place, SetupError, Severity
 
 
 def test_a_finding_is_put_into_words():

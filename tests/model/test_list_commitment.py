@@ -11,9 +11,9 @@ from decimal import Decimal
 from hypothesis import given
 from hypothesis import strategies as st
 
-from generator.model.item import Field, TableSchema
-from generator.model.list_commitment import commitment_of, group_totals_of, root_of
-from generator.model.table import Table
+from generator._internal.model.item import Field, TableSchema
+from generator._internal.model.list_commitment import commitment_of, group_totals_of, root_of
+from generator._internal.model.table import Table
 
 SALT, OTHER = "5a" * 32, "a5" * 32
 SCHEMA = TableSchema(

@@ -9,8 +9,14 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from generator.model.manifest import Manifest, ManifestError, manifest_of, merkle_root, read_manifest
-from generator.model.site import File
+from generator._internal.model.manifest import (
+    Manifest,
+    ManifestError,
+    manifest_of,
+    merkle_root,
+    read_manifest,
+)
+from generator._internal.model.site import File
 
 HASHES = st.binary(max_size=8).map(lambda content: hashlib.sha256(content).hexdigest())
 PATHS = st.text(st.characters(exclude_categories=["Cs"], exclude_characters="\0"), min_size=1, max_size=12)

@@ -8,7 +8,7 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from generator.model.period import Period
+from generator._internal.model.period import Period
 from tests.hypothesis_examples import scaled
 
 KINDS = ("day", "month", "quarter", "half", "year")

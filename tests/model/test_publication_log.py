@@ -10,7 +10,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from generator.model.publication_log import (
+from generator._internal.model.publication_log import (
     START,
     days_of,
     is_append_only,

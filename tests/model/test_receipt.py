@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from generator.model.receipt import Receipt, is_caption, read_receipts, receipts_text, stored_name
+from generator._internal.model.receipt import Receipt, is_caption, read_receipts, receipts_text, stored_name
 
 A, B = "0a" * 32, "1b" * 32
 DIGESTS = st.text("0123456789abcdef", min_size=64, max_size=64)

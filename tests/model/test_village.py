@@ -6,7 +6,7 @@ from datetime import date
 
 import pytest
 
-from generator.model.village import Village
+from generator._internal.model.village import Village
 
 
 @pytest.mark.parametrize(

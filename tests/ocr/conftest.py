@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from generator.ocr.reader import VARIABLE
+from generator._internal.formats.ocr.reader import VARIABLE
 
 MODELS = Path(__file__).parents[2] / "build" / "models" / "rapidocr" / "models"
 

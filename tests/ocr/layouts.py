@@ -14,7 +14,7 @@ from PIL import Image, ImageChops, ImageDraw, ImageFont, ImageOps
 from pypdf import PdfReader, PdfWriter
 from pypdf.generic import DecodedStreamObject
 
-from generator.privacy.clean_image import Bar
+from generator._internal.privacy.redact.clean_image import Bar
 from tests.ocr.photographs import font, tilt_of
 from tests.privacy import generators
 from tests.privacy.files import pdf

@@ -10,8 +10,8 @@ from pathlib import Path
 import pytest
 from PIL import Image
 
-from generator.model.finding import SetupError
-from generator.ocr import reader
+from generator._internal.formats.ocr import reader
+from generator._internal.model.finding import SetupError
 from tests.commands.conftest import cunwu
 from tests.ocr.conftest import MODELS
 
@@ -62,7 +62,7 @@ def test_a_model_with_one_byte_changed_is_not_used(models: Path):
 
 def test_a_library_that_does_not_load_is_told(models: Path, monkeypatch: pytest.MonkeyPatch):
     shutil.copy(MODELS / READER, models)
-    monkeypatch.setitem(sys.modules, "generator.ocr.read_text", None)
+    monkeypatch.setitem(sys.modules, "generator._internal.formats.ocr.read_text", None)
 
     with pytest.raises(SetupError, match="启动不了"):
         reader.read_picture(picture("PNG", 203))

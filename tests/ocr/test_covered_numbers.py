@@ -8,7 +8,7 @@ from random import Random
 
 import pytest
 
-from generator.ocr.reader import read_picture
+from generator._internal.formats.ocr.reader import read_picture
 from tests.commands.conftest import cunwu
 from tests.ocr.photographs import jpeg, printed
 from tests.privacy.generators import citizen, mobile

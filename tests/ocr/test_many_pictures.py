@@ -8,8 +8,8 @@ from random import Random
 
 import pytest
 
-from generator.model.receipt import stored_name
-from generator.privacy.scan_folder import scan_path
+from generator._internal.model.receipt import stored_name
+from generator._internal.privacy.scan.scan_folder import scan_path
 from tests.commands.conftest import cunwu
 from tests.ocr.photographs import jpeg, printed
 from tests.privacy.generators import mobile

@@ -11,14 +11,14 @@ import segno
 from PIL import Image, ImageDraw
 from pypdf import PdfReader
 
-from generator.privacy.cover_numbers import proposed_bars
-from generator.privacy.detect_personal_data import detect
-from generator.privacy.extractors.extract import read_file
-from generator.privacy.joined_numbers import rejoined_lines
-from generator.privacy.leak_scanner import LeakScanner
-from generator.privacy.leaks import Leak
-from generator.privacy.scan_folder import scan_path
-from generator.privacy.scan_pictures import Picture, scan_pictures
+from generator._internal.privacy.detectors.detect_personal_data import detect
+from generator._internal.privacy.extractors.extract import read_file
+from generator._internal.privacy.leaks import Leak
+from generator._internal.privacy.redact.cover_numbers import proposed_bars
+from generator._internal.privacy.scan.joined_numbers import rejoined_lines
+from generator._internal.privacy.scan.leak_scanner import LeakScanner
+from generator._internal.privacy.scan.scan_folder import scan_path
+from generator._internal.privacy.scan.scan_pictures import Picture, scan_pictures
 from tests.commands.conftest import cunwu
 from tests.ocr.layouts import LAYOUTS, Sheet, drawn_pdf, patch_of, qr_picture, shows_through
 from tests.ocr.photographs import jpeg, printed

@@ -12,10 +12,10 @@ from random import Random
 import pytest
 from PIL import Image, ImageFilter
 
-from generator.config.county_config import load_config
-from generator.importer.import_results import ImportReport
-from generator.importer.import_tables import ImportOptions, import_tables
-from generator.importer.read.open_file import open_workbook
+from generator._internal.config.county_config import load_config
+from generator._internal.importer.import_results import ImportReport
+from generator._internal.importer.import_tables import ImportOptions, import_tables
+from generator._internal.importer.read.open_file import open_workbook
 from tests.commands.conftest import cunwu
 from tests.ocr.photographs import HEADING, WIDTHS, jpeg, ledger_page, ledger_rows, photographed, printed
 from tests.receipts import paper, saved

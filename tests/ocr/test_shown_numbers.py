@@ -9,7 +9,7 @@ from random import Random
 import pytest
 from PIL import ImageDraw
 
-from generator.privacy.scan_folder import Tally, scan_path
+from generator._internal.privacy.scan.scan_folder import Tally, scan_path
 from tests.commands.conftest import cunwu, started
 from tests.counties import county_at
 from tests.ocr.photographs import jpeg, photographed, printed, receipt

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from generator.ocr.text_lines import Box, TextLine
-from generator.privacy.extractors.picture_text import holds_doubtful_number
+from generator._internal.formats.ocr.text_lines import Box, TextLine
+from generator._internal.privacy.extractors.picture_text import holds_doubtful_number
 
 
 def line(text: str, sure: float = 0.99, *, is_red: bool = False) -> TextLine:

@@ -6,9 +6,9 @@ from pathlib import Path
 
 import pytest
 
-from generator.config.county_config import CountyConfig, load_config
-from generator.model.site import Site
-from generator.pages.village_data import VillageData
+from generator._internal.config.county_config import CountyConfig, load_config
+from generator._internal.model.site import Site
+from generator._internal.site.village_data import VillageData
 from tests.pages.drawing import SmallCounty, draw, open_village
 from tests.sample import ROOT
 

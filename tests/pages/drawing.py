@@ -8,18 +8,18 @@ from datetime import date
 from pathlib import Path
 from typing import Any
 
-from generator.checks.check_village import check_village
-from generator.checks.receipt_checks import read_with_receipts
-from generator.checks.registry import require_valid_checks
-from generator.config.county_config import CountyConfig, load_config
-from generator.git.queries import NO_VERSIONS, LastCommits
-from generator.model.site import Page, Site
-from generator.pages.audit.audit_site import audit_plan
-from generator.pages.renderer import Renderer
-from generator.pages.village.village_site import village_site
-from generator.pages.village_data import VillageData, village_data
-from generator.readers.find_files import walk_county
-from generator.readers.package_reader import PackageReader
+from generator._internal.checks.check_village import check_village
+from generator._internal.checks.receipt_checks import read_with_receipts
+from generator._internal.checks.registry import require_valid_checks
+from generator._internal.config.county_config import CountyConfig, load_config
+from generator._internal.git.queries import NO_VERSIONS, LastCommits
+from generator._internal.model.site import Page, Site
+from generator._internal.records.find_files import walk_county
+from generator._internal.records.package_reader import PackageReader
+from generator._internal.site.audit.audit_site import audit_plan
+from generator._internal.site.renderer import Renderer
+from generator._internal.site.village.village_site import village_site
+from generator._internal.site.village_data import VillageData, village_data
 from tests.copies import lay
 from tests.sample import AS_OF, ROOT
 

@@ -10,11 +10,11 @@ from xml.etree import ElementTree
 
 import pytest
 
-from generator.config.county_config import CountyConfig
-from generator.config.settings import load_settings
-from generator.model.site import File, Site
-from generator.pages.atom.atom_feeds import NEWEST, NEWEST_OF_COUNTY, county_feed, newest_posted
-from generator.pages.village_data import VillageData
+from generator._internal.config.county_config import CountyConfig
+from generator._internal.config.settings import load_settings
+from generator._internal.model.site import File, Site
+from generator._internal.site.feeds.atom_feeds import NEWEST, NEWEST_OF_COUNTY, county_feed, newest_posted
+from generator._internal.site.village_data import VillageData
 from tests.pages.drawing import SmallCounty, draw, file_at, ledger
 from tests.pages.test_public_table import LIST, NAMES, POSTED
 from tests.sample import ROOT

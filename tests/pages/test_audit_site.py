@@ -6,11 +6,11 @@ from datetime import date
 
 import pytest
 
-from generator.builder.village_builder import summary_of
-from generator.checks.obligations import ObligationStatus
-from generator.model.village import Township
-from generator.pages.renderer import Renderer
-from generator.privacy.allowlist import AllowlistEntry
+from generator._internal.build.village_builder import summary_of
+from generator._internal.checks.calendar.obligations import ObligationStatus
+from generator._internal.model.village import Township
+from generator._internal.privacy.allowlist import AllowlistEntry
+from generator._internal.site.renderer import Renderer
 from tests.pages.conftest import VILLAGES
 from tests.pages.drawing import draw_audit, page_at
 from tests.pages.parsing import Parsed

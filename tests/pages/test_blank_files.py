@@ -8,12 +8,12 @@ import re
 
 import pytest
 
-from generator.commands.new import blank_form
-from generator.config.county_config import load_config
-from generator.model.item import DisclosureItem, Field
-from generator.readers.csv_file import read_csv
-from generator.readers.document_file import read_document
-from generator.readers.table_reader import TableReader
+from generator._internal.commands.clerk.new import blank_form
+from generator._internal.config.county_config import load_config
+from generator._internal.model.item import DisclosureItem, Field
+from generator._internal.records.csv_file import read_csv
+from generator._internal.records.document_file import read_document
+from generator._internal.records.table_reader import TableReader
 from tests.sample import ROOT
 
 CATALOGUE = load_config(ROOT).catalogue

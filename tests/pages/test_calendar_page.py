@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from datetime import date
 
-from generator.checks.upcoming_periods import coming_of
-from generator.pages.village.calendar_page import calendar_file, calendar_view
+from generator._internal.checks.calendar.obligations import coming_of
+from generator._internal.site.village.calendar_page import calendar_file, calendar_view
 from tests.pages.drawing import page_at
 from tests.pages.parsing import Parsed
 from tests.sample import AS_OF

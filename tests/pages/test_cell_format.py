@@ -9,8 +9,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from generator.model.item import Field
-from generator.pages.html_tables import format_cell, format_column
+from generator._internal.model.item import Field
+from generator._internal.site.parts.html_tables import format_cell, format_column
 from tests.pages.parsing import Parsed
 
 

@@ -7,7 +7,7 @@ from decimal import Decimal
 from hypothesis import given
 from hypothesis import strategies as st
 
-from generator.pages.charts import bar_chart
+from generator._internal.site.parts.charts import bar_chart
 
 AMOUNTS = st.decimals(min_value=-(10**9), max_value=10**9, places=2)
 

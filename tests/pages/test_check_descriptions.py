@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from generator.checks.registry import ALL_CHECKS, CHECK_TITLES
-from generator.config.county_config import load_config
-from generator.pages.portal.check_descriptions import check_descriptions
+from generator._internal.checks.registry import ALL_CHECKS, CHECK_TITLES
+from generator._internal.config.county_config import load_config
+from generator._internal.site.portal.dictionary_pages import check_descriptions
 from tests.sample import ROOT
 
 

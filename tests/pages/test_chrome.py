@@ -6,13 +6,13 @@ import re
 
 import pytest
 
-from generator.builder.village_builder import summary_of
-from generator.config.county_config import CountyConfig
-from generator.engine.page_renderer import PageRenderer
-from generator.model.site import Page, Site
-from generator.pages.portal.portal_site import portal_site
-from generator.pages.renderer import Renderer
-from generator.pages.village_data import VillageData
+from generator._internal.build.village_builder import summary_of
+from generator._internal.config.county_config import CountyConfig
+from generator._internal.model.site import Page, Site
+from generator._internal.site.mkdocs.page_renderer import PageRenderer
+from generator._internal.site.portal.portal_site import portal_site
+from generator._internal.site.renderer import Renderer
+from generator._internal.site.village_data import VillageData
 from tests.sample import ROOT
 
 # With a dozen items in its menu; the sample's fullest village has over sixty.

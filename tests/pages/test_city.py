@@ -14,14 +14,14 @@ from typing import Any
 
 import pytest
 
-from generator.checks.obligations import ObligationStatus
-from generator.model.site import Site
-from generator.model.village import Township
-from generator.pages.audit.audit_townships import FIRST
-from generator.pages.pagination import MAX_VILLAGES_ON_ONE_PAGE, township_titles
-from generator.pages.pinyin import spelling
-from generator.pages.portal.portal_site import portal_site
-from generator.pages.renderer import Renderer
+from generator._internal.checks.calendar.obligations import ObligationStatus
+from generator._internal.model.site import Site
+from generator._internal.model.village import Township
+from generator._internal.site.audit.audit_townships import FIRST
+from generator._internal.site.parts.pagination import MAX_VILLAGES_ON_ONE_PAGE, township_titles
+from generator._internal.site.parts.pinyin import spelling
+from generator._internal.site.portal.portal_site import portal_site
+from generator._internal.site.renderer import Renderer
 from tests.pages.drawing import draw_audit, file_at, page_at
 from tests.pages.parsing import Parsed
 from tests.sample import AS_OF, ROOT

@@ -7,11 +7,11 @@ from urllib.parse import urljoin
 
 import pytest
 
-from generator.history.published_corrections import read_corrections
-from generator.history.timeline import read_timeline
-from generator.model.site import File, Site
-from generator.pages.atom.atom_feeds import NEWEST_OF_COUNTY
-from generator.pages.atom.correction_feeds import (
+from generator._internal.history.corrections.published_corrections import read_corrections
+from generator._internal.history.timeline import read_timeline
+from generator._internal.model.site import File, Site
+from generator._internal.site.feeds.atom_feeds import NEWEST_OF_COUNTY
+from generator._internal.site.feeds.correction_feeds import (
     correction_feed,
     correction_news,
     county_correction_feed,

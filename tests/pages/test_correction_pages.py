@@ -9,12 +9,12 @@ from pathlib import Path
 
 import pytest
 
-from generator.history.published_corrections import read_corrections, with_log
-from generator.history.record_corrections import CorrectionHistory
-from generator.history.timeline import read_timeline
-from generator.pages.audit.correction_flags import correction_facts, flag_rules
-from generator.pages.village.correction_pages import corrections_url
-from generator.pages.village_data import VillageData, village_data
+from generator._internal.history.corrections.published_corrections import read_corrections, with_log
+from generator._internal.history.corrections.record_corrections import CorrectionHistory
+from generator._internal.history.timeline import read_timeline
+from generator._internal.site.audit.correction_flags import correction_facts, flag_rules
+from generator._internal.site.village.correction_pages import corrections_url
+from generator._internal.site.village_data import VillageData, village_data
 from tests.git.recording import Records
 from tests.pages.drawing import SmallCounty, draw, ledger, page_at
 from tests.sample import AS_OF

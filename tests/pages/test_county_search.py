@@ -5,11 +5,11 @@ from __future__ import annotations
 import json
 from typing import Any
 
-from generator.config.county_config import CountyConfig
-from generator.model.site import File, Site
-from generator.pages.portal.portal_site import portal_site
-from generator.pages.renderer import Renderer
-from generator.pages.search_index.county_search import search_parts
+from generator._internal.config.county_config import CountyConfig
+from generator._internal.model.site import File, Site
+from generator._internal.site.portal.portal_site import portal_site
+from generator._internal.site.renderer import Renderer
+from generator._internal.site.search.county_search import search_parts
 from tests.pages.drawing import file_at, page_at
 from tests.pages.parsing import Parsed
 from tests.pages.test_portal_site import SUMMARIES, TOWNSHIPS

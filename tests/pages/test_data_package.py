@@ -12,7 +12,7 @@ from pathlib import Path
 import frictionless
 import pytest
 
-from generator.model.site import Site
+from generator._internal.model.site import Site
 from tests.pages.conftest import VILLAGES
 from tests.pages.drawing import SmallCounty, file_at, ledger
 from tests.soak import with_soak

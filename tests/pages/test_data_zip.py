@@ -9,8 +9,8 @@ from pathlib import Path
 
 import pytest
 
-from generator.pages.downloads.data_package import publish_resource
-from generator.pages.downloads.data_zip import zipped_package
+from generator._internal.site.downloads.data_package import publish_resource
+from generator._internal.site.downloads.data_zip import zipped_package
 from tests.pages.drawing import SmallCounty, draw, file_at, ledger, page_at
 from tests.pages.test_public_table import LIST, NAMES, POSTED
 

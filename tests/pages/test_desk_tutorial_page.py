@@ -7,10 +7,10 @@ import io
 import pytest
 from PIL import Image
 
-from generator.model.site import Site
-from generator.pages.portal.desk_tutorial_page import HOW, how_page, how_pictures
-from generator.pages.portal.portal_site import portal_site
-from generator.pages.renderer import Renderer
+from generator._internal.model.site import Site
+from generator._internal.site.portal.desk_tutorial_page import HOW, how_page, how_pictures
+from generator._internal.site.portal.portal_site import portal_site
+from generator._internal.site.renderer import Renderer
 from tests.pages.drawing import page_at
 from tests.pages.parsing import Parsed
 from tests.sample import ROOT

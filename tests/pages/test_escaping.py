@@ -9,11 +9,11 @@ import pytest
 from hypothesis import HealthCheck, example, given, settings
 from hypothesis import strategies as st
 
-from generator.builder.village_builder import summary_of
-from generator.engine.page_renderer import PageRenderer
-from generator.model.village import Township
-from generator.pages.portal.portal_site import portal_site
-from generator.pages.renderer import Renderer
+from generator._internal.build.village_builder import summary_of
+from generator._internal.model.village import Township
+from generator._internal.site.mkdocs.page_renderer import PageRenderer
+from generator._internal.site.portal.portal_site import portal_site
+from generator._internal.site.renderer import Renderer
 from tests.counties import lean
 from tests.hypothesis_examples import scaled
 from tests.pages.drawing import LEDGER, SmallCounty, draw

@@ -5,9 +5,9 @@ from __future__ import annotations
 from datetime import date
 from decimal import Decimal
 
-from generator.config.county_config import load_config
-from generator.exports.export_rows import judged_rows, village_rows
-from generator.exports.export_tables import PERIODS, PUBLICATIONS, item_tables, own_tables
+from generator._internal.config.county_config import load_config
+from generator._internal.exports.export_rows import judged_rows, village_rows
+from generator._internal.exports.export_tables import PERIODS, PUBLICATIONS, item_tables, own_tables
 from tests.pages.drawing import SmallCounty, ledger
 from tests.sample import ROOT
 

@@ -4,13 +4,13 @@ from __future__ import annotations
 
 import pytest
 
-from generator.checks.registry import CHECK_MISTAKES, CHECK_TITLES
-from generator.config.county_config import CountyConfig
-from generator.importer.excel_output.example_rows import example_rows
-from generator.pages.portal.dictionary_pages import KIND_TITLES
-from generator.pages.portal.guide_page import guide_page, mistake_lines
-from generator.pages.portal.portal_site import portal_site
-from generator.pages.renderer import Renderer
+from generator._internal.checks.registry import CHECK_MISTAKES, CHECK_TITLES
+from generator._internal.config.county_config import CountyConfig
+from generator._internal.importer.excel_output.example_rows import example_rows
+from generator._internal.site.portal.dictionary_pages import KIND_TITLES
+from generator._internal.site.portal.guide_page import guide_page, mistake_lines
+from generator._internal.site.portal.portal_site import portal_site
+from generator._internal.site.renderer import Renderer
 from tests.pages.drawing import page_at
 from tests.pages.parsing import Parsed
 from tests.sample import ROOT

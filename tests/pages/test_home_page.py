@@ -6,9 +6,9 @@ from datetime import date
 
 import pytest
 
-from generator.pages.number_text import day
-from generator.pages.village.calendar_page import calendar_view
-from generator.pages.village.home_page import home_view
+from generator._internal.site.parts.number_text import day
+from generator._internal.site.village.calendar_page import calendar_view
+from generator._internal.site.village.home_page import home_view
 from tests.pages.drawing import SmallCounty, ledger, page_at
 from tests.pages.parsing import Parsed
 

@@ -9,7 +9,7 @@ from typing import Any
 
 import pytest
 
-from generator.pages.household_comparison import (
+from generator._internal.site.household_comparison import (
     CLASSES,
     LEAST,
     class_title,
@@ -18,8 +18,8 @@ from generator.pages.household_comparison import (
     per_household,
     size_class,
 )
-from generator.pages.households_page import households_board, households_page, own_lines
-from generator.pages.renderer import Renderer
+from generator._internal.site.households_page import households_board, households_page, own_lines
+from generator._internal.site.renderer import Renderer
 from tests.pages.drawing import SmallCounty, draw, draw_audit, ledger, page_at
 from tests.pages.parsing import Parsed
 from tests.sample import AS_OF, ROOT
@@ -157,7 +157,7 @@ def test_the_board_says_of_too_few_villages_that_they_are_not_compared():
 
 
 def test_the_audit_site_has_the_board(books):
-    from generator.builder.village_builder import summary_of
+    from generator._internal.build.village_builder import summary_of
 
     site = draw_audit((), [summary_of(books["qingshi"])], AS_OF, RENDERER, {})
 

@@ -6,9 +6,9 @@ from decimal import Decimal
 
 import pytest
 
-from generator.model.item import Field, TableSchema
-from generator.model.table import Table
-from generator.pages.html_tables import TableLayout, rows_html
+from generator._internal.model.item import Field, TableSchema
+from generator._internal.model.table import Table
+from generator._internal.site.parts.html_tables import TableLayout, rows_html
 from tests.pages.parsing import Parsed
 
 SCHEMA = TableSchema(

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from generator.pages.village.item_page import category_lines, item_view, rule_book_jumps
+from generator._internal.site.village.item_page import category_lines, item_view, rule_book_jumps
 from tests.pages.drawing import SmallCounty, ledger, page_at
 from tests.pages.parsing import Parsed
 

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from generator.model.item import LAYOUTS
-from generator.readers.frictionless_adapter import table_schema_descriptor
+from generator._internal.model.item import LAYOUTS
+from generator._internal.records.frictionless_adapter import table_schema_descriptor
 from tests.pages.drawing import SmallCounty, page_at
 from tests.pages.parsing import Parsed
 

@@ -7,7 +7,7 @@ from decimal import Decimal
 from hypothesis import given
 from hypothesis import strategies as st
 
-from generator.pages.ledger_summary import EntityTotals, by_category, sum_periods
+from generator._internal.site.ledger_summary import EntityTotals, by_category, sum_periods
 from tests.pages.drawing import SmallCounty, ledger
 
 TWO_ENTITIES = ledger(

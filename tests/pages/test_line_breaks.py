@@ -7,7 +7,7 @@ import re
 import pytest
 from markupsafe import Markup
 
-from generator.pages.templating.escaping import no_break, small_suffix
+from generator._internal.site.templating.escaping import no_break, small_suffix
 
 
 @pytest.mark.parametrize(

@@ -9,7 +9,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from generator.pages.number_text import amount, day, month_day, rounded_amount
+from generator._internal.site.parts.number_text import amount, day, month_day, rounded_amount
 
 
 @pytest.mark.parametrize(

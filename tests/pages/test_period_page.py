@@ -8,7 +8,7 @@ from itertools import pairwise
 
 import pytest
 
-from generator.git.queries import LastCommit, LastCommits
+from generator._internal.git.queries import LastCommit, LastCommits
 from tests.pages.drawing import SmallCounty, ledger, page_at
 from tests.pages.parsing import Parsed
 

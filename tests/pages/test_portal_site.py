@@ -8,13 +8,13 @@ import sys
 
 import pytest
 
-from generator.engine.manual import READING, reading_pages
-from generator.messages import use_language
-from generator.messages.languages import Language
-from generator.model.village import Township
-from generator.pages.portal.dictionary_pages import CADENCE_TITLES
-from generator.pages.portal.portal_site import portal_site
-from generator.pages.renderer import Renderer
+from generator._internal.messages import use_language
+from generator._internal.messages.languages import Language
+from generator._internal.model.village import Township
+from generator._internal.site.mkdocs.manual import READING, reading_pages
+from generator._internal.site.portal.dictionary_pages import CADENCE_TITLES
+from generator._internal.site.portal.portal_site import portal_site
+from generator._internal.site.renderer import Renderer
 from tests.pages.drawing import page_at
 from tests.pages.parsing import Parsed
 from tests.sample import ROOT
@@ -147,7 +147,8 @@ def test_the_dictionary_leads_to_the_page_of_codes_and_an_item_names_what_it_dis
 
 def test_markdown_is_loaded_only_when_the_villagers_chapter_is_looked_up():
     code = (
-        "import sys; from generator.engine.manual import reading_pages; pages = reading_pages();"
+        "import sys; from generator._internal.site.mkdocs.manual import reading_pages; "
+        "pages = reading_pages();"
         "print('markdown' in sys.modules); pages['en']; print('markdown' in sys.modules)"
     )
     run = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, check=True)

@@ -6,9 +6,9 @@ from datetime import date
 
 import pytest
 
-from generator.model.spoken_references import reference_of, row_keys
-from generator.pages.renderer import Renderer
-from generator.pages.village.poster_page import PosterView, poster_html, poster_view, resources_for
+from generator._internal.model.spoken_references import reference_of, row_keys
+from generator._internal.site.renderer import Renderer
+from generator._internal.site.village.poster_page import PosterView, poster_html, poster_view, resources_for
 from tests.pages.drawing import SmallCounty, ledger
 from tests.pages.parsing import Parsed
 from tests.sample import ROOT

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from generator.config.county_config import load_config
-from generator.pages.portal.dictionary_pages import privacy_lines
-from generator.pages.portal.portal_site import portal_site
-from generator.pages.renderer import Renderer
+from generator._internal.config.county_config import load_config
+from generator._internal.site.portal.dictionary_pages import privacy_lines
+from generator._internal.site.portal.portal_site import portal_site
+from generator._internal.site.renderer import Renderer
 from tests.sample import ROOT
 
 

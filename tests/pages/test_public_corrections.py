@@ -8,14 +8,14 @@ from pathlib import Path
 
 import pytest
 
-from generator.history.public_versions import public_versions
-from generator.history.published_corrections import with_log
-from generator.history.record_corrections import Correction
-from generator.history.timeline import read_timeline
-from generator.model.publication_log import NAME as LOG
-from generator.model.publication_log import ROLLBACK, START, next_entry, read_log, state_after
-from generator.pages.atom.correction_feeds import correction_news
-from generator.publish.record_hashes import record_hashes
+from generator._internal.history.corrections.published_corrections import with_log
+from generator._internal.history.corrections.record_corrections import Correction
+from generator._internal.history.public_versions import public_versions
+from generator._internal.history.timeline import read_timeline
+from generator._internal.model.publication_log import NAME as LOG
+from generator._internal.model.publication_log import ROLLBACK, START, next_entry, read_log, state_after
+from generator._internal.publish.releases.record_hashes import record_hashes
+from generator._internal.site.feeds.correction_feeds import correction_news
 from tests.pages.drawing import draw, ledger, page_at
 from tests.pages.test_correction_pages import LINE, RIGHT, ROWS, Corrections, words
 

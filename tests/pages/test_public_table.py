@@ -8,11 +8,11 @@ from decimal import Decimal
 
 import pytest
 
-from generator.config.county_config import load_config
-from generator.model.list_commitment import ListCommitment
-from generator.privacy.expire_lists import commit_to_lists, expire_lists
-from generator.readers.commitment_file import commitment_text
-from generator.readers.find_files import walk_county
+from generator._internal.config.county_config import load_config
+from generator._internal.model.list_commitment import ListCommitment
+from generator._internal.privacy.redact.expire_lists import commit_to_lists, expire_lists
+from generator._internal.records.commitment_file import commitment_text
+from generator._internal.records.find_files import walk_county
 from tests.pages.drawing import SmallCounty, draw, page_at
 from tests.pages.parsing import Parsed
 

@@ -8,9 +8,9 @@ import io
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from generator.model.item import Field, TableSchema
-from generator.model.table import Table
-from generator.pages.public_table import csv_bytes
+from generator._internal.model.item import Field, TableSchema
+from generator._internal.model.table import Table
+from generator._internal.site.public_table import csv_bytes
 from tests.hypothesis_examples import scaled
 
 _CELL = st.text(st.sampled_from('甲1. ,"\n\r\t;\\'), max_size=4)

@@ -8,8 +8,8 @@ from pathlib import Path
 
 import pytest
 
+from generator._internal.config.county_config import load_config
 from generator.api import open_county
-from generator.config.county_config import load_config
 from tests.commands.conftest import cunwu
 
 

@@ -6,7 +6,7 @@ from datetime import date
 
 import pytest
 
-from generator.pages.village.item_page import item_view
+from generator._internal.site.village.item_page import item_view
 from tests.pages.drawing import SmallCounty, ledger
 
 MONTH = ledger("1,期初,村委会,银行,期初,,,1000.00")

@@ -6,7 +6,7 @@ from decimal import Decimal
 
 import pytest
 
-from generator.pages.village.summary_sentences import ledger_sentence, list_sentence, year_sentence
+from generator._internal.site.village.summary_sentences import ledger_sentence, list_sentence, year_sentence
 from tests.pages.drawing import SmallCounty, ledger
 
 AUGUST = """\

@@ -9,11 +9,14 @@ from hypothesis import strategies as st
 from jinja2.ext import InternationalizationExtension
 from markupsafe import Markup, escape
 
-from generator.messages import _ as worded
-from generator.messages.translate import FormattedMessage
-from generator.pages.templating import template_compiler
-from generator.pages.templating.escaping import escape_html
-from generator.pages.templating.template_compiler import LocalisedBytecodeCache, TranslatingCodeGenerator
+from generator._internal.messages import _ as worded
+from generator._internal.messages.translate import FormattedMessage
+from generator._internal.site.templating import template_compiler
+from generator._internal.site.templating.escaping import escape_html
+from generator._internal.site.templating.template_compiler import (
+    LocalisedBytecodeCache,
+    TranslatingCodeGenerator,
+)
 
 VALUES = {"name": "<甲>", "safe": Markup("<b>乙</b>"), "count": 3, "none": None}
 TEXTS = (

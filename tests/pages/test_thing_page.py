@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Sequence
 
-from generator.model.site import Page, Site
+from generator._internal.model.site import Page, Site
 from tests.pages.drawing import LEDGER, SmallCounty, page_at
 from tests.pages.parsing import Parsed
 from tests.sample import ROOT

@@ -9,9 +9,9 @@ from typing import Any
 
 import pytest
 
-from generator.model.site import Page, Site
-from generator.pages.search_index.search_text import CELL, lists_persons
-from generator.pages.village_data import VillageData
+from generator._internal.model.site import Page, Site
+from generator._internal.site.search.search_text import CELL, lists_persons
+from generator._internal.site.village_data import VillageData
 from tests.pages.drawing import SmallCounty, file_at, ledger, page_at
 from tests.pages.parsing import Parsed
 from tests.pages.test_public_table import LIST, NAMES, POSTED

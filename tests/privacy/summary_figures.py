@@ -10,7 +10,7 @@ from collections.abc import Iterator
 from itertools import cycle
 from pathlib import Path
 
-from generator.privacy.named_facts import masked_cells
+from generator._internal.privacy.detectors.named_facts import masked_cells
 
 HARMLESS = "harmless"
 _TIMES = 4

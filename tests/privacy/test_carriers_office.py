@@ -6,9 +6,9 @@ from random import Random
 
 import pytest
 
-from generator.privacy.extractors.extract import read_file
-from generator.privacy.extractors.text_piece import Limits
-from generator.privacy.leak_scanner import LeakScanner
+from generator._internal.formats.text_piece import Limits
+from generator._internal.privacy.extractors.extract import read_file
+from generator._internal.privacy.scan.leak_scanner import LeakScanner
 from tests.privacy import files
 from tests.privacy.generators import citizen, mobile
 

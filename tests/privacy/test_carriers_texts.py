@@ -10,8 +10,8 @@ from random import Random
 
 import pytest
 
-from generator.privacy.extractors.extract import extract_text
-from generator.privacy.extractors.html_text import hides_numbers, read_markup
+from generator._internal.privacy.extractors.extract import extract_text
+from generator._internal.privacy.extractors.html_text import hides_numbers, read_markup
 from tests.privacy.generators import citizen, mobile
 from tests.privacy.test_carriers_office import leaks
 

@@ -10,10 +10,10 @@ import pytest
 from PIL import Image, ImageCms, ImageDraw
 from PIL.PngImagePlugin import PngInfo
 
-from generator.privacy.clean_image import LONGEST_SIDE, clean_image
-from generator.privacy.clean_receipt import ReceiptRejectedError
-from generator.privacy.extractors.extract import read_file
-from generator.privacy.extractors.text_piece import UNSEEN, Limits, Notice
+from generator._internal.formats.text_piece import UNSEEN, Limits, Notice
+from generator._internal.privacy.extractors.extract import read_file
+from generator._internal.privacy.redact.clean_image import LONGEST_SIDE, clean_image
+from generator._internal.privacy.redact.clean_receipt import ReceiptRejectedError
 from tests.receipts import photograph, picture, saved
 
 RED, WHITE = (255, 0, 0), (255, 255, 255)

@@ -9,10 +9,10 @@ import pytest
 from PIL import Image
 from pypdf import PdfReader
 
-from generator.privacy.clean_pdf import PAGE_LIMIT, clean_pdf
-from generator.privacy.clean_receipt import ReceiptRejectedError
-from generator.privacy.extractors.pdf_text import read_pdf
-from generator.privacy.extractors.text_piece import Limits
+from generator._internal.formats.text_piece import Limits
+from generator._internal.privacy.extractors.pdf_text import read_pdf
+from generator._internal.privacy.redact.clean_pdf import PAGE_LIMIT, clean_pdf
+from generator._internal.privacy.redact.clean_receipt import ReceiptRejectedError
 from tests.receipts import paper, photograph, scan
 
 

@@ -13,10 +13,15 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from generator.privacy import detect_personal_data
-from generator.privacy.check_digits import is_citizen_id, is_credit_code, is_foreign_permit, is_luhn
-from generator.privacy.detect_personal_data import detect, detect_row, is_suspicious
-from generator.privacy.normalise import _TABLE, normalise
+from generator._internal.privacy.detectors import detect_personal_data
+from generator._internal.privacy.detectors.check_digits import (
+    is_citizen_id,
+    is_credit_code,
+    is_foreign_permit,
+    is_luhn,
+)
+from generator._internal.privacy.detectors.detect_personal_data import detect, detect_row, is_suspicious
+from generator._internal.privacy.detectors.normalise import _TABLE, normalise
 from tests.hypothesis_examples import scaled
 from tests.privacy.generators import MAKERS, check_mark, fill
 

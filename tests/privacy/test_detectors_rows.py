@@ -6,7 +6,12 @@ import random
 
 import pytest
 
-from generator.privacy.detect_personal_data import MaskStyles, detect_row, is_suspicious, office_lines
+from generator._internal.privacy.detectors.detect_personal_data import (
+    MaskStyles,
+    detect_row,
+    is_suspicious,
+    office_lines,
+)
 from tests.privacy.generators import fill
 
 FILLINGS = 20

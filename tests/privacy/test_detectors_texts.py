@@ -6,7 +6,7 @@ import random
 
 import pytest
 
-from generator.privacy.detect_personal_data import detect, is_suspicious
+from generator._internal.privacy.detectors.detect_personal_data import detect, is_suspicious
 from tests.privacy.generators import fill
 
 FILLINGS = 12

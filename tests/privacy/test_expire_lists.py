@@ -9,9 +9,14 @@ from pathlib import Path
 
 import pytest
 
-from generator.config.county_config import load_config
-from generator.privacy.expire_lists import DeletedList, SealedList, commit_to_lists, expire_lists
-from generator.readers.find_files import walk_county
+from generator._internal.config.county_config import load_config
+from generator._internal.privacy.redact.expire_lists import (
+    DeletedList,
+    SealedList,
+    commit_to_lists,
+    expire_lists,
+)
+from generator._internal.records.find_files import walk_county
 from tests.counties import changed, county_at, verdict_on, written
 
 LIST = Path("content_private/dong/xi/subsidy/2025Q4--elderly.csv")

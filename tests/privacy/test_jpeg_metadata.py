@@ -7,8 +7,8 @@ import io
 import pytest
 from PIL import Image
 
-from generator.privacy.clean_image import clean_image
-from generator.privacy.jpeg_metadata import bare_jpeg, is_bare_jpeg
+from generator._internal.formats.jpeg_metadata import bare_jpeg, is_bare_jpeg
+from generator._internal.privacy.redact.clean_image import clean_image
 from tests.receipts import photograph, picture, saved
 
 CLEAN = clean_image(photograph(500, 400))

@@ -9,11 +9,11 @@ from random import Random
 
 import pytest
 
-from generator.config.county_config import load_config
-from generator.messages.privacy_findings import KINDS, PRIVACY
-from generator.privacy.allowlist import load_allowances
-from generator.privacy.privacy_gate import PrivacyGate, finding_of
-from generator.readers.find_files import walk_county
+from generator._internal.config.county_config import load_config
+from generator._internal.messages.findings.privacy_findings import KINDS, PRIVACY
+from generator._internal.privacy.allowlist import load_allowances
+from generator._internal.privacy.scan.privacy_gate import PrivacyGate, finding_of
+from generator._internal.records.find_files import walk_county
 from tests.counties import AS_OF, county_at, written
 from tests.privacy import files, generators
 from tests.privacy.planted import VILLAGE

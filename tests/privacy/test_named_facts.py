@@ -4,12 +4,12 @@ from __future__ import annotations
 
 import pytest
 
-from generator.privacy.detect_personal_data import detect, detect_row
-from generator.privacy.fact_words import may_state_facts, stated_facts
-from generator.privacy.mask_files import masked_file
-from generator.privacy.name_prefilter import may_name
-from generator.privacy.named_facts import masked_cells, masked_text, named_hits
-from generator.privacy.normalise import normalise
+from generator._internal.privacy.detectors.detect_personal_data import detect, detect_row
+from generator._internal.privacy.detectors.fact_words import may_state_facts, stated_facts
+from generator._internal.privacy.detectors.name_prefilter import may_name
+from generator._internal.privacy.detectors.named_facts import masked_cells, masked_text, named_hits
+from generator._internal.privacy.detectors.normalise import normalise
+from generator._internal.privacy.redact.mask_files import masked_file
 from tests.privacy.summary_figures import HARMLESS, judged, summaries
 
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from generator.privacy.person_names import is_person, named_persons
+from generator._internal.privacy.detectors.person_names import is_person, named_persons
 
 
 @pytest.mark.parametrize("name", ["王某甲", "王䶮", "王𬱖", "䶮某乙", "𬱖某", "李𬱖䶮"])

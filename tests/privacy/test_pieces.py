@@ -8,7 +8,7 @@ from itertools import accumulate, pairwise
 
 import pytest
 
-from generator.privacy.detect_personal_data import detect, detect_row
+from generator._internal.privacy.detectors.detect_personal_data import detect, detect_row
 from tests.privacy.generators import MAKERS
 
 

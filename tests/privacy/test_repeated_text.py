@@ -6,7 +6,7 @@ import json
 from itertools import product
 from pathlib import Path
 
-from generator.privacy.scan_folder import scan_output, scan_path
+from generator._internal.privacy.scan.scan_folder import scan_output, scan_path
 
 MOBILE = "13912345670"
 

@@ -7,10 +7,10 @@ from pathlib import Path
 
 import pytest
 
-from generator.config.county_config import CountyConfig, load_config
-from generator.git.remotes import host_of
-from generator.model.finding import SetupError
-from generator.privacy.require_private_root import require_private_root
+from generator._internal.config.county_config import CountyConfig, load_config
+from generator._internal.git.remote.remotes import host_of
+from generator._internal.model.finding import SetupError
+from generator._internal.privacy.scan.require_private_root import require_private_root
 from tests.counties import changed, county_at
 from tests.git.repositories import Repo
 

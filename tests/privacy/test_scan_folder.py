@@ -13,10 +13,10 @@ from zipfile import ZipFile
 
 import pytest
 
-from generator.privacy.extractors import extract
-from generator.privacy.extractors.extract import extract_text
-from generator.privacy.extractors.text_piece import Extracted, Limits
-from generator.privacy.scan_folder import Tally, scan_entries, scan_output, scan_path
+from generator._internal.formats.text_piece import Extracted, Limits
+from generator._internal.privacy.extractors import extract
+from generator._internal.privacy.extractors.extract import extract_text
+from generator._internal.privacy.scan.scan_folder import Tally, scan_entries, scan_output, scan_path
 from tests.privacy import files
 from tests.privacy.generators import citizen, landline, mobile
 from tests.sample import ROOT, copy_sample
@@ -290,7 +290,7 @@ def test_records_are_named_as_the_county_names_them(tmp_path: Path):
 
 def test_scanning_texts_imports_no_library_for_other_files():
     program = (
-        "import sys, pathlib; from generator.privacy.scan_folder import scan_path;"
+        "import sys, pathlib; from generator._internal.privacy.scan.scan_folder import scan_path;"
         "list(scan_path(pathlib.Path('schemas')));"
         "print(sorted({'PIL', 'pypdf', 'xlrd', 'olefile'} & set(sys.modules)))"
     )

@@ -8,9 +8,9 @@ from random import Random
 
 import pytest
 
-from generator.model.finding import SetupError
-from generator.privacy.scan_folder import Tally
-from generator.privacy.scan_git import scan_history, scan_message, scan_range, scan_staged
+from generator._internal.model.finding import SetupError
+from generator._internal.privacy.scan.scan_folder import Tally
+from generator._internal.privacy.scan.scan_git import scan_history, scan_message, scan_range, scan_staged
 from tests.git.test_queries import Repository
 from tests.privacy.generators import citizen, mobile
 

@@ -6,7 +6,7 @@ import shutil
 import subprocess
 from pathlib import Path
 
-from generator.model.publication_log import NAME as LOG
+from generator._internal.model.publication_log import NAME as LOG
 from tests.commands.conftest import cunwu
 from tests.git.repositories import Repo
 from tests.publish.hooked_server import COUNTY, HookedServer

@@ -10,7 +10,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
 
-from generator.publish.verify_site import manifest_of_site, paths_of_site, verify_site
+from generator._internal.publish.verify.verify_site import manifest_of_site, paths_of_site, verify_site
 from tests.commands.conftest import cunwu
 from tests.counties import ROOT, changed, county_at, lean
 from tests.end_to_end.web_servers import Server, free_port, nginx

@@ -4,12 +4,18 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from generator.model.manifest import NAME as MANIFEST
-from generator.model.manifest import manifest_of
-from generator.model.site import File
-from generator.publish.check_release import precompress_release
-from generator.publish.release_folders import activate, files_below, name_of, open_target, prepare_symlink
-from generator.publish.stage_release import StagedRelease, place_staged, stage
+from generator._internal.model.manifest import NAME as MANIFEST
+from generator._internal.model.manifest import manifest_of
+from generator._internal.model.site import File
+from generator._internal.publish.releases.check_release import precompress_release
+from generator._internal.publish.releases.release_folders import (
+    activate,
+    files_below,
+    name_of,
+    open_target,
+    prepare_symlink,
+)
+from generator._internal.publish.releases.stage_release import StagedRelease, place_staged, stage
 
 
 def staged_of(site: Path, target: Path, number: int) -> StagedRelease:

@@ -6,7 +6,7 @@ import json
 from pathlib import Path
 from typing import Any
 
-from generator.model.publication_log import NAME as LOG
+from generator._internal.model.publication_log import NAME as LOG
 from tests.commands.conftest import cunwu
 from tests.counties import changed, lean, written
 from tests.git.repositories import Repo

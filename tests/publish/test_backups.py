@@ -14,8 +14,8 @@ from pathlib import Path
 
 import pytest
 
-from generator.backups.make_backup import make_backup
-from generator.git.server_state import read_state
+from generator._internal.backups.make_backup import make_backup
+from generator._internal.publish.server.server_state import read_state
 from tests.commands.conftest import cunwu
 from tests.git.repositories import Repo
 from tests.publish.backed_up import BackedUp

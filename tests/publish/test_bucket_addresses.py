@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 from botocore.awsrequest import AWSResponse
 
-from generator.publish.bucket_client import Bucket
+from generator._internal.publish.mirrors.bucket_client import Bucket
 
 
 class Line:

@@ -13,17 +13,16 @@ from typing import Any
 import pytest
 from click.testing import CliRunner
 
-from generator.builder.build_county import BuildPaths, run_build
-from generator.commands.publish import publish
-from generator.commands.verify import verify
-from generator.model.finding import SetupError
-from generator.model.manifest import manifest_of
-from generator.model.site import File
-from generator.publish.bucket_client import Bucket
-from generator.publish.bucket_inventory import INDEX
-from generator.publish.precompress import compress, without_copies
-from generator.publish.release_folders import files_below
-from generator.publish.sync_bucket import mirror
+from generator._internal.build.build_county import BuildPaths, run_build
+from generator._internal.commands.auditor.verify import verify
+from generator._internal.commands.server.publish import publish
+from generator._internal.model.finding import SetupError
+from generator._internal.model.manifest import manifest_of
+from generator._internal.model.site import File
+from generator._internal.publish.mirrors.bucket_client import Bucket
+from generator._internal.publish.mirrors.sync_bucket import INDEX, mirror
+from generator._internal.publish.releases.precompress import compress, without_copies
+from generator._internal.publish.releases.release_folders import files_below
 from tests.publish.buckets import Store
 from tests.publish.fronts import HANGS
 from tests.sample import AS_OF, lean_sample

@@ -8,14 +8,13 @@ from typing import Any
 
 import pytest
 
-from generator.model.finding import SetupError
-from generator.model.manifest import NAME as MANIFEST
-from generator.publish.bucket_client import Bucket
-from generator.publish.bucket_inventory import INDEX, place_of_part
-from generator.publish.bucket_objects import OWN
-from generator.publish.precompress import without_copies
-from generator.publish.release_folders import files_below
-from generator.publish.sync_bucket import SyncResult, mirror
+from generator._internal.model.finding import SetupError
+from generator._internal.model.manifest import NAME as MANIFEST
+from generator._internal.publish.mirrors.bucket_client import Bucket
+from generator._internal.publish.mirrors.bucket_objects import OWN
+from generator._internal.publish.mirrors.sync_bucket import INDEX, SyncResult, mirror, place_of_part
+from generator._internal.publish.releases.precompress import without_copies
+from generator._internal.publish.releases.release_folders import files_below
 from tests.publish.buckets import Store
 from tests.publish.fronts import Failing
 from tests.publish.released import PAGE, VILLAGES, County

@@ -12,8 +12,8 @@ from pathlib import Path
 
 import pytest
 
-from generator.git.nightly_job import NightlyJob
-from generator.submissions.submission_service import SubmissionService
+from generator._internal.desk.submissions.submission_service import SubmissionService
+from generator._internal.publish.server.nightly_job import NightlyJob
 from tests.commands.conftest import cunwu
 from tests.counties import lean
 from tests.git.repositories import Repo, left_alone

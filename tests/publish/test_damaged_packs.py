@@ -8,10 +8,10 @@ from pathlib import Path
 
 import pytest
 
-from generator.git.queries import read_head_state
-from generator.git.repository_health import head_commit
-from generator.model.finding import SetupError
-from generator.model.publication_log import NAME as LOG
+from generator._internal.git.queries import read_head_state
+from generator._internal.git.repository_health import head_commit
+from generator._internal.model.finding import SetupError
+from generator._internal.model.publication_log import NAME as LOG
 from tests.commands.conftest import cunwu
 from tests.git.repositories import Repo
 from tests.publish.places import LEDGER, Place

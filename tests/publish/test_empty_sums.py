@@ -6,12 +6,12 @@ from dataclasses import replace
 from decimal import Decimal
 from pathlib import Path
 
-from generator.config.county_config import load_config
-from generator.model.list_commitment import ListCommitment
-from generator.pages.public_table import Totals
-from generator.pages.village.expired_list import commitment_values, totals_sentence
-from generator.readers.find_files import walk_county
-from generator.readers.package_reader import PackageReader
+from generator._internal.config.county_config import load_config
+from generator._internal.model.list_commitment import ListCommitment
+from generator._internal.records.find_files import walk_county
+from generator._internal.records.package_reader import PackageReader
+from generator._internal.site.public_table import Totals
+from generator._internal.site.village.period.expired_list import commitment_values, totals_sentence
 from tests.counties import ROOT, county_at
 
 

@@ -11,8 +11,8 @@ from pathlib import Path
 
 import pytest
 
-from generator.model.publication_log import NAME as LOG
-from generator.model.publication_log import read_log
+from generator._internal.model.publication_log import NAME as LOG
+from generator._internal.model.publication_log import read_log
 from tests.commands.conftest import cunwu
 from tests.counties import ROOT, changed, county_at, lean, written
 from tests.git.repositories import Repo, allow, left_alone, make_key

@@ -7,10 +7,10 @@ from pathlib import Path
 
 import pytest
 
-from generator.config.county_config import load_config
-from generator.publish.display_periods import PublicationRegisters
-from generator.publish.expired_pages import ExpiredList, close_list, closed_page
-from generator.publish.village_trees import DisplayedList
+from generator._internal.config.county_config import load_config
+from generator._internal.publish.display_periods import PublicationRegisters
+from generator._internal.publish.expired_pages import ExpiredList, close_list, closed_page
+from generator._internal.publish.releases.village_trees import DisplayedList
 from tests.counties import changed, county_at
 from tests.languages import make_up, speak
 

@@ -13,9 +13,9 @@ from pathlib import Path
 
 import pytest
 
-from generator.git.rsync import rsync_release
-from generator.model.finding import SetupError
-from generator.publish.release_folders import files_below
+from generator._internal.model.finding import SetupError
+from generator._internal.programs.rsync import rsync_release
+from generator._internal.publish.releases.release_folders import files_below
 from tests.commands.conftest import cunwu
 from tests.counties import ROOT, changed, county_at, lean
 from tests.git.repositories import Repo
@@ -163,7 +163,7 @@ def test_a_line_that_is_cut_leaves_the_old_site_and_the_next_upload_mends_it(
     subprocess.run(["cp", "-aL", f"{work}/www/current/", str(site)], check=True)
     (site / "large.bin").write_bytes(os.urandom(1 << 25))
     program = (
-        "import sys; from pathlib import Path; from generator.git.rsync import rsync_release; "
+        "import sys; from pathlib import Path; from generator._internal.programs.rsync import rsync_release; "
         "rsync_release(Path(sys.argv[1]), sys.argv[2], '000009-0', sys.argv[3])"
     )
     command = [sys.executable, "-c", program, str(site), f"{who}:{work}/far", ssh]

@@ -10,10 +10,10 @@ from random import Random
 
 import pytest
 
-from generator.model.publication_log import NAME as LOG
-from generator.publish.release_folders import LOCK
-from generator.publish.verify_site import manifest_of_site
-from generator.system.file_lock import file_lock
+from generator._internal.model.publication_log import NAME as LOG
+from generator._internal.publish.releases.release_folders import LOCK
+from generator._internal.publish.verify.verify_site import manifest_of_site
+from generator._internal.system.file_lock import file_lock
 from tests.commands.conftest import cunwu
 from tests.counties import written
 from tests.git.repositories import Repo

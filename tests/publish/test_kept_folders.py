@@ -8,9 +8,9 @@ from pathlib import Path
 
 import pytest
 
-from generator.config.county_config import load_config
-from generator.publish.record_hashes import record_hashes
-from generator.publish.release_folders import (
+from generator._internal.config.county_config import load_config
+from generator._internal.publish.releases.record_hashes import record_hashes
+from generator._internal.publish.releases.release_folders import (
     activate,
     begin_release,
     current_release,
@@ -23,7 +23,7 @@ from generator.publish.release_folders import (
     read_rules,
     remove_older,
 )
-from generator.publish.village_trees import (
+from generator._internal.publish.releases.village_trees import (
     TREES,
     DisplayedList,
     begin_tree,

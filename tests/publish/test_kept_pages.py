@@ -8,8 +8,8 @@ from pathlib import Path
 
 import pytest
 
-from generator.model.publication_log import NAME as LOG
-from generator.model.publication_log import read_log, state_after
+from generator._internal.model.publication_log import NAME as LOG
+from generator._internal.model.publication_log import read_log, state_after
 from tests.commands.conftest import cunwu
 from tests.publish.hooked_server import COUNTY, LISTED, NEIGHBOUR, HookedServer
 from tests.publish.shown_county import AUGUST, LEDGER, VILLAGE

@@ -12,8 +12,8 @@ from typing import Any
 
 import pytest
 
-from generator.model.publication_log import NAME as LOG
-from generator.model.publication_log import read_log
+from generator._internal.model.publication_log import NAME as LOG
+from generator._internal.model.publication_log import read_log
 from tests.commands.conftest import cunwu
 
 # What moves a name: between two of these nobody outside sees a difference.

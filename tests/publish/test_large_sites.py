@@ -12,10 +12,10 @@ from datetime import UTC, date, datetime
 
 import pytest
 
-from generator.model.long_log_lines import read_long_line
-from generator.model.manifest import Manifest
-from generator.model.publication_log import PUBLICATION, START, LogEntry, read_line, read_log
-from generator.publish.verify_site import verify_site
+from generator._internal.model.long_log_lines import read_long_line
+from generator._internal.model.manifest import Manifest
+from generator._internal.model.publication_log import PUBLICATION, START, LogEntry, read_line, read_log
+from generator._internal.publish.verify.verify_site import verify_site
 
 PAGE = b"<h1>"
 SHA256 = hashlib.sha256(PAGE).hexdigest()

@@ -6,8 +6,8 @@ from pathlib import Path
 
 import pytest
 
-from generator.config.settings import load_settings
-from generator.submissions.left_behind import left_behind
+from generator._internal.config.settings import load_settings
+from generator._internal.desk.sync.left_behind import left_behind
 from tests.commands.conftest import cunwu
 from tests.git.repositories import Repo
 from tests.publish.backed_up import BackedUp

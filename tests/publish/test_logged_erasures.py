@@ -8,10 +8,10 @@ from pathlib import Path
 
 import pytest
 
-from generator.git.init_repository import author_options
-from generator.git.run_git import run_git
-from generator.model.publication_log import NAME as LOG
-from generator.model.publication_log import LogEntry, read_log
+from generator._internal.git.init_repository import author_options
+from generator._internal.git.run_git import run_git
+from generator._internal.model.publication_log import NAME as LOG
+from generator._internal.model.publication_log import LogEntry, read_log
 from tests.commands.conftest import cunwu
 from tests.git.repositories import Repo, allow, make_key
 from tests.publish.backed_up import BackedUp

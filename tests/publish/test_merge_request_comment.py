@@ -10,7 +10,7 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
 import pytest
 
-from generator.commands.comment import CommentError, MergeRequest, put_comment
+from generator._internal.commands.county.comment import CommentError, MergeRequest, put_comment
 from tests.web import SHUTDOWN_POLL
 
 MARK = "<!-- cunwu-check -->"

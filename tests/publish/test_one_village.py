@@ -10,13 +10,24 @@ from pathlib import Path
 
 import pytest
 
-from generator.config.county_config import load_config
-from generator.model.manifest import Manifest
-from generator.publish.last_days import link_last_days
-from generator.publish.log_file import LogFile
-from generator.publish.record_hashes import committed_tree, hashes_from_log, record_hashes, save_logged_tree
-from generator.publish.release_folders import LAST_DAYS, RELEASES, name_of
-from generator.publish.village_trees import TREES, DisplayedList, TreeMetadata, VillageTree, garbage_collect
+from generator._internal.config.county_config import load_config
+from generator._internal.model.manifest import Manifest
+from generator._internal.publish.last_days import link_last_days
+from generator._internal.publish.log_file import LogFile
+from generator._internal.publish.releases.record_hashes import (
+    committed_tree,
+    hashes_from_log,
+    record_hashes,
+    save_logged_tree,
+)
+from generator._internal.publish.releases.release_folders import LAST_DAYS, RELEASES, name_of
+from generator._internal.publish.releases.village_trees import (
+    TREES,
+    DisplayedList,
+    TreeMetadata,
+    VillageTree,
+    garbage_collect,
+)
 from tests.commands.conftest import cunwu
 from tests.counties import changed, county_at
 from tests.git.repositories import Repo
@@ -64,7 +75,7 @@ def test_a_publication_opens_no_unchanged_table_and_no_other_village(once_publis
     villages = {link.name for link in (target / "current").iterdir() if link.is_symlink()}
     manifests = {Path(path).parent.name for path in opened if path.endswith("/manifest.json")}
     assert manifests & villages == {"xi"} != villages
-    assert not [path for path in opened if "/generator/pages/" in path]
+    assert not [path for path in opened if "/generator/_internal/site/" in path]
 
 
 def test_hashes_from_the_log_are_those_of_reading_every_file(repo: Repo, tmp_path: Path):

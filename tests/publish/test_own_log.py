@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from generator.model.publication_log import NAME as LOG
+from generator._internal.model.publication_log import NAME as LOG
 from tests.commands.conftest import cunwu
 from tests.counties import changed
 from tests.git.repositories import Repo

@@ -9,12 +9,12 @@ from pathlib import Path
 import brotli
 import pytest
 
-from generator.model.manifest import Manifest, manifest_of
-from generator.model.site import File
-from generator.publish.precompress import original_of, without_copies
-from generator.publish.release_folders import current_release, files_below
-from generator.publish.stage_release import change_between
-from generator.publish.verify_site import verify_site
+from generator._internal.model.manifest import Manifest, manifest_of
+from generator._internal.model.site import File
+from generator._internal.publish.releases.precompress import original_of, without_copies
+from generator._internal.publish.releases.release_folders import current_release, files_below
+from generator._internal.publish.releases.stage_release import change_between
+from generator._internal.publish.verify.verify_site import verify_site
 from tests.publish.putting import put_out
 
 LONG = "村务公开，收支清楚。\n".encode() * 200

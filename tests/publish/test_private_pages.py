@@ -12,9 +12,9 @@ from pathlib import Path
 import pytest
 from click.testing import CliRunner, Result
 
-from generator.builder.build_county import BuildPaths, run_build
+from generator._internal.build.build_county import BuildPaths, run_build
+from generator._internal.publish.private_pages import differs_by_lists, is_list_file
 from generator.cli import verbs
-from generator.publish.private_pages import differs_by_lists, is_list_file
 from tests.counties import ROOT, county_at, lean
 from tests.git.recording import Records
 

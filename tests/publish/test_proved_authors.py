@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from generator.git.proved_authors import authors_by_path, known_pushes
+from generator._internal.git.proved_authors import authors_by_path, known_pushes
 from tests.git.repositories import Repo, left_alone
 from tests.publish.shown_county import AUGUST, REGISTER, ShownCounty
 

@@ -10,7 +10,7 @@ from pathlib import Path
 
 import pytest
 
-from generator.git.server_state import stored_setting
+from generator._internal.publish.server.server_state import stored_setting
 from tests.commands.conftest import cunwu
 from tests.publish.backed_up import BackedUp
 from tests.publish.hooked_server import COUNTY, LISTED

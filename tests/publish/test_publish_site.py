@@ -13,22 +13,22 @@ from pathlib import Path
 import pytest
 from click.testing import CliRunner, Result
 
-from generator.builder.build_county import BuildPaths, run_build
+from generator._internal.build.build_county import BuildPaths, run_build
+from generator._internal.git.purge.purge_record import PurgeRecord, write_record
+from generator._internal.git.ssh_signatures import Signer
+from generator._internal.model.finding import Finding, SetupError
+from generator._internal.model.log_signatures import NAME as SIGNATURES
+from generator._internal.model.manifest import NAME as MANIFEST
+from generator._internal.model.manifest import Manifest, read_manifest
+from generator._internal.model.publication_log import NAME as LOG
+from generator._internal.model.publication_log import TIMESTAMPS
+from generator._internal.model.receipt import Receipt
+from generator._internal.privacy.redact.clean_image import clean_image
+from generator._internal.privacy.redact.clean_pdf import clean_pdf
+from generator._internal.publish.releases.release_folders import files_below, kept_releases, log_line_number
+from generator._internal.publish.verify.verify_site import Look, Read, verify_site
+from generator._internal.system import parallel_map
 from generator.cli import verbs
-from generator.git.purge.purge_record import PurgeRecord, write_record
-from generator.git.ssh_signatures import Signer
-from generator.model.finding import Finding, SetupError
-from generator.model.log_signatures import NAME as SIGNATURES
-from generator.model.manifest import NAME as MANIFEST
-from generator.model.manifest import Manifest, read_manifest
-from generator.model.publication_log import NAME as LOG
-from generator.model.publication_log import TIMESTAMPS
-from generator.model.receipt import Receipt
-from generator.privacy.clean_image import clean_image
-from generator.privacy.clean_pdf import clean_pdf
-from generator.publish.release_folders import files_below, kept_releases, log_line_number
-from generator.publish.verify_site import Look, Read, verify_site
-from generator.system import parallel_map
 from tests.counties import AS_OF, ROOT, changed, lean
 from tests.git.repositories import allow, make_key
 from tests.publish.authority import Authority
@@ -439,7 +439,7 @@ def test_a_switch_during_a_verification_does_not_mix_two_sites(copy: Path, monke
         link.symlink_to(Path("releases") / older.name)
         yield from verify_site(read, names, look)
 
-    monkeypatch.setattr("generator.commands.verify.verify_site", verify_while_switched)
+    monkeypatch.setattr("generator._internal.commands.auditor.verify.verify_site", verify_while_switched)
 
     assert verified(copy) == (0, [])
     assert link.resolve() == older

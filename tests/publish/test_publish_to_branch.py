@@ -6,8 +6,8 @@ from pathlib import Path
 
 import pytest
 
-from generator.commands.publish import put_on_branch
-from generator.publish.release_folders import files_below
+from generator._internal.commands.server.publish import put_on_branch
+from generator._internal.publish.releases.release_folders import files_below
 from tests.git.repositories import Repo
 from tests.publish.released import County
 

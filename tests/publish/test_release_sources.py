@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from generator.config.county_config import load_config
-from generator.publish.release_sources import hold, is_held
+from generator._internal.config.county_config import load_config
+from generator._internal.publish.releases.release_sources import hold, is_held
 from tests.counties import changed, county_at
 from tests.git.repositories import Repo
 

@@ -11,8 +11,8 @@ from pathlib import Path
 
 import pytest
 
-from generator.model.publication_log import NAME as LOG
-from generator.publish.release_folders import files_below, kept_releases, log_line_number
+from generator._internal.model.publication_log import NAME as LOG
+from generator._internal.publish.releases.release_folders import files_below, kept_releases, log_line_number
 from tests.commands.conftest import cunwu
 from tests.counties import ROOT, changed, county_at, lean
 from tests.git.repositories import Repo
@@ -348,7 +348,9 @@ def test_a_site_that_was_put_back_goes_when_somebody_publishes_by_hand(work: Pat
 def test_a_list_whose_display_ends_leaves_the_site_that_stays(work: Path, monkeypatch: pytest.MonkeyPatch):
     put_back(work)
     assert shown_in(work / "www/current") != []
-    monkeypatch.setattr("generator.commands.publish_common.day_of_lists", lambda *_days: date(2026, 3, 21))
+    monkeypatch.setattr(
+        "generator._internal.commands.server.publish_common.day_of_lists", lambda *_days: date(2026, 3, 21)
+    )
 
     night(work, "2026-03-21")
 

@@ -21,8 +21,8 @@ from typing import Any
 
 import pytest
 
-from generator.model.publication_log import NAME as LOG
-from generator.model.publication_log import days_of, read_log
+from generator._internal.model.publication_log import NAME as LOG
+from generator._internal.model.publication_log import days_of, read_log
 from tests.commands.conftest import cunwu
 from tests.publish import walk_edits
 from tests.publish.hooked_server import COUNTY, LISTED, HookedServer

@@ -9,14 +9,14 @@ from pathlib import Path
 import pytest
 from botocore.exceptions import ClientError
 
-from generator.git.rfc3161 import query_for, verify_timestamp
-from generator.git.server_version import installed_version
-from generator.model.finding import SetupError
-from generator.publish.bucket_client import Bucket
-from generator.publish.caddy_config import caddy_config
-from generator.publish.hosting_limits import passed_limits
-from generator.publish.nginx_config import nginx_config
-from generator.publish.web_server import ServerOptions
+from generator._internal.model.finding import SetupError
+from generator._internal.programs.rfc3161 import query_for, verify_timestamp
+from generator._internal.programs.server_version import installed_version
+from generator._internal.publish.mirrors.bucket_client import Bucket
+from generator._internal.publish.mirrors.hosting_limits import passed_limits
+from generator._internal.publish.server.caddy_config import caddy_config
+from generator._internal.publish.server.nginx_config import nginx_config
+from generator._internal.publish.server.web_server import ServerOptions
 from tests.publish.authority import Authority
 from tests.publish.buckets import Store
 from tests.publish.test_bucket_addresses import Line

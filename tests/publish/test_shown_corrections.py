@@ -10,10 +10,10 @@ from pathlib import Path
 import pytest
 from PIL import Image
 
-from generator.model.publication_log import NAME as LOG
-from generator.model.publication_log import read_log
-from generator.publish.verify_folder import reader_of
-from generator.publish.verify_site import verify_shown
+from generator._internal.model.publication_log import NAME as LOG
+from generator._internal.model.publication_log import read_log
+from generator._internal.publish.verify.verify_folder import reader_of
+from generator._internal.publish.verify.verify_site import verify_shown
 from tests.publish.shown_county import AUGUST, HEAD, LINE, LIST, PERSONS, REGISTER, VILLAGE, ShownCounty
 
 SCHEMA, SETTINGS = "schemas/finance.yaml", "site_config/county.yaml"

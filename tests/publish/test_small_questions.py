@@ -10,12 +10,12 @@ from typing import ClassVar
 
 import pytest
 
-from generator.commands.comment import MergeRequest, put_comment
-from generator.commands.reproduce import DIFFERENT, EXTRA, MISSING, compare_sites
-from generator.publish.http_client import HttpResponse, ResponseTooLargeError, http_request
-from generator.publish.precompress import gzip_copy, original_of, without_copies
-from generator.publish.private_pages import is_list_file
-from generator.publish.verify_folder import reader_of
+from generator._internal.commands.auditor.reproduce import DIFFERENT, EXTRA, MISSING, compare_sites
+from generator._internal.commands.county.comment import MergeRequest, put_comment
+from generator._internal.publish.http_client import HttpResponse, ResponseTooLargeError, http_request
+from generator._internal.publish.private_pages import is_list_file
+from generator._internal.publish.releases.precompress import gzip_copy, original_of, without_copies
+from generator._internal.publish.verify.verify_folder import reader_of
 from tests.web import SHUTDOWN_POLL
 
 

@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from generator.git.proved_authors import Push, authors_by_path
+from generator._internal.git.proved_authors import Push, authors_by_path
 from tests.git.repositories import Repo
 from tests.publish.shown_county import AUGUST, HEAD, REGISTER, VILLAGE, ShownCounty
 from tests.publish.test_proved_authors import commit, key_at

@@ -10,18 +10,18 @@ from typing import Any
 import pytest
 from click.testing import CliRunner
 
-from generator.builder.build_county import BuildPaths, BuildReport, run_build
-from generator.builder.dask_executor import DaskExecutor
-from generator.commands.build import build
-from generator.commands.publish import publish
-from generator.config.county_config import load_config
-from generator.model.finding import SetupError
-from generator.publish.bucket_inventory import INDEX
-from generator.publish.bucket_objects import OWN, STAGED
-from generator.publish.precompress import without_copies
-from generator.publish.release_folders import files_below
-from generator.publish.upload_staging import StagingUploader
-from generator.publish.web_server import passing_lists, temporary_pages_pattern
+from generator._internal.build.build_county import BuildPaths, BuildReport, run_build
+from generator._internal.build.workers.dask_executor import DaskExecutor
+from generator._internal.commands.county.build import build
+from generator._internal.commands.server.publish import publish
+from generator._internal.config.county_config import load_config
+from generator._internal.model.finding import SetupError
+from generator._internal.publish.mirrors.bucket_objects import OWN, STAGED
+from generator._internal.publish.mirrors.sync_bucket import INDEX
+from generator._internal.publish.mirrors.upload_staging import StagingUploader
+from generator._internal.publish.releases.precompress import without_copies
+from generator._internal.publish.releases.release_folders import files_below
+from generator._internal.publish.server.web_server import passing_lists, temporary_pages_pattern
 from tests.clusters import Cluster
 from tests.publish.buckets import Store
 from tests.sample import AS_OF, lean_sample

@@ -7,9 +7,16 @@ from datetime import UTC, date, datetime
 
 import pytest
 
-from generator.model.manifest import Manifest
-from generator.model.publication_log import ROLLBACK, START, LogEntry, next_entry, read_log, state_after
-from generator.publish.verify_site import verify_corrections
+from generator._internal.model.manifest import Manifest
+from generator._internal.model.publication_log import (
+    ROLLBACK,
+    START,
+    LogEntry,
+    next_entry,
+    read_log,
+    state_after,
+)
+from generator._internal.publish.verify.verify_site import verify_corrections
 
 RECORD, REGISTER = "content/qingxi/qingshi/finance/2026-11.csv", "content/qingxi/qingshi/publications.csv"
 OLD, NEW = "a" * 64, "b" * 64

@@ -10,14 +10,21 @@ from pathlib import Path
 
 import pytest
 
-from generator.git.purge.purge_record import ALLOWED, PurgeRecord, write_record
-from generator.git.ssh_signatures import Signer
-from generator.model.finding import Finding
-from generator.model.log_signatures import NAME, NAMESPACE, LogSignature, read_signatures
-from generator.model.publication_log import NAME as LOG
-from generator.model.publication_log import PURGE, START, LogEntry, next_entry, read_log, timestamp_path
-from generator.publish.log_file import StampError, open_logbook, request_timestamp
-from generator.publish.verify_signatures import (
+from generator._internal.git.purge.purge_record import ALLOWED, PurgeRecord, write_record
+from generator._internal.git.ssh_signatures import Signer
+from generator._internal.model.finding import Finding
+from generator._internal.model.log_signatures import NAME, NAMESPACE, LogSignature, read_signatures
+from generator._internal.model.publication_log import NAME as LOG
+from generator._internal.model.publication_log import (
+    PURGE,
+    START,
+    LogEntry,
+    next_entry,
+    read_log,
+    timestamp_path,
+)
+from generator._internal.publish.log_file import StampError, open_logbook, request_timestamp
+from generator._internal.publish.verify.verify_signatures import (
     unsigned_newest,
     verify_purges,
     verify_signatures,

@@ -10,14 +10,14 @@ from pathlib import Path
 
 import pytest
 
-from generator.messages.verification_findings import VERIFICATION
-from generator.model.finding import Finding, Place
-from generator.model.manifest import Manifest, manifest_of
-from generator.model.publication_log import PURGE, START, LogEntry, next_entry, read_log
-from generator.model.site import File
-from generator.publish.release_folders import files_below
-from generator.publish.verify_folder import FolderLook, Memory, Watched, reader_of
-from generator.publish.verify_site import (
+from generator._internal.messages.findings.verification_findings import VERIFICATION
+from generator._internal.model.finding import Finding, Place
+from generator._internal.model.manifest import Manifest, manifest_of
+from generator._internal.model.publication_log import PURGE, START, LogEntry, next_entry, read_log
+from generator._internal.model.site import File
+from generator._internal.publish.releases.release_folders import files_below
+from generator._internal.publish.verify.verify_folder import FolderLook, Memory, Watched, reader_of
+from generator._internal.publish.verify.verify_site import (
     verify_clone,
     verify_growth,
     verify_head,
@@ -25,7 +25,7 @@ from generator.publish.verify_site import (
     verify_log,
     verify_site,
 )
-from generator.system.file_stats import RACY_NS
+from generator._internal.system.file_stats import RACY_NS
 
 HOME, PAGE, SHEET = "index.html", "qingshi/finance/index.html", "qingshi/data/finance.csv"
 FILES = {HOME: b"<h1>", PAGE: b"<h2>", SHEET: b"a,b\n"}

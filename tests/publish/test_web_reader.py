@@ -7,13 +7,13 @@ from pathlib import Path
 
 import pytest
 
-from generator.model.finding import SetupError
-from generator.model.manifest import manifest_of
-from generator.model.site import File
-from generator.publish.nginx_config import nginx_config
-from generator.publish.verify_site import verify_site
-from generator.publish.web_reader import WebReader
-from generator.publish.web_server import ServerOptions
+from generator._internal.model.finding import SetupError
+from generator._internal.model.manifest import manifest_of
+from generator._internal.model.site import File
+from generator._internal.publish.server.nginx_config import nginx_config
+from generator._internal.publish.server.web_server import ServerOptions
+from generator._internal.publish.verify.verify_site import verify_site
+from generator._internal.publish.verify.web_reader import WebReader
 from tests.end_to_end.web_servers import free_port, nginx
 from tests.security.test_web_clients import Answer, answering
 

@@ -8,11 +8,16 @@ from pathlib import Path
 import pytest
 from click.testing import CliRunner
 
+from generator._internal.model.finding import SetupError
+from generator._internal.model.village import Village
+from generator._internal.publish.server.nginx_config import nginx_config
+from generator._internal.publish.server.web_server import (
+    ServerOptions,
+    redirects_by_code,
+    require_serving,
+    served_folder,
+)
 from generator.cli import verbs
-from generator.model.finding import SetupError
-from generator.model.village import Village
-from generator.publish.nginx_config import nginx_config
-from generator.publish.web_server import ServerOptions, redirects_by_code, require_serving, served_folder
 from tests.end_to_end.web_servers import free_port
 from tests.sample import ROOT, copy_sample
 

@@ -14,11 +14,11 @@ from frictionless.fields.yearmonth import yearmonth
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from generator.model.finding import Finding
-from generator.model.item import Field, TableSchema
-from generator.readers.column_parsers import KEPT, ColumnParser
-from generator.readers.frictionless_adapter import table_schema_descriptor
-from generator.readers.table_reader import TableReader
+from generator._internal.model.finding import Finding
+from generator._internal.model.item import Field, TableSchema
+from generator._internal.records.column_parsers import KEPT, ColumnParser
+from generator._internal.records.frictionless_adapter import table_schema_descriptor
+from generator._internal.records.table_reader import TableReader
 from tests.hypothesis_examples import scaled
 from tests.readers.fields import field_of as plain_field
 from tests.readers.fields import schema_of

@@ -9,14 +9,14 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from generator.importer.recognise.footers import Footer, read_footer
-from generator.importer.recognise.title_dates import find_dates, times_of
-from generator.model.item import Field
-from generator.readers.amounts import read_amount
-from generator.readers.cell_parser import CellProblem, ParseOptions, read_cell
-from generator.readers.date_parser import day_of_serial, read_day, read_month
-from generator.readers.grid import day_cell, formatted_cell, number_cell, text_cell
-from generator.readers.units import stated_factor, unit_of_heading
+from generator._internal.formats.cells.amounts import read_amount
+from generator._internal.formats.cells.cell_parser import CellProblem, ParseOptions, read_cell
+from generator._internal.formats.cells.date_parser import day_of_serial, read_day, read_month
+from generator._internal.formats.cells.grid import day_cell, formatted_cell, number_cell, text_cell
+from generator._internal.formats.cells.units import stated_factor, unit_of_heading
+from generator._internal.importer.recognise.footers import Footer, read_footer
+from generator._internal.importer.recognise.identity.title_dates import find_dates, times_of
+from generator._internal.model.item import Field
 
 
 def column(kind: str, **more: object) -> Field:

@@ -9,10 +9,10 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from generator.model.item import Field
-from generator.readers.column_parsers import ColumnParser
-from generator.readers.frictionless_adapter import FrictionlessValidator
-from generator.readers.table_reader import TableReader
+from generator._internal.model.item import Field
+from generator._internal.records.column_parsers import ColumnParser
+from generator._internal.records.frictionless_adapter import FrictionlessValidator
+from generator._internal.records.table_reader import TableReader
 from tests.hypothesis_examples import scaled
 from tests.readers.fields import cells, dates, field_of, fields, numbers, schema_of
 

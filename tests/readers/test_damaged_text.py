@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from generator.model.item import Field
-from generator.readers.damaged_text import RULES, damage_of, has_traces
+from generator._internal.formats.cells.damaged_text import RULES, damage_of, has_traces
+from generator._internal.model.item import Field
 
 VOUCHER = Field("凭证号", "string", {}, example="记-001")
 REMARK = Field("备注", "string", {})

@@ -8,7 +8,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from generator.readers.date_parser import read_day
+from generator._internal.formats.cells.date_parser import read_day
 
 TWENTIETH = date(2026, 10, 20)
 

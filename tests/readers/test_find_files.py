@@ -6,9 +6,9 @@ from pathlib import Path
 
 import pytest
 
-from generator.config.county_config import load_config
-from generator.readers.find_files import walk_county
-from generator.readers.source_file import SourceFile
+from generator._internal.config.county_config import load_config
+from generator._internal.records.find_files import walk_county
+from generator._internal.records.source_file import SourceFile
 from tests.counties import changed, county_at, verdict_on, written
 
 XI = "content/dong/xi"

@@ -6,7 +6,7 @@ import re
 
 import pytest
 
-from generator.readers.damaged_text import TRACE, has_lost_characters
+from generator._internal.formats.cells.damaged_text import TRACE, has_lost_characters
 from tests.sample import ROOT
 
 

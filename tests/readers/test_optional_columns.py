@@ -4,11 +4,11 @@ from __future__ import annotations
 
 import pytest
 
-from generator.model.finding import Finding
-from generator.model.item import Field, TableSchema
-from generator.model.table import Table
-from generator.readers.csv_file import read_csv
-from generator.readers.table_reader import TableReader
+from generator._internal.model.finding import Finding
+from generator._internal.model.item import Field, TableSchema
+from generator._internal.model.table import Table
+from generator._internal.records.csv_file import read_csv
+from generator._internal.records.table_reader import TableReader
 
 SCHEMA = TableSchema(
     (

@@ -11,9 +11,9 @@ import pytest
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
-from generator.config.county_config import CountyConfig, load_config
-from generator.readers.find_files import County, walk_county
-from generator.readers.package_reader import PackageReader
+from generator._internal.config.county_config import CountyConfig, load_config
+from generator._internal.records.find_files import County, walk_county
+from generator._internal.records.package_reader import PackageReader
 from tests.counties import changed, county_at, verdict_on, written
 from tests.hypothesis_examples import scaled
 

@@ -5,10 +5,10 @@ from __future__ import annotations
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from generator.model.finding import Finding
-from generator.model.table import Table
-from generator.readers.csv_file import ROW_LIMIT, read_csv
-from generator.readers.table_reader import TableReader
+from generator._internal.model.finding import Finding
+from generator._internal.model.table import Table
+from generator._internal.records.csv_file import ROW_LIMIT, read_csv
+from generator._internal.records.table_reader import TableReader
 from tests.hypothesis_examples import scaled
 from tests.readers.fields import field_of, schema_of
 

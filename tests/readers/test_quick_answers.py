@@ -10,11 +10,11 @@ from typing import Any
 
 import pytest
 
-from generator.config.county_config import load_config
-from generator.model.item import Field
-from generator.readers.column_parsers import ColumnParser
-from generator.readers.find_files import walk_county
-from generator.readers.village_file import neighbour_findings
+from generator._internal.config.county_config import load_config
+from generator._internal.model.item import Field
+from generator._internal.records.column_parsers import ColumnParser
+from generator._internal.records.find_files import walk_county
+from generator._internal.records.village_file import neighbour_findings
 from tests.counties import changed, county_at, verdict_on
 
 DAY = date(2026, 3, 1)

@@ -9,9 +9,9 @@ from pathlib import Path
 import pytest
 from PIL import Image
 
-from generator.model.receipt import Stored, stored_name
-from generator.privacy.clean_image import clean_image
-from generator.readers.receipt_store import ReceiptFolder, look_up, picture_size, receipt_stat
+from generator._internal.model.receipt import Stored, stored_name
+from generator._internal.privacy.redact.clean_image import clean_image
+from generator._internal.records.receipt_store import ReceiptFolder, look_up, picture_size, receipt_stat
 from tests.receipts import paper, photograph, picture, saved
 
 PICTURE = clean_image(photograph(320, 240))

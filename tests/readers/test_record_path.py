@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from generator.config.county_config import load_config
-from generator.readers.record_path import parse_record_path
+from generator._internal.config.county_config import load_config
+from generator._internal.records.record_path import parse_record_path
 from tests.sample import ROOT
 
 

@@ -6,13 +6,13 @@ from decimal import Decimal
 
 import pytest
 
-from generator.model.finding import Finding
-from generator.model.item import Field, TableSchema
-from generator.model.list_commitment import ListCommitment
-from generator.model.period import Period, read_stem
-from generator.readers.commitment_file import commitment_text, read_commitment, read_salt
-from generator.readers.frictionless_adapter import FrictionlessValidator
-from generator.readers.resaved_values import read_saved_again
+from generator._internal.model.finding import Finding
+from generator._internal.model.item import Field, TableSchema
+from generator._internal.model.list_commitment import ListCommitment
+from generator._internal.model.period import Period, read_stem
+from generator._internal.records.commitment_file import commitment_text, read_commitment, read_salt
+from generator._internal.records.frictionless_adapter import FrictionlessValidator
+from generator._internal.records.resaved_values import read_saved_again
 
 ROOT = "0f" * 32
 SEAL = f'rows: "3"\ntotals:\n  金额: "12.50"\nroot: {ROOT}\n'

@@ -9,10 +9,10 @@ from pathlib import Path
 
 import pytest
 
-from generator.config.county_config import load_config
-from generator.privacy.privacy_gate import PrivacyGate
-from generator.readers.find_files import list_files, walk_county
-from generator.readers.package_reader import PackageReader
+from generator._internal.config.county_config import load_config
+from generator._internal.privacy.scan.privacy_gate import PrivacyGate
+from generator._internal.records.find_files import list_files, walk_county
+from generator._internal.records.package_reader import PackageReader
 from tests.sample import AS_OF, ROOT, copy_sample
 
 VILLAGE = "qingxi/qingshi"
@@ -20,7 +20,7 @@ VILLAGE = "qingxi/qingshi"
 PRINT_OPENS = f"""
 import datetime, os, sys
 from generator.api import open_county
-from generator.system import file_stats
+from generator._internal.system import file_stats
 
 # The copies are seconds old, and a build stops listing at the first file too young for its stat to count.
 file_stats.RACY_NS = 0
@@ -116,10 +116,10 @@ def test_files_that_are_no_records_are_scanned_beside_the_listed_ones(root: Path
 def test_checking_one_valid_record_loads_no_picture_or_spreadsheet_reader(root: Path):
     code = f"""
 import datetime, pathlib, sys
-from generator.reports.county_check import check_county
+from generator._internal.reports.county_check import check_county
 check_county(pathlib.Path(sys.argv[1]), as_of={AS_OF!r}, workers=1, below=["content/{VILLAGE}/finance"])
 print(*sys.modules)
 """
     modules = subprocess.check_output([sys.executable, "-c", code, root], text=True, cwd=ROOT).split()
 
-    assert {"PIL", "frictionless", "generator.readers.cell_parser"}.isdisjoint(modules)
+    assert {"PIL", "frictionless", "generator._internal.formats.cells.cell_parser"}.isdisjoint(modules)

@@ -11,10 +11,10 @@ from frictionless import Resource, Schema
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from generator.model.item import TableSchema
-from generator.readers.csv_file import read_csv
-from generator.readers.frictionless_adapter import table_schema_descriptor
-from generator.readers.table_reader import HIDDEN, TableReader
+from generator._internal.model.item import TableSchema
+from generator._internal.records.csv_file import read_csv
+from generator._internal.records.frictionless_adapter import table_schema_descriptor
+from generator._internal.records.table_reader import HIDDEN, TableReader
 from tests.hypothesis_examples import scaled
 from tests.readers.fields import field_of, schema_of
 

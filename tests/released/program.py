@@ -9,13 +9,12 @@ from generator.checks.laws import require_laws
 from generator.checks.receipts import read_with_receipts
 from generator.intake import walk
 from generator.intake.package import Intake
+from generator.model.finding import Severity
 from generator.pipeline.build import Places, Report, run_build
 from generator.promises.promises import Promises, load_promises
 from generator.rows.difference import Difference, compare_tables
 from generator.rows.text_table import table_of
 from generator.wording import said
-
-from generator.model.finding import Severity
 
 DAY = date(2026, 10, 20)
 

@@ -1,6 +1,7 @@
-"""The surface of the package: every public name, with its parameters and its members.
+"""The surface of a package: every module and public name, with its parameters and its members.
 
-``surface-2.txt`` is what this module printed for release 2 (commit 172c05c).
+``surface-1.txt`` and ``surface-2.txt`` are what this module prints in a checkout of each release (commits
+e191634 and 172c05c).
 """
 
 from __future__ import annotations
@@ -8,10 +9,16 @@ from __future__ import annotations
 import ast
 import dataclasses
 import inspect
+import re
 from collections.abc import Iterator
+from enum import Enum
+from functools import cache
 from importlib import import_module
 from pathlib import Path
 from typing import Any
+
+# The special methods that programs call without naming them.
+_PROTOCOLS = ("__call__", "__iter__", "__len__", "__getitem__", "__contains__", "__enter__", "__bool__")
 
 
 def parameters_of(function: Any) -> list[str]:
@@ -21,14 +28,12 @@ def parameters_of(function: Any) -> list[str]:
         inspect.Parameter.VAR_POSITIONAL: "*",
         inspect.Parameter.VAR_KEYWORD: "**",
     }
-    try:
-        parameters = inspect.signature(function).parameters.values()
-    except (TypeError, ValueError):
-        return []
+    parameters = inspect.signature(function).parameters.values()
     return [f"{marks.get(p.kind, '')}{p.name}{'' if p.default is p.empty else '='}" for p in parameters]
 
 
-def _defined(path: Path) -> Iterator[str]:
+def defined_names(path: Path) -> Iterator[str]:
+    """Yield the names that a module defines at its top level."""
     for node in ast.parse(path.read_bytes()).body:
         if isinstance(node, ast.FunctionDef | ast.ClassDef):
             yield node.name
@@ -37,24 +42,86 @@ def _defined(path: Path) -> Iterator[str]:
             yield from (n.id for target in targets for n in ast.walk(target) if isinstance(n, ast.Name))
 
 
-def _line(place: str, value: Any) -> str:
-    is_called = inspect.isfunction(value) or inspect.ismethod(value) or dataclasses.is_dataclass(value)
-    has_constructor = inspect.isclass(value) and "__init__" in vars(value)
-    return " ".join([place, *(parameters_of(value) if is_called or has_constructor else ())])
+def members_of(owner: type) -> list[str]:
+    """Return the public members that a class and its instances have from this package."""
+    names: list[str] = []
+    for base in owner.__mro__:
+        if base.__module__.startswith("generator."):
+            names += [*vars(base), *vars(base).get("__annotations__", ())]
+            names += _assigned(base.__module__).get(base.__name__, ())
+    return sorted({name for name in names if not name.startswith("_") or name in _PROTOCOLS})
+
+
+@cache
+def _assigned(module: str) -> dict[str, list[str]]:
+    """Return, by class, the attributes that its methods give to ``self``."""
+    file = vars(import_module(module)).get("__file__")
+    classes = ast.parse(Path(file).read_bytes()).body if file else ()
+    return {
+        owner.name: [
+            node.attr
+            for node in ast.walk(owner)
+            if isinstance(node, ast.Attribute) and isinstance(node.ctx, ast.Store)
+            if ast.unparse(node.value) == "self"
+        ]
+        for owner in classes
+        if isinstance(owner, ast.ClassDef)
+    }
+
+
+def _called(place: str, function: Any) -> str:
+    return " ".join([f"{place}()", *parameters_of(function)])
 
 
 def surface(package: Path) -> Iterator[str]:
-    """Yield a line for each public name and member: ``module:name.member parameters…``."""
+    """Yield a line for each module, public name and member: ``module:name.member() parameters…``."""
     for path in sorted(package.rglob("*.py")):
         module = ".".join(path.relative_to(package.parent).with_suffix("").parts).removesuffix(".__init__")
-        for name in dict.fromkeys(name for name in _defined(path) if not name.startswith("_")):
-            value = getattr(import_module(module), name)
-            is_own_class = inspect.isclass(value) and value.__module__ == module
-            yield _line(f"{module}:{name}", value if is_own_class or inspect.isfunction(value) else None)
-            for member in vars(value) if is_own_class else ():
-                if not member.startswith("_"):
-                    found = getattr(value, member, None)
-                    yield _line(f"{module}:{name}.{member}", found if inspect.isroutine(found) else None)
+        yield module
+        names = [name for name in defined_names(path) if not name.startswith("_")]
+        for name in dict.fromkeys([*names, *getattr(import_module(module), "__all__", ())]):
+            yield from _lines(f"{module}:{name}", getattr(import_module(module), name), module)
+
+
+def _lines(place: str, value: Any, module: str) -> Iterator[str]:
+    if not inspect.isclass(value) or value.__module__ != module:
+        yield _called(place, value) if inspect.isfunction(inspect.unwrap(value)) else place
+        return
+    has_constructor = dataclasses.is_dataclass(value) or inspect.isfunction(value.__init__)
+    is_abstract = getattr(value, "_is_protocol", False) or issubclass(value, Enum)
+    yield _called(place, value) if has_constructor and not is_abstract else place
+    for member in members_of(value):
+        found = getattr(value, member, None)
+        is_method = inspect.isfunction(found) or inspect.ismethod(found)
+        yield _called(f"{place}.{member}", found) if is_method else f"{place}.{member}"
+
+
+@dataclasses.dataclass(frozen=True)
+class Released:
+    """One line of a recorded surface; ``parameters`` is None for what is not called."""
+
+    module: str
+    name: str
+    member: str
+    parameters: tuple[str, ...] | None
+
+    @property
+    def place(self) -> str:
+        """Return what the table of former names calls it."""
+        return f"{self.module}:{self.name}.{self.member}".rstrip(".:")
+
+
+def released(number: int) -> list[Released]:
+    """Return the recorded surface of the first or the second release; modules are below ``generator``."""
+    found = []
+    for line in Path(__file__).with_name(f"surface-{number}.txt").read_text("utf-8").splitlines():
+        place, *parameters = line.split()
+        module, name, member, called = re.fullmatch(
+            r"generator\.?([\w.]*):?(\w*)\.?(\w*)(\(\))?", place
+        ).groups()
+        if module:
+            found.append(Released(module, name, member, tuple(parameters) if called else None))
+    return found
 
 
 if __name__ == "__main__":

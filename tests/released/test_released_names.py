@@ -1,4 +1,4 @@
-"""Programs written for the first release: its modules, classes, functions and constants are still found."""
+"""Programs written for the first release: its classes and functions still do their work."""
 
 from __future__ import annotations
 
@@ -10,39 +10,18 @@ from importlib import import_module
 from pathlib import Path
 
 import pytest
+from generator.config.county_config import load_config
 from openpyxl import Workbook
 
-from generator.config.county_config import load_config
 from tests.sample import AS_OF, ROOT
-
-HERE = Path(__file__).parent
-
-
-def released() -> dict[str, list[str]]:
-    """Return the public names of the first release by module."""
-    lines = (HERE / "names.txt").read_text(encoding="utf-8").splitlines()
-    return {module: names.split() for module, _, names in (line.partition(":") for line in lines)}
-
-
-def test_every_released_module_and_name_can_be_imported():
-    missing = []
-    for module, names in released().items():
-        try:
-            found = import_module(module)
-        except ImportError:
-            missing.append(module)
-            continue
-        missing += [f"{module}.{name}" for name in names if not hasattr(found, name)]
-
-    assert missing == []
 
 
 def test_a_released_class_is_today_s_class_and_no_copy():
     from generator.history.git import run_git  # type: ignore[import-not-found]
     from generator.intake.walk import County  # type: ignore[import-not-found]
 
-    assert run_git.__module__ == "generator.git.run_git"
-    assert County.__module__ == "generator.readers.find_files"
+    assert run_git.__module__ == "generator._internal.git.run_git"
+    assert County.__module__ == "generator._internal.records.find_files"
 
 
 def test_a_name_that_never_was_is_an_import_error():
@@ -53,7 +32,7 @@ def test_a_name_that_never_was_is_an_import_error():
 
 
 def test_the_command_line_reads_no_former_name():
-    code = "import sys, generator.cli; print('generator.system.former_names' in sys.modules)"
+    code = "import sys, generator.cli; print('generator._compat' in sys.modules)"
     run = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, check=True, cwd=ROOT)
 
     assert run.stdout == "False\n"

@@ -9,8 +9,8 @@ import sys
 from pathlib import Path
 
 import pytest
-
 from generator.model.publication_log import NAME as LOG
+
 from tests.git.repositories import left_alone
 from tests.publish.shown_county import AUGUST, LEDGER, LINE, REGISTER
 from tests.publish.test_carried_along import LISTED, MONTH, Office, append, commit, git

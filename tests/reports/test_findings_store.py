@@ -6,7 +6,7 @@ import random
 import tracemalloc
 from typing import Any
 
-from generator.reports.county_check import FindingStore
+from generator._internal.reports.county_check import FindingStore
 
 # What a finding of a city may take, in bytes: a village has some ten files with two findings each.
 MOST = 250

@@ -11,7 +11,13 @@ from xml.etree import ElementTree
 
 import pytest
 
-from generator.reports.report_formats import MARKER, REPORTS, gitlab_report, junit_report, markdown_report
+from generator._internal.reports.report_formats import (
+    MARKER,
+    REPORTS,
+    gitlab_report,
+    junit_report,
+    markdown_report,
+)
 from tests.commands.conftest import cunwu
 from tests.counties import county_at
 

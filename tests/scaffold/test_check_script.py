@@ -8,11 +8,11 @@ from pathlib import Path
 
 import pytest
 
-from generator.reports.report_formats import MARKER
+from generator._internal.reports.report_formats import MARKER
 from tests.counties import changed, county_at, lean, written
 from tests.git.repositories import Repo, left_alone
 
-FILES = Path(__file__).parents[2] / "generator" / "scaffold" / "files"
+FILES = Path(__file__).parents[2] / "generator/_internal/scaffold/files"
 NOTICE = "content/dong/xi/notice/2026-02-20.yaml"
 PEOPLE = """editors:
   - {name: dongxi, role: 西村报账员, places: [dong/xi], accounts: ["@dongxi"]}

@@ -13,14 +13,14 @@ from typing import Any
 import pytest
 import yaml
 
-from generator.model.publication_log import NAME as LOG
+from generator._internal.model.publication_log import NAME as LOG
 from tests.commands.conftest import cunwu
 from tests.git.repositories import Repo, left_alone
 from tests.publish.hooked_server import COUNTY, HookedServer
 from tests.publish.shown_county import AUGUST
 from tests.security.test_web_clients import answering
 
-FILES = Path(__file__).parents[2] / "generator" / "scaffold" / "files"
+FILES = Path(__file__).parents[2] / "generator/_internal/scaffold/files"
 PROGRAM = Path(sys.executable).with_name("cunwu")
 PAGE = "qingshi/finance/2026-08/index.html"
 

@@ -6,7 +6,7 @@ from datetime import date
 
 import pytest
 
-from generator.scaffold.init_answers import (
+from generator._internal.scaffold.init_answers import (
     AnswerError,
     CountyAnswers,
     TownshipAnswer,

@@ -14,14 +14,14 @@ import pytest
 import yaml
 from click.testing import CliRunner
 
+from generator._internal.scaffold.create_repository import EngineVersion, engine_files
+from generator._internal.scaffold.template_files import HOSTS
 from generator.cli import VERBS, verbs
-from generator.scaffold.create_repository import EngineVersion, engine_files
-from generator.scaffold.template_files import HOSTS
 from tests.git.repositories import Repo
 from tests.web import SHUTDOWN_POLL
 
 ROOT = Path(__file__).parents[2]
-FILES = ROOT / "generator" / "scaffold" / "files"
+FILES = ROOT / "generator/_internal/scaffold/files"
 SHIPPED = engine_files(EngineVersion("0.1.0", "cunwu==0.1.0", HOSTS))
 SCHEMAS = {
     FILES / "github.yml": "vendor.github-workflows",

@@ -12,11 +12,11 @@ from pathlib import Path
 
 import pytest
 
-from generator.model.finding import SetupError
-from generator.scaffold.create_repository import EngineVersion, engine_files, write_repository_files
-from generator.scaffold.engine_lock import FILE, is_pinned, lock_of, requirement_for
-from generator.scaffold.template_files import HOSTS
-from generator.scaffold.upgrade_files import plan_upgrade
+from generator._internal.model.finding import SetupError
+from generator._internal.scaffold.create_repository import EngineVersion, engine_files, write_repository_files
+from generator._internal.scaffold.engine_lock import FILE, is_pinned, lock_of, requirement_for
+from generator._internal.scaffold.template_files import HOSTS
+from generator._internal.scaffold.upgrade_files import plan_upgrade
 from tests.wheel import without_source
 
 ROOT = Path(__file__).parents[2]
@@ -119,7 +119,7 @@ def test_an_engine_without_a_hash_is_not_installed_and_it_says_what_to_do(
 
 
 def test_an_engine_that_was_installed_from_its_wheel_knows_its_hash(installed: Path, tmp_path: Path):
-    code = "from generator.scaffold.engine_lock import requirement_for as r; print(r('', '0.1.0'))"
+    code = "from generator._internal.scaffold.engine_lock import requirement_for as r; print(r('', '0.1.0'))"
     python = installed.with_name("python")
     done = subprocess.run(
         [python, "-c", code], cwd=tmp_path, env=without_source(), capture_output=True, text=True, check=True

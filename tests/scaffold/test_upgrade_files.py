@@ -7,10 +7,10 @@ from pathlib import Path
 
 import pytest
 
-from generator.model.finding import SetupError
-from generator.scaffold.create_repository import EngineVersion, engine_files, write_repository_files
-from generator.scaffold.engine_lock import FILE, EngineLock, read_lock, sha256
-from generator.scaffold.upgrade_files import FileAction, apply_upgrade, plan_upgrade
+from generator._internal.model.finding import SetupError
+from generator._internal.scaffold.create_repository import EngineVersion, engine_files, write_repository_files
+from generator._internal.scaffold.engine_lock import FILE, EngineLock, read_lock, sha256
+from generator._internal.scaffold.upgrade_files import FileAction, apply_upgrade, plan_upgrade
 
 OLD, NEW = "0.0.9", "0.1.0"
 SCHEMA, SCRIPT, PIPELINE = "schemas/finance.yaml", "ci/publish.sh", ".gitlab-ci.yml"

@@ -9,11 +9,11 @@ from collections.abc import Callable
 
 import pytest
 
-from generator.config.yaml_document import read_yaml
-from generator.importer.read.open_file import open_workbook
-from generator.privacy.extractors.text_piece import DAMAGED
-from generator.privacy.extractors.xml_parts import read_xml
-from generator.privacy.extractors.zip_reader import UnpackError
+from generator._internal.config.yaml_document import read_yaml
+from generator._internal.formats.office.xml_parts import read_xml
+from generator._internal.formats.office.zip_reader import UnpackError
+from generator._internal.formats.text_piece import DAMAGED
+from generator._internal.importer.read.open_file import open_workbook
 from tests.importer.making import xlsx
 
 SHEET, STRINGS, BOOK = "xl/worksheets/sheet1.xml", "xl/sharedStrings.xml", "xl/workbook.xml"

@@ -11,14 +11,14 @@ from pathlib import Path
 import pytest
 from jinja2.bccache import bc_magic
 
-from generator.config.settings import load_settings
-from generator.engine.page_renderer import PageRenderer
-from generator.model.finding import SetupError
-from generator.model.site import NavEntry, Page, Site
-from generator.pages.renderer import Renderer
-from generator.pages.templating import template_compiler, template_sandbox
-from generator.pages.templating.template_cache_guard import discard_foreign_cache
-from generator.system.cache_file import write_cache
+from generator._internal.config.settings import load_settings
+from generator._internal.model.finding import SetupError
+from generator._internal.model.site import NavEntry, Page, Site
+from generator._internal.site.mkdocs.page_renderer import PageRenderer
+from generator._internal.site.renderer import Renderer
+from generator._internal.site.templating import template_compiler, template_sandbox
+from generator._internal.site.templating.template_cache_guard import discard_foreign_cache
+from generator._internal.system.cache_file import write_cache
 from tests.commands.conftest import cunwu
 from tests.counties import changed, county_at, written
 from tests.security.attacks import SHIPPED

@@ -14,10 +14,10 @@ from xml.parsers import expat
 
 import pytest
 
-from generator.model.item import Field
-from generator.readers.cell_parser import CellProblem, ParseOptions, read_cell
-from generator.readers.damaged_text import FORMULA, has_unseen
-from generator.readers.grid import Cell, Kind
+from generator._internal.formats.cells.cell_parser import CellProblem, ParseOptions, read_cell
+from generator._internal.formats.cells.damaged_text import FORMULA, has_unseen
+from generator._internal.formats.cells.grid import Cell, Kind
+from generator._internal.model.item import Field
 from tests.commands.conftest import cunwu
 from tests.counties import changed, county_at, lean, verdict_on, written
 from tests.security.attacks import SHIPPED

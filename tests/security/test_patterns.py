@@ -7,9 +7,9 @@ from pathlib import Path
 
 import pytest
 
-from generator.config.county_config import load_config
-from generator.config.regex_safety import is_quick
-from generator.model.finding import SetupError
+from generator._internal.config.catalogue.regex_safety import is_quick
+from generator._internal.config.county_config import load_config
+from generator._internal.model.finding import SetupError
 from tests.counties import county_at
 
 ROOT = Path(__file__).parents[2]

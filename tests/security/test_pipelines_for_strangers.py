@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 import yaml
 
-FILES = Path(__file__).parents[2] / "generator" / "scaffold" / "files"
+FILES = Path(__file__).parents[2] / "generator/_internal/scaffold/files"
 ROOT = Path(__file__).parents[2]
 WORKFLOWS = ("github.yml", "gitea.yml")
 

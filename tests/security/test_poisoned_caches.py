@@ -6,11 +6,11 @@ from pathlib import Path
 
 import pytest
 
-from generator.builder.build_county import BuildPaths
-from generator.builder.config_cache import cached_config
-from generator.builder.write_output import require_own_output, write_files
-from generator.model.finding import SetupError
-from generator.system.cache_database import open_database
+from generator._internal.build.build_county import BuildPaths
+from generator._internal.build.config_cache import cached_config
+from generator._internal.build.write_output import require_own_output, write_files
+from generator._internal.model.finding import SetupError
+from generator._internal.system.cache_database import open_database
 from tests.counties import county_at, written
 from tests.git.repositories import Repo
 

@@ -11,13 +11,13 @@ from pathlib import Path
 
 import pytest
 
-from generator.commands import verify
-from generator.commands.comment import CommentError, MergeRequest, put_comment
-from generator.publish import web_reader
-from generator.publish.http_client import http_request
-from generator.publish.log_file import StampError, request_timestamp
-from generator.publish.precompress import gunzip
-from generator.publish.web_reader import WebReader
+from generator._internal.commands.auditor import verify
+from generator._internal.commands.county.comment import CommentError, MergeRequest, put_comment
+from generator._internal.publish.http_client import http_request
+from generator._internal.publish.log_file import StampError, request_timestamp
+from generator._internal.publish.releases.precompress import gunzip
+from generator._internal.publish.verify import web_reader
+from generator._internal.publish.verify.web_reader import WebReader
 from tests.web import SHUTDOWN_POLL
 
 Answer = Callable[[BaseHTTPRequestHandler], None]

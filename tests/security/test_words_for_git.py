@@ -6,8 +6,8 @@ from pathlib import Path
 
 import pytest
 
-from generator.git.checkouts import clone_at
-from generator.model.finding import SetupError
+from generator._internal.git.checkouts import clone_at
+from generator._internal.model.finding import SetupError
 from tests.commands.conftest import cunwu
 from tests.counties import county_at
 from tests.git.repositories import Repo

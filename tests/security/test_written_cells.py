@@ -6,15 +6,15 @@ import csv
 
 import pytest
 
-from generator.config.county_config import load_config
-from generator.git.repository import GitRefusedError
-from generator.importer.write.register_entry import with_line
-from generator.readers.csv_file import read_csv
-from generator.readers.damaged_text import spreadsheet_text
-from generator.readers.table_reader import TableReader
-from generator.submissions.posting import Posting
-from generator.submissions.privacy_check import reason_of, validate_role
-from generator.submissions.submission_message import csv_line
+from generator._internal.config.county_config import load_config
+from generator._internal.desk.submissions.posting import Posting
+from generator._internal.desk.submissions.privacy_check import reason_of, validate_role
+from generator._internal.desk.submissions.submission_message import csv_line
+from generator._internal.formats.cells.damaged_text import spreadsheet_text
+from generator._internal.git.repository import GitRefusedError
+from generator._internal.importer.write.register_entry import with_line
+from generator._internal.records.csv_file import read_csv
+from generator._internal.records.table_reader import TableReader
 from tests.counties import AS_OF, ROOT
 
 FORMULAS = ("=1+1", "+补记一笔", "@镇农经站 要求改写", "＝合计", "-合计(一组)")

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from generator.submissions.submission_service import GitRefusedError, NewSubmission, Submission
+from generator._internal.desk.submissions.submission_service import GitRefusedError, NewSubmission, Submission
 from tests.git.repositories import Repo
 from tests.webapp.county import CLERK, MORNING, new_county
 

@@ -9,9 +9,9 @@ from pathlib import Path
 
 import pytest
 
-from generator.git.purge.purge_record import PurgeRecord, write_record
-from generator.git.ssh_signatures import find_signer
-from generator.submissions.push_rules import check_push, has_rules
+from generator._internal.desk.sync.push_rules import check_push, has_rules
+from generator._internal.git.purge.purge_record import PurgeRecord, write_record
+from generator._internal.git.ssh_signatures import find_signer
 from tests.git.repositories import Repo, allow, make_key
 
 COUNTY = 'county: {name: 示范县, code: "999900000000"}\ncontent: content\n'
@@ -423,7 +423,8 @@ def test_what_a_push_brings_is_judged_before_it_is_taken(repo: Repo, tmp_path: P
     subprocess.run(["git", "clone", "--quiet", "--bare", str(repo.root), str(bare)], check=True)
     hook = bare / "hooks" / "pre-receive"
     program = (
-        "import sys; from pathlib import Path; from generator.submissions.push_rules import check_push\n"
+        "import sys; from pathlib import Path; "
+        "from generator._internal.desk.sync.push_rules import check_push\n"
         "old, new, _ref = sys.stdin.read().split()\n"
         "found = check_push(Path('.').resolve(), old, new, 'qingshi')\n"
         "sys.exit(' '.join(f.code for f in found))"

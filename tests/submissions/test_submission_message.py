@@ -4,9 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from generator.submissions.merge_remote import both_appended
-from generator.submissions.publication_lines import without_lines
-from generator.submissions.submission_message import (
+from generator._internal.desk.submissions.publication_lines import without_lines
+from generator._internal.desk.submissions.submission_message import (
     PREPARED,
     REASON,
     REVIEWED,
@@ -17,6 +16,7 @@ from generator.submissions.submission_message import (
     message_subject,
     parse_message,
 )
+from generator._internal.desk.sync.merge_remote import both_appended
 
 SHEETS = (
     SubmittedTableEntry(

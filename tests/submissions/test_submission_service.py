@@ -7,16 +7,16 @@ from pathlib import Path
 
 import pytest
 
-from generator.config.county_config import load_config
-from generator.importer.write.table_csv import RowsDiff
-from generator.readers.package_reader import PackageReader
-from generator.submissions.submission_service import (
+from generator._internal.config.county_config import load_config
+from generator._internal.desk.submissions.submission_service import (
     GitRefusedError,
     NewSubmission,
     Submission,
     SubmissionService,
     SubmissionStatus,
 )
+from generator._internal.importer.write.table_csv import RowsDiff
+from generator._internal.records.package_reader import PackageReader
 from tests.git.repositories import Repo
 from tests.webapp.county import (
     CLERK,

@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from generator.system.atomic_write import remove_leftovers, write_atomic
+from generator._internal.system.atomic_write import remove_leftovers, write_atomic
 
 
 def test_a_file_takes_the_place_of_another_and_leaves_nothing_beside_it(tmp_path: Path):
@@ -37,7 +37,7 @@ def test_where_the_place_is_taken_the_draft_goes_again(tmp_path: Path):
 KILLED = """
 import os, signal, sys
 from pathlib import Path
-from generator.system.atomic_write import write_atomic
+from generator._internal.system.atomic_write import write_atomic
 os.replace = lambda draft, path: os.kill(os.getpid(), signal.SIGKILL)
 write_atomic(Path(sys.argv[1]), b"1")
 """

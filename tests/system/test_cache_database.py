@@ -5,7 +5,7 @@ from __future__ import annotations
 from pathlib import Path
 from random import Random
 
-from generator.system.cache_database import DamagedCacheError, open_database
+from generator._internal.system.cache_database import DamagedCacheError, open_database
 
 
 def test_no_flipped_bit_gives_a_wrong_value_or_another_error(tmp_path: Path):

@@ -7,7 +7,7 @@ import weakref
 
 import pytest
 
-from generator.system.gc_pause import gc_paused
+from generator._internal.system.gc_pause import gc_paused
 
 
 class _Knot:

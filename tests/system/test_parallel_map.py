@@ -8,8 +8,8 @@ from collections.abc import Sequence
 
 import pytest
 
-from generator.model.finding import SetupError
-from generator.system.parallel_map import parallel_map
+from generator._internal.model.finding import SetupError
+from generator._internal.system.parallel_map import parallel_map
 
 MANY = tuple(range(40))
 

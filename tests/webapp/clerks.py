@@ -12,10 +12,10 @@ from io import BytesIO
 from pathlib import Path
 from typing import Any
 
-from generator.pages.templating.template_compiler import HashedBytecodeCache
-from generator.webapp.access_control import AccessControl
-from generator.webapp.app import create_app
-from generator.webapp.app_context import AppContext
+from generator._internal.desk.web.access_control import AccessControl
+from generator._internal.desk.web.app import create_app
+from generator._internal.desk.web.app_context import AppContext
+from generator._internal.site.templating.template_compiler import HashedBytecodeCache
 from tests.git.repositories import copy_of
 from tests.sample import lean_sample, sample_with
 

@@ -7,10 +7,8 @@ from dataclasses import dataclass, field
 from datetime import datetime, timedelta, timezone
 from pathlib import Path
 
-from generator.config.county_config import load_config
-from generator.model.village import Village
-from generator.readers.find_files import walk_county
-from generator.submissions.submission_service import (
+from generator._internal.config.county_config import load_config
+from generator._internal.desk.submissions.submission_service import (
     Conflict,
     NewSubmission,
     Reviewer,
@@ -18,6 +16,8 @@ from generator.submissions.submission_service import (
     SubmissionService,
     SubmittedTable,
 )
+from generator._internal.model.village import Village
+from generator._internal.records.find_files import walk_county
 from tests.git.repositories import Repo, copy_of
 from tests.sample import lean_sample
 

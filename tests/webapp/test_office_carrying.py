@@ -8,7 +8,11 @@ from pathlib import Path
 
 import pytest
 
-from generator.submissions.submission_service import GitRefusedError, SubmissionService, SubmissionStatus
+from generator._internal.desk.submissions.submission_service import (
+    GitRefusedError,
+    SubmissionService,
+    SubmissionStatus,
+)
 from tests.git.repositories import Repo
 from tests.webapp.county import (
     CLERK,

@@ -9,15 +9,15 @@ from pathlib import Path
 
 import pytest
 
-from generator.config.county_config import load_config
-from generator.readers.package_reader import PackageReader
-from generator.submissions.submission_service import (
+from generator._internal.config.county_config import load_config
+from generator._internal.desk.submissions.submission_service import (
     GitRefusedError,
     NewSubmission,
     SubmissionService,
     SubmissionStatus,
     SubmittedTable,
 )
+from generator._internal.records.package_reader import PackageReader
 from tests.counties import changed
 from tests.git.repositories import Repo
 from tests.webapp.county import CLERK, LIST, MORNING, PASSPHRASE, DeskCounty, after, new_county

@@ -6,8 +6,8 @@ from pathlib import Path
 
 import pytest
 
-from generator.submissions.push_rules import check_push
-from generator.submissions.submission_service import GitRefusedError
+from generator._internal.desk.submissions.submission_service import GitRefusedError
+from generator._internal.desk.sync.push_rules import check_push
 from tests.git.repositories import Repo
 from tests.webapp.county import CLERK, FINANCE, MICRO, PASSPHRASE, DeskCounty, after, new_county
 

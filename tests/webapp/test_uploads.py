@@ -9,9 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from generator.importer.receipts.receipt_changes import ReceiptChange
-from generator.model.receipt import Receipt
-from generator.webapp.uploads import (
+from generator._internal.desk.web.uploads import (
     KEPT_DAYS,
     EditConflictError,
     TableHints,
@@ -19,6 +17,8 @@ from generator.webapp.uploads import (
     UploadNotFoundError,
     UploadStore,
 )
+from generator._internal.importer.receipts.receipt_changes import ReceiptChange
+from generator._internal.model.receipt import Receipt
 from tests.webapp.clerks import NOW
 
 

@@ -7,10 +7,10 @@ from pathlib import Path
 
 import pytest
 
-from generator.messages.import_findings import SHEETS
-from generator.model.finding import Finding, Place, Severity
-from generator.webapp import form_input
-from generator.webapp.hints import hint_of
+from generator._internal.desk.web import form_input
+from generator._internal.desk.web.views.hints import hint_of
+from generator._internal.messages.findings.import_findings import SHEETS
+from generator._internal.model.finding import Finding, Place, Severity
 from tests.importer.making import identity, xlsx
 from tests.importer.test_files import FILES
 from tests.soak import with_soak

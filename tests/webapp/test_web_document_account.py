@@ -8,13 +8,13 @@ from pathlib import Path
 import pytest
 from openpyxl import Workbook, load_workbook
 
-from generator.config.county_config import load_config
-from generator.importer.documents.document_fields import tidy_fields
-from generator.importer.documents.document_yaml import fields_of, rows_of
-from generator.importer.documents.recognise_document import recognise_document
-from generator.importer.documents.text_source import read_source
-from generator.importer.excel_output.document_template import document_template_bytes
-from generator.model.period import read_stem
+from generator._internal.config.county_config import load_config
+from generator._internal.importer.documents.document_fields import tidy_fields
+from generator._internal.importer.documents.document_yaml import fields_of, rows_of
+from generator._internal.importer.documents.fields.recognise_document import recognise_document
+from generator._internal.importer.documents.reading.text_source import read_source
+from generator._internal.importer.excel_output.document_template import document_template_bytes
+from generator._internal.model.period import read_stem
 from tests.importer.test_statements import BALANCE, INCOME
 from tests.importer.word_files import table, word_file
 from tests.sample import ROOT

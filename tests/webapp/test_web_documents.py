@@ -11,12 +11,12 @@ from zipfile import ZipFile
 import pytest
 from openpyxl import load_workbook
 
-from generator.builder.build_county import BuildPaths, run_build
-from generator.config.county_config import load_config
-from generator.importer.documents.document_fields import tidy_fields
-from generator.importer.documents.document_yaml import document_text, fields_of
-from generator.model.period import read_stem
-from generator.webapp.document_view import document_view
+from generator._internal.build.build_county import BuildPaths, run_build
+from generator._internal.config.county_config import load_config
+from generator._internal.desk.web.views.document_view import document_view
+from generator._internal.importer.documents.document_fields import tidy_fields
+from generator._internal.importer.documents.document_yaml import document_text, fields_of
+from generator._internal.model.period import read_stem
 from tests.sample import AS_OF, ROOT
 from tests.webapp.clerks import Clerk, Page, enrolled, git_county, hand_in, reviewed, waiting, work_of
 

@@ -10,10 +10,10 @@ from pathlib import Path
 import pytest
 from openpyxl import load_workbook
 
-from generator.importer.excel_output.annotated_workbook import sheet_hint
-from generator.messages.import_findings import SHEETS
-from generator.model.finding import Finding, Place
-from generator.webapp.hints import hint_of
+from generator._internal.desk.web.views.hints import hint_of
+from generator._internal.importer.excel_output.annotated_workbook import sheet_hint
+from generator._internal.messages.findings.import_findings import SHEETS
+from generator._internal.model.finding import Finding, Place
 from tests.webapp.clerks import (
     TITLE,
     Clerk,

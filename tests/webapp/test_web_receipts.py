@@ -10,8 +10,13 @@ from pathlib import Path
 import pytest
 from PIL import Image
 
-from generator.builder.build_county import BuildPaths, run_build
-from generator.importer.receipts.attach_receipts import FILE_LIMIT, ReceiptTarget, UploadedFile, attach_files
+from generator._internal.build.build_county import BuildPaths, run_build
+from generator._internal.importer.receipts.attach_receipts import (
+    FILE_LIMIT,
+    ReceiptTarget,
+    UploadedFile,
+    attach_files,
+)
 from tests.receipts import paper, photograph
 from tests.sample import AS_OF
 from tests.webapp.clerks import (

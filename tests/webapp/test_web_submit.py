@@ -6,8 +6,8 @@ import re
 from io import BytesIO
 from pathlib import Path
 
-from generator.builder.build_county import BuildPaths, run_build
-from generator.submissions.submission_service import SubmissionStatus
+from generator._internal.build.build_county import BuildPaths, run_build
+from generator._internal.desk.submissions.submission_service import SubmissionStatus
 from tests.sample import AS_OF
 from tests.webapp.clerks import (
     EXPENSE,

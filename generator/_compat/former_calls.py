@@ -1,0 +1,50 @@
+"""Lets today's functions take the arguments of their released versions."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass
+from functools import wraps
+from inspect import signature
+from typing import Any
+
+Arguments = tuple[Sequence[Any], dict[str, Any]]
+
+
+@dataclass(frozen=True, slots=True)
+class Translation:
+    """Today's names of ``renamed`` keywords; the former ``order`` of all, and those that are ``dropped``."""
+
+    renamed: Mapping[str, str]
+    order: Sequence[str] = ()
+    dropped: frozenset[str] = frozenset()
+
+    def __call__(self, arguments: Sequence[Any], keywords: Mapping[str, Any]) -> Arguments:
+        """Return a released call's arguments as today's function takes them."""
+        named = dict(**dict(zip(self.order, arguments, strict=False)), **keywords)
+        passed = {name: value for name, value in named.items() if name not in self.renamed}
+        # Last, because ``dataclasses.replace`` also passes the field under today's name.
+        passed |= {self.renamed[name]: value for name, value in named.items() if name in self.renamed}
+        return arguments[len(self.order) :], {
+            name: passed[name] for name in passed if name not in self.dropped
+        }
+
+
+def accepting(
+    function: Callable[..., Any], renamed: Mapping[str, str], order: Sequence[str] = ()
+) -> Callable[..., Any]:
+    """Return ``function``, taking ``renamed`` keywords and its arguments in the former ``order``."""
+    if not renamed and not order:
+        return function
+    today = signature(function).parameters
+    inner = getattr(function, "translation", Translation({})).renamed
+    dropped = frozenset(name for name in order if name not in today and name not in {**inner, **renamed})
+    translation = Translation(renamed, order, dropped)
+
+    @wraps(function)
+    def call(*arguments: Any, **keywords: Any) -> Any:
+        positional, named = translation(arguments, keywords)
+        return function(*positional, **named)
+
+    vars(call)["translation"] = translation
+    return call

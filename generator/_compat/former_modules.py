@@ -1,0 +1,69 @@
+"""Lets programs import the modules of released versions, which hand out what stands in their place today."""
+
+from __future__ import annotations
+
+from importlib import import_module
+from importlib.machinery import ModuleSpec
+from inspect import isroutine
+from types import ModuleType
+from typing import Any
+
+from generator._compat.former_calls import accepting
+from generator._compat.former_members import add_former_members
+from generator._compat.table import former_names, resolve
+
+
+class _FormerModule(ModuleType):
+    def __getattr__(self, name: str) -> Any:
+        module = self.__name__.removeprefix("generator.")
+        if name == "__all__":
+            return _public_names(module)
+        if name.startswith("__"):
+            raise AttributeError(name)
+        if f"{module}.{name}" in former_names().rows:
+            return import_module(f"{self.__name__}.{name}")
+        found = vars(self)[name] = _successor(module, name)
+        return found
+
+    def __dir__(self) -> list[str]:
+        return self.__getattr__("__all__")  # type: ignore[no-any-return]
+
+
+class _Loader:
+    @staticmethod
+    def create_module(spec: ModuleSpec) -> ModuleType:
+        return _FormerModule(spec.name)
+
+    @staticmethod
+    def exec_module(module: ModuleType) -> None:
+        """Run nothing of the successor: that is imported when a name is first looked up."""
+        add_former_members()
+
+
+def find_module(name: str) -> ModuleSpec | None:
+    """Return how to load the module once called ``name``; None where no version had one."""
+    if name.removeprefix("generator.") not in former_names().rows:
+        return None
+    return ModuleSpec(name, _Loader(), is_package=True)  # type: ignore[arg-type]
+
+
+def _successor(module: str, name: str) -> Any:
+    table = former_names()
+    found: Any = resolve(table.place_of(module, name))
+    order = table.rows.get(f"{module}:{name}()", "").split()
+    if isinstance(found, type) and order:
+        # A subclass: the package itself calls the constructor in today's order.
+        constructor = accepting(vars(found)["__init__"], {}, ("self", *order))
+        return type(
+            name, (found,), {"__init__": constructor, "__module__": f"generator.{module}", "__slots__": ()}
+        )
+    return accepting(found, table.keywords[f"{module}:{name}"], order) if isroutine(found) else found
+
+
+def _public_names(module: str) -> list[str]:
+    """Return the names that ``import *`` takes from a former module."""
+    rows = former_names().rows
+    moved = [former.partition(":")[2] for former in rows if former.startswith(f"{module}:")]
+    kept = vars(import_module(f"generator.{rows[module]}"))
+    names = {*moved, *(name for name, value in kept.items() if not isinstance(value, ModuleType))}
+    return sorted(name for name in names if name.isidentifier() and not name.startswith("_"))

@@ -1,0 +1,192 @@
+"""Backs up what a server cannot rebuild, and deletes the backups that are old or hold what was erased."""
+
+from __future__ import annotations
+
+import json
+import os
+import secrets
+import shutil
+from dataclasses import dataclass, replace
+from datetime import date, datetime, timedelta
+from pathlib import Path
+
+from generator._internal.backups import backup_state as parts
+from generator._internal.backups.backup_state import BackupOutcome, read_outcome, tip_of, write_outcome
+from generator._internal.backups.former_places import SETTING as FORMER_PLACES
+from generator._internal.backups.former_places import remember_place
+from generator._internal.config.county_config import load_config
+from generator._internal.git.cat_file import BlobReader
+from generator._internal.git.remote.receipt_refs import RECEIPTS
+from generator._internal.git.remote.remote_sync import refs_below
+from generator._internal.git.run_git import git_output, run_git
+from generator._internal.messages import _
+from generator._internal.model.finding import SetupError
+from generator._internal.model.publication_log import CHINA
+from generator._internal.privacy.redact.expire_lists import last_days_of_files
+from generator._internal.programs.restic import Restic, without_password
+from generator._internal.publish.server.server_state import ServerState
+from generator._internal.records.find_files import walk_county
+from generator._internal.records.receipt_store import ReceiptFolder, look_up
+from generator._internal.system.atomic_write import write_atomic
+
+KEPT_DAYS = 14
+# Every stored byte is read back once in so many nights.
+_CHECK_NIGHTS = 30
+_NOT_BEGUN = b"not begun\n"
+_SETTINGS = ("alarm", "timestamp", FORMER_PLACES)
+
+
+@dataclass(frozen=True, slots=True)
+class BackupSummary:
+    """What a backup holds, and how many earlier ones were deleted."""
+
+    log_lines: int
+    lists: int
+    expired: int
+    receipts: int
+    removed: int
+
+
+def open_backups(repository: Path, place: str) -> Restic:
+    """Return the backups at ``place`` with the server's own key; raises SetupError where that is gone."""
+    key = parts.backup_key(repository)
+    if not key.is_file():
+        raise SetupError(_("找不到备份的密钥 {file}。请把抄走的那一份放回去").format(file=key))
+    return Restic(place, key.read_text("utf-8").strip())
+
+
+def choose_place(repository: Path, place: str) -> bool:
+    """Make ``place`` the server's place for backups; return False where it holds some already.
+
+    The key is made the first time. Raises SetupError.
+    """
+    key = parts.backup_key(repository)
+    if not key.is_file():
+        parts.write_secret(key, f"{secrets.token_hex(20)}\n".encode())
+    restic = open_backups(repository, place)
+    is_new = restic.create()
+    if not is_new and tip_of(repository):
+        restic.snapshots()  # a place that our key does not open must not replace one that works
+    marker = repository / parts.RESTORING
+    if not is_new and not tip_of(repository) and place != parts.backup_place(repository):
+        # A new server at an old backup must not begin a log of its own.
+        marker.write_bytes(_NOT_BEGUN)
+    elif is_new and marker.is_file() and marker.read_bytes() == _NOT_BEGUN:
+        marker.unlink()
+    former, outcome = parts.backup_place(repository), read_outcome(repository)
+    if former not in ("", place):
+        remember_place(repository, former, outcome.erasures if outcome.place == former else "")
+    run_git(repository, "config", "cunwu.backup", place)
+    return is_new
+
+
+def make_backup(state: ServerState, home: Path | None, now: datetime) -> BackupSummary:
+    """Back up the server and note the outcome for the doctor; raises SetupError."""
+    with parts.staging_folder(state.repository) as stage:
+        before = read_outcome(state.repository)
+        # Noted first, so that a killed backup is seen too.
+        write_outcome(state.repository, replace(before, problem=_("备份没有做完")))
+        place, erasures = parts.backup_place(state.repository), parts.erasure_tag(state)
+        try:
+            summary = _back_up(state, home, now, stage, place, erasures)
+        except SetupError as problem:
+            write_outcome(state.repository, replace(before, problem=str(problem)))
+            raise
+        write_outcome(state.repository, BackupOutcome(now.isoformat(), place, erasures))
+        return summary
+
+
+def _back_up(
+    state: ServerState, home: Path | None, now: datetime, stage: Path, place: str, erasures: str
+) -> BackupSummary:
+    if (state.repository / parts.RESTORING).exists():
+        raise SetupError(_("恢复还没有做完，先不备份。请再运行一次 cunwu restore"))
+    restic, log = open_backups(state.repository, place), parts.stored_log(state.repository)
+    earlier = restic.snapshots()
+    if earlier and not parts.continues(log, earlier[-1]):
+        raise SetupError(
+            _(
+                "{place} 里的备份比这台服务器新，或是别的县的，没有改动它。"
+                "要取回来，用 cunwu restore；不是的话，用 cunwu backup --to 换一个地方"
+            ).format(place=without_password(place))
+        )
+    lists, expired, receipts = _gather(state, home, now, stage)
+    restic.save(stage, {"log": parts.log_tag(log), "erasures": erasures})
+    # Read back before anything earlier is deleted.
+    restic.check(now.toordinal() % _CHECK_NIGHTS + 1, _CHECK_NIGHTS)
+    oldest = now - timedelta(days=KEPT_DAYS)
+    stale = [one for one in earlier if one.moment < oldest or one.tags["erasures"] != erasures]
+    restic.remove(stale)
+    return BackupSummary(log.count(b"\n"), lists, expired, receipts, len(stale))
+
+
+def _gather(state: ServerState, home: Path | None, now: datetime, stage: Path) -> tuple[int, int, int]:
+    """Put the parts of a backup into ``stage``; return the numbers of lists, expired lists and receipts."""
+    run_git(state.repository, "bundle", "create", "--quiet", str(stage / parts.BUNDLE), "--all")
+    config = load_config(state.work, needs_private=False)
+    private, tip = config.settings.private_content, tip_of(state.lists)
+    # The files without their history, which keeps every name that has ever been on display.
+    if tip:
+        top, folder = state.lists_work, stage / parts.LISTS
+        folder.mkdir()
+        checkout = ("-c", "core.symlinks=false", "--work-tree", str(folder), "read-tree", "--reset", "-u")
+        run_git(state.lists, *checkout, tip, extra={"GIT_INDEX_FILE": str(stage / "index")})
+        (stage / "index").unlink()
+    if not tip or top is None:
+        top, folder = private and private.resolve(), stage / parts.LOOSE_LISTS
+        if top is not None:
+            shutil.copytree(top, folder, ignore=shutil.ignore_patterns(".git"))
+    last_days = {
+        (folder / path.resolve().relative_to(top)).relative_to(stage).as_posix(): day.isoformat()
+        for path, day in last_days_of_files(config, walk_county(config))
+        if top is not None
+    }
+    pinned = config.settings.as_of
+    facts = {
+        "purges": sorted(parts.purges_in(state.repository)),
+        "lists_tip": tip,
+        "place": without_password(parts.backup_place(state.repository)),
+        "last_days": last_days,
+        "pinned_day": pinned and pinned.isoformat(),
+        "settings": {name: git_output(state.repository, "config", f"cunwu.{name}") for name in _SETTINGS},
+    }
+    (stage / parts.FACTS).write_text(json.dumps(facts), "utf-8")
+    expired = drop_expired(stage, last_days, pinned or now.astimezone(CHINA).date())
+    given = {parts.GIVEN_KEY: state.key} if git_output(state.repository, "config", "cunwu.key") else {}
+    for name, path in (parts.single_files(state, home) | given).items():
+        if path.is_file():
+            write_atomic(stage / parts.FILES / name, path.read_bytes())
+    return len(list(folder.rglob("*.csv"))), expired, _gather_receipts(state, stage / parts.RECEIPTS)
+
+
+def drop_expired(stage: Path, last_days: dict[str, str], today: date) -> int:
+    """Delete the files below ``stage`` whose last day is over; return how many lists they were."""
+    over = [stage / name for name, day in last_days.items() if date.fromisoformat(day) < today]
+    count = sum(path.suffix == ".csv" and path.exists() for path in over)
+    for path in over:
+        path.unlink(missing_ok=True)
+    return count
+
+
+def _gather_receipts(state: ServerState, folder: Path) -> int:
+    """Put the receipts of the store, and those that only a proposal names so far, into ``folder``."""
+    erased, store = parts.erased_digests(state), state.receipts
+    for name in ReceiptFolder(store).names() if store else ():
+        # A damaged one is taken from the lists' repository below.
+        if (
+            store
+            and Path(name).stem not in erased
+            and look_up(ReceiptFolder(store), Path(name).stem).is_sound
+        ):
+            (folder / name).parent.mkdir(parents=True, exist_ok=True)
+            try:
+                os.link(store / name, folder / name)
+            except OSError:  # another file system
+                shutil.copy2(store / name, folder / name)
+    if (state.lists / "HEAD").is_file():
+        with BlobReader(state.lists, most=None) as reader:
+            for ref, blob in refs_below(state.lists, RECEIPTS).items():
+                path = folder / ref.removeprefix(RECEIPTS)
+                if path.stem not in erased and not path.exists():
+                    write_atomic(path, reader.read(blob) or b"")
+    return len(list(ReceiptFolder(folder).names()))

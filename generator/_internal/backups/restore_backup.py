@@ -1,0 +1,160 @@
+"""Brings a backup onto a new server; what that server was sent meanwhile stays if it is newer."""
+
+from __future__ import annotations
+
+import json
+import shutil
+from collections.abc import Iterator
+from contextlib import suppress
+from datetime import date
+from pathlib import Path
+from typing import Any
+
+from generator._internal.backups import backup_state as parts
+from generator._internal.backups.backup_state import purges_in, tip_of
+from generator._internal.backups.continue_log import commit_folder, open_work
+from generator._internal.backups.former_places import remember_place
+from generator._internal.backups.make_backup import drop_expired, open_backups
+from generator._internal.git.purge.erased_history import prune
+from generator._internal.git.queries import reaches
+from generator._internal.git.remote.catch_up import CONTINUES
+from generator._internal.git.remote.receipt_refs import RECEIPTS
+from generator._internal.git.remote.remote_sync import refs_below
+from generator._internal.git.run_git import git_output, lines_of_git, must_git, run_git
+from generator._internal.messages import _
+from generator._internal.model.finding import SetupError
+from generator._internal.programs.restic import Restic, ResticSnapshot, without_password
+from generator._internal.publish.releases.release_folders import open_target
+from generator._internal.publish.server.server_state import ServerState, own_key, read_state
+from generator._internal.records.receipt_store import ReceiptFolder
+
+
+def choose_snapshot(restic: Restic, name: str) -> tuple[ResticSnapshot, ResticSnapshot]:
+    """Return the backup whose id begins with ``name`` (the newest for ""), and the newest."""
+    snapshots = restic.snapshots()
+    named = [one for one in snapshots if one.name.startswith(name)]
+    if not named:
+        raise SetupError(
+            _("{place} 里没有这样的备份。有的是：{names}").format(
+                place=without_password(restic.place),
+                names="、".join(f"{one.name[:8]}（{one.moment:%Y-%m-%d %H:%M}）" for one in snapshots) or "0",
+            )
+        )
+    if named[-1].tags["erasures"] != snapshots[-1].tags["erasures"]:
+        raise SetupError(_("这份备份以后清除过个人信息，不能用它恢复。请用更新的"))
+    return named[-1], snapshots[-1]
+
+
+def restore_backup(
+    state: ServerState, restic: Restic, snapshot: ResticSnapshot, home: Path | None, today: date
+) -> Iterator[str]:
+    """Restore ``snapshot`` and yield what the operator must know; raises SetupError.
+
+    Every step can be repeated, and until ``settle_log`` has run the server neither publishes nor backs up.
+    """
+    with parts.staging_folder(state.repository) as stage:
+        restic.fetch(snapshot, stage)
+        facts = json.loads((stage / parts.FACTS).read_bytes())
+        (state.repository / parts.RESTORING).write_text(snapshot.tags["log"], "ascii")
+        erased = parts.erased_digests(state)
+        pinned = facts["pinned_day"]
+        drop_expired(stage, facts["last_days"], date.fromisoformat(pinned) if pinned else today)
+        yield from _restore_records(state.repository, stage / parts.BUNDLE, facts)
+        private = open_work(state)
+        state = read_state(state.repository)
+        if facts["lists_tip"]:
+            yield from _restore_lists(state.lists, stage / parts.LISTS, facts["lists_tip"])
+        if private is not None and (stage / parts.LOOSE_LISTS).is_dir():
+            shutil.copytree(stage / parts.LOOSE_LISTS, private, dirs_exist_ok=True)
+        _restore_receipts(state, stage / parts.RECEIPTS, erased | parts.erased_digests(state))
+        yield from _restore_files(state, stage / parts.FILES, home)
+        _take_over_backups(state.repository, restic)
+        settings = facts["settings"]
+        if (given := stage / parts.FILES / parts.GIVEN_KEY).is_file():
+            settings["key"] = str(own_key(state.repository).with_name(parts.GIVEN_KEY))
+            parts.write_secret(Path(settings["key"]), given.read_bytes())
+        for name, value in settings.items():
+            if value and git_output(state.repository, "config", f"cunwu.{name}") is None:
+                run_git(state.repository, "config", f"cunwu.{name}", value)
+        # What was restored from may be a copy of the place that the old server wrote to.
+        place = without_password(parts.backup_place(state.repository))
+        for former in sorted({without_password(restic.place), facts.get("place", "")} - {place, ""}):
+            remember_place(state.repository, former, snapshot.tags["erasures"])
+            yield _("以后备份到 {place}；{former} 里的不再清理").format(place=place, former=former)
+
+
+def _take_over_backups(repository: Path, restic: Restic) -> None:
+    """Go on with the backups that were restored from, unless the server has working ones of its own."""
+    if place := parts.backup_place(repository):
+        with suppress(SetupError):
+            open_backups(repository, place).snapshots()
+            return
+    parts.write_secret(parts.backup_key(repository), f"{restic.key}\n".encode())
+    run_git(repository, "config", "cunwu.backup", place or restic.place)
+
+
+def _restore_records(repository: Path, bundle: Path, facts: dict[str, Any]) -> Iterator[str]:
+    own, saved = purges_in(repository), set(facts["purges"])
+    if own - saved:
+        yield _("推送上来的历史在备份以后清除过个人信息：留着它，不取备份里的历史")
+        return
+    tip, present = tip_of(repository), refs_below(repository)
+    heads = dict(line.split()[::-1] for line in lines_of_git(repository, "bundle", "unbundle", str(bundle)))
+    newest = heads.pop("HEAD")
+    is_purged = bool(tip and saved - own)
+    for ref in present if is_purged else ():
+        run_git(repository, "update-ref", "-d", ref)
+    for ref, name in heads.items():
+        if is_purged or ref not in present:
+            run_git(repository, "update-ref", ref, name)
+    if not tip or not reaches(repository, tip, newest):
+        run_git(repository, "update-ref", "HEAD", newest)
+    if is_purged:
+        prune(repository)
+        yield _("推送上来的是清除个人信息以前的历史，已经删去：那份克隆请删掉，重新克隆")
+    elif tip and not reaches(repository, "HEAD", tip):
+        yield _("推送上来的历史缺少备份里的提交，已经换成备份的：请在那份克隆里 git pull --rebase，再推送")
+
+
+def _restore_lists(lists: Path, folder: Path, saved_tip: str) -> Iterator[str]:
+    mark, tip = f"{CONTINUES}: {saved_tip}", tip_of(lists)
+    if tip:
+        is_restored = git_output(lists, "log", "--format=%H", "--fixed-strings", f"--grep={mark}")
+        is_purged_since = any(not (folder / path).exists() for path in purges_in(lists))
+        if is_restored or is_purged_since or reaches(lists, tip, saved_tip):
+            return
+        yield _("推送上来的名单缺少备份里的改动，已经换成备份的：请在那份克隆里再运行 cunwu sync")
+    commit_folder(lists, folder, f"{_('从备份恢复名单')}\n\n{mark}", parent="")
+    if tip:
+        prune(lists)
+
+
+def _restore_receipts(state: ServerState, folder: Path, erased: set[str]) -> None:
+    names = [name for name in ReceiptFolder(folder).names() if Path(name).stem not in erased]
+    if names:
+        paths = "".join(f"{folder / name}\n" for name in names).encode()
+        blobs = must_git(state.lists, "hash-object", "-w", "--no-filters", "--stdin-paths", content=paths)
+        updates = (
+            f"update {RECEIPTS}{name} {blob}\n" for name, blob in zip(names, blobs.split(), strict=True)
+        )
+        run_git(state.lists, "update-ref", "--stdin", content="".join(updates).encode())
+    if state.receipts is not None:
+        for name in names:
+            ReceiptFolder(state.receipts).put(name, (folder / name).read_bytes())
+
+
+def _restore_files(state: ServerState, folder: Path, home: Path | None) -> Iterator[str]:
+    open_target(state.target)
+    for name, path in parts.single_files(state, home).items():
+        if not (folder / name).is_file():
+            continue
+        saved, own = (folder / name).read_bytes(), path.read_bytes() if path.is_file() else b""
+        if path.parent == own_key(state.repository).parent:
+            # The county's list of signers knows the old key, not the one that this server made.
+            parts.write_secret(path, saved)
+        elif name == "authorized_keys":
+            if missing := [line for line in saved.splitlines() if line not in own.splitlines()]:
+                parts.write_secret(path, b"\n".join([*own.splitlines(), *missing, b""]))
+                yield _("推送人的公钥已经放回 {file}：备份以后停用的，请再删一次").format(file=path)
+        elif not own:
+            path.write_bytes(saved)

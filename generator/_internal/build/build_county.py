@@ -1,0 +1,309 @@
+"""Builds a county: from its root folder to its sites on disk, touching only what changed."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import ExitStack
+from dataclasses import dataclass, field, replace
+from datetime import date
+from pathlib import Path
+from typing import Any
+
+from generator._internal.build.build_lock import LOCK_TIMEOUT, build_lock
+from generator._internal.build.build_paths import BuildPaths
+from generator._internal.build.built_sites import AUDIT, NEVER_BUILT, PORTAL, BuiltSites
+from generator._internal.build.config_cache import LoadedConfig, cached_config, cached_villages, layout_digest
+from generator._internal.build.digests import engine_version
+from generator._internal.build.find_changes import find_changed_villages, open_roots
+from generator._internal.build.forget_purged import PurgedListsError, forget_purged, predates_erasure
+from generator._internal.build.jobs import (
+    BlockedByPrivacy,
+    BuildContext,
+    BuildFailure,
+    BuildResult,
+    Result,
+    VillageJob,
+)
+from generator._internal.build.portal.build_portal import PortalContext, PortalVillage, write_portal
+from generator._internal.build.scan_other_files import has_stray_folders, other_file_leaks
+from generator._internal.build.village_output import manifest_at, village_files
+from generator._internal.build.workers.executors import BuildExecutor, ProcessPool
+from generator._internal.build.write_output import require_own_output, write_files
+from generator._internal.config.engine_version import engine_of, is_older
+from generator._internal.config.settings import Settings, lists_folder
+from generator._internal.git.repository_health import require_git
+from generator._internal.messages import _
+from generator._internal.model.finding import SetupError
+from generator._internal.model.manifest import NAME as MANIFEST
+from generator._internal.privacy.scan.require_private_root import require_private_root
+from generator._internal.privacy.scan.require_receipt_store import require_receipt_store
+from generator._internal.reports.finding_json import finding_as_dict
+from generator._internal.site.templating.template_cache_guard import discard_foreign_cache
+from generator._internal.system.cache_database import (
+    CacheDatabase,
+    DamagedCacheError,
+    delete_database,
+    open_database,
+)
+from generator._internal.system.cache_file import os_errors_as_messages, write_bytes_atomic
+from generator._internal.system.file_stats import digest, racy_threshold
+from generator._internal.system.verbose import tell_step
+
+__all__ = ["BuildPaths", "BuildReport", "run_build"]
+
+
+@dataclass(slots=True)
+class BuildReport:
+    """What a build did: villages built, left alone, failed, withheld; pages made; files changed and removed.
+
+    ``staged`` objects wait in a bucket for their publication.
+    ``errors`` are those of all villages and of the folders around them, as ``check`` prints them;
+    of warnings only the number is kept, so that a big county costs no more memory than a small one.
+    """
+
+    built: int = 0
+    unchanged: int = 0
+    pages: int = 0
+    changed: int = 0
+    removed: int = 0
+    failures: list[BuildFailure] = field(default_factory=list)
+    withheld: list[BlockedByPrivacy] = field(default_factory=list)
+    errors: list[dict[str, Any]] = field(default_factory=list)
+    warnings: int = 0
+    staged: int = 0
+    reminders: list[dict[str, Any]] = field(default_factory=list)
+
+    @property
+    def unbuilt(self) -> set[str]:
+        """Return the slugs of the villages whose pages are not those of their records."""
+        return {one.slug for one in self.failures} | {one.slug for one in self.withheld}
+
+    def add(self, result: Result) -> None:
+        """Count the result of one job."""
+        if isinstance(result, BuildFailure):
+            self.failures.append(result)
+            return
+        self.removed += result.removed
+        if isinstance(result, BlockedByPrivacy):
+            self.withheld.append(result)
+        elif not result.pages:
+            self.unchanged += 1
+        else:
+            self.built += 1
+            self.pages += result.pages
+            self.staged += result.staged
+            self.changed += result.changed
+
+
+def run_build(
+    root: Path,
+    places: BuildPaths,
+    *,
+    as_of: date | Callable[[Settings], date],
+    executor: BuildExecutor | None = None,
+    workers: int = 1,
+    is_whole: bool = False,
+    progress: Callable[[int, int, str], None] = lambda done, total, name: None,
+    patience: float = LOCK_TIMEOUT,
+    tell: Callable[[str], None] = lambda text: None,
+    today: date | None = None,
+) -> BuildReport:
+    """Build all sites of the county at ``root`` for the day ``as_of``; raises SetupError.
+
+    Pages of unchanged villages are trusted; ``is_whole`` hashes every record and every village's pages.
+    ``executor`` builds the villages; without one, ``workers`` processes of this machine do. Another build of
+    the same folder is waited for, ``patience`` seconds at most. ``tell`` receives notices for the operator.
+    ``today`` is the real day: outside a demonstration no list is shown beyond it, whatever ``as_of`` says.
+    """
+
+    def run_steps() -> BuildReport:
+        with open_database(places.cache) as cache, ExitStack() as stack:
+            tell_step(_("读设置和各村的名称"))
+            build = _Build(root, places, as_of, tell, cache, stack, today)
+            if not build.finds_leaks_beside_villages():
+                tell_step(_("看哪些村有变化"))
+                jobs = build.find_jobs(is_whole=is_whole)
+                build.remove_gone_villages()
+                tell_step(_("生成有变化的村"))
+                build.write_villages(jobs, executor or ProcessPool(workers), progress)
+                # The portal needs the memory that the jobs took.
+                del jobs
+                build.collect_findings()
+                tell_step(_("生成县的门户和审计页"))
+                build.write_portal()
+            return build.report
+
+    with build_lock(places.states, patience=patience, tell=tell):
+        require_own_output(root, (places.site, places.audit, places.states.parent))
+        forget_purged(root, places)
+        try:
+            return run_steps()
+        except PurgedListsError as purged:
+            forget_purged(root, places, purged.folder)
+        except DamagedCacheError:
+            # The next try must not meet a purge of lists as well.
+            forget_purged(root, places, lists_folder(root))
+            delete_database(places.cache)
+        try:
+            return run_steps()
+        except DamagedCacheError as error:
+            # Even a new cache fails, so the fault is the folder's.
+            with os_errors_as_messages(str(places.cache)):
+                raise OSError(0, str(error)) from error
+
+
+class _Build:
+    """The steps of one build, and what they share: the county, the cache and the report."""
+
+    def __init__(
+        self,
+        root: Path,
+        paths: BuildPaths,
+        as_of: date | Callable[[Settings], date],
+        tell: Callable[[str], None],
+        cache: CacheDatabase,
+        stack: ExitStack,
+        today: date | None,
+    ) -> None:
+        """Load the county's configuration and list its villages, while git compares the records."""
+        self._paths, self._cache = paths, cache
+        before = racy_threshold(time.time_ns())
+        self._loaded = _checked_config(root, cache, before, tell)
+        self._config = config = self._loaded.config
+        # Only the settings say where the lists lie, and they come from the cache that is to go.
+        if predates_erasure(root, paths, config.settings.lists_folder):
+            raise PurgedListsError(config.settings.lists_folder)
+        self._roots = open_roots(config.settings, before, stack)
+        self._layout = layout_digest(self._loaded, before)
+        self._county = cached_villages(self._loaded, cache, self._layout)
+        self._sites = BuiltSites(cache)
+        day = as_of if isinstance(as_of, date) else as_of(config.settings)
+        self._context = BuildContext(
+            config, self._loaded.fingerprint, day, paths.site, paths.states, self._county.townships
+        )
+        if today != day and not config.settings.is_demo:
+            self._context = replace(self._context, today=today)
+        self.report = BuildReport()
+
+    def finds_leaks_beside_villages(self) -> bool:
+        """Return whether files that belong to no village hold personal data: then nothing is written."""
+        key = digest((self._layout, self._context.as_of))
+        if not self._cache.get_json("clean scan", key):
+            self.report.errors = other_file_leaks(self._config, self._county, self._context.as_of)
+            if self._layout and not self.report.errors and not has_stray_folders(self._config, self._county):
+                self._cache.replace_json("clean scan", key, True)
+        return bool(self.report.errors)
+
+    def find_jobs(self, *, is_whole: bool) -> list[VillageJob]:
+        """Return the villages that may have changed; after a refused publication that is every village."""
+        is_whole = is_whole or not self._paths.overview.is_file()
+        jobs = list(
+            find_changed_villages(
+                self._county, self._context, self._roots, self._sites, self._cache, is_whole=is_whole
+            )
+        )
+        self.report.unchanged = len(self._county.villages) - len(jobs)
+        return jobs
+
+    def write_villages(
+        self, jobs: Sequence[VillageJob], executor: BuildExecutor, progress: Callable[[int, int, str], None]
+    ) -> None:
+        """Let ``executor`` run the jobs, and record each site that is valid afterwards."""
+        discard_foreign_cache(self._context.templates)
+        by_slug = {job.village.slug: job for job in jobs}
+        # Without its inputs, a village that fails or is killed halfway gets a job again in the next build.
+        self._sites.save({slug: replace(job.former, inputs="") for slug, job in by_slug.items()})
+        write_bytes_atomic(str(self._paths.overview), b"")
+        for done, result in enumerate(executor.run_jobs(jobs, self._context), start=1):
+            self.report.add(result)
+            if isinstance(result, BuildResult):
+                job = by_slug[result.slug]
+                # A file that changed during the build, or just before, may not be what the inputs describe.
+                is_settled = all(root.stat_digest(job.village.folder) for root in self._roots)
+                self._sites.save({result.slug: replace(result.site, inputs=job.inputs if is_settled else "")})
+            progress(done, len(jobs), result.slug if isinstance(result, BuildResult) else result.name)
+        self.report.failures.sort(key=lambda failure: failure.slug)
+        self.report.withheld.sort(key=lambda withheld: withheld.slug)
+
+    def remove_gone_villages(self) -> None:
+        """Remove the sites of villages whose folders no longer exist."""
+        output, built = self._paths.site, self._sites.names() - {PORTAL, AUDIT}
+        if self._sites.get(PORTAL) is NEVER_BUILT:
+            # The cache is new, but the site may not be.
+            parts = manifest_at(output / MANIFEST).parts
+            built |= {part.partition("/")[0] for part in parts if part[:1].isalnum()}
+        for slug in built - {village.slug for village in self._county.villages}:
+            files = village_files(output, slug, self._config.settings.languages)
+            self.report.removed += write_files(output, [], files).removed
+            self._sites.forget(slug)
+
+    def collect_findings(self) -> None:
+        """Report the findings of the county's folders and of every village, built now or earlier."""
+        findings, report = self._county.findings, self.report
+        report.errors = [finding_as_dict(finding) for finding in findings if finding.is_error]
+        report.warnings = len(findings) - len(report.errors)
+        report.errors += [error for withheld in report.withheld for error in withheld.errors]
+        for village in self._county.villages:
+            site = self._sites.get(village.slug)
+            report.errors += site.errors
+            report.warnings += site.warnings
+            report.reminders += site.reminders
+
+    def write_portal(self) -> None:
+        """Write the county's portal and the audit site."""
+        paths, state = self._paths, self._roots[0].state
+        context = PortalContext(
+            site=paths.site,
+            audit=paths.audit,
+            work=paths.states / "downloads",
+            cache=self._context.templates,
+            as_of=self._context.as_of,
+            setup=self._loaded.fingerprint,
+            engine=self._loaded.engine,
+            head=state.head if state else "",
+            is_shallow=bool(state and state.is_shallow),
+            unbuilt=tuple(sorted(self.report.unbuilt)),
+        )
+        villages = list(self._portal_villages())
+        written = write_portal(self._config, self._county, villages, context, self._sites, self._cache)
+        self.report.changed += written.changed
+        self.report.removed += written.removed
+
+    def _portal_villages(self) -> Iterator[PortalVillage]:
+        """Yield each village that has a site; one that could not be built now keeps its earlier pages."""
+        output, languages = self._paths.site, self._config.settings.languages
+        stale = self.report.unbuilt
+        for village in self._county.villages:
+            slug, site, doubt = village.slug, self._sites.get(village.slug), ""
+            if slug in stale:
+                files = village_files(output, slug, languages)
+                doubt = digest(sorted(name for name in files if (output / name).is_file()))
+            if site.summary:
+                yield PortalVillage(slug, site.summary, site.root, doubt)
+
+
+def _checked_config(
+    root: Path, cache: CacheDatabase, before: int, tell: Callable[[str], None]
+) -> LoadedConfig:
+    """Return the configuration of a county that is safe to build; raises SetupError."""
+    try:
+        loaded = cached_config(root, cache, before)
+    except SetupError:
+        _warn_of_old_engine(root, engine_version(), tell)
+        raise
+    _warn_of_old_engine(root, loaded.engine, tell)
+    if loaded.config.settings.lacks_lists:
+        tell(_("这里没有名单的仓库，不查名单，网页上也不显示"))
+    require_git(root, loaded.config.settings.content)
+    require_private_root(loaded.config)
+    require_receipt_store(loaded.config)
+    return loaded
+
+
+def _warn_of_old_engine(root: Path, engine: str, tell: Callable[[str], None]) -> None:
+    """Warn where the repository was made for a newer program, which may know more settings than this one."""
+    wanted = engine_of(root)
+    if is_older(engine, wanted):
+        warning = _("提醒：这里的程序是 {engine}，仓库是给 {made} 的。请先升级这里的程序，再生成、发布")
+        tell(warning.format(engine=engine, made=wanted))

@@ -1,0 +1,42 @@
+"""Keeps two builds from writing into one folder."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator
+from contextlib import ExitStack, contextmanager
+from pathlib import Path
+
+from generator._internal.messages import _
+from generator._internal.model.finding import HaltError
+from generator._internal.system.cache_file import make_folder, os_errors_as_messages
+from generator._internal.system.file_lock import LockTimeoutError, file_lock
+
+NAME = "lock"
+LOCK_TIMEOUT = 600.0
+
+
+@contextmanager
+def build_lock(
+    folder: Path, *, patience: float = LOCK_TIMEOUT, tell: Callable[[str], None] = lambda text: None
+) -> Iterator[None]:
+    """Hold the lock of the builds whose caches lie in ``folder``; wait ``patience`` seconds for another.
+
+    ``tell`` receives the notice that this build waits. Raises HaltError when the time is up.
+    """
+
+    def waiting(process: str) -> None:
+        tell(_("另一个生成（进程 {process}）正在写这个文件夹，等它做完…").format(process=process))
+
+    make_folder(str(folder))
+    with ExitStack() as held:
+        try:
+            with os_errors_as_messages(str(folder / NAME)):
+                held.enter_context(file_lock(folder / NAME, waiting, seconds=patience))
+        except LockTimeoutError as error:
+            raise HaltError(
+                _(
+                    "等了 {seconds:.0f} 秒，另一个生成（进程 {process}）还没有做完。"
+                    "请等它做完再运行；它要是卡住了，先结束那个进程"
+                ).format(seconds=patience, process=error)
+            ) from None
+        yield

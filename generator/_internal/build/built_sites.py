@@ -1,0 +1,104 @@
+"""The one record that a build keeps of each site: every village's, the portal and the audit site."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+from datetime import date
+from typing import Any
+
+from generator._internal.build.write_output import FileStat
+from generator._internal.system.cache_database import CacheDatabase
+
+PORTAL, AUDIT = "_portal", "_audit"
+# Records outlive an upgrade: count this up when their fields change.
+_KIND = "site 3"
+
+
+@dataclass(frozen=True, slots=True)
+class BuiltSite:
+    """One site on disk, valid from ``as_of`` until the day before ``valid_until``."""
+
+    # The digest of the contents that the site was made from.
+    fingerprint: str = ""
+    as_of: date = date.max
+    valid_until: date | None = None
+    # Size and time of written files: of a village its manifest, of the other sites every file.
+    stamps: Mapping[str, FileStat] = field(default_factory=dict)
+    # Packed JSON: of a village what the portal shows, of the other sites their page groups.
+    summary: bytes = b""
+    # As `cunwu check` prints them.
+    errors: Sequence[dict[str, Any]] = ()
+    warnings: int = 0
+    # The stat of each receipt that the records name, by its SHA-256.
+    receipts: Mapping[str, str] = field(default_factory=dict)
+    # The root of the village's manifest.
+    root: str = ""
+    # A digest that stands for the fingerprint without reading a record; "" where none can.
+    inputs: str = ""
+    # The ``records_digest`` of the public files that a village's pages were made from; "" if one is unread.
+    records: str = ""
+    # The ``first_line_digest`` of a line of the log that leaves the pages as they are; "" if there is none.
+    first_line: str = ""
+    # The warnings that a build prints like errors, since a page lacks something because of them.
+    reminders: Sequence[dict[str, Any]] = ()
+
+    def foresaw(self, first_line: str) -> bool:
+        """Return whether the site was made without a log, and is the same with only that line in it."""
+        return bool(first_line) and first_line == self.first_line
+
+    def holds_on(self, day: date) -> bool:
+        """Return whether a build on ``day`` would make the same pages from the same records."""
+        return self.as_of <= day and (self.valid_until is None or day < self.valid_until)
+
+
+NEVER_BUILT = BuiltSite()
+
+
+class BuiltSites:
+    """The records of all sites by name: a village's slug, PORTAL or AUDIT."""
+
+    def __init__(self, cache: CacheDatabase) -> None:
+        self._cache = cache
+        self._sites = {name: _decode(value) for name, value in cache.items(_KIND)}
+
+    def names(self) -> set[str]:
+        """Return the names of all recorded sites."""
+        return set(self._sites)
+
+    def get(self, name: str) -> BuiltSite:
+        """Return the record of a site, NEVER_BUILT where there is none."""
+        return self._sites.get(name, NEVER_BUILT)
+
+    def save(self, sites: Mapping[str, BuiltSite]) -> None:
+        """Record ``sites`` at once, so that a build that is killed later need not repeat them."""
+        self._sites.update(sites)
+        for name, site in sites.items():
+            self._cache.put(_KIND, name, _encode(site))
+        self._cache.commit()
+
+    def forget(self, name: str) -> None:
+        """Drop the record of a site."""
+        self._sites.pop(name, None)
+        self._cache.delete(_KIND, name)
+
+
+def built_site(cache: CacheDatabase, name: str) -> BuiltSite:
+    """Return the record of one site without reading the others, NEVER_BUILT where there is none."""
+    value = cache.get(_KIND, name)
+    return NEVER_BUILT if value is None else _decode(value)
+
+
+def _encode(site: BuiltSite) -> bytes:
+    days = [day and day.toordinal() for day in (site.as_of, site.valid_until)]
+    rest = (site.errors, site.warnings, site.receipts, site.root, site.inputs, site.records, site.first_line)
+    fields = [site.fingerprint, *days, site.stamps, *rest, site.reminders]
+    return json.dumps(fields).encode("ascii") + b"\n" + site.summary
+
+
+def _decode(value: bytes) -> BuiltSite:
+    line, _newline, summary = value.partition(b"\n")
+    fingerprint, since, until, stamps, *rest = json.loads(line.decode("ascii"))
+    valid_until = until and date.fromordinal(until)
+    return BuiltSite(fingerprint, date.fromordinal(since), valid_until, stamps, summary, *rest)

@@ -1,0 +1,104 @@
+"""Digests of everything that a village's site is made from."""
+
+from __future__ import annotations
+
+import hashlib
+import os
+import re
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass, field
+from pathlib import Path
+
+from generator._internal import PACKAGE_FOLDER
+from generator._internal.git.queries import LastCommits
+from generator._internal.model.village import Village
+from generator._internal.records.find_files import VillageFiles, sorted_entries
+from generator._internal.records.receipt_store import ReceiptStore, receipt_stat
+
+_LIBRARIES = ("mkdocs", "mkdocs-material", "jinja2", "frictionless", "pyyaml", "markupsafe")
+SETUP = ("schemas", "site_config", "mkdocs.yml")
+ENGINE = PACKAGE_FOLDER
+_RECEIPT = b" sha256:"
+_DIGEST = re.compile(rb" sha256:([0-9a-f]{64})")
+
+
+@dataclass(frozen=True, slots=True)
+class VillageDigest:
+    """The hash of what a village's site is made from; ``receipts`` are those its files name, with stamps."""
+
+    text: str
+    receipts: dict[str, str] = field(default_factory=dict)
+    records: str = ""
+
+
+def config_digest(root: Path) -> str:
+    """Return the hash of schemas, settings, theme, mkdocs.yml, the engine itself and its libraries."""
+    # Reading what is installed takes longer than a build in which nothing changed.
+    from importlib.metadata import version
+
+    digest = hashlib.blake2b(digest_size=16)
+    for base, names in ((ENGINE.parent, (ENGINE.name,)), (root, SETUP)):
+        for name in sorted(file for top in names for file in _files(base, top)):
+            digest.update(os.fsencode(name) + b"\0" + hashlib.sha256((base / name).read_bytes()).digest())
+    for library in _LIBRARIES:
+        digest.update(f"{library}={version(library)}\n".encode())
+    return digest.hexdigest()
+
+
+def engine_version() -> str:
+    """Return the version of this program."""
+    from importlib.metadata import version
+
+    return version("cunwu")
+
+
+def _files(base: Path, name: str) -> Iterator[str]:
+    """Yield the file ``name`` below ``base``, or the files in that folder, without compiled Python."""
+    path = base / name
+    if path.is_file():
+        yield name
+    for entry in sorted_entries(path) if path.is_dir() else ():
+        if entry.is_file():
+            yield f"{name}/{entry.name}"
+        elif entry.is_dir(follow_symlinks=False) and entry.name != "__pycache__":
+            yield from _files(base, f"{name}/{entry.name}")
+
+
+def village_digest(
+    village: Village,
+    listing: VillageFiles,
+    setup: str,
+    versions: LastCommits,
+    neighbours: str = "",
+    store: ReceiptStore | None = None,
+) -> VillageDigest:
+    """Return the hash of one village: its set-up, its files from both roots, and their versions.
+
+    Receipts count by their stats in ``store``; their bytes are not read.
+    """
+    digest = hashlib.blake2b(f"{setup}\0{village!r}\0{neighbours}\0".encode(), digest_size=16)
+    receipts: dict[str, str] = {}
+    public: list[tuple[str, str]] = []
+    is_whole = True
+    for file in listing.all_files:
+        digest.update(f"{file.shown}\0{versions.of(file.shown)!r}\0".encode())
+        content = file.read()
+        if not isinstance(content, bytes):
+            digest.update(repr(content).encode())
+            is_whole = False
+            continue
+        hashed = hashlib.sha256(content)
+        digest.update(hashed.digest())
+        if not file.is_private:
+            public.append((file.shown, hashed.hexdigest()))
+        if store is not None and _RECEIPT in content:
+            for sha256 in _DIGEST.findall(content):
+                receipts[sha256.decode()] = stat = receipt_stat(store, sha256.decode())
+                digest.update(stat.encode())
+    digest.update(repr(listing.findings).encode())
+    return VillageDigest(digest.hexdigest(), receipts, records_digest(public) if is_whole else "")
+
+
+def records_digest(files: Iterable[tuple[str, str]]) -> str:
+    """Return one digest of a village's public ``files``, each given as path and SHA-256."""
+    return hashlib.blake2b(ascii(list(files)).encode(), digest_size=16).hexdigest()

@@ -1,0 +1,46 @@
+"""Deletes what was built before the newest erasure: any page, cache or poster may quote the erased value."""
+
+from __future__ import annotations
+
+import shutil
+from pathlib import Path
+
+from generator._internal.build.build_lock import NAME as LOCK
+from generator._internal.build.build_paths import BuildPaths
+from generator._internal.history.county_erasures import county_erasures
+from generator._internal.system.cache_file import os_errors_as_messages, write_bytes_atomic
+
+_STAMP = "purges"
+
+
+class PurgedListsError(Exception):
+    """Says that a build found pages and caches from before a purge of the lists in ``folder``."""
+
+    def __init__(self, folder: Path | None) -> None:
+        super().__init__()
+        self.folder = folder
+
+
+def predates_erasure(root: Path, places: BuildPaths, private: Path | None) -> bool:
+    """Return whether ``places`` were filled before an erasure of the county, or of its lists ``private``."""
+    stamp = places.states / _STAMP
+    known = stamp.read_bytes() if stamp.is_file() else b""
+    return any(note.digest.encode() not in known for note in county_erasures(root, private))
+
+
+def forget_purged(root: Path, places: BuildPaths, private: Path | None = None) -> None:
+    """Empty the folders of ``places`` unless they were filled after every erasure; hold the build lock."""
+    if not predates_erasure(root, places, private):
+        return
+    # Most counties have no erasure, and every push waits for this import.
+    from generator._internal.build.posters.expired_posters import NOTE as POSTER_NOTE
+
+    for folder in (places.site, places.audit, places.posters, places.states):
+        with os_errors_as_messages(str(folder)):
+            for path in list(folder.iterdir()) if folder.is_dir() else ():
+                if path.is_dir() and not path.is_symlink():
+                    shutil.rmtree(path)
+                elif path not in (places.states / LOCK, places.posters / POSTER_NOTE):
+                    path.unlink()
+    digests = "\n".join(note.digest for note in county_erasures(root, private))
+    write_bytes_atomic(str(places.states / _STAMP), digests.encode())

@@ -1,0 +1,1 @@
+"""Builds the portal and the audit site, part by part."""

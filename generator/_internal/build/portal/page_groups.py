@@ -1,0 +1,109 @@
+"""Writes the portal and the audit site in groups of pages, each rendered only when its inputs change."""
+
+from __future__ import annotations
+
+import hashlib
+import json
+from collections.abc import Callable, Iterable, Iterator, Mapping
+from dataclasses import dataclass, replace
+from pathlib import Path
+from typing import Any, TypeAlias
+
+from generator._internal.build.built_sites import BuiltSite, BuiltSites
+from generator._internal.build.village_output import manifest_at
+from generator._internal.build.write_output import (
+    FileStat,
+    WriteResult,
+    file_stat,
+    is_unchanged,
+    partial_files,
+    write_files,
+)
+from generator._internal.model.manifest import NAME as MANIFEST
+from generator._internal.model.site import File
+from generator._internal.reports.village_summaries import pack_text, unpack_text
+
+# A file before it is made: its path, and what makes it.
+LazyFile: TypeAlias = tuple[str, Callable[[], bytes]]
+
+
+@dataclass(frozen=True, slots=True)
+class PageGroup:
+    """Files rendered together; ``key`` is the digest of their inputs, ``name`` unique in the site."""
+
+    name: str
+    key: str
+    make: Callable[[], Iterable[LazyFile]]
+
+
+@dataclass(frozen=True, slots=True)
+class SiteTarget:
+    """A site that is written group by group below ``folder``; its record is called ``name``."""
+
+    name: str
+    folder: Path
+    states: BuiltSites
+
+
+def recorded_groups(site: BuiltSite) -> dict[str, Any]:
+    """Return the summary of the portal's or audit site's record: "groups", "files" and "pages"."""
+    return dict(json.loads(unpack_text(site.summary))) if site.summary else {}
+
+
+def write_changed_groups(
+    target: SiteTarget,
+    sheets: Iterable[PageGroup],
+    state: BuiltSite,
+    beside: Mapping[str, str],
+    last: Callable[[Mapping[str, str]], File] | None = None,
+) -> WriteResult:
+    """Write the groups that differ from what is on disk, then save ``state`` as the site's record.
+
+    The files ``beside`` them are on disk already, each with its SHA-256. ``last`` makes the manifest from the
+    SHA-256 of all other files.
+    """
+    former = target.states.get(target.name)
+    recorded = recorded_groups(former)
+    groups, unchanged, pending = {}, dict[str, FileStat](), list[LazyFile]()
+    for group in sheets:
+        key, paths = recorded.get("groups", {}).get(group.name, ("", ()))
+        stats = {path: former.stamps[path] for path in paths}
+        if key == group.key and is_unchanged(target.folder, stats):
+            unchanged |= stats
+        else:
+            files = list(group.make())
+            pending += files
+            paths = [path for path, _make in files]
+        groups[group.name] = [group.key, paths]
+    digests = {path: recorded["files"][path] for path in unchanged} if last else {}
+    digests |= beside
+    earlier = _begin(target, former, [*(path for path, _make in pending), *beside])
+    written = write_files(target.folder, _render(pending, digests, last), earlier - {*beside, *unchanged})
+    stats = unchanged | written.stamps | {path: file_stat(target.folder / path) for path in beside}
+    summary = pack_text(json.dumps(recorded_groups(state) | {"groups": groups, "files": digests}))
+    target.states.save({target.name: replace(state, stamps=stats, summary=summary)})
+    return written
+
+
+def _begin(target: SiteTarget, former: BuiltSite, paths: Iterable[str]) -> set[str]:
+    """Record that ``paths`` are being written, and return the files that earlier builds may have left.
+
+    If this build is killed, the next one finds its files, and their unfinished copies, by that record.
+    """
+    earlier = set(former.stamps or manifest_at(target.folder / MANIFEST).files)
+    target.states.save({target.name: BuiltSite(stamps=dict.fromkeys({*earlier, *paths}, (-1, -1)))})
+    return earlier if former.fingerprint else {*earlier, *partial_files(target.folder, earlier)}
+
+
+def _render(
+    files: Iterable[LazyFile],
+    digests: dict[str, str],
+    last: Callable[[Mapping[str, str]], File] | None,
+) -> Iterator[File]:
+    for path, make in files:
+        content = make()
+        if last is not None:
+            digests[path] = hashlib.sha256(content).hexdigest()
+        yield File(path, content)
+    if last is not None:
+        yield last(digests)

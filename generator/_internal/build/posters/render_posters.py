@@ -1,0 +1,109 @@
+"""Renders the posters of one village and period, starting from the county's root folder."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from datetime import date
+from pathlib import Path
+
+from generator._internal.checks.receipt_checks import read_with_receipts
+from generator._internal.checks.registry import require_valid_checks
+from generator._internal.config.county_config import load_config
+from generator._internal.history.timeline import NO_TIMELINE
+from generator._internal.messages import _
+from generator._internal.model.finding import Finding, SetupError
+from generator._internal.model.publication_log import NAME as LOG
+from generator._internal.model.publication_log import read_log
+from generator._internal.model.site import File
+from generator._internal.privacy.scan.privacy_gate import PrivacyGate, finding_of
+from generator._internal.records.find_files import walk_county
+from generator._internal.records.package_reader import PackageReader
+from generator._internal.site.mkdocs.poster_pdf import pdf_of
+from generator._internal.site.public_table import is_on_display
+from generator._internal.site.renderer import Renderer
+from generator._internal.site.village.poster_page import MOST_ROWS, poster_html, poster_view, resources_for
+from generator._internal.site.village_data import VillageData, load_village, read_history
+
+
+@dataclass(frozen=True, slots=True)
+class Poster:
+    """One printed sheet: its title, the PDF and what is to be said of it.
+
+    ``is_closed`` tells that the names of a list are not on it; ``missing`` are characters without a font.
+    ``is_list`` tells that it is of a list, ``is_lacking`` that this machine lacks it while on display.
+    """
+
+    title: str
+    file: File
+    pages: int
+    is_held_back: bool
+    is_closed: bool
+    is_cut: bool
+    missing: str
+    is_list: bool = False
+    is_lacking: bool = False
+
+
+@dataclass(frozen=True, slots=True)
+class Posters:
+    """A village's printable sheets; there are none while its records hold a leak."""
+
+    book: VillageData
+    leaks: tuple[Finding, ...]
+    renderer: Renderer
+    guard: PrivacyGate
+    log_head: str = ""
+
+    def print(
+        self, stem: str, items: Sequence[str] = (), *, paper: str = "a4", most_rows: int = MOST_ROWS
+    ) -> Iterator[Poster]:
+        """Yield a PDF for each disclosure of the period; raises SetupError where no PDF can be made."""
+        for resource in resources_for(self.book, stem, items):
+            view = poster_view(self.book, resource, most_rows=most_rows, log_head=self.log_head)
+            html = poster_html(view, self.renderer, paper)
+            name = f"{self.book.village.slug}-{resource.item.name}-{resource.stem}-{paper}"
+            leaks = self.guard.leaks_of_files(self.book.village, [File(f"{name}.html", html.encode("utf-8"))])
+            if leaks:
+                raise SetupError(_("{title}含有不该公开的个人信息，没有印").format(title=view.page.title))
+            pdf = pdf_of(html)
+            yield Poster(
+                title=view.page.title,
+                file=File(f"{name}.pdf", pdf.content),
+                pages=pdf.pages,
+                is_held_back=resource.is_held_back,
+                is_closed=resource.path in self.book.closed,
+                is_cut=bool(view.left_out),
+                missing=pdf.missing,
+                is_list=resource.item.is_private,
+                is_lacking=resource.is_forgotten and is_on_display(self.book.obligations.get(resource.path)),
+            )
+
+
+def open_posters(root: Path, village: str, as_of: date, today: date | None = None) -> Posters:
+    """Return what can be printed for ``village`` (slug, code or name) on a day; raises SetupError.
+
+    A list may be printed ahead of its display, but not once it has ended by the real day ``today``.
+    """
+    config = load_config(root)
+    require_valid_checks(config.catalogue)
+    county = walk_county(config)
+    chosen = county.village_named(village)
+    if chosen is None:
+        raise SetupError(_("找不到村「{village}」").format(village=village))
+    guard = PrivacyGate(config, county.townships, as_of)
+    leaks = [leak for leak in guard.leaks_of_records(chosen) if leak.is_error]
+    versions, _timeline = read_history(chosen, config)
+    records = read_with_receipts(PackageReader(config), chosen, config)
+    book = load_village(records, config, as_of, (versions, NO_TIMELINE), today=max(as_of, today or as_of))
+    renderer = Renderer(root / "site_config" / "theme")
+    return Posters(book, tuple(map(finding_of, leaks)), renderer, guard, _log_head(root))
+
+
+def _log_head(root: Path) -> str:
+    """Return the SHA-256 of the log's newest line; "" where there is no log, or one that does not hold."""
+    try:
+        entries, faults = read_log((root / LOG).read_bytes())
+    except OSError:
+        return ""
+    return entries[-1].digest if entries and not faults else ""

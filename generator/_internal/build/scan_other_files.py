@@ -1,0 +1,31 @@
+"""The privacy scan of the configuration and of files that belong to no village."""
+
+from __future__ import annotations
+
+from datetime import date
+from typing import Any
+
+from generator._internal.config.county_config import CountyConfig
+from generator._internal.records.find_files import County, sorted_entries
+from generator._internal.reports.finding_json import finding_as_dict
+
+
+def other_file_leaks(config: CountyConfig, county: County, day: date) -> list[dict[str, Any]]:
+    """Return the leaks outside the villages' folders, as ``check`` prints them; any one stops the build."""
+    from generator._internal.privacy.scan.privacy_gate import PrivacyGate, finding_of
+
+    gate = PrivacyGate(config, county.townships, day)
+    leaks = [*gate.leaks_beside(county), *gate.leaks_of_setup()]
+    return [finding_as_dict(finding_of(leak)) for leak in leaks if leak.is_error]
+
+
+def has_stray_folders(config: CountyConfig, county: County) -> bool:
+    """Return whether a township holds a folder that is no village's: no digest covers the files in it."""
+    folders = {village.folder for village in county.villages}
+    return any(
+        entry.is_dir() and f"{top.name}/{entry.name}" not in folders
+        for root in filter(None, (config.settings.content, config.settings.private_content))
+        for top in sorted_entries(root)
+        if top.is_dir() and top.name != ".git" and top.name not in folders
+        for entry in sorted_entries(top.path)
+    )

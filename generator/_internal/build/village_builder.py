@@ -1,0 +1,358 @@
+"""A worker's part of the build: one village's folder becomes its site on disk."""
+
+from __future__ import annotations
+
+import hashlib
+import json
+import re
+import traceback
+from collections.abc import Iterable, Iterator, Mapping
+from contextlib import nullcontext
+from dataclasses import replace
+from datetime import date, timedelta
+from itertools import chain
+from pathlib import Path
+from typing import Any
+
+from generator._internal.build.built_sites import BuiltSite
+from generator._internal.build.digests import VillageDigest, village_digest
+from generator._internal.build.jobs import (
+    BlockedByPrivacy,
+    BuildContext,
+    BuildFailure,
+    BuildResult,
+    Result,
+    VillageJob,
+    manifest_path,
+)
+from generator._internal.build.village_output import matches_manifest, village_files
+from generator._internal.build.write_output import file_stat, write_files
+from generator._internal.checks.arithmetic.balances import clear_balance_cache
+from generator._internal.checks.calendar.obligations import ObligationStatus
+from generator._internal.checks.check_village import CheckedVillage
+from generator._internal.checks.receipt_checks import read_with_receipts
+from generator._internal.config.config_reader import load_section
+from generator._internal.config.translations import COUNTY as WORDS
+from generator._internal.formats.jpeg_metadata import is_bare_jpeg
+from generator._internal.history.corrections.published_corrections import harmless_first_line
+from generator._internal.history.first_line import first_line_digest
+from generator._internal.history.timeline import Timeline
+from generator._internal.messages import use_language
+from generator._internal.messages.languages import Language
+from generator._internal.messages.translate import lazy_messages
+from generator._internal.model.finding import SetupError
+from generator._internal.model.manifest import Manifest, manifest_of
+from generator._internal.model.receipt import Stored
+from generator._internal.model.shown_records import NAME as SHOWN
+from generator._internal.model.shown_records import aspect_digest
+from generator._internal.model.site import File, Site
+from generator._internal.model.village import Village
+from generator._internal.privacy.leaks import Leak
+from generator._internal.privacy.scan.privacy_gate import PrivacyGate, finding_of
+from generator._internal.records.find_files import list_files
+from generator._internal.records.package_reader import PackageReader
+from generator._internal.records.receipt_store import store_of
+from generator._internal.reports.finding_json import finding_as_dict
+from generator._internal.reports.village_summaries import digest_of, pack_text, village_facts
+from generator._internal.site.audit.correction_flags import correction_facts
+from generator._internal.site.downloads.data_zip import NAME as ZIP
+from generator._internal.site.feeds.correction_feeds import correction_news
+from generator._internal.site.household_comparison import household_facts
+from generator._internal.site.mkdocs.page_renderer import PageRenderer
+from generator._internal.site.mkdocs.public_receipts import receipt_file
+from generator._internal.site.mkdocs.theme_folder import PACKAGE_THEME
+from generator._internal.site.renderer import TEMPLATES, Renderer
+from generator._internal.site.search.village_search import TITLES, search_url
+from generator._internal.site.village.period.receipt_list import receipt_paths
+from generator._internal.site.village.shown_aspects import CountyLook, ShownAspects
+from generator._internal.site.village.village_site import village_sites
+from generator._internal.site.village_data import VillageData, load_village
+from generator._internal.system.gc_pause import gc_paused
+
+THEME = "site_config/theme"
+_RULES = ("schemas", "site_config/profiles", "site_config/privacy_allow.yaml")
+# Keys of mkdocs.yml that the build overrules, or that only stock MkDocs reads.
+_UNUSED = ("site_name", "site_dir", "docs_dir", "hooks", "plugins", "validation", "markdown_extensions")
+_COMMENTS = {
+    ".j2": re.compile(rb"\{#.*?#\}", re.DOTALL),
+    ".html": re.compile(rb"\{#.*?#\}", re.DOTALL),
+    ".yaml": re.compile(rb"^ *#.*$", re.MULTILINE),
+    ".po": re.compile(rb"^#(?!,).*$", re.MULTILINE),
+}
+
+
+class VillageBuilder:
+    """Builds villages, one after the other; made once per process."""
+
+    def __init__(self, order: BuildContext) -> None:
+        self._context = order
+        self._reader = PackageReader(order.config)
+        root, cache = order.config.root, order.templates
+        self._renderer = Renderer(root / "site_config" / "theme", cache)
+        self._aspects = ShownAspects(read_county_look(root), self._renderer, Renderer(TEMPLATES, cache))
+        self._page_renderer = PageRenderer(root, order.config.settings, cache, order.setup)
+        self._gate = PrivacyGate(order.config, order.townships, order.as_of)
+
+    def build(self, task: VillageJob) -> BuildResult | BlockedByPrivacy:
+        """Read, check, render and write one village, unless its site on disk is what that would give.
+
+        Writes only after every page is rendered, and records and pages have passed the privacy scan.
+        """
+        context, village, former = self._context, task.village, task.former
+        config, slug = context.config, village.slug
+        listing = list_files(village, config)
+        commits, timeline = task.past.part()
+        surroundings = f"{task.villages!r}{replace(timeline, logged='').mark}"
+        digest = village_digest(
+            village, listing, context.terms, commits, surroundings, store_of(config.settings)
+        )
+        on_disk = village_files(context.output, slug, config.settings.languages)
+        is_same = _is_made_from(former, digest, timeline) and former.holds_on(context.as_of)
+        if is_same and matches_manifest(context.output, slug, on_disk, former.root):
+            return BuildResult(slug, 0, 0, 0, site=self._with_manifest_stat(slug, former))
+        leaks = self._gate.leaks_of_records(village, listing)
+        if any(leak.is_error for leak in leaks):
+            return self._withhold(village, leaks, on_disk)
+        # Records are checked once; lazy messages can be worded again in each further language.
+        with lazy_messages() if config.languages else nullcontext():
+            records = read_with_receipts(self._reader, village, config, listing)
+            book = load_village(
+                records, config, context.as_of, (commits, timeline), self._aspects.of, context.today
+            )
+        sites = village_sites(book, self._renderer, tuple(link.line() for link in task.villages))
+        files = print_sites(self._page_renderer, sites)
+        files += [File(f"{book.url}{SHOWN}", book.shown.content())] if book.shown else []
+        self._page_renderer.keep()
+        receipts = receipt_paths(book)
+        # Every member of the ZIP is scanned as a file of its own.
+        scanned = (file for file in files if not file.path.endswith(ZIP))
+        if shown := self._gate.leaks_of_files(village, chain(scanned, self._receipts_to_scan(receipts))):
+            return self._withhold(village, shown, on_disk)
+        manifest = _manifest(files, receipts)
+        site = _built_site(book, sites[0][1], digest, timeline, manifest.root, len(leaks))
+        files.append(File(manifest_path(slug), manifest.content(site.root)))
+        written = write_files(context.output, chain(files, self._receipts(receipts)), on_disk, context.writer)
+        pages = sum(len(edition.pages) for _language, edition in sites)
+        return BuildResult(
+            slug, pages, written.changed, written.removed, site=self._with_manifest_stat(slug, site)
+        )
+
+    def _with_manifest_stat(self, slug: str, site: BuiltSite) -> BuiltSite:
+        path = manifest_path(slug)
+        return replace(site, stamps={path: file_stat(self._context.output / path)})
+
+    def attempt(self, task: VillageJob) -> Result:
+        """Build one village; an exception becomes a BuildFailure, so that the other villages go on.
+
+        Raises SetupError, which concerns every village.
+        """
+        try:
+            with gc_paused():
+                try:
+                    return self.build(task)
+                finally:
+                    # The garbage collector would otherwise visit every cell of the cached tables.
+                    clear_balance_cache()
+        except SetupError:
+            raise
+        except Exception:
+            return BuildFailure(task.village.slug, task.village.name, traceback.format_exc())
+
+    def _receipts(self, paths: Mapping[str, Stored]) -> Iterator[File]:
+        """Yield receipts one by one: a village may have more of them than should be in memory at once."""
+        for path, stored in paths.items():
+            yield receipt_file(self._context.config, path, stored)
+
+    def _receipts_to_scan(self, paths: Mapping[str, Stored]) -> Iterator[File]:
+        """Yield the receipts that can carry text or metadata; the JPEGs that we write cannot."""
+        for file in self._receipts(paths):
+            if not is_bare_jpeg(file.content):
+                yield file
+
+    def _withhold(self, village: Village, leaks: Iterable[Leak], on_disk: set[str]) -> BlockedByPrivacy:
+        """Leave the village's earlier pages in place, except those that show personal data."""
+        output = self._context.output
+        leaking = self._gate.leaking_files(village, output, sorted(on_disk))
+        removed = write_files(output, [], leaking).removed
+        errors = [finding_as_dict(finding_of(leak)) for leak in leaks if leak.is_error]
+        return BlockedByPrivacy(village.slug, village.name, errors, removed)
+
+
+def _fingerprint(digest: VillageDigest, timeline: Timeline) -> str:
+    return digest.text + (digest_of(timeline.logged) if timeline.logged else "")
+
+
+def _is_made_from(site: BuiltSite, digest: VillageDigest, timeline: Timeline) -> bool:
+    """Return whether the records and the log give the pages of ``site``."""
+    if site.fingerprint == digest.text and site.foresaw(first_line_digest(timeline.logged)):
+        return True
+    return site.fingerprint == _fingerprint(digest, timeline)
+
+
+def _built_site(
+    book: VillageData, site: Site, digest: VillageDigest, timeline: Timeline, root: str, leaks: int
+) -> BuiltSite:
+    """Return the record of a rendered village; ``leaks`` counts the privacy scan's warnings."""
+    findings = book.checked_village.findings
+    summary = summary_of(book) | {
+        "titles": titles_digest(site),
+        "flagged": correction_facts(book),
+        "news": correction_news(book),
+        "per_household": household_facts(book),
+    }
+    return BuiltSite(
+        fingerprint=_fingerprint(digest, timeline),
+        as_of=book.checked_village.as_of,
+        valid_until=_valid_until(book),
+        summary=pack_text(json.dumps(summary, ensure_ascii=False, sort_keys=True)),
+        errors=[finding_as_dict(finding) for finding in findings if finding.is_error],
+        warnings=leaks + sum(not finding.is_error for finding in findings),
+        reminders=[finding_as_dict(finding) for finding in findings if finding.code == "display-endless"],
+        receipts=digest.receipts,
+        root=root,
+        records=digest.records,
+        first_line=harmless_first_line(book.checked_village, timeline, book.config, book.shown),
+    )
+
+
+def _valid_until(book: VillageData) -> date | None:
+    """Return the first later day on which the same records would make other pages."""
+    later = book.checked_village.next_change
+    tomorrow = book.checked_village.as_of + timedelta(days=1)
+    return min(later or tomorrow, tomorrow) if book.corrections.has_undated else later
+
+
+def _manifest(files: Iterable[File], receipts: Mapping[str, Stored]) -> Manifest:
+    made = manifest_of(files)
+    # A receipt is named by its hash, and was held against it a moment ago.
+    return replace(made, files=made.files | {path: stored.sha256 for path, stored in receipts.items()})
+
+
+def print_site(shell: PageRenderer, site: Site) -> list[File]:
+    """Return the finished pages of a site as files."""
+    return [File(page.path, shell.print(site, page)) for page in site.pages]
+
+
+def print_sites(shell: PageRenderer, sites: Iterable[tuple[Language | None, Site]]) -> list[File]:
+    """Return the pages of a site in all its languages, and its files."""
+    files: list[File] = []
+    for language, site in sites:
+        with use_language(language):
+            files += print_site(shell, site)
+        files += site.files
+    return files
+
+
+def titles_digest(site: Site) -> str:
+    """Return a digest of the titles of a village's pages, which the portal's search shows.
+
+    The file of titles also describes each page's download; the portal does not depend on that.
+    """
+    path = f"{search_url(site.url)}{TITLES}"
+    index = json.loads(next(file.content for file in site.files if file.path == path))
+    titles = [index["name"], [page[:3] for page in index["pages"]]]
+    return hashlib.sha256(json.dumps(titles).encode()).hexdigest()[:16]
+
+
+def summary_of(book: VillageData) -> dict[str, Any]:
+    """Return what the portal and the audit board say about a village."""
+    return obligation_summary(book.checked_village, len(book.corrections.entries))
+
+
+def obligation_summary(checked_village: CheckedVillage, corrections: int) -> dict[str, Any]:
+    """Return a village's facts and how it met its obligations."""
+    village = checked_village.package.village
+    counts = {state.value: 0 for state in ObligationStatus}
+    for obligation in checked_village.obligations:
+        counts[obligation.state.value] += 1
+    return {
+        **village_facts(village),
+        "counts": counts,
+        "held": sum(1 for resource in checked_village.package.resources if resource.is_held_back),
+        "short": sum(
+            1
+            for obligation in checked_village.obligations
+            if obligation.display is not None and obligation.display.is_short
+        ),
+        "corrected": corrections,
+        "late": [
+            _late_facts(obligation) for obligation in checked_village.obligations if obligation.days_late
+        ],
+        "newest": _newest(checked_village),
+    }
+
+
+def _newest(checked_village: CheckedVillage) -> dict[str, list[str]]:
+    """Return for each item that is owed period by period the newest period and how it stands."""
+    newest: dict[str, list[str]] = {}
+    for obligation in checked_village.obligations:
+        if obligation.item.period_kind is not None:
+            newest.setdefault(obligation.item.name, [obligation.period.title, obligation.state.value])
+    return newest
+
+
+def _late_facts(obligation: Any) -> Mapping[str, str]:
+    posted = obligation.publication.posted_from if obligation.publication is not None else None
+    return {
+        "item": obligation.item.title,
+        "period": obligation.period.title,
+        "due": obligation.due.day.isoformat(),
+        "posted": posted.isoformat() if posted else "",
+        "days": str(obligation.days_late) if posted else "",
+        "basis": obligation.basis,
+    }
+
+
+def read_county_look(root: Path) -> CountyLook:
+    """Return the digests of the county at ``root``; raises SetupError."""
+    section = load_section(root / "mkdocs.yml", root)
+    values = {name: section.plain(name) for name in sorted(section.names()) if name not in _UNUSED}
+    theme = values.get("theme")
+    custom = root / str(theme.get("custom_dir", THEME) if isinstance(theme, dict) else THEME)
+    folders = dict.fromkeys(
+        one for one in (root / THEME, custom) if one.resolve().is_relative_to(root.resolve())
+    )
+    # mkdocs.yml may name any file of the theme, and a template may include any.
+    sources = [path for folder in folders for path in _files(folder) if path.suffix in (".j2", ".html")]
+    named = " ".join([*_texts(values), *(path.read_text("utf-8", "replace") for path in sources)])
+    files = [(path.relative_to(folder).as_posix(), path) for folder in folders for path in _files(folder)]
+    own = [(name, _digest(path)) for name, path in files if _reaches_pages(name, path, named)]
+    words = [(path.name, _digest(path)) for path in _files(root / WORDS) if path.suffix == ".po"]
+    of_pages = [one for one in own if not one[0].startswith(("items/", "layouts/"))]
+    frame = aspect_digest(values, of_pages, words)
+    rules = [
+        (path.relative_to(root).as_posix(), _digest(path)) for top in _RULES for path in _files(root / top)
+    ]
+    # Unlike ``own``, this stays the same when a new program makes the copy of an old template differ.
+    theme_files = [(name, _digest(path)) for name, path in files]
+    templates = tuple(one for one in own if one[0].endswith(".j2"))
+    return CountyLook(aspect_digest(values, words, rules, theme_files), frame, templates)
+
+
+def _reaches_pages(name: str, path: Path, named: str) -> bool:
+    """Return whether a file of the county's theme can change a page; a copy of one of ours cannot."""
+    ours = next((top / name for top in (TEMPLATES, PACKAGE_THEME) if (top / name).is_file()), None)
+    if ours is not None:
+        return _digest(ours) != _digest(path)
+    return path.suffix in (".j2", ".html") or name in named
+
+
+def _texts(value: Any) -> Iterator[str]:
+    if isinstance(value, dict | list):
+        for inner in value.values() if isinstance(value, dict) else value:
+            yield from _texts(inner)
+    else:
+        yield str(value)
+
+
+def _files(top: Path) -> list[Path]:
+    paths = sorted(top.rglob("*"), key=Path.as_posix) if top.is_dir() else [top]
+    return [path for path in paths if path.is_file() and not path.is_symlink()]
+
+
+def _digest(path: Path) -> str:
+    """Return the digest of a file without its line ends, and of our formats without their comments."""
+    content = path.read_bytes().replace(b"\r\n", b"\n")
+    if path.suffix in _COMMENTS:
+        content = b" ".join(_COMMENTS[path.suffix].sub(b"", content).split())
+    return hashlib.sha256(content).hexdigest()

@@ -1,0 +1,191 @@
+"""Checks that each account opens with its last closing balance, and that no account disappears."""
+
+from __future__ import annotations
+
+from collections.abc import Container, Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+from itertools import groupby
+
+from generator._internal.checks.arithmetic.balances import PeriodBalance, Series, carried_flows, series_prefix
+from generator._internal.checks.arithmetic.ledger_arithmetic import money
+from generator._internal.checks.arithmetic.sides import carried_lines
+from generator._internal.checks.check_options import COLUMNS, NUMBER, CheckDefinition
+from generator._internal.messages import N_
+from generator._internal.model.finding import Finding, Place
+from generator._internal.model.period import Period
+from generator._internal.model.resource import Resource
+
+CONTINUITY = "continuity"
+# A book and one of its accounts: two books of one month may each have an account of the same name.
+Account = tuple[str, Series]
+# The periods declared 本期无, each with the book that it applies to; "" means all books.
+Nil = Container[tuple[Period, str]]
+
+
+@dataclass(frozen=True, slots=True)
+class _Closing:
+    """An account's last closing balance, from ``table``; valid up to and including the period ``until``.
+
+    ``is_missed`` marks an account already reported as missing, so that later tables do not report it again.
+    """
+
+    table: Resource
+    flow: PeriodBalance
+    until: Period
+    is_missed: bool = False
+
+
+_Closings = dict[Account, _Closing]
+
+
+def continuity(resources: Sequence[Resource], nil: Nil) -> Iterator[Finding]:
+    """Yield a finding where an account's opening differs from its last closing, or an account is missing.
+
+    ``resources`` are one item's, oldest first; the files of one period count as one. A period in ``nil``
+    carries the balance. After a missing or held-back period the balances are unknown and are not compared. A
+    table with a wrong opening is held back itself, so that its error is reported once.
+    """
+    closings: _Closings = {}
+    before: Period | None = None
+    is_whole = True
+    for period, group in groupby(resources, key=lambda resource: resource.period):
+        tables = list(group)
+        knows_all = is_whole and (before is None or reaches(before, period, nil))
+        if not knows_all and "opening" in tables[0].item.laws[CONTINUITY]:
+            # An entry of an itemised table may have been used up in the unreadable period.
+            closings.clear()
+        valid_tables = []
+        for table in tables:
+            # An expired list has no rows left to compare.
+            if table.is_held_back or table.is_forgotten:
+                continue
+            changed = list(_wrong_openings(table, closings, nil))
+            yield from changed
+            if not changed:
+                valid_tables.append(table)
+        is_whole = len(valid_tables) == len(tables)
+        yield from _new_accounts(valid_tables, closings, knows_all=knows_all, before=before)
+        _close(valid_tables, closings)
+        if is_whole:
+            yield from _missing_accounts(tables, closings, nil)
+        before = period
+
+
+# A single table has nothing to check: ``check_sequence`` calls ``continuity`` with all periods.
+CONTINUITY_CHECK = CheckDefinition(
+    CONTINUITY,
+    lambda _resource, _options, _context: iter(()),
+    title=N_("上期期末结余 ＝ 本期期初结余，有钱的账户一个不少"),
+    mistake=N_("期初结余和上期期末不同：更正过上期的，本期也要随着改"),
+    options={"by": COLUMNS, "opening": NUMBER, "closing": NUMBER},
+    needs=("by", "opening", "closing"),
+)
+
+
+def _wrong_openings(table: Resource, closings: _Closings, nil: Nil) -> Iterator[Finding]:
+    """Yield an error for each account of ``table`` that opens with another balance than it closed with."""
+    for flow in carried_flows(table):
+        last_closing = closings.get((table.slug, flow.series))
+        if last_closing is None or last_closing.flow.closing == flow.opening:
+            continue
+        if reaches(last_closing.until, table.period, nil, table.slug):
+            yield _at_opening("continuity", table, flow, last_closing)
+
+
+def _new_accounts(
+    valid_tables: Sequence[Resource], closings: _Closings, *, knows_all: bool, before: Period | None
+) -> Iterator[Finding]:
+    """Yield a warning for each new account that opens with money.
+
+    An account that was renamed or moved to another file replaces its old entry in ``closings``.
+    """
+    present = {(table.slug, flow.series) for table in valid_tables for flow in carried_flows(table)}
+    left = {account: closing for account, closing in closings.items() if account not in present}
+    for table in valid_tables:
+        new = [
+            flow
+            for flow in carried_flows(table)
+            if flow.opening and (table.slug, flow.series) not in closings
+        ]
+        carried = carried_lines(table) if new else ()
+        for flow in new:
+            old = _same_money(flow, left)
+            if old is not None:
+                last_closing = closings.pop(old)
+                del left[old]
+                if old[1] != flow.series:
+                    yield _at_opening("balance-renamed", table, flow, last_closing)
+            elif knows_all and not flow.is_declared:
+                yield _at_opening("opening-undeclared", table, flow)
+            elif knows_all and before is not None and flow.opening_line in carried:
+                yield _at_opening("balance-unknown", table, flow, period=before.title)
+
+
+def _same_money(flow: PeriodBalance, left: Mapping[Account, _Closing]) -> Account | None:
+    """Return the account in ``left`` that closed with the opening of ``flow``, preferring the same name."""
+    found = [account for account, closing in left.items() if closing.flow.closing == flow.opening]
+    return min(found, key=lambda account: account[1] != flow.series, default=None)
+
+
+def _close(valid_tables: Sequence[Resource], closings: _Closings) -> None:
+    """Record each account's closing; an account that a valid table omits keeps its balance."""
+    for table in valid_tables:
+        for account, closing in closings.items():
+            if account[0] == table.slug:
+                closings[account] = replace(closing, until=table.period)
+        closings |= {
+            (table.slug, flow.series): _Closing(table, flow, table.period) for flow in carried_flows(table)
+        }
+
+
+def _missing_accounts(tables: Sequence[Resource], closings: _Closings, nil: Nil) -> Iterator[Finding]:
+    """Yield a warning for each account that had money and is in none of the ``tables`` of a period."""
+    period = tables[0].period
+    for (slug, series), closing in closings.items():
+        last = closing.table
+        if closing.is_missed or not closing.flow.closing or last.period == period:
+            continue
+        # A book that is kept by the quarter is not missed in a month.
+        if last.period.kind != period.kind or _is_nil(period, nil, slug):
+            continue
+        closings[slug, series] = replace(closing, is_missed=True)
+        table = next((table for table in tables if table.slug == slug), tables[0])
+        yield Finding.of(
+            "balance-missing",
+            Place(table.path),
+            series=_prefix(last, closing.flow),
+            period=last.period.title,
+            line=closing.flow.line,
+            closing=money(closing.flow.closing),
+        )
+
+
+def _at_opening(
+    code: str, table: Resource, flow: PeriodBalance, last_closing: _Closing | None = None, **facts: object
+) -> Finding:
+    """Return a finding at an account's opening, with its last closing if there is one."""
+    schema = table.table.schema
+    amount = table.item.laws.get("period_balance", {}).get("amount")
+    column = table.item.laws[CONTINUITY].get("opening")
+    column = column or schema.name_of("balance") or schema.name_of("opening") or amount
+    if last_closing is not None:
+        facts |= {"period": last_closing.table.period.title, "line": last_closing.flow.line}
+        facts |= {"closing": money(last_closing.flow.closing)}
+    place = Place(table.path, flow.opening_line, column)
+    return Finding.of(code, place, series=_prefix(table, flow), opening=money(flow.opening), **facts)
+
+
+def _prefix(table: Resource, flow: PeriodBalance) -> str:
+    return series_prefix(flow.series, table.table.schema, table.item.laws[CONTINUITY])
+
+
+def reaches(earlier: Period, later: Period, nil: Nil, slug: str = "") -> bool:
+    """Return whether all periods between the two are declared 本期无."""
+    period = earlier.following
+    while period < later and _is_nil(period, nil, slug):
+        period = period.following
+    return period >= later
+
+
+def _is_nil(period: Period, nil: Nil, slug: str) -> bool:
+    return (period, "") in nil or (period, slug) in nil

@@ -1,0 +1,158 @@
+"""Computes the amounts that follow from other cells of the same table or of other tables."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterator, Mapping, Sequence
+from decimal import Decimal
+from typing import Any
+
+from generator._internal.checks.check_context import rows_where
+from generator._internal.checks.cross_table import sums_elsewhere
+from generator._internal.model.item import DisclosureItem
+from generator._internal.model.resource import Resource
+from generator._internal.model.table import OF_WHICH, ZERO, Table
+
+Key = tuple[Any, ...]
+# The derived amount by column and row; None when it cannot be computed.
+Amounts = dict[tuple[str, int], Decimal | None]
+Others = Mapping[str, Sequence[Resource]]
+
+
+def derivable_columns(item: DisclosureItem) -> frozenset[str]:
+    """Return the columns that the item's checks can compute from other cells."""
+    return frozenset(name for name in (*_opening_and_closing(item), _amount_of(item)) if name)
+
+
+def derive_amounts(resource: Resource, opened: Mapping[Key, Decimal], others: Others) -> Amounts:
+    """Return the derived amount of each cell of the derivable columns, building on stated cells.
+
+    ``opened`` holds the ``closing_amounts`` of the previous table; ``others`` are the village's tables.
+    """
+    checks, table = resource.item.laws, resource.table
+    if "running_balance" in checks:
+        return _ledger(resource.item, table, opened)
+    if "kind" in checks.get("period_balance", {}):
+        return _statement(resource, opened, others)
+    return _rows(resource.item, table, opened)
+
+
+def closing_amounts(resource: Resource) -> dict[Key, Decimal]:
+    """Return what the accounts of a table closed with, for the table of the next period to open with."""
+    item, table = resource.item, resource.table
+    options = item.laws.get("period_balance", {})
+    if "kind" in options:
+        keys = table.keys((*options.get("by", ()), options["label"]))
+        rows = rows_where(table, {options["kind"]: [options["closing"]]})
+        closed = table.column(options["amount"])
+    else:
+        keys, rows = table.keys(series_columns(item)), range(len(table))
+        closed = table.column(_opening_and_closing(item)[1])
+    # Of a ledger's series the last row counts.
+    return {keys[row]: closed[row] for row in rows if closed[row] is not None}
+
+
+def _opening_and_closing(item: DisclosureItem) -> tuple[str, str]:
+    """Return the columns of the opening and the closing balance; a ledger has only the second."""
+    name_of, checks = item.schema.name_of, item.laws
+    if "running_balance" in checks:
+        return "", name_of("balance") or ""
+    if "opening" in checks.get("continuity", {}):
+        return checks["continuity"]["opening"], checks["continuity"]["closing"]
+    if "period_balance" in checks and "kind" not in checks["period_balance"]:
+        return name_of("opening") or "", name_of("closing") or ""
+    return "", ""
+
+
+def _amount_of(item: DisclosureItem) -> str:
+    amount: str = item.laws.get("period_balance", {}).get("amount", "")
+    return amount
+
+
+def series_columns(item: DisclosureItem) -> tuple[str, ...]:
+    """Return the columns by which the balances of ``item`` are kept apart."""
+    checks = item.laws
+    options = checks.get("running_balance") or checks.get("continuity") or checks.get("period_balance") or {}
+    return tuple(options.get("by", ()))
+
+
+def _ledger(item: DisclosureItem, table: Table, opened: Mapping[Key, Decimal]) -> Amounts:
+    """Each balance is the one before it in its series, plus income, less expense."""
+    name_of = item.schema.name_of
+    balance = name_of("balance") or ""
+    income, expense = (table.amounts(name_of(role) or "") for role in ("income", "expense"))
+    stated, found = table.column(balance), Amounts()
+    last: dict[Key, Decimal | None] = dict(opened)
+    for row, series in enumerate(table.keys(series_columns(item))):
+        before = last.get(series)
+        follows = None if before is None else before + income[row] - expense[row]
+        found[balance, row] = follows
+        last[series] = follows if stated[row] is None else stated[row]
+    return found
+
+
+def _rows(item: DisclosureItem, table: Table, opened: Mapping[Key, Decimal]) -> Amounts:
+    """Each row opens with its account's last closing, and closes after its additions and deductions."""
+    opening, closing = _opening_and_closing(item)
+    more, less = _flows(item, opening, closing)
+    moved = [ZERO] * len(table)
+    for name, sign in [*((name, 1) for name in more), *((name, -1) for name in less)]:
+        moved = [sum_ + sign * amount for sum_, amount in zip(moved, table.amounts(name), strict=True)]
+    found = Amounts()
+    for row, (series, stated) in enumerate(
+        zip(table.keys(series_columns(item)), table.column(opening), strict=True)
+    ):
+        found[opening, row] = opened.get(series)
+        before = found[opening, row] if stated is None else stated
+        found[closing, row] = None if before is None else before + moved[row]
+    return found
+
+
+def _flows(item: DisclosureItem, opening: str, closing: str) -> tuple[Sequence[str], Sequence[str]]:
+    """Return the columns that are added to the opening balance, and those that are taken off."""
+    for rule in item.laws.get("sums", {}).get("rules", ()):
+        if rule["is"] == closing and opening in rule["of"]:
+            return [name for name in rule["of"] if name != opening], rule.get("less", ())
+    return [item.schema.name_of("income") or ""], [item.schema.name_of("expense") or ""]
+
+
+def _statement(resource: Resource, opened: Mapping[Key, Decimal], others: Others) -> Amounts:
+    """Derive openings from the last closings, then sums from other tables, then the totals."""
+    table, options = resource.table, resource.item.laws["period_balance"]
+    amount, label, by = options["amount"], options["label"], tuple(options.get("by", ()))
+    labels, stated = table.column(label), table.column(amount)
+    found = Amounts({(amount, row): None for row in range(len(table))})
+    keys = table.keys((*by, label))
+    for row in rows_where(table, {options["kind"]: [options["opening"]]}):
+        found[amount, row] = opened.get(keys[row])
+    for row, sum_ in _sums_of_others(resource, amount, others):
+        found[amount, row] = sum_
+    groups = table.keys((*by, options["kind"]))
+    parts: dict[Key, list[Decimal | None]] = {}
+    for row, group in enumerate(groups):
+        if labels[row] != options["total"] and not str(labels[row]).startswith(OF_WHICH):
+            cell = found[amount, row] if stated[row] is None else stated[row]
+            parts.setdefault(group, []).append(cell)
+    for row, group in enumerate(groups):
+        if labels[row] == options["total"]:
+            cells = [cell for cell in parts.get(group, ()) if cell is not None]
+            found[amount, row] = sum(cells, ZERO) if len(cells) == len(parts.get(group, ())) else None
+    return found
+
+
+def _sums_of_others(resource: Resource, amount: str, others: Others) -> Iterator[tuple[int, Decimal]]:
+    """Yield each row that a cross_total rule equates with a sum of another item, and that sum."""
+    table = resource.table
+    for rule in resource.item.laws.get("cross_total", {}).get("rules", ()):
+        if rule["of"] != amount or "part" in rule:
+            continue
+        other_sums = sums_elsewhere(others.get(rule["item"], ()), resource.period, rule)
+        if other_sums is None:
+            continue
+        keys = table.keys(tuple(rule.get("by", ())))
+        rows = rows_where(table, rule.get("where", {}))
+        key_counts = Counter(keys[row] for row in rows)
+        for row in rows:
+            # A sum over several rows does not determine any one of them.
+            if key_counts[keys[row]] == 1 and (keys[row] in other_sums or "other_series" not in rule):
+                yield row, other_sums.get(keys[row], ZERO)

@@ -1,0 +1,181 @@
+"""Fills in the cells that a file may leave empty because they follow from other cells."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from dataclasses import replace
+from decimal import Decimal
+from itertools import groupby
+from typing import Any
+
+from generator._internal.checks.arithmetic.continuity import Nil, reaches
+from generator._internal.checks.arithmetic.derived_amounts import (
+    Amounts,
+    Key,
+    closing_amounts,
+    derivable_columns,
+    derive_amounts,
+    series_columns,
+)
+from generator._internal.checks.calendar.obligations import nil_lines
+from generator._internal.messages import _
+from generator._internal.model.finding import Finding, Place, SetupError
+from generator._internal.model.item import DisclosureItem, Field
+from generator._internal.model.period import Period, read_stem
+from generator._internal.model.resource import Package, Resource
+
+
+def complete_package(package: Package) -> Package:
+    """Return ``package`` with its empty derived cells filled in.
+
+    A cell that cannot be computed is an error of its table.
+    """
+    if not any(map(_has_open_cells, package.resources)):
+        return package
+    completed = {resource.path: resource for resource, _amounts in _complete_in_order(package)}
+    return replace(package, resources=tuple(completed[resource.path] for resource in package.resources))
+
+
+def complete_without_gaps(resources: Sequence[Resource]) -> list[Resource]:
+    """Return ``resources``, in order of item and period, completed as if each missing period were 本期无."""
+    return [resource for resource, _amounts in _complete_all(resources, lambda _name: _Always())]
+
+
+class _Always:
+    def __contains__(self, _period: object) -> bool:
+        return True
+
+
+def shortened_items(package: Package) -> frozenset[str]:
+    """Return the items of which some table leaves derived cells empty."""
+    return frozenset(entry.item.name for entry in package.resources if _has_open_cells(entry))
+
+
+def redundant_cells(package: Package) -> dict[str, frozenset[tuple[str, int]]]:
+    """Return by path the cells (column, row) that equal their derived value and could be left empty."""
+    found = {}
+    for resource, amounts in _complete_in_order(package):
+        fields = {field.name: field for field in _derived(resource.item)}
+        found[resource.path] = frozenset(
+            (name, row)
+            for (name, row), amount in amounts.items()
+            if amount is not None and resource.table.texts[name][row] == str(_typed(amount, fields[name]))
+        )
+    return found
+
+
+def require_derivable(item: DisclosureItem) -> None:
+    """Raise SetupError where ``item`` marks a column as derived that no check can compute."""
+    fields = item.all_fields
+    derivable = frozenset[str]() if item.is_document or item.is_private else derivable_columns(item)
+    for field in fields:
+        if field.is_derived and field.name not in derivable:
+            problem = _("没有哪条规则算得出「{key}」这一列，不能写 derived")
+            raise SetupError(problem.format(key=field.name), file=item.source, key=f"fields.{field.name}")
+
+
+def _derived(item: DisclosureItem) -> list[Field]:
+    return [field for field in item.schema.fields if field.is_derived]
+
+
+def _has_open_cells(resource: Resource) -> bool:
+    return any("" in resource.table.texts.get(field.name, ()) for field in _derived(resource.item))
+
+
+def _complete_in_order(package: Package) -> Iterator[tuple[Resource, Amounts]]:
+    """Yield each completed resource with its derived amounts, in order of dependency."""
+    return _complete_all(
+        package.resources, lambda name: frozenset(read_stem(line.stem) for line in nil_lines(package, name))
+    )
+
+
+def _complete_all(
+    resources: Sequence[Resource], nil_of: Callable[[str], Nil]
+) -> Iterator[tuple[Resource, Amounts]]:
+    groups = [list(group) for _name, group in groupby(resources, key=lambda entry: entry.item.name)]
+    others: dict[str, Sequence[Resource]] = {}
+    # Ledgers come first: a statement sums them up, and they depend on no other item.
+    for group in sorted(groups, key=lambda group: "cross_total" in group[0].item.laws):
+        name = group[0].item.name
+        done = list(_complete_item(group, nil_of(name), others))
+        yield from done
+        others[name] = [resource for resource, _amounts in done if _is_countable(resource)]
+
+
+def _complete_item(
+    resources: Sequence[Resource], nil: Nil, others: Mapping[str, Sequence[Resource]]
+) -> Iterator[tuple[Resource, Amounts]]:
+    closed: dict[str, tuple[Period, dict[Key, Decimal]]] = {}
+    for resource in resources:
+        if not _derived(resource.item) or resource.is_forgotten:
+            yield resource, {}
+            continue
+        until, balances = closed.get(resource.slug, (resource.period, {}))
+        is_known = resource.slug in closed and reaches(until, resource.period, nil, resource.slug)
+        opened = balances if is_known else {}
+        amounts = derive_amounts(resource, opened, others)
+        derived = {field.name for field in _derived(resource.item)}
+        amounts = {place: amount for place, amount in amounts.items() if place[0] in derived}
+        completed = _completed(resource, amounts)
+        # A table with unreadable amounts has unknown closing balances.
+        is_readable = _is_countable(resource)
+        closed[resource.slug] = (
+            resource.period,
+            {**opened, **closing_amounts(completed)} if is_readable else {},
+        )
+        yield completed, amounts
+
+
+def _is_countable(resource: Resource) -> bool:
+    """Return whether every number of a table could be read; what is wrong in its words does not matter."""
+    numbers = {field.name for field in resource.item.schema.fields if field.is_numeric}
+    return all(
+        not finding.is_error or (finding.place.column is not None and finding.place.column not in numbers)
+        for finding in resource.findings
+    )
+
+
+def _completed(resource: Resource, amounts: Amounts) -> Resource:
+    """Return a resource with ``amounts`` in its empty cells, and an error for each unknown amount."""
+    if not _has_open_cells(resource):
+        return resource
+    table = resource.table
+    values: dict[str, Sequence[Any]] = dict(table.values)
+    texts: dict[str, Sequence[str]] = dict(table.texts)
+    findings: list[Finding] = []
+    for field in _derived(resource.item):
+        written = table.texts.get(field.name, ())
+        found = {row: amounts.get((field.name, row)) for row, text in enumerate(written) if not text}
+        cells = {row: _typed(amount, field) for row, amount in found.items() if amount is not None}
+        values[field.name] = [cells.get(row, value) for row, value in enumerate(values[field.name])]
+        texts[field.name] = [str(cells.get(row, text)) for row, text in enumerate(written)]
+        if field.is_required:
+            findings += _unknown(resource, field, [row for row in found if row not in cells])
+        findings += _too_small(resource, field, cells)
+    completed = replace(table, values=values, texts=texts, is_completed=True)
+    return replace(resource, table=completed, findings=(*resource.findings, *findings))
+
+
+def _typed(amount: Decimal, field: Field) -> Decimal | int:
+    """Return an amount as it would have been read, with as many places as its column has."""
+    if field.type == "integer":
+        return int(amount)
+    return amount if field.step is None or amount % field.step else amount.quantize(field.step)
+
+
+def _unknown(resource: Resource, field: Field, rows: Sequence[int]) -> Iterator[Finding]:
+    """Yield an error for the first underivable cell of each series; the later cells depend on it."""
+    keys = resource.table.keys(series_columns(resource.item))
+    example = _("，例如 {example}").format(example=field.example) if field.example else ""
+    for row in sorted({keys[row]: row for row in reversed(rows)}.values()):
+        place = Place(resource.path, resource.table.lines[row], field.name)
+        yield Finding.of("cell-derived", place, example=example)
+
+
+def _too_small(resource: Resource, field: Field, cells: Mapping[int, Decimal | int]) -> Iterator[Finding]:
+    """Yield an error for each derived amount below its column's minimum."""
+    least = field.constraints.get("minimum")
+    for row, amount in cells.items():
+        if least is not None and amount < least:
+            place = Place(resource.path, resource.table.lines[row], field.name)
+            yield Finding.of("cell-minimum", place, value=amount, minimum=least, reversal="")

@@ -1,0 +1,1 @@
+"""Checks dates, and computes what is due when."""

@@ -1,0 +1,350 @@
+"""Works out which periods a village must disclose, and the status of each on a given day."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from datetime import date, timedelta
+from enum import StrEnum
+from functools import partial
+
+from generator._internal.config.catalogue.due_dates import DueDate
+from generator._internal.config.catalogue.statutes import Article
+from generator._internal.config.county_config import CountyConfig
+from generator._internal.model.finding import Finding, Place
+from generator._internal.model.item import DisclosureItem
+from generator._internal.model.period import Period, read_stem
+from generator._internal.model.resource import Package, Publication, Resource
+from generator._internal.model.village import Village
+
+PUBLISHED, CORRECTED, NOTHING_TO_REPORT = "公开", "更正", "本期无"
+
+
+class ObligationStatus(StrEnum):
+    """The status of an obligation. Only a binding due date can make it LATE or OVERDUE."""
+
+    ON_TIME = "on-time"
+    LATE = "late"
+    POSTED = "posted"
+    UNPOSTED = "unposted"
+    NIL = "nil"
+    OVERDUE = "overdue"
+    DUE = "due"
+    SUGGESTED = "suggested"
+
+
+@dataclass(frozen=True, slots=True)
+class DisplayPeriod:
+    """How long a publication is displayed: ``days`` counts both ends; ``least`` is the legal minimum or 0.
+
+    ``line`` is the publication's line in the register.
+    """
+
+    start: date
+    end: date
+    days: int
+    least: int
+    basis: str
+    is_running: bool
+    line: int = 1
+
+    @property
+    def is_short(self) -> bool:
+        """Return whether the display is shorter than the statute requires."""
+        return self.days < self.least
+
+
+@dataclass(frozen=True, slots=True)
+class Obligation:
+    """One item in one period: its due date, its resource and publication, and its status.
+
+    ``days_late`` is 0 unless the state is LATE or OVERDUE. ``basis`` cites the rule behind a due date.
+    """
+
+    item: DisclosureItem
+    period: Period
+    state: ObligationStatus
+    due: DueDate | None
+    basis: str = ""
+    resource: Resource | None = None
+    publication: Publication | None = None
+    corrections: tuple[Publication, ...] = ()
+    display: DisplayPeriod | None = None
+    days_late: int = 0
+
+    @property
+    def is_open(self) -> bool:
+        """Return whether something is still to be published."""
+        return self.state in (ObligationStatus.OVERDUE, ObligationStatus.DUE, ObligationStatus.SUGGESTED)
+
+
+def obligations_of(package: Package, config: CountyConfig, as_of: date) -> tuple[Obligation, ...]:
+    """Return what the village owes and has published, newest period first, in order of item."""
+    register: dict[tuple[str, str], list[Publication]] = {}
+    for publication in package.publications:
+        register.setdefault((publication.item, publication.stem), []).append(publication)
+    obligations = []
+    answered: set[tuple[str, Period]] = set()
+    for resource in package.resources:
+        answered.add((resource.item.name, resource.period))
+        lines = register.get((resource.item.name, resource.stem), [])
+        obligations.append(_published(resource, lines, config, as_of))
+    owed = {(item.name, period): item for item, period in _owed(package, config, as_of)}
+    for (_name, period), item in (owed | _declared_nil(package, config)).items():
+        if (item.name, period) not in answered:
+            obligations.append(_unanswered(item, period, package, config, as_of))
+    obligations.sort(
+        key=lambda obligation: (
+            obligation.period.end,
+            obligation.item.name,
+            obligation.resource.slug if obligation.resource else "",
+        )
+    )
+    return tuple(reversed(obligations))
+
+
+def _declared_nil(package: Package, config: CountyConfig) -> dict[tuple[str, Period], DisclosureItem]:
+    """Return the items and periods that the register declares 本期无, even if they are not yet due."""
+    declared = {}
+    for line in package.publications:
+        if line.kind == NOTHING_TO_REPORT:
+            period = read_stem(line.stem)[0]
+            item = config.catalogue.governing(line.item, period)
+            if item is not None and item.period_kind == period.kind:
+                declared[item.name, period] = item
+    return declared
+
+
+def _owed(package: Package, config: CountyConfig, as_of: date) -> Iterator[tuple[DisclosureItem, Period]]:
+    village = package.village
+    start = max(day for day in (config.settings.disclosure_start, village.valid_from) if day is not None)
+    for name, versions in config.kept_items():
+        for kind in sorted({version.period_kind for version in versions if version.period_kind is not None}):
+            period = Period.holding(start, kind)
+            if period.start < start:
+                period = period.following
+            while period.end < as_of and (village.valid_to is None or period.end <= village.valid_to):
+                item = config.catalogue.governing(name, period)
+                if item is not None and item.period_kind == kind and village.kind in item.applies_to:
+                    yield item, period
+                period = period.following
+
+
+def _published(
+    resource: Resource, lines: Sequence[Publication], config: CountyConfig, as_of: date
+) -> Obligation:
+    item, period = resource.item, resource.period
+    first = next((line for line in lines if line.kind == PUBLISHED), None)
+    corrections = tuple(line for line in lines if line.kind == CORRECTED)
+    due, basis = due_of(item, period, resource.village.kind, config)
+    obligation = partial(
+        Obligation,
+        item,
+        period,
+        due=due,
+        basis=basis,
+        resource=resource,
+        publication=first,
+        corrections=corrections,
+    )
+    if first is None or first.posted_from is None or first.posted_from > as_of:
+        return obligation(ObligationStatus.UNPOSTED)
+    posted = [
+        line
+        for line in lines
+        if line.kind != NOTHING_TO_REPORT and line.posted_from and line.posted_from <= as_of
+    ]
+    latest = max(posted, key=lambda line: line.attempt)
+    display = _display(item, latest, resource.village.kind, config, as_of)
+    if due is None or not due.is_binding:
+        return obligation(ObligationStatus.POSTED, display=display)
+    days = max(0, (first.posted_from - due.day).days)
+    state = ObligationStatus.LATE if days else ObligationStatus.ON_TIME
+    return obligation(state, display=display, days_late=days)
+
+
+def _unanswered(
+    item: DisclosureItem,
+    period: Period,
+    package: Package,
+    config: CountyConfig,
+    as_of: date,
+) -> Obligation:
+    nil = next((line for line in nil_lines(package, item.name) if read_stem(line.stem)[0] == period), None)
+    due, basis = due_of(item, period, package.village.kind, config)
+    if nil is not None:
+        return Obligation(item, period, ObligationStatus.NIL, due, basis, publication=nil)
+    assert due is not None  # periodic items always have at least a suggested day
+    if as_of <= due.day:
+        return Obligation(item, period, ObligationStatus.DUE, due, basis)
+    if not due.is_binding:
+        return Obligation(item, period, ObligationStatus.SUGGESTED, due, basis)
+    return Obligation(item, period, ObligationStatus.OVERDUE, due, basis, days_late=(as_of - due.day).days)
+
+
+def due_of(
+    item: DisclosureItem, period: Period, kind: str, config: CountyConfig
+) -> tuple[DueDate | None, str]:
+    """Return when ``period`` is due from a village of ``kind``, and the article that says so ("": none)."""
+    due = config.profile.due_date(item.name, item.cadence, period, kind)
+    if due is None or not due.is_binding:
+        return due, ""
+    article = config.law.articles[due.basis]
+    if not article.is_in_force_on(period.end):
+        return DueDate(due.day, ""), ""
+    return due, article.citation
+
+
+def _display(
+    item: DisclosureItem, line: Publication, kind: str, config: CountyConfig, as_of: date
+) -> DisplayPeriod | None:
+    if line.posted_from is None or line.posted_to is None:
+        return None
+    least, basis = 0, ""
+    for article in legal_basis_of(item, kind, config, line.posted_from):
+        days = _display_days(article, line.posted_from, config)
+        if days > least:
+            least, basis = days, article.citation
+    return DisplayPeriod(
+        start=line.posted_from,
+        end=line.posted_to,
+        days=(line.posted_to - line.posted_from).days + 1,
+        least=least,
+        basis=basis,
+        is_running=line.posted_from <= as_of <= line.posted_to,
+        line=line.line,
+    )
+
+
+def _display_days(article: Article, start: date, config: CountyConfig) -> int:
+    """Return the shortest display from ``start`` in days; working days are turned into days of the year.
+
+    0 where the article sets none, or counts working days of a year whose holidays are not known.
+    """
+    workdays = article.number("display_workdays")
+    last = config.workdays.after(start - timedelta(days=1), workdays) if workdays else None
+    return max(article.display_days, 0 if last is None else (last - start).days + 1)
+
+
+def legal_basis_of(item: DisclosureItem, kind: str, config: CountyConfig, day: date) -> tuple[Article, ...]:
+    """Return the articles that asked a village of ``kind`` for this item on ``day``."""
+    return config.law.in_force(item.basis.get(kind, ()), day)
+
+
+def calendar_findings(
+    package: Package, obligations: Sequence[Obligation], config: CountyConfig
+) -> Iterator[Finding]:
+    """Yield a warning for each obligation that is overdue, late, unposted or displayed too briefly.
+
+    A missing file is reported at the folder where it belongs.
+    """
+    register = package.publications_path
+    for obligation in obligations:
+        facts = {"item": obligation.item.title, "period": obligation.period.title, "basis": obligation.basis}
+        if obligation.due is not None:
+            facts["due"] = obligation.due.day.isoformat()
+        if obligation.state in (ObligationStatus.OVERDUE, ObligationStatus.SUGGESTED):
+            code = "period-overdue" if obligation.state is ObligationStatus.OVERDUE else "period-suggested"
+            yield Finding.of(code, Place(_folder_of(package, obligation.item, config)), **facts)
+        elif (
+            obligation.state is ObligationStatus.UNPOSTED
+            and obligation.resource is not None
+            and not _is_announced(obligation)
+            and not _is_archived(obligation, config)
+        ):
+            yield Finding.of("publication-missing", Place(obligation.resource.path), **facts)
+        elif obligation.state is ObligationStatus.LATE and obligation.publication is not None:
+            place = Place(register, obligation.publication.line, "张贴起")
+            posted = obligation.publication.posted_from
+            yield Finding.of("publication-late", place, posted=posted, days=obligation.days_late, **facts)
+        yield from _display_findings(obligation, register)
+        yield from _unjudged_workdays(obligation, package, config)
+
+
+def _unjudged_workdays(obligation: Obligation, package: Package, config: CountyConfig) -> Iterator[Finding]:
+    """Yield a warning where a due date or a display counts working days of a year without holidays."""
+    item, kind, display = obligation.item, package.village.kind, obligation.display
+    rule = config.profile.rule_for(item.name, item.cadence)
+    days = rule.days_after_end if rule and rule.in_workdays and kind in rule.applies_to else 0
+    years = {config.workdays.lacking_year(obligation.period.end, days)}
+    if display is not None:
+        numbers = (a.number("display_workdays") for a in legal_basis_of(item, kind, config, display.start))
+        years |= {config.workdays.lacking_year(display.start - timedelta(days=1), n) for n in numbers if n}
+    for year in sorted(years - {0}):
+        path = obligation.resource.path if obligation.resource else _folder_of(package, item, config)
+        yield Finding.of("holidays-unknown", Place(path), year=year)
+
+
+def _folder_of(package: Package, item: DisclosureItem, config: CountyConfig) -> str:
+    settings = config.settings
+    base = settings.private_content if item.is_private and settings.private_content else settings.content
+    return config.shown(base / package.village.folder / item.name)
+
+
+def _is_announced(obligation: Obligation) -> bool:
+    """Return whether the register names a day of posting, even a future one."""
+    return obligation.publication is not None and obligation.publication.posted_from is not None
+
+
+def _is_archived(obligation: Obligation, config: CountyConfig) -> bool:
+    """Return whether a registered record is older than the county's disclosure: nobody will post it now."""
+    return obligation.publication is not None and obligation.period.end < config.settings.disclosure_start
+
+
+def _display_findings(obligation: Obligation, register: str) -> Iterator[Finding]:
+    display = obligation.display
+    if display is None:
+        return
+    place = Place(register, display.line, "张贴止")
+    if display.days < 1:
+        yield Finding.of("display-order", place, start=display.start, end=display.end)
+    elif display.is_short:
+        facts = {"item": obligation.item.title, "period": obligation.period.title, "basis": display.basis}
+        yield Finding.of("display-short", place, days=display.days, least=display.least, **facts)
+
+
+def nil_lines(package: Package, item: str) -> list[Publication]:
+    """Return the lines of the register that declare a period of ``item`` 本期无."""
+    return [line for line in package.publications if line.item == item and line.kind == NOTHING_TO_REPORT]
+
+
+def register_findings(package: Package, config: CountyConfig) -> Iterator[Finding]:
+    """Yield findings where the register lists a missing file, or declares 本期无 although a file exists."""
+    files = {(resource.item.name, resource.stem): resource.path for resource in package.resources}
+    for line in package.publications:
+        path = files.get((line.item, line.stem))
+        place = Place(package.publications_path, line.line, "期间")
+        if line.kind == NOTHING_TO_REPORT and path is not None:
+            yield Finding.of("register-contradiction", place, file=path)
+        elif line.kind != NOTHING_TO_REPORT and path is None:
+            title = config.catalogue.versions[line.item][-1].title
+            yield Finding.of("register-stray", place, item=title, period=line.stem)
+
+
+@dataclass(frozen=True, slots=True)
+class UpcomingPeriod:
+    """One period of one item that will have to be disclosed; ``basis`` cites the rule behind the day."""
+
+    item: DisclosureItem
+    period: Period
+    due: DueDate
+    basis: str
+
+
+def coming_of(village: Village, config: CountyConfig, as_of: date) -> tuple[UpcomingPeriod, ...]:
+    """Return what ``village`` will owe for the rest of the year, the nearest day first."""
+    last = Period.holding(as_of, "year").end
+    found = []
+    for name, versions in config.kept_items():
+        kind = versions[-1].period_kind
+        if kind is None:
+            continue
+        period = Period.holding(as_of, kind)
+        while period.end <= last and village.is_open_on(period.end):
+            item = config.catalogue.governing(name, period)
+            if item is not None and village.kind in item.applies_to:
+                due, basis = due_of(item, period, village.kind, config)
+                if due is not None:
+                    found.append(UpcomingPeriod(item, period, due, basis))
+            period = period.following
+    return tuple(sorted(found, key=lambda coming: (coming.due.day, coming.item.name)))

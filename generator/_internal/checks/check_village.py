@@ -1,0 +1,167 @@
+"""Runs all checks on a village's package and works out its obligations."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass, replace
+from datetime import date, timedelta
+from itertools import groupby
+
+from generator._internal.checks.arithmetic.derived_cells import complete_package
+from generator._internal.checks.calendar.dates import ageing_days
+from generator._internal.checks.calendar.obligations import (
+    NOTHING_TO_REPORT,
+    Obligation,
+    calendar_findings,
+    nil_lines,
+    obligations_of,
+    register_findings,
+)
+from generator._internal.checks.check_context import CheckContext
+from generator._internal.checks.receipt_checks import form_findings, line_findings
+from generator._internal.checks.registry import check_resource, check_sequence
+from generator._internal.config.county_config import CountyConfig
+from generator._internal.model.finding import Finding, Place
+from generator._internal.model.period import Period, read_stem
+from generator._internal.model.resource import Package, Publication, Resource
+
+_ONE_DAY = timedelta(days=1)
+
+
+@dataclass(frozen=True, slots=True)
+class CheckedVillage:
+    """A package whose resources carry all their findings, and the village's obligations on one day.
+
+    ``next_change`` is the first later day on which the same records would give a different result.
+    """
+
+    package: Package
+    obligations: tuple[Obligation, ...]
+    as_of: date
+    next_change: date | None
+
+    @property
+    def findings(self) -> tuple[Finding, ...]:
+        """Return every finding about the village, in order of place."""
+        of_resources = [finding for resource in self.package.resources for finding in resource.findings]
+        return tuple(
+            sorted((*self.package.findings, *of_resources), key=lambda finding: finding.place.sort_key)
+        )
+
+
+def check_village(package: Package, config: CountyConfig, as_of: date) -> CheckedVillage:
+    """Fill in the derived cells of ``package`` and check it as of ``as_of``."""
+    package = complete_package(package)
+    context = CheckContext.of(config, as_of)
+    resources = [_with_findings(r, _single_table_findings(r, context)) for r in package.resources]
+    checked: list[Resource] = []
+    for name, group in groupby(resources, key=lambda resource: resource.item.name):
+        checked.extend(_with_sequence_findings(list(group), nil_lines(package, name)))
+    context = replace(context, others=_readable(checked))
+    checked = [
+        r if r.is_forgotten else _with_findings(r, check_resource(r, context, across=True)) for r in checked
+    ]
+    package = replace(package, resources=tuple(checked))
+    obligations = obligations_of(package, config, as_of)
+    findings = (
+        *package.findings,
+        *register_findings(package, config),
+        *line_findings(package, config),
+        *calendar_findings(package, obligations, config),
+        *_missing_lists(obligations, config),
+        *_endless_lists(package, config),
+    )
+    next_change = _next_change(package, obligations, config, as_of)
+    return CheckedVillage(replace(package, findings=findings), obligations, as_of, next_change)
+
+
+def _single_table_findings(resource: Resource, context: CheckContext) -> Iterator[Finding]:
+    if resource.is_forgotten:
+        return
+    is_wrong = resource.is_held_back
+    for finding in (*form_findings(resource), *check_resource(resource, context, across=False)):
+        is_wrong |= finding.is_error
+        yield finding
+    # For a list that is already held back, a stale commitment would only repeat the error.
+    if not is_wrong:
+        yield from commitment_findings(resource)
+
+
+def _missing_lists(obligations: Iterable[Obligation], config: CountyConfig) -> Iterator[Finding]:
+    """Yield a finding for each list on display of which a machine that has lists holds only the seal."""
+    for obligation in obligations if config.settings.private_content is not None else ():
+        resource, display = obligation.resource, obligation.display
+        if resource is not None and resource.is_forgotten and display is not None and display.is_running:
+            yield Finding.of("list-missing", Place(resource.path), day=display.end.isoformat())
+
+
+def _endless_lists(package: Package, config: CountyConfig) -> Iterator[Finding]:
+    """Yield a warning for each list that is not displayed because its newest posting has no last day."""
+    for resource in package.resources:
+        item = resource.item
+        if not item.is_private or item.names_during == item.names_after:
+            continue
+        own = (line for line in package.publications if (line.item, line.stem) == (item.name, resource.stem))
+        posted = (line for line in own if line.kind != NOTHING_TO_REPORT and line.posted_from)
+        line = max(posted, key=lambda line: line.attempt, default=None)
+        if line is None or line.posted_from is None or line.posted_to is not None:
+            continue
+        # Nobody will display what hung before the county began to disclose here.
+        if line.posted_from >= config.settings.disclosure_start:
+            place = Place(package.publications_path, line.line, "张贴止")
+            yield Finding.of("display-endless", place, item=item.title, period=resource.period.title)
+
+
+def _readable(resources: Iterable[Resource]) -> dict[str, list[Resource]]:
+    """Return for each item those of its resources that are not held back."""
+    by_item: dict[str, list[Resource]] = {}
+    for resource in resources:
+        if not resource.is_held_back and not resource.is_forgotten:
+            by_item.setdefault(resource.item.name, []).append(resource)
+    return by_item
+
+
+def _with_findings(resource: Resource, findings: Iterable[Finding]) -> Resource:
+    found = tuple(findings)
+    return replace(resource, findings=resource.findings + found) if found else resource
+
+
+def _with_sequence_findings(resources: list[Resource], nil: Sequence[Publication]) -> list[Resource]:
+    by_path: dict[str, list[Finding]] = {}
+    for finding in check_sequence(resources, frozenset(read_stem(line.stem) for line in nil)):
+        by_path.setdefault(finding.place.file, []).append(finding)
+    return [_with_findings(resource, by_path.get(resource.path, ())) for resource in resources]
+
+
+def _day_after(day: date | None) -> date | None:
+    return None if day is None or day == date.max else day + _ONE_DAY
+
+
+def _next_change(
+    package: Package, obligations: Iterable[Obligation], config: CountyConfig, as_of: date
+) -> date | None:
+    """Return the first day after ``as_of`` on which the same records give a different result."""
+    days: set[date] = set()
+    for obligation in obligations:
+        if obligation.due is not None and obligation.resource is None:
+            days.add(obligation.due.day + _ONE_DAY)
+    for line in package.publications:
+        days |= {day for day in (line.posted_from, _day_after(line.posted_to)) if day is not None}
+    for resource in package.resources:
+        days |= ageing_days(resource) if "ageing" in resource.item.laws else set()
+    closed = package.village.valid_to
+    if closed is None or as_of <= closed:
+        for versions in config.catalogue.versions.values():
+            kinds = {version.period_kind for version in versions}
+            days |= {Period.holding(as_of, kind).end + _ONE_DAY for kind in kinds if kind is not None}
+    return min((day for day in days if day > as_of), default=None)
+
+
+def commitment_findings(resource: Resource) -> Iterator[Finding]:
+    """Yield a finding when a private list has no commitment, or no longer matches its commitment."""
+    if not resource.item.is_private:
+        return
+    if resource.seal is None or not resource.salt:
+        yield Finding.of("seal-missing", Place(resource.path))
+    elif not resource.seal.binds(resource.table, resource.salt):
+        yield Finding.of("seal-stale", Place(resource.path))

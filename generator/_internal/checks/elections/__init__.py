@@ -1,0 +1,1 @@
+"""Checks elections, votes and the bodies that they make against the statutes."""

@@ -1,0 +1,123 @@
+"""Checks that references to receipts are well-formed and that the stored files are unchanged."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Mapping
+from dataclasses import replace
+from functools import partial
+
+from generator._internal.config.county_config import CountyConfig
+from generator._internal.messages import _
+from generator._internal.model.finding import Finding, Place
+from generator._internal.model.item import TableSchema
+from generator._internal.model.receipt import ROLE, Receipt, Stored, read_receipts
+from generator._internal.model.resource import Package, Publication, Resource
+from generator._internal.model.table import Table
+from generator._internal.model.village import Village
+from generator._internal.records.find_files import VillageFiles
+from generator._internal.records.package_reader import PackageReader
+from generator._internal.records.receipt_store import look_up, store_of
+
+_SHORT = 8
+NIL = "本期无"
+
+
+def receipts_of(table: Table) -> dict[int, tuple[Receipt, ...]]:
+    """Return the receipts of each row that names any; malformed cells are skipped."""
+    name = table.schema.name_of(ROLE)
+    texts = table.texts.get(name, ()) if name is not None else ()
+    found = {index: receipts_in(text) for index, text in enumerate(texts) if text}
+    return {index: receipts for index, receipts in found.items() if receipts}
+
+
+def receipts_in(text: str) -> tuple[Receipt, ...]:
+    """Return the receipts that a cell names; a malformed cell names none."""
+    try:
+        return read_receipts(text)
+    except ValueError:
+        return ()
+
+
+def form_findings(resource: Resource) -> Iterator[Finding]:
+    """Yield a finding for each cell of receipts that cannot be read."""
+    table = resource.table
+    name = table.schema.name_of(ROLE)
+    for index, text in enumerate(table.texts.get(name, ()) if name is not None else ()):
+        if text and not receipts_in(text):
+            yield Finding.of("receipt-form", Place(resource.path, table.lines[index], name))
+
+
+def line_findings(package: Package, config: CountyConfig) -> Iterator[Finding]:
+    """Yield findings about the receipts of whole periods, which stand in the register."""
+    schema = config.catalogue.register.schema
+    for line in package.publications:
+        if not line.receipts:
+            continue
+        place = _place_of(package, line, schema)
+        why = _refusal_reason(line, config)
+        if why:
+            yield Finding.of("receipt-refused", place, why=why)
+        elif not receipts_in(line.receipts):
+            yield Finding.of("receipt-form", place)
+
+
+def _refusal_reason(line: Publication, config: CountyConfig) -> str:
+    if config.catalogue.versions[line.item][-1].is_private:
+        return _("这一项列着个人的姓名，图上的遮不住")
+    return _("这一期登记为「本期无」") if line.kind == NIL else ""
+
+
+def read_with_receipts(
+    package_reader: PackageReader, village: Village, config: CountyConfig, listing: VillageFiles | None = None
+) -> tuple[Package, Mapping[str, Stored]]:
+    """Return the village's package and the stored state of each receipt that it names."""
+    store = store_of(config.settings)
+    return check_receipts(package_reader.read_package(village, listing), config, partial(look_up, store))
+
+
+def check_receipts(
+    package: Package, config: CountyConfig, ask: Callable[[str], Stored]
+) -> tuple[Package, Mapping[str, Stored]]:
+    """Return ``package`` with a finding for each missing or changed receipt, and each receipt's state.
+
+    ``ask`` looks up a SHA-256 in the store, and is called once per receipt.
+    """
+    stored: dict[str, Stored] = {}
+
+    def wrong(receipts: tuple[Receipt, ...], place: Place) -> Iterator[Finding]:
+        for receipt in receipts:
+            if receipt.sha256 not in stored:
+                stored[receipt.sha256] = ask(receipt.sha256)
+            found = stored[receipt.sha256]
+            if not found.is_sound:
+                code = "receipt-changed" if found.is_changed else "receipt-missing"
+                yield Finding.of(code, place, digest=receipt.sha256[:_SHORT])
+
+    register = config.catalogue.register.schema
+    resources = []
+    for resource in package.resources:
+        findings = [
+            finding
+            for index, receipts in receipts_of(resource.table).items()
+            for finding in wrong(
+                receipts,
+                Place(resource.path, resource.table.lines[index], resource.table.schema.name_of(ROLE)),
+            )
+        ]
+        resources.append(
+            replace(resource, findings=(*resource.findings, *findings)) if findings else resource
+        )
+    of_lines = [
+        finding
+        for line in package.publications
+        if line.receipts and not _refusal_reason(line, config)
+        for finding in wrong(receipts_in(line.receipts), _place_of(package, line, register))
+    ]
+    if not stored:
+        return package, {}
+    every = (*package.findings, *of_lines)
+    return replace(package, resources=tuple(resources), findings=every), stored
+
+
+def _place_of(package: Package, line: Publication, schema: TableSchema) -> Place:
+    return Place(package.publications_path, line.line, schema.name_of(ROLE))

@@ -1,0 +1,71 @@
+"""Checks that merged or split villages hand all their money on to their successors."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from datetime import timedelta
+
+from generator._internal.checks.arithmetic.balances import carried_flows
+from generator._internal.checks.arithmetic.continuity import CONTINUITY
+from generator._internal.checks.arithmetic.ledger_arithmetic import money
+from generator._internal.model.finding import Finding, Place
+from generator._internal.model.resource import Package, Resource
+from generator._internal.model.table import ZERO
+from generator._internal.model.village import Village
+
+_ONE_DAY = timedelta(days=1)
+
+
+def successions(villages: Sequence[Village]) -> Iterator[tuple[list[Village], list[Village]]]:
+    """Yield the villages that closed together, and the new villages that received all their money.
+
+    A merger into an existing village is skipped, since the money mixes with that village's own.
+    """
+    by_slug = {village.slug: village for village in villages}
+    left = [village for village in villages if village.valid_to is not None and village.successors]
+    while left:
+        closed, heirs = [left.pop(0)], set[str]()
+        for village in closed:  # grows while it is gone through
+            heirs |= set(village.successors)
+            closed += [other for other in left if heirs & set(other.successors)]
+            left = [other for other in left if other not in closed]
+        new = [by_slug[slug] for slug in sorted(heirs) if slug in by_slug]
+        last = min(village.valid_to for village in closed if village.valid_to is not None)
+        if len(new) == len(heirs) and all(heir.valid_from and heir.valid_from > last for heir in new):
+            yield closed, new
+
+
+def succession_findings(closed: Sequence[Package], heirs: Sequence[Package]) -> Iterator[Finding]:
+    """Yield a warning for each item whose new tables do not open with the total closing of the old ones.
+
+    ``heirs`` are the new villages. An item with a missing or held-back table is skipped.
+    """
+    stated = {r.item.name for package in heirs for r in package.resources if CONTINUITY in r.item.laws}
+    for name in sorted(stated):
+        last = [_of_one_period(package, name, -1) for package in closed]
+        first = [_of_one_period(package, name, 0) for package in heirs]
+        # A village that never disclosed the item had nothing to hand on.
+        disclosed = [tables for tables in last if tables]
+        if not disclosed or not all(first) or not _follow(disclosed, first):
+            continue
+        closing = sum(
+            (flow.closing for tables in disclosed for r in tables for flow in carried_flows(r)), ZERO
+        )
+        opening = sum((flow.opening for tables in first for r in tables for flow in carried_flows(r)), ZERO)
+        if closing != opening:
+            names = "、".join(package.village.name for package in closed)
+            facts = {"villages": names, "opening": money(opening), "closing": money(closing)}
+            yield Finding.of("balance-handed-on", Place(first[0][0].path), **facts)
+
+
+def _of_one_period(package: Package, item: str, at: int) -> list[Resource]:
+    """Return the first or the last tables that a village has of an item."""
+    tables = package.of_item(item)
+    return [table for table in tables if table.period == tables[at].period]
+
+
+def _follow(last: Sequence[Sequence[Resource]], first: Sequence[Sequence[Resource]]) -> bool:
+    """Return whether no table is held back and the new tables begin where the old ones end."""
+    end = min(tables[0].period.end for tables in last)
+    begin = max(tables[0].period.start for tables in first)
+    return begin <= end + _ONE_DAY and not any(r.is_held_back for tables in (*last, *first) for r in tables)

@@ -1,0 +1,85 @@
+"""Resolves the village, item and period named on a command line, or explains how to write them."""
+
+from __future__ import annotations
+
+import click
+
+from generator._internal.config.catalogue.schemas import Catalogue
+from generator._internal.messages import _
+from generator._internal.model.item import DisclosureItem
+from generator._internal.model.period import Period, read_stem
+from generator._internal.model.village import Village
+from generator._internal.records.find_files import County
+
+
+def resolve_village(county: County, name: str) -> Village:
+    """Return the village called ``name`` (slug, code or a name that only one has); raises UsageError."""
+    village = county.village_named(name)
+    if village is None:
+        raise click.UsageError(
+            _("找不到村「{village}」，请用网址名、12 位代码或不重名的村名").format(village=name)
+        )
+    return village
+
+
+def resolve_township(county: County, name: str) -> str:
+    """Return the folder of the township called ``name`` (name or folder); raises UsageError."""
+    folders = {t.folder: t.folder for t in county.townships} | {t.name: t.folder for t in county.townships}
+    if name not in folders:
+        raise click.UsageError(
+            _("找不到乡镇「{township}」，可以写：{known}").format(township=name, known="、".join(folders))
+        )
+    return folders[name]
+
+
+def resolve_item(catalogue: Catalogue, wanted: str, covered: Period | None = None) -> DisclosureItem:
+    """Return the item named or titled ``wanted``, in the version that governs a period or the newest.
+
+    Raises UsageError.
+    """
+    versions = catalogue.versions
+    titles = {version.title: name for name, items in versions.items() for version in items}
+    name = titles.get(wanted, wanted)
+    item = None
+    if name in versions:
+        item = catalogue.governing(name, covered) if covered else versions[name][-1]
+    if item is None:
+        names = "、".join(sorted(versions))
+        raise click.UsageError(_("没有公开项目「{item}」，可以写：{known}").format(item=wanted, known=names))
+    return item
+
+
+def resolve_stem(stem: str) -> tuple[Period, str]:
+    """Return the period and the slug of a stem such as "2026-09-21--water"; raises UsageError."""
+    try:
+        return read_stem(stem)
+    except ValueError:
+        raise _no_period(stem) from None
+
+
+def resolve_period(text: str) -> Period:
+    """Return the period in ``text``, which must have no slug; raises UsageError."""
+    period, slug = resolve_stem(text)
+    if slug:
+        raise _no_period(text)
+    return period
+
+
+def require_applicable(item: DisclosureItem, village: Village | None, covered: Period | None) -> None:
+    """Raise UsageError for an item that the village does not disclose, or not in such periods."""
+    if village is not None and village.kind not in item.applies_to:
+        raise click.UsageError(
+            _("{village}不公开「{item}」这一项").format(village=village.name, item=item.title)
+        )
+    kind = item.period_kind
+    if covered is not None and kind is not None and covered.kind != kind:
+        example = Period.holding(covered.start, kind).text
+        raise click.UsageError(
+            _("「{item}」的期间请写成类似 {example}").format(item=item.title, example=example)
+        )
+
+
+def _no_period(text: str) -> click.UsageError:
+    return click.UsageError(
+        _("「{period}」不是一个期间，请写成 2026-03、2026Q1、2026 或 2026-03-15").format(period=text)
+    )

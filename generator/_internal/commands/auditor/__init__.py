@@ -1,0 +1,1 @@
+"""The verbs of auditors: they compare, verify and export."""

@@ -1,0 +1,335 @@
+"""cunwu diff: compares two snapshots of the records, row by row."""
+
+from __future__ import annotations
+
+import itertools
+import json
+import re
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass, replace
+from datetime import date, timedelta
+from pathlib import Path
+
+import click
+
+from generator._internal.commands.auditor.git_diff_driver import driver_commands, print_rows, print_table_diff
+from generator._internal.commands.common_options import (
+    effective_date,
+    output_option,
+    root_option,
+    write_report,
+)
+from generator._internal.config.county_config import CountyConfig, load_config
+from generator._internal.config.settings import load_settings
+from generator._internal.diff.compare_periods import compare_periods
+from generator._internal.diff.compare_snapshots import SnapshotDiff, compare_states
+from generator._internal.diff.daff_format import highlight
+from generator._internal.diff.diff_html import html_comparison
+from generator._internal.diff.diff_json import diff_as_dict
+from generator._internal.diff.diff_markdown import markdown_comparison
+from generator._internal.diff.diff_text import comparison_lines
+from generator._internal.diff.snapshots import (
+    Snapshot,
+    as_published,
+    commit_on,
+    renamed_between,
+    state_at_commit,
+    state_of_folder,
+)
+from generator._internal.git.cat_file import BlobReader
+from generator._internal.git.git_log import has_commits, is_shallow
+from generator._internal.git.hooks.install_diff_driver import install_driver, remove_driver
+from generator._internal.git.queries import resolve_commit
+from generator._internal.history.corrections.corrections_report import (
+    corrections_csv,
+    corrections_html,
+    corrections_json,
+    corrections_text,
+)
+from generator._internal.history.corrections.county_corrections import (
+    CountyCorrections,
+    read_county_corrections,
+)
+from generator._internal.messages import N_, _
+from generator._internal.model.period import Period
+from generator._internal.model.publication_log import NAME as LOG
+from generator._internal.model.publication_log import read_log
+from generator._internal.records.find_files import walk_county
+
+_ONE_DAY = timedelta(days=1)
+DAY = re.compile(r"[12][0-9]{3}-[0-9]{2}-[0-9]{2}")
+
+
+def _text(comparison: SnapshotDiff) -> str:
+    return "".join(f"{line}\n" for line in comparison_lines(comparison))
+
+
+def _json(comparison: SnapshotDiff) -> str:
+    return json.dumps(diff_as_dict(comparison), ensure_ascii=False, indent=1) + "\n"
+
+
+def _highlighter(comparison: SnapshotDiff) -> str:
+    """Return the one table that differs; raises UsageError where there are several."""
+    tables = [table for file in comparison.files for table in file.changes.tables]
+    if len(tables) > 1:
+        raise click.UsageError(
+            _("highlighter 格式一次只写一张表，现在有 {count} 张，请写明路径").format(count=len(tables))
+        )
+    return highlight(tables[0].difference, tables[0].after) if tables else ""
+
+
+_CORRECTIONS = {
+    "text": corrections_text,
+    "json": corrections_json,
+    "html": corrections_html,
+    "csv": corrections_csv,
+}
+_FORMATS: Mapping[str, Callable[[SnapshotDiff], str]] = {
+    "text": _text,
+    "json": _json,
+    "html": html_comparison,
+    "markdown": markdown_comparison,
+    "highlighter": _highlighter,
+}
+
+
+@click.command(context_settings={"ignore_unknown_options": False})
+@click.argument("names", nargs=-1, metavar=N_("甲 乙 [路径…]"))
+@root_option
+@click.option("--periods", nargs=2, default=None, help=N_("比较同一项的两期：--periods 2026-02 2026-03 路径"))
+@click.option(
+    "--corrections",
+    "is_report",
+    is_flag=True,
+    help=N_("公开后更正报告，按金额排：--corrections 2026Q3，或者两个日子；都不写是上一季度"),
+)
+@click.option(
+    "--format",
+    "form",
+    type=click.Choice([*_FORMATS, "csv"]),
+    default="text",
+    help=N_("输出格式；csv 只和 --corrections 一起用"),
+)
+@output_option
+@click.option(
+    "--install", "action", flag_value="install", help=N_("让这份克隆里的 git diff 逐行说明表格的变动")
+)
+@click.option("--uninstall", "action", flag_value="uninstall", help=N_("撤去 --install 的设置"))
+@click.option("--driver", "action", flag_value="driver", hidden=True)
+@click.option("--textconv", "action", flag_value="textconv", hidden=True)
+def diff(
+    names: tuple[str, ...],
+    root: Path,
+    periods: tuple[str, str] | None,
+    is_report: bool,
+    form: str,
+    output: Path | None,
+    action: str | None,
+) -> None:
+    """Print the diff of two snapshots; exit 1 if a table could not be compared."""
+    if action in ("install", "uninstall"):
+        _set_driver(root, action)
+    elif action == "textconv":
+        print_rows(Path(names[0]))
+    elif action == "driver":
+        print_table_diff(names, root)
+    elif is_report:
+        if form not in _CORRECTIONS:
+            raise click.UsageError(_("--corrections 的格式有：{names}").format(names="、".join(_CORRECTIONS)))
+        write_report(_CORRECTIONS[form](_corrections(root, names)), output)
+    elif form not in _FORMATS:
+        raise click.UsageError(_("csv 格式要和 --corrections 一起用"))
+    else:
+        comparison = _compared(root, names, periods)
+        write_report(_FORMATS[form](comparison), output)
+        if form == "text" and len(names) > 1 and all(map(DAY.fullmatch, names[:2])):
+            days = " ".join(names[:2])
+            click.echo(_("更正和新公布分开看：cunwu diff --corrections {days}").format(days=days), err=True)
+        if comparison.refused:
+            raise SystemExit(1)
+
+
+def _corrections(root: Path, names: tuple[str, ...]) -> CountyCorrections:
+    config = load_config(root, needs_private=False)
+    as_of = effective_date(None, config.settings.as_of)
+    span, rest = asked_span(names, as_of)
+    below = [path for path in (asked_path(name, root) for name in rest) if path]
+    return read_county_corrections(config, span, as_of, below)
+
+
+def _compared(root: Path, names: tuple[str, ...], periods: tuple[str, str] | None) -> SnapshotDiff:
+    if not names and periods is None:
+        raise click.UsageError(_("请写要比较的两个版本：提交、标签、日期（2026-06-30）或文件夹"))
+    config = load_config(root, needs_private=False)
+    content = config.settings.content
+    villages = {village.folder: village.name for village in walk_county(config).villages}
+    with BlobReader(content) as reader:
+        resolver = SnapshotResolver(config, reader)
+        if periods is not None:
+            arguments = resolver.asked(names, 1)
+            comparison = compare_periods(arguments.states[0], config, villages, periods, arguments.below)
+            if not comparison.looked_at:
+                raise click.UsageError(
+                    _("没有哪一项同时有 {first} 和 {second} 两期").format(first=periods[0], second=periods[1])
+                )
+            return comparison
+        arguments = resolver.asked(names, 2)
+        if len(arguments.states) < 2:
+            raise click.UsageError(
+                _("「{name}」不是提交、标签、日期（2026-06-30），也不是文件夹").format(name=names[0])
+            )
+        before, after = arguments.states
+        renamed = _renamed(config, before, after)
+        snapshot_diff = compare_states(
+            before, after, config, villages, below=arguments.below, renamed=renamed
+        )
+    reads_history = bool(before.commit or after.commit)
+    return replace(snapshot_diff, is_shallow=reads_history and is_shallow(content))
+
+
+def _renamed(config: CountyConfig, before: Snapshot, after: Snapshot) -> dict[str, str]:
+    """Return the renamed files; renames are detected only between two commits."""
+    if not (before.commit and after.commit):
+        return {}
+    content = config.settings.content
+    return renamed_between(content, config.shown(content), before.commit, after.commit)
+
+
+def _set_driver(root: Path, action: str) -> None:
+    content = load_settings(root, needs_private=False).content
+    if action == "uninstall":
+        was_there = remove_driver(content)
+        click.echo(_("已撤去，git diff 恢复原样") if was_there else _("没有设置过，不用撤"))
+        return
+    if install_driver(content, *driver_commands(root)):
+        click.echo(_("已设置：在这份克隆里，git diff 和 git log -p 会逐行说明表格的变动"))
+    else:
+        click.echo(_("已经设置过，不用再写"))
+
+
+@dataclass(frozen=True, slots=True)
+class DiffArguments:
+    """The snapshots to compare, and the display paths (``below``) that restrict the diff."""
+
+    states: tuple[Snapshot, ...]
+    below: tuple[str, ...]
+
+
+class SnapshotResolver:
+    """Finds a county's snapshots by commit, tag, day or folder."""
+
+    def __init__(self, config: CountyConfig, reader: BlobReader) -> None:
+        self._config, self._reader = config, reader
+        self._content = config.settings.content
+        self._shown = config.shown(self._content)
+
+    def asked(self, names: Sequence[str], most: int) -> DiffArguments:
+        """Read ``names`` as up to ``most`` snapshots followed by paths; raises UsageError.
+
+        If fewer snapshots are named, the working folder is added as the last one.
+        """
+        snapshots: list[Snapshot] = []
+        rest = list(names)
+        while rest and len(snapshots) < most:
+            snapshot = self._snapshot(rest[0])
+            if snapshot is None:
+                break
+            snapshots.append(snapshot)
+            rest.pop(0)
+        if len(snapshots) < most:
+            snapshots.append(state_of_folder(self._content, self._shown, _("现在的文件夹")))
+        below = tuple(self._path(name, snapshots) for name in rest)
+        return DiffArguments(tuple(snapshots), tuple(path for path in below if path))
+
+    def _snapshot(self, name: str) -> Snapshot | None:
+        """Return the snapshot ``name``, None for a path; raises UsageError for a day without records."""
+        commit = None if name.startswith("-") else resolve_commit(self._content, name)
+        if commit is not None:
+            return state_at_commit(self._content, self._shown, commit, name, self._reader)
+        if DAY.fullmatch(name):
+            return self._day(name)
+        folder = Path(name).resolve()
+        if not folder.is_dir() or folder.is_relative_to(self._content.resolve()):
+            return None
+        if (folder / "site_config" / "county.yaml").is_file():
+            return state_of_folder(load_settings(folder, needs_private=False).content, self._shown, name)
+        below = folder / self._content.name
+        if folder.is_relative_to(self._config.root) and not below.is_dir():
+            return None
+        return state_of_folder(below if below.is_dir() else folder, self._shown, name)
+
+    def _day(self, name: str) -> Snapshot:
+        day = _parse_day(name)
+        commit = commit_on(self._content, day) if has_commits(self._content) else None
+        if commit is None:
+            why = (
+                _("这份克隆只有最近一段历史（浅克隆）") if is_shallow(self._content) else _("那时还没有记录")
+            )
+            raise click.UsageError(_("找不到 {day} 的版本：{why}").format(day=name, why=why))
+        snapshot = state_at_commit(self._content, self._shown, commit, name, self._reader)
+        log = self._config.root / LOG
+        entries = read_log(log.read_bytes())[0] if log.is_file() else []
+        return as_published(snapshot, self._content, self._shown, entries, day, self._reader)
+
+    def _path(self, name: str, snapshots: Sequence[Snapshot]) -> str:
+        """Return a display path, "" for everything; raises UsageError for an unknown path."""
+        root = self._config.root
+        for base in (root, Path.cwd()):
+            path = (base / name).resolve()
+            if path.exists():
+                private = self._config.settings.private_content
+                if private is not None and path.is_relative_to(private.resolve()):
+                    raise click.UsageError(
+                        _("不公开的名单不逐行比较；户数和合计的变动看公开目录里的承诺文件")
+                    )
+                shown = path.relative_to(root).as_posix() if path.is_relative_to(root) else ""
+                return "" if shown in ("", ".") else shown
+        shown = name.strip("/")
+        if any(
+            file == shown or file.startswith(f"{shown}/") for snapshot in snapshots for file in snapshot.marks
+        ):
+            return shown
+        raise click.UsageError(
+            _("「{name}」不是提交、标签、日期（2026-06-30）、文件夹，也不是记录的路径").format(name=name)
+        )
+
+
+def asked_span(names: Sequence[str], as_of: date) -> tuple[tuple[date, date], list[str]]:
+    """Return the first and last day of the span that ``names`` begin with, and the remaining names.
+
+    The span is a period (2026Q3) or two days. Two days cover the changes after the first up to the
+    second, like snapshots at their ends. A single day runs until ``as_of``. The default is the
+    quarter before ``as_of``.
+    """
+    days = [_parse_day(name) for name in itertools.takewhile(DAY.fullmatch, names[:2])]
+    if days:
+        last = days[1] if len(days) > 1 else as_of
+        if last < days[0]:
+            raise click.UsageError(_("前一个日子要早于后一个"))
+        return (days[0] + _ONE_DAY, last), list(names[len(days) :])
+    try:
+        period = Period.parse(names[0]) if names else None
+    except ValueError:
+        period = None
+    if period is not None:
+        return (period.start, period.end), list(names[1:])
+    before = Period.holding(Period.holding(as_of, "quarter").start - _ONE_DAY, "quarter")
+    return (before.start, before.end), list(names)
+
+
+def _parse_day(name: str) -> date:
+    try:
+        return date.fromisoformat(name)
+    except ValueError:
+        raise click.UsageError(_("没有「{day}」这一天").format(day=name)) from None
+
+
+def asked_path(name: str, root: Path) -> str:
+    """Return a display path, "" for the whole county; raises UsageError for a path outside it."""
+    for base in (root, Path.cwd()):
+        path = (base / name).resolve()
+        if path.exists() and path.is_relative_to(root):
+            shown = path.relative_to(root).as_posix()
+            return "" if shown == "." else shown
+    problem = _("「{name}」不是日期（2026-06-30）、期间（2026Q3），也不是记录的路径")
+    raise click.UsageError(problem.format(name=name))

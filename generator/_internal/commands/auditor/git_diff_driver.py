@@ -1,0 +1,94 @@
+"""The diff driver and the textconv filter that ``git diff`` runs for tables."""
+
+from __future__ import annotations
+
+import difflib
+import shlex
+import sys
+from collections.abc import Iterator
+from pathlib import Path
+
+import click
+
+from generator._internal.config.county_config import CountyConfig, load_config
+from generator._internal.diff.compare_snapshots import FileDiff, redacted
+from generator._internal.diff.diff_text import file_heading, file_lines
+from generator._internal.diff.file_diff import compare_versions
+from generator._internal.diff.text_table import CompareProblem, parse_text_table
+from generator._internal.formats.cells.text_file import TextProblem, detect_and_decode
+from generator._internal.git.run_git import git_output
+from generator._internal.messages import _
+from generator._internal.records.find_files import walk_county
+from generator._internal.records.record_path import parse_record_path
+
+_NOTHING = Path("/dev/null")
+
+
+def driver_commands(root: Path) -> tuple[str, str]:
+    """Return the shell commands of the diff driver and of the textconv filter."""
+    # -P stops Python from importing a folder called generator from the repository.
+    program = f"{shlex.quote(sys.executable)} -P -m generator.cli diff"
+    return f"{program} --root {shlex.quote(str(root))} --driver --", f"{program} --textconv --"
+
+
+def print_table_diff(arguments: tuple[str, ...], root: Path) -> None:
+    """Print a table's diff, given git's driver arguments: path, old file, id, mode, new file, id, mode …
+
+    Where rows cannot be matched, lines are shown instead, after the reason.
+    """
+    if len(arguments) < 7:
+        click.echo(_("{path} 有冲突，还没有解决").format(path=arguments[0] if arguments else ""))
+        return
+    old, new = _content(arguments[1]), _content(arguments[4])
+    config = load_config(root, needs_private=False)
+    path = _shown(arguments[7] if len(arguments) > 7 else arguments[0], config)
+    subject = parse_record_path(path, config)
+    changes = compare_versions(old, new, subject)
+    kind = "added" if old is None else "removed" if new is None else "changed"
+    villages = {village.folder: village.name for village in walk_county(config).villages}
+    title = f"{villages.get(subject.village, '')} {subject.title}".strip()
+    former = _shown(arguments[0], config) if len(arguments) > 7 else ""
+    file = FileDiff(subject, title, kind, redacted(changes), former)
+    click.echo(file_heading(file))
+    lines = list(file_lines(file)) or [_("只是写法不同（编码、换行、引号、行列顺序），记录一样")]
+    for line in lines:
+        click.echo(f"  {line}")
+    if changes.refusal is not None:
+        for line in difflib.unified_diff(list(_lines(old)), list(_lines(new)), lineterm="", n=1):
+            click.echo(line)
+
+
+def _shown(path: str, config: CountyConfig) -> str:
+    """Return the display path for a path that git gives relative to the repository's top."""
+    top = git_output(config.settings.content, "rev-parse", "--show-toplevel")
+    return config.shown(Path(top) / path) if top else path
+
+
+def print_rows(file: Path) -> None:
+    """Print a table one row a line, every cell behind its column's name, empty cells left out."""
+    content = file.read_bytes()
+    for line in _lines(content):
+        click.echo(line)
+
+
+def _lines(content: bytes | None) -> Iterator[str]:
+    """Yield the rows of a table as text, or the raw lines if the content is not a table."""
+    if content is None:
+        return
+    try:
+        text = detect_and_decode(content)[1]
+    except TextProblem:
+        text = content.decode("utf-8", "replace")
+    table = parse_text_table(text)
+    if isinstance(table, CompareProblem):
+        yield from text.splitlines()
+        return
+    yield "| ".join(table.columns)
+    for row in table.rows():
+        cells = zip(table.columns, row, strict=True)
+        yield " | ".join(f"{name} {cell}" for name, cell in cells if cell)
+
+
+def _content(name: str) -> bytes | None:
+    path = Path(name)
+    return None if path == _NOTHING else path.read_bytes()

@@ -1,0 +1,302 @@
+"""cunwu verify: check that a published site, its log and the repository agree."""
+
+from __future__ import annotations
+
+import json
+import urllib.parse
+from collections.abc import Callable, Iterator
+from datetime import date
+from pathlib import Path
+
+import click
+
+from generator._internal.commands.common_options import day_of_lists, effective_date, root_option
+from generator._internal.commands.server.release_notice import kept_notes
+from generator._internal.config.county_config import load_config
+from generator._internal.config.settings import lists_folder, load_settings
+from generator._internal.config.translations import language_of_page
+from generator._internal.git.file_hashes import CommittedVersions
+from generator._internal.git.git_log import is_shallow
+from generator._internal.git.purge.purge_record import ALLOWED
+from generator._internal.git.run_git import has_git
+from generator._internal.messages import N_, _
+from generator._internal.model.finding import Finding
+from generator._internal.model.log_signatures import NAME as SIGNATURES
+from generator._internal.model.long_log_lines import read_long_line
+from generator._internal.model.publication_log import NAME as LOG
+from generator._internal.model.publication_log import ROLLBACK, LogEntry, read_log
+from generator._internal.publish.releases.release_folders import walk_files
+from generator._internal.publish.verify.verify_commitments import (
+    commitment_paths,
+    replaced_commitments,
+    verify_commitments,
+)
+from generator._internal.publish.verify.verify_folder import (
+    FolderLook,
+    ListReport,
+    Watched,
+    look_at_lists,
+    memory_of,
+    reader_of,
+)
+from generator._internal.publish.verify.verify_signatures import (
+    predates_signing,
+    report_purges,
+    unsigned_newest,
+    verify_purges,
+    verify_signatures,
+    verify_timestamps,
+)
+from generator._internal.publish.verify.verify_site import (
+    closed_afterwards,
+    manifest_of_site,
+    paths_of_site,
+    verify_corrections,
+    verify_growth,
+    verify_head,
+    verify_log,
+    verify_own_log,
+    verify_shown,
+    verify_site,
+    verify_versions,
+)
+from generator._internal.publish.verify.web_reader import WebReader
+from generator._internal.reports.finding_json import finding_as_dict
+from generator._internal.reports.finding_text import line_with_file
+from generator._internal.system.packed_paths import PackedPaths
+
+_SHOWN = 50
+
+
+@click.command()
+@click.argument("site", required=False)
+@root_option
+@click.option(
+    "--log",
+    "older",
+    type=click.Path(exists=True, dir_okay=False, path_type=Path),
+    help=N_("以前留存的一份公开日志：核对现在的是不是接着它写的"),
+)
+@click.option("--head", default="", help=N_("海报上印的日志校验值，前 8 位就够"))
+@click.option(
+    "--tsa-ca",
+    "authority",
+    type=click.Path(exists=True, dir_okay=False, path_type=Path),
+    help=N_("时间戳机构的根证书（PEM）：核对日志各条的时间戳"),
+)
+@click.option("--no-history", "skips_history", is_flag=True, help=N_("不核对仓库的历史（手上没有仓库时）"))
+@click.option("--no-lists", "skips_lists", is_flag=True, help=N_("不逐行核对名单和承诺"))
+@click.option(
+    "--all",
+    "reads_all",
+    is_flag=True,
+    help=N_("每个文件都重读；不写时，本机上核对过、没有改动的不重读，并且说明"),
+)
+@click.option("--format", "form", type=click.Choice(["text", "json"]), default="text", help=N_("输出格式"))
+def verify(
+    site: str | None,
+    root: Path,
+    older: Path | None,
+    head: str,
+    authority: Path | None,
+    skips_history: bool,
+    reads_all: bool,
+    form: str,
+    skips_lists: bool = False,
+) -> None:
+    """Check SITE, a folder or an address (without it the log alone); exit 1 on any mismatch."""
+    withheld: set[str] = set()
+    read, names, folder = _open_site(site, root, withheld)
+    log = read(LOG) if site else _bytes_at(root / LOG)
+    entries = read_log(log or b"", read_long_line)[0]
+    findings: list[Finding] = []
+    notes: list[str] = []
+    skipped: list[str] = []
+    unread = 0
+    if site:
+        notes.append(_("网站：{site}").format(site=site))
+        watched = Watched(read, withheld)
+        folder_check = None if folder is None else FolderLook(folder, memory_of(root, site, reads_all))
+        mismatches = list(verify_site(watched, names, folder_check))
+        if folder_check is not None:
+            watched.days |= folder_check.days
+            unread += folder_check.unread
+        findings += watched.judged(mismatches, _today(root))
+        findings += _check_commitments(root, read, names, entries, notes)
+    manifest = manifest_of_site(read) if site else None
+    facts = manifest.facts if manifest is not None else None
+    findings += verify_log(log, manifest.root if manifest is not None else None, facts=facts)
+    if log is not None:
+        notes.append(
+            _("日志 {count} 条，校验值 {head}").format(
+                count=len(entries), head=entries[-1].digest if entries else "-"
+            )
+        )
+    if site:
+        notes += (*_rollback_notes(read, entries), *kept_notes(manifest, entries))
+        findings += report_purges(root, entries, notes.append, lists_folder(root))
+        findings += verify_corrections(read, entries)
+        findings += verify_shown(read, entries)
+    if older is not None:
+        findings += verify_growth(older.read_bytes(), log or b"")
+    if head:
+        findings += verify_head(entries, head)
+    signing = list(_check_signatures(root, entries, read, notes, skipped))
+    # Where signatures have just become required, this check must not stop the publication that signs.
+    findings += (one for one in signing if site or one.code != "log-unsigned" or not predates_signing(root))
+    if authority is not None:
+        findings += verify_timestamps(entries, read, authority, notes.append)
+    if site and log is not None:
+        findings += verify_own_log(root, log)
+    if not skips_history and (root / "site_config" / "county.yaml").is_file():
+        findings += _check_history(root, entries, notes, skipped)
+        if skips_lists:
+            skipped.append(_("没有逐行核对名单"))
+        else:
+            lists = _check_lists(root, notes, skipped, reads_all=reads_all)
+            findings += lists.findings
+            unread += lists.unread
+    if unread:
+        skipped.append(
+            _("其中 {count} 个文件核对过，以后没有改动，这次没有重读（全部重读：--all）").format(count=unread)
+        )
+    _print_report(findings, [*notes, *skipped], form, is_whole=not skipped)
+    if any(finding.is_error for finding in findings):
+        raise SystemExit(1)
+
+
+def _today(root: Path) -> date:
+    """Return the day on which the county's lists are judged; a demonstration has one of its own."""
+    is_county = (root / "site_config" / "county.yaml").is_file()
+    return day_of_lists(load_settings(root, needs_private=False)) if is_county else effective_date(None, None)
+
+
+def _open_site(
+    site: str | None, root: Path, withheld: set[str]
+) -> tuple[Callable[[str], bytes | None], PackedPaths | None, Path | None]:
+    """Return a reader for the site's files and, for a site on this machine, its paths and its folder.
+
+    The reader adds to ``withheld`` each path for which the web server answers 410.
+    """
+    if site is None:
+        return (lambda path: _bytes_at(root / path)), None, None
+    if urllib.parse.urlsplit(site).scheme in ("http", "https"):
+        return WebReader(site, withheld), None, None
+    if not Path(site).is_dir():
+        raise click.UsageError(_("找不到 {path}").format(path=site))
+    # Resolve the link once: a switch during the run would mix the files of two releases.
+    folder = Path(site).resolve()
+    return reader_of(folder), PackedPaths(walk_files(folder)), folder
+
+
+def _bytes_at(path: Path) -> bytes | None:
+    try:
+        return path.read_bytes()
+    except OSError:
+        return None
+
+
+def _check_signatures(
+    root: Path,
+    entries: list[LogEntry],
+    read: Callable[[str], bytes | None],
+    notes: list[str],
+    skipped: list[str],
+) -> Iterator[Finding]:
+    """Yield a finding for each invalid signature of the log, and for a missing one that is required."""
+    content = read(SIGNATURES) or b""
+    if content and (root / ALLOWED).is_file():
+        yield from verify_signatures(entries, content, root / ALLOWED, notes.append)
+    elif content:
+        skipped.append(_("日志有签名，这里没有 {file}，没有核对").format(file=ALLOWED))
+    if (root / "site_config" / "county.yaml").is_file() and load_settings(
+        root, needs_private=False
+    ).requires_signatures:
+        yield from unsigned_newest(entries, content, LOG)
+
+
+def _check_commitments(
+    root: Path,
+    read: Callable[[str], bytes | None],
+    names: PackedPaths | None,
+    entries: list[LogEntry],
+    notes: list[str],
+) -> Iterator[Finding]:
+    """Yield a finding for each list without names whose page differs from its list commitment."""
+    paths = names if names is not None else paths_of_site(read)
+    count = len(commitment_paths(paths))
+    if count:
+        notes.append(_("只显示户数和合计的名单 {count} 份：和登记过的承诺核对了").format(count=count))
+        for path in replaced_commitments(read, paths, entries):
+            notes.append(
+                _("{path} 不是最初公开的承诺，证明不了原来的户数和合计：请看更正记录").format(path=path)
+            )
+        yield from verify_commitments(read, paths, entries, language_of_page(root, read("index.html") or b""))
+
+
+def _rollback_notes(read: Callable[[str], bytes | None], entries: list[LogEntry]) -> Iterator[str]:
+    """Yield, after a rollback, which release is served and which of its pages were changed since."""
+    if not entries or entries[-1].kind != ROLLBACK:
+        return
+    restored = next((entry.number for entry in entries if entry.digest == entries[-1].record), 0)
+    yield _("日志第 {number} 条是退回：放回的是第 {back} 条公开的网站").format(
+        number=entries[-1].number, back=restored
+    )
+    for page, day in closed_afterwards(read).items():
+        yield _("{page}：公示期已满，{day} 换成了期满以后的样子，不是当时的原样").format(page=page, day=day)
+
+
+def _check_lists(root: Path, notes: list[str], skipped: list[str], *, reads_all: bool) -> ListReport:
+    """Compare the lists in the private root with their list commitments."""
+    private = load_settings(root, needs_private=False).private_content
+    if private is not None and not private.is_dir():
+        skipped.append(_("这里没有名单的仓库，不查名单"))
+    if private is None or not private.is_dir():
+        return ListReport(0, 0, ())
+    report = look_at_lists(load_config(root), memory_of(root, "", reads_all))
+    if report.count:
+        notes.append(_("还没有删除的名单 {count} 份：逐行核对了承诺").format(count=report.count))
+    return report
+
+
+def _check_history(
+    root: Path, entries: list[LogEntry], notes: list[str], skipped: list[str]
+) -> Iterator[Finding]:
+    settings = load_settings(root, needs_private=False)
+    if not has_git():
+        skipped.append(_("没有安装 git，没有核对以前的版本"))
+        return
+    if is_shallow(settings.content):
+        skipped.append(_("这份仓库没有完整的历史，没有核对以前的版本（git fetch --unshallow 取回）"))
+        return
+    versions = CommittedVersions(root, settings.content, (path for one in entries for path in one.changes))
+    if not versions:
+        skipped.append(_("这里没有版本历史，没有核对以前的版本"))
+        return
+    purged: dict[str, frozenset[str] | None] = {}
+    yield from verify_purges(root, entries, purged)
+    logged = sum(digest is not None for entry in entries for digest in entry.changes.values())
+    notes.append(_("仓库历史：核对了日志登记的 {count} 个版本").format(count=logged))
+    yield from verify_versions(entries, versions.holds, purged)
+
+
+def _print_report(findings: list[Finding], notes: list[str], form: str, *, is_whole: bool) -> None:
+    if form == "json":
+        facts = {"told": notes, "findings": [finding_as_dict(finding) for finding in findings]}
+        click.echo(json.dumps(facts, ensure_ascii=False, indent=1))
+        return
+    for line in notes:
+        click.echo(line)
+    errors = sum(finding.is_error for finding in findings)
+    for finding in sorted(findings, key=lambda finding: not finding.is_error)[:_SHOWN]:
+        click.echo(line_with_file(finding))
+    if len(findings) > _SHOWN:
+        click.echo(
+            _("还有 {count} 处没有列出，用 --format json 全部列出").format(count=len(findings) - _SHOWN)
+        )
+    if len(findings) > errors:
+        click.echo(_("提醒 {count} 处，不影响核对的结果").format(count=len(findings) - errors))
+    if errors:
+        click.echo(_("不相符 {count} 处").format(count=errors))
+    else:
+        click.echo(_("全部相符") if is_whole else _("这次看过的都相符"))

@@ -1,0 +1,1 @@
+"""The verbs of clerks: they bring records in."""

@@ -1,0 +1,249 @@
+"""cunwu attach: stores photographs and PDF files as receipts of a payment, or reports why it cannot."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from datetime import date
+from pathlib import Path
+
+import click
+
+from generator._internal.commands.arguments import resolve_item, resolve_stem, resolve_village
+from generator._internal.commands.common_options import as_of_option, effective_date, root_option
+from generator._internal.config.county_config import CountyConfig, load_config
+from generator._internal.formats.ocr.reader import use_models, why_not
+from generator._internal.importer.receipts.attach_receipts import (
+    AttachResult,
+    ReceiptTarget,
+    UploadedFile,
+    attach_files,
+    detach_receipt,
+)
+from generator._internal.importer.receipts.list_receipts import (
+    ReceiptReference,
+    named_receipts,
+    unused_receipts,
+)
+from generator._internal.importer.write.import_target import is_outside
+from generator._internal.messages import N_, _
+from generator._internal.model.item import DisclosureItem
+from generator._internal.model.receipt import SHA256
+from generator._internal.model.village import Village
+from generator._internal.privacy.scan.require_receipt_store import require_receipt_store
+from generator._internal.programs.server_user import require_owner
+from generator._internal.records.find_files import County, walk_county
+from generator._internal.records.receipt_store import (
+    ERASED,
+    ReceiptFolder,
+    digest_of,
+    erasure_reasons,
+    store_of,
+)
+from generator._internal.reports.finding_text import line_with_file
+from generator._internal.system.atomic_write import write_atomic
+
+_READ_LIMIT = 64_000_000
+_DIGEST_PREFIX = 8
+
+
+@click.command()
+@click.argument("files", nargs=-1, type=click.Path(path_type=Path))
+@root_option
+@as_of_option
+@click.option("--village", default="", help=N_("是哪个村（村名、网址名或 12 位代码）"))
+@click.option("--item", default="", help=N_("是哪一项（名称或 finance 这样的代号）"))
+@click.option("--period", default="", help=N_("是哪一期（2026-03、2026Q1、2026）"))
+@click.option("--row", default="", help=N_("附在哪一行（表里的序号或编号）；不写是附在整期上"))
+@click.option(
+    "--caption",
+    "captions",
+    multiple=True,
+    help=N_("是什么票据，例如 电费发票；几个文件可以各写一次，写一次的都用这一句"),
+)
+@click.option(
+    "--looked-at",
+    "has_looked",
+    is_flag=True,
+    help=N_("我已看过每张图，图上没有身份证号、银行卡号、手机号"),
+)
+@click.option(
+    "--redact",
+    "covers",
+    is_flag=True,
+    help=N_("图上的身份证号、手机号、账号自动涂黑再存；人脸和签名要自己遮"),
+)
+@click.option(
+    "--detach", default="", metavar="SHA256", help=N_("去掉这一张（指纹的前 8 位以上），图像仍留在票据库")
+)
+@click.option(
+    "--erase", default="", metavar="SHA256", help=N_("销毁这一张图像：推送以后，服务器和别的电脑上的也删去")
+)
+@click.option("--reason", default="", help=N_("为什么销毁，写进公开日志；不要写出图上的内容"))
+@click.option("--list", "lists", is_flag=True, help=N_("列出已附的票据"))
+@click.option("--unused", is_flag=True, help=N_("列出票据库里没有哪张表提到的图像；不会删去"))
+def attach(
+    files: tuple[Path, ...],
+    root: Path,
+    as_of: date | None,
+    village: str,
+    item: str,
+    period: str,
+    row: str,
+    captions: tuple[str, ...],
+    has_looked: bool,
+    covers: bool,
+    detach: str,
+    lists: bool,
+    unused: bool,
+    erase: str = "",
+    reason: str = "",
+) -> None:
+    """Attach ``files`` and print the outcome; exit 1 when a file must not be published."""
+    require_owner(root)
+    config = load_config(root)
+    require_receipt_store(config, is_needed=bool(files))
+    if erase:
+        _erase(config, erase.lower(), " ".join(reason.split()))
+        return
+    if reason:
+        raise click.UsageError(_("--reason 要和 --erase 一起写"))
+    county = walk_county(config)
+    given_village = resolve_village(county, village) if village else None
+    if unused:
+        _print_unused(config, county)
+        return
+    if lists:
+        _print_receipts(config, county, given_village, item, period)
+        return
+    if not detach and not files:
+        raise click.UsageError(_("请写明要附的照片或 PDF"))
+    if given_village is None or not item or not period:
+        raise click.UsageError(_("请用 --village、--item、--period 写明附在哪里"))
+    target = ReceiptTarget(
+        given_village, _item(config, item, period), period, tuple(row.split(",")) if row else ()
+    )
+    if detach:
+        _write(config, detach_receipt(config, target, detach.lower()), is_detached=True)
+        return
+    uploads = [
+        UploadedFile(path.name, _content(path), caption)
+        for path, caption in zip(files, _captions(files, captions), strict=True)
+    ]
+    day = effective_date(as_of, config.settings.as_of)
+    use_models(config.settings.ocr_models)
+    if covers and why_not():
+        raise click.UsageError(_("这台电脑不会认图上的字，不能自动涂黑：{why}").format(why=_(why_not())))
+    outcome = attach_files(
+        config, target, uploads, has_looked=has_looked, as_of=day, covers=covers, county=county
+    )
+    _write(config, outcome, is_detached=False)
+    if outcome.added and why_not():
+        click.echo(_("图上的字和二维码程序没有看（{why}），要人看").format(why=_(why_not())))
+
+
+def _erase(config: CountyConfig, digest: str, reason: str) -> None:
+    """Delete a receipt here, and list it as erased, so that no other store keeps it or sends it again."""
+    from generator._internal.privacy.scan.scan_git import scan_message
+
+    if any(leak.is_error for leak in scan_message(reason)):
+        raise click.UsageError(_("--reason 里有个人信息；公开日志改不了，请换个说法"))
+    store = ReceiptFolder(config.settings.receipts or config.root / "receipts")
+    found = {digest_of(name) for name in store.names() if digest_of(name).startswith(digest)}
+    found |= {digest} if SHA256.fullmatch(digest) else set()
+    if len(found) != 1 or len(digest) < _DIGEST_PREFIX:
+        raise click.UsageError(_("票据库里没有这一张：请写校验值的前 8 位以上，cunwu attach --list 看得到"))
+    reasons = erasure_reasons(config.root)
+    reasons |= {one: reason or reasons.get(one, "") for one in found}
+    lines = (f"{one} {why}".strip() for one, why in sorted(reasons.items()))
+    write_atomic(config.root / ERASED, "".join(f"{line}\n" for line in lines).encode())
+    store.remove(found)
+    message = _("已从这里的票据库删去。请提交 {file} 并推送；还附着它的记录会写「票据图像暂缺」")
+    click.echo(message.format(file=ERASED))
+    if not all(reasons[one] for one in found):
+        click.echo(_("没有写 --reason：公开日志只记销毁了一张票据，不记为什么"))
+
+
+def _item(config: CountyConfig, wanted: str, period: str) -> DisclosureItem:
+    return resolve_item(config.catalogue, wanted, resolve_stem(period)[0])
+
+
+def _captions(files: Sequence[Path], captions: Sequence[str]) -> list[str]:
+    if len(captions) <= 1:
+        return [captions[0] if captions else _("票据")] * len(files)
+    if len(captions) != len(files):
+        raise click.UsageError(
+            _("有 {files} 个文件，写了 {captions} 句说明；请一个文件一句，或只写一句").format(
+                files=len(files), captions=len(captions)
+            )
+        )
+    return list(captions)
+
+
+def _content(path: Path) -> bytes:
+    if not path.is_file():
+        raise click.UsageError(_("找不到 {path}").format(path=path))
+    with path.open("rb") as file:
+        # A bounded read is enough to see that the file is over the size limit.
+        return file.read(_READ_LIMIT)
+
+
+def _write(config: CountyConfig, outcome: AttachResult, *, is_detached: bool) -> None:
+    for finding in outcome.findings:
+        click.echo(line_with_file(finding), err=True)
+    if outcome.has_errors:
+        click.echo(_("没有附上，什么也没有改") if not is_detached else _("没有去掉，什么也没有改"), err=True)
+        raise SystemExit(1)
+    if outcome.content != outcome.before:
+        if is_outside(outcome.path, config.settings.content):
+            raise click.UsageError(_("{path} 是一个链接，没有写").format(path=outcome.shown))
+        write_atomic(outcome.path, outcome.content)
+    for receipt in outcome.added:
+        sign = "-" if is_detached else "+"
+        click.echo(f"  {sign} {receipt.caption} {receipt.sha256[:_DIGEST_PREFIX]}")
+    if outcome.covered:
+        message = _("图上涂黑了 {count} 处，请打开票据库里的图再看一眼")
+        click.echo(message.format(count=outcome.covered))
+    if not outcome.added:
+        click.echo(_("这些票据已经附过，没有变化"))
+    else:
+        text = _("{path} 已写好，这里现在有票据 {count} 张；请运行 cunwu check，再提交")
+        click.echo(text.format(path=outcome.shown, count=len(outcome.receipts)))
+
+
+def _print_receipts(
+    config: CountyConfig, county: County, given_village: Village | None, item: str, period: str
+) -> None:
+    villages = county.villages if given_village is None else (given_village,)
+    name = _item(config, item, period).name if item and period else item
+    count = 0
+    for reference in named_receipts(config, villages):
+        titles = {version.title for version in config.catalogue.versions[reference.item]}
+        if (name and name != reference.item and name not in titles) or (period and period != reference.stem):
+            continue
+        count += 1
+        click.echo(_receipt_line(config, reference))
+    click.echo(_("共 {count} 张").format(count=count))
+
+
+def _receipt_line(config: CountyConfig, reference: ReceiptReference) -> str:
+    title = config.catalogue.versions[reference.item][-1].title
+    where = _("第 {key} 号").format(key=",".join(reference.key)) if reference.key else _("整期")
+    state = ""
+    if reference.stored.is_changed:
+        state = _("（与登记的指纹不符）")
+    elif not reference.stored.kind:
+        state = _("（图像不在票据库里）")
+    caption, digest = reference.receipt.caption, reference.receipt.sha256
+    return f"{reference.village.name} {title} {reference.stem} {where} {caption} {digest}{state}"
+
+
+def _print_unused(config: CountyConfig, county: County) -> None:
+    store = store_of(config.settings)
+    names = list(unused_receipts(config, county, store)) if store is not None else []
+    for name in names:
+        click.echo(name)
+    click.echo(
+        _("票据库里没有哪张表提到的图像 {count} 张；以前的版本可能还提到，删不删由县里定").format(
+            count=len(names)
+        )
+    )

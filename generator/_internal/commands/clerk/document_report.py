@@ -1,0 +1,87 @@
+"""The part of an import's report about documents."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterator, Sequence
+from typing import Any
+
+from generator._internal.importer.documents.document_yaml import given_name, rows_of
+from generator._internal.importer.documents.fields.document_account import LEFT_OUT, OPEN, TAKEN, UNDERSTOOD
+from generator._internal.importer.import_results import ImportedDocument
+from generator._internal.messages import N_, _
+
+_STATES = {
+    "new": N_("新写 {path}"),
+    "same": N_("{path} 没有变化"),
+    "replaced": N_("换写 {path}"),
+    "different": N_("没有写 {path}：已有的内容不同"),
+    "held": N_("没有写 {path}：先改正上面的错误"),
+}
+_DRY_STATES = _STATES | {"new": N_("将新写 {path}"), "replaced": N_("将换写 {path}")}
+_SHOWN_LENGTH, _SHOWN_MISSING = 30, 8
+
+
+def document_facts(document: ImportedDocument) -> dict[str, Any]:
+    """Return what ``--format json`` says of a document; the lines of its text are never quoted."""
+    table, draft = document.table, document.table.draft
+    return {
+        "file": table.file,
+        "sheet": draft.sheet,
+        "village": draft.village.slug,
+        "item": draft.item.name,
+        "period": draft.period.text,
+        "slug": draft.slug,
+        "path": table.target.shown,
+        "state": table.state,
+        "register": table.register,
+        "fields": _shown_fields(document),
+        "account": [
+            {"line": line.number, "fate": line.fate, "fields": list(line.fields), "why": line.why}
+            for line in document.lines
+        ],
+    }
+
+
+def _shown_fields(document: ImportedDocument) -> dict[str, str]:
+    """Return the fields by the names that --set takes; none if something personal was found in them."""
+    if document.table.hidden:
+        return {}
+    return {given_name(name): text for name, text in document.fields.items()}
+
+
+def document_lines(documents: Sequence[ImportedDocument], *, is_dry: bool) -> Iterator[str]:
+    """Yield the outcome of each document, what was read, and what became of the lines of its text."""
+    for document in documents:
+        table, draft = document.table, document.table.draft
+        text = _((_DRY_STATES if is_dry else _STATES)[table.state]).format(path=table.target.shown)
+        title = f"{draft.village.name} {draft.item.title} {draft.period.title}"
+        yield _("{title}：{text}").format(title=title, text=text)
+        for name, text in _shown_fields(document).items():
+            if "." not in name:
+                words = " ".join(text.split())
+                cut = words if len(words) <= _SHOWN_LENGTH else f"{words[:_SHOWN_LENGTH]}…"
+                yield "  " + _("{title}：{text}").format(title=name, text=cut)
+        for part in draft.item.parts:
+            if count := len(rows_of(document.fields, part)):
+                yield "  " + _("{title}：{text}").format(title=part, text=_("{count} 行").format(count=count))
+        missing = [remark.cell for remark in table.remarks if remark.finding.code == "cell-required"]
+        if missing:
+            options = " ".join(f"--set {name}=…" for name in missing[:_SHOWN_MISSING])
+            yield "  " + _("原文没有写或认不准的，请这样补上：{options}").format(options=options)
+        twice = [remark.cell for remark in table.remarks if remark.finding.code == "key-duplicate"]
+        for part in dict.fromkeys(name.partition(".")[0] for name in (*missing, *twice) if "." in name):
+            yield "  " + _(
+                "「{part}」没有记数的，用 --set {part}=无 不填；去掉一行，用 --set {part}.2=无"
+            ).format(part=part)
+        fates = Counter(line.fate for line in document.lines)
+        counts = {fate: fates[fate] for fate in (TAKEN, UNDERSTOOD, LEFT_OUT, OPEN)}
+        yield "  " + _(
+            "原文 {count} 段：收 {taken}，标题、落款等 {understood}，不收 {left_out}，没有着落 {open}"
+        ).format(count=len(document.lines), **counts)
+        for line in document.lines:
+            if line.fate == LEFT_OUT:
+                what = "" if line.is_text else line.text
+                yield "  " + _("未收第 {number} 段{what}：{why}").format(
+                    number=line.number, what=what, why=line.why
+                )

@@ -1,0 +1,188 @@
+"""cunwu import FOLDER: years of old files, a village at a time, and one report of what needs a person."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, field
+from typing import Any
+
+import click
+
+from generator._internal.commands.clerk.import_report import finding_lines_of, report_facts
+from generator._internal.importer.documents.import_documents import DocumentImport
+from generator._internal.importer.folders.import_batches import import_batch, sorting_context
+from generator._internal.importer.folders.sort_files import (
+    FolderFile,
+    sort_file,
+    village_batches,
+    without_copies,
+)
+from generator._internal.importer.import_results import ImportedTable, ImportReport
+from generator._internal.importer.write.borrowed_openings import WAITING
+from generator._internal.importer.write.register_entry import proposed_line
+from generator._internal.messages import N_, _
+from generator._internal.model.period import Period
+from generator._internal.model.resource import UNSTATED
+
+_PROGRESS_STEP = 100
+_SHOWN_NAMES = 20
+_SECTIONS = {
+    "errors": N_("要改的（改好再导入一次，已经收下的不会重复）"),
+    "waiting": N_("等前面的账（表里没有余额，前面的收下以后才算得出）"),
+    "gaps": N_("中间缺的账（前后的余额没有对过）"),
+    "unproved": N_("收下了，但表里没有可以核对的数，请和存折或付款单对一下"),
+    "register": N_("要补的公开登记（谁编制、谁审核，照实际的改）"),
+    "reminders": N_("提醒"),
+    "unread": N_("没有读的文件（要读的，请写出文件名；压缩包先解开）"),
+    "copies": N_("内容相同的副本，只收了一份"),
+    "villages": N_("各村"),
+}
+
+
+@dataclass(slots=True)
+class FolderReport:
+    """What is kept of the villages' reports: a county's five years would not fit in memory.
+
+    ``facts`` are those of ``--format json``, and are gathered only if there is a key to begin with.
+    """
+
+    facts: dict[str, Any]
+    sections: dict[str, list[str]] = field(default_factory=lambda: {name: [] for name in _SECTIONS})
+    counts: Counter[str] = field(default_factory=Counter)
+
+    def add(self, report: ImportReport) -> None:
+        """Take in the report of one village."""
+        for key, entries in report_facts(report).items() if self.facts else ():
+            self.facts[key] += entries
+        remarks = [entry for entry in report.all_remarks() if entry[1].finding.code != "sheet-register-open"]
+        broken = {file for file, remark in remarks if remark.finding.is_error}
+        self.sections["waiting"] += _period_lines(
+            [table for table in report.placed if any(r.finding.code == WAITING for r in table.remarks)]
+        )
+        for file in dict.fromkeys(file for file, remark in remarks if remark.finding.code != WAITING):
+            lines = finding_lines_of([remark for source, remark in remarks if source == file])
+            self.sections["errors" if file in broken else "reminders"] += [file, *lines]
+        self.counts.update("errors" if remark.finding.is_error else "warnings" for _file, remark in remarks)
+        tables = [*report.placed, *(document.table for document in report.documents)]
+        sound = [table for table in tables if table.is_sound]
+        unproved = [table for table in sound if table.verdict.tallies and not table.is_proved]
+        self.counts.update(_outcome(table) for table in (*tables, *report.following))
+        self.counts["unproved"] += len(unproved)
+        self.sections["unproved"] += _period_lines(unproved)
+        self.sections["gaps"] += _gap_lines(report)
+        self.sections["villages"] += _period_lines(sound)
+        self.sections["villages"] += _period_lines(
+            [t for t in report.following if t.is_sound], is_following=True
+        )
+        for entry, draft, is_registered in (
+            *((table.entry, table.draft, table.is_registered) for table in (*sound, *report.following)),
+            *((empty.entry, empty.draft, empty.is_registered) for empty in report.nothing),
+        ):
+            if entry is not None and is_registered:
+                self.counts["registered"] += 1
+                self.counts["unstated"] += UNSTATED in entry.cells.values()
+            elif entry is not None:
+                self.sections["register"].append(
+                    f"{draft.village.folder}/publications.csv  {proposed_line(entry)}"
+                )
+
+    def lines(self, *, is_dry: bool) -> Iterator[str]:
+        """Yield what needs a person, the most pressing first, and then the totals."""
+        for name, title in _SECTIONS.items():
+            if self.sections[name]:
+                yield _("【{title}】").format(title=_(title))
+                yield from self.sections[name]
+                yield ""
+        if self.counts["unstated"]:
+            text = _(
+                "{count} 行登记写的是「{words}」：表上没有写谁编制或谁审核。审核日、张贴日只照表上写的填"
+            )
+            yield text.format(count=self.counts["unstated"], words=UNSTATED)
+        if self.counts["lists"] and not is_dry:
+            yield _("收了列有个人的名单，请运行 cunwu privacy seal")
+        totals = _(
+            "写 {written} 份，没有变化 {same} 份，没有收 {held} 份，未核对 {unproved} 份，"
+            "登记 {registered} 行；错误 {errors} 处，提醒 {warnings} 处"
+        ).format_map(self.counts)
+        yield _("试运行，什么也没有写。将{totals}").format(totals=totals) if is_dry else totals
+
+
+def import_folder(
+    files: Sequence[FolderFile], unread: Sequence[str], run: DocumentImport, summary: FolderReport
+) -> Iterator[tuple[list[FolderFile], ImportReport]]:
+    """Import ``files`` into ``summary``, telling how far it is; yield each village's files and report."""
+    context, entries = sorting_context(run), []
+    for number, file in enumerate(files, 1):
+        entries.append(sort_file(file, run.options.asked, context))
+        if number % _PROGRESS_STEP == 0 or number == len(files):
+            click.echo(_("已看过 {done}/{total} 个文件").format(done=number, total=len(files)), err=True)
+    originals, copies = without_copies(entries)
+    summary.sections["copies"] = _shortened([f"{copy} = {name}" for copy, name in copies.items()])
+    summary.sections["unread"] = _shortened(unread)
+    if summary.facts:
+        summary.facts["copies"] = [{"file": copy, "of": name} for copy, name in copies.items()]
+        summary.facts["unread"] = list(unread)
+    batches = list(village_batches(originals))
+    for number, batch in enumerate(batches, 1):
+        name = batch[0].villages[0].name if batch[0].villages else _("看不出是哪个村的")
+        text = _("[{done}/{total}] {village}：{count} 个文件")
+        click.echo(text.format(done=number, total=len(batches), village=name, count=len(batch)), err=True)
+        report = import_batch(batch, run)
+        summary.add(report)
+        summary.counts["lists"] += sum(t.is_sound and t.draft.item.is_private for t in report.placed)
+        yield [entry.file for entry in batch], report
+
+
+def _outcome(table: ImportedTable) -> str:
+    return "held" if not table.is_sound else "same" if table.state == "same" else "written"
+
+
+def _shortened(names: Sequence[str]) -> list[str]:
+    rest = _("还有 {count} 个，用 --format json 全部列出").format(count=len(names) - _SHOWN_NAMES)
+    return [*names[:_SHOWN_NAMES], *([rest] if names[_SHOWN_NAMES:] else [])]
+
+
+def _by_series(tables: Sequence[ImportedTable]) -> Mapping[str, list[ImportedTable]]:
+    series: dict[str, list[ImportedTable]] = {}
+    for table in sorted(tables, key=lambda table: (table.draft.village.folder, table.draft.item.name)):
+        village = table.draft.village
+        series.setdefault(f"{village.name}（{village.slug}）{table.draft.item.title}", []).append(table)
+    return series
+
+
+def _period_lines(tables: Sequence[ImportedTable], *, is_following: bool = False) -> Iterator[str]:
+    text = _("{title}：{periods}，结余跟着改") if is_following else _("{title}：{periods}")
+    for title, own in _by_series(tables).items():
+        yield text.format(title=title, periods=_runs([table.draft.period for table in own]))
+
+
+def _gap_lines(report: ImportReport) -> Iterator[str]:
+    """Yield the periods between a ledger's first and last that neither the folder nor the county has."""
+    ledgers = [t for t in report.placed if "continuity" in t.draft.item.laws and t.draft.item.period_kind]
+    for title, own in _by_series(ledgers).items():
+        draft, folder = own[0].draft, own[0].target.path.parent
+        known = {table.draft.period for table in own}
+        known |= {
+            e.draft.period
+            for e in report.nothing
+            if (e.draft.village, e.draft.item) == (draft.village, draft.item)
+        }
+        period, last = min(known, key=lambda p: p.start), max(p.start for p in known)
+        missing = []
+        while (period := period.following).start < last:
+            if period not in known and not (folder / f"{period.text}.csv").exists():
+                missing.append(period)
+        if missing:
+            yield _("{title}：{periods}").format(title=title, periods=_runs(missing))
+
+
+def _runs(periods: Sequence[Period]) -> str:
+    """Return 2021-01～2021-11、2022-03 for periods in any order."""
+    runs: list[list[Period]] = []
+    for period in sorted(set(periods), key=lambda period: (period.start, period.end)):
+        if runs and runs[-1][-1].following == period:
+            runs[-1][1:] = [period]
+        else:
+            runs.append([period])
+    return _("、").join("～".join(period.text for period in run) for run in runs)

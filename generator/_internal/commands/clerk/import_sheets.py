@@ -1,0 +1,360 @@
+"""cunwu import: converts clerks' sheets into record files, or reports what to correct."""
+
+from __future__ import annotations
+
+import json
+import re
+from collections.abc import Iterator, Mapping, Sequence
+from datetime import date
+from pathlib import Path
+from typing import Any
+
+import click
+
+from generator._internal.build.config_cache import load_county
+from generator._internal.commands.arguments import resolve_item, resolve_stem, resolve_village
+from generator._internal.commands.clerk.import_folder import FolderReport, import_folder
+from generator._internal.commands.clerk.import_report import report_facts, report_lines
+from generator._internal.commands.clerk.import_sources import (
+    distinct_names,
+    files_in,
+    folder_files,
+    unread_in,
+)
+from generator._internal.commands.common_options import (
+    as_of_option,
+    effective_date,
+    output_option,
+    root_option,
+    write_report,
+)
+from generator._internal.config.county_config import CountyConfig, printable
+from generator._internal.formats.cells.amounts import read_amount
+from generator._internal.formats.cells.header_names import ColumnMapping
+from generator._internal.importer.documents.import_documents import (
+    DocumentImport,
+    LineChoices,
+    import_documents,
+)
+from generator._internal.importer.import_results import ImportReport
+from generator._internal.importer.import_tables import ImportOptions
+from generator._internal.importer.prove.verdict import GivenFigure
+from generator._internal.importer.recognise.identity.table_identity import GivenIdentity
+from generator._internal.importer.recognise.rows.row_words import ANSWERS, Role
+from generator._internal.messages import N_, _
+from generator._internal.model.finding import Finding
+from generator._internal.model.period import read_stem
+from generator._internal.privacy.detectors.detect_personal_data import detect
+from generator._internal.programs.server_user import require_owner
+from generator._internal.records.find_files import County
+from generator._internal.records.source_file import read_bytes
+from generator._internal.system.atomic_write import write_atomic
+
+_LONGEST_REASON = 80
+_RANGE = re.compile(r"([0-9]{1,5})(?:[-–]([0-9]{1,5}))?")
+
+
+def given_rows(answers: Sequence[str], files: Sequence[Path]) -> dict[tuple[str, str, str], Role]:
+    """Return the answers of --row by file, sheet and cell; raises UsageError."""
+    if answers and (len(files) > 1 or not files[0].is_file()):
+        raise click.UsageError(_("--row 说的是一个文件里的行，请把这个文件单独导入"))
+    found = {}
+    for answer in answers:
+        place, _equals, word = (part.strip() for part in answer.rpartition("="))
+        if not place or word not in ANSWERS:
+            problem = _("--row 要写成「工作表:格子=是什么」，等号后面是{words}，「{text}」不是")
+            raise click.UsageError(problem.format(words=_("、").join(ANSWERS), text=answer))
+        sheet, _colon, cell = place.replace("：", ":").rpartition(":")
+        found[printable(files[0].name), place[: len(sheet)], cell.upper()] = ANSWERS[word]
+    return found
+
+
+def given_figures(figures: Sequence[str], reason: str) -> tuple[GivenFigure, ...]:
+    """Return the figures of --against, each with the reason of --outstanding; raises UsageError."""
+    if reason.strip() and not figures:
+        raise click.UsageError(_("--outstanding 说的是和哪个数不同，请同时写 --against"))
+    if len(reason) > _LONGEST_REASON or detect(reason):
+        raise click.UsageError(_("--outstanding 的原因会公开：请写短一些，不要写个人信息"))
+    found = []
+    for figure in figures:
+        names, _equals, text = figure.rpartition("=")
+        amount = read_amount(text.strip())
+        if amount is None:
+            raise click.UsageError(
+                _("--against 要写成数目或「账户=数目」，「{text}」不是").format(text=figure)
+            )
+        words = tuple(filter(None, re.split(r"[\s,，、]+", names)))
+        found.append(GivenFigure(amount.number, words, " ".join(reason.split()), is_registered=True))
+    return tuple(found)
+
+
+def _numbers(_context: click.Context, _option: click.Parameter, texts: tuple[str, ...]) -> frozenset[int]:
+    numbers: set[int] = set()
+    for text in map(str.strip, re.split("[,，、]", ",".join(texts)) if texts else ()):
+        match = _RANGE.fullmatch(text)
+        if match is None:
+            raise click.UsageError(_("段号要写成 5 或 5-9，「{text}」不是").format(text=text))
+        numbers.update(range(int(match[1]), int(match[2] or match[1]) + 1))
+    return frozenset(numbers)
+
+
+leave_out_option = click.option(
+    "--leave-out",
+    "left_out",
+    multiple=True,
+    callback=_numbers,
+    metavar=N_("段号"),
+    help=N_("文书里没有着落的这几段不收，例如 5,8-12"),
+)
+keep_option = click.option(
+    "--keep",
+    "kept",
+    multiple=True,
+    callback=_numbers,
+    metavar=N_("段号"),
+    help=N_("文书里没有着落的这几段，照原样放进正文或说明"),
+)
+
+
+@click.command(name="import")
+@click.argument("files", nargs=-1, required=True, type=click.Path(path_type=Path))
+@root_option
+@as_of_option
+@click.option("--item", default="", help=N_("是哪一项（名称或 finance 这样的代号），表里看不出时写"))
+@click.option("--village", default="", help=N_("是哪个村（村名、网址名或 12 位代码），表里看不出时写"))
+@click.option("--period", default="", help=N_("是哪一期（2026-03、2026Q1、2026），表里看不出时写"))
+@click.option("--slug", default="", help=N_("同一期有几份时，这一份叫什么（小写字母、数字、短横）"))
+@click.option("--sheet", default="", help=N_("只读这一个工作表"))
+@click.option(
+    "--map",
+    "mappings",
+    multiple=True,
+    metavar=N_("表头=列名"),
+    help=N_("这个表头是哪一列；等号后不写是不收；「列名:写法=规定写法」改写法。会记住"),
+)
+@click.option(
+    "--set",
+    "constants",
+    multiple=True,
+    metavar=N_("列名=内容"),
+    help=N_("表里没有的列，全表都填这个内容，会记住；文书里是填一格，例如 表决.1.应到=35"),
+)
+@leave_out_option
+@keep_option
+@click.option(
+    "--row",
+    "rows",
+    multiple=True,
+    metavar=N_("工作表:格子=是什么"),
+    help=N_("问到的那一行是什么：记录、合计、期初、期末、其中或不收。会记住"),
+)
+@click.option(
+    "--against",
+    "figures",
+    multiple=True,
+    metavar=N_("数目"),
+    help=N_("存折上的期末余额，或付款单上的合计，用来核对；有几个账户的，写成「银行=数目」"),
+)
+@click.option("--outstanding", default="", help=N_("和 --against 的数不同的原因（未达账项），写进公开登记簿"))
+@click.option("--looked-at", "has_compared", is_flag=True, help=N_("照片里的表，我已逐个对照过照片"))
+@click.option(
+    "--mask-names",
+    "masks_names",
+    is_flag=True,
+    help=N_("和疾病、救助、孩子写在一起的姓名改成「某某」"),
+)
+@click.option("--replace", "replaces", is_flag=True, help=N_("已有的内容不同时，换成这一份"))
+@click.option("--dry-run", is_flag=True, help=N_("只说会写什么，不写"))
+@click.option(
+    "--mark",
+    type=click.Path(file_okay=False, path_type=Path),
+    default=None,
+    help=N_("把有问题的表另存一份到这个文件夹：要改的格子涂了颜色、加了批注"),
+)
+@click.option(
+    "--format",
+    "form",
+    type=click.Choice(["text", "json", "html", "markdown"]),
+    default="text",
+    help=N_("输出格式"),
+)
+@output_option
+def import_sheets(
+    files: tuple[Path, ...],
+    root: Path,
+    as_of: date | None,
+    item: str,
+    village: str,
+    period: str,
+    slug: str,
+    sheet: str,
+    mappings: tuple[str, ...],
+    constants: tuple[str, ...],
+    has_compared: bool,
+    replaces: bool,
+    dry_run: bool,
+    mark: Path | None,
+    form: str,
+    output: Path | None,
+    left_out: frozenset[int] = frozenset(),
+    kept: frozenset[int] = frozenset(),
+    rows: tuple[str, ...] = (),
+    figures: tuple[str, ...] = (),
+    outstanding: str = "",
+    masks_names: bool = False,
+) -> None:
+    """Import ``files`` and print what became of them; exit 1 when anything is an error."""
+    require_owner(root)
+    config, county = load_county(root)
+    identity = _given_identity(config, county, item, village, period, slug, sheet)
+    options = ImportOptions(
+        identity,
+        _given_mapping(mappings, constants),
+        has_compared=has_compared,
+        replaces=replaces,
+        writes=not dry_run,
+        rows=given_rows(rows, files),
+        figures=given_figures(figures, outstanding),
+        keeps_folders=True,
+        masks_names=masks_names,
+    )
+    given, files = files, files_in(files)
+    names = distinct_names(files)
+    if mark is not None:
+        require_outside(mark, config)
+    sources = ((names[path], read_bytes(str(path), names[path])) for path in files)
+    if (left_out or kept) and len(files) > 1:
+        raise click.UsageError(_("--leave-out 和 --keep 的段号只对一个文件，请一次导入一个"))
+    day = effective_date(as_of, config.settings.as_of)
+    run = DocumentImport(config, county, options, day, LineChoices(left_out, kept))
+    # A figure from a passbook is about one table, which the report on a folder would not show.
+    if any(path.is_dir() for path in given) and not figures:
+        _import_folders(given, files, run, mark, form, output)
+        return
+    report = import_documents(sources, run)
+    write_report(_render_report(report, form, is_dry=dry_run), output)
+    if mark is not None:
+        for written in write_annotated(files, report, mark):
+            click.echo(_("要改的地方标在 {path}").format(path=written), err=form != "text")
+    if report.has_errors:
+        raise SystemExit(1)
+
+
+def _import_folders(
+    given: Sequence[Path],
+    files: Sequence[Path],
+    run: DocumentImport,
+    mark: Path | None,
+    form: str,
+    output: Path | None,
+) -> None:
+    summary = FolderReport({} if form == "text" else report_facts(ImportReport()))
+    for batch, report in import_folder(folder_files(given, files), unread_in(given, files), run, summary):
+        for written in _annotated({file.path: file.name for file in batch}, report, mark) if mark else ():
+            click.echo(_("要改的地方标在 {path}").format(path=written), err=True)
+    lines = list(summary.lines(is_dry=not run.options.writes))
+    write_report(_rendered(summary.facts, lines, form), output)
+    if summary.counts["errors"]:
+        raise SystemExit(1)
+
+
+def _render_report(report: ImportReport, form: str, *, is_dry: bool) -> str:
+    """Return the report in the requested format."""
+    facts = {} if form == "text" else report_facts(report)
+    return _rendered(facts, [] if form == "json" else list(report_lines(report, is_dry=is_dry)), form)
+
+
+def _rendered(facts: Mapping[str, Any], lines: Sequence[str], form: str) -> str:
+    if form == "json":
+        return json.dumps(facts, ensure_ascii=False, indent=1) + "\n"
+    if form == "text":
+        return "".join(f"{line}\n" for line in lines)
+    from generator._internal.reports.report_formats import REPORTS
+
+    return REPORTS[form](facts["findings"], _("导入表格"), lines[-1])
+
+
+def _given_identity(
+    config: CountyConfig, county: County, item: str, village: str, period: str, slug: str, sheet: str
+) -> GivenIdentity:
+    """Return the table identity that the options give; raises UsageError for an unknown item or village."""
+    name = resolve_item(config.catalogue, item).name if item else ""
+    given_village = resolve_village(county, village) if village else None
+    given_period, period_slug = resolve_stem(period) if period else (None, "")
+    slug = slug or period_slug
+    if slug:
+        try:
+            read_stem(f"2026--{slug}")
+        except ValueError:
+            raise click.UsageError(
+                _("「{slug}」不能用作文件名，只用小写字母、数字和短横，最多 40 个").format(slug=slug)
+            ) from None
+    return GivenIdentity(name, given_village, given_period, slug, sheet)
+
+
+def _given_mapping(mappings: Sequence[str], constants: Sequence[str]) -> ColumnMapping:
+    """Return the column mapping of --map and --set; raises UsageError for a value without "="."""
+    columns: dict[str, str] = {}
+    values: dict[tuple[str, str], str] = {}
+    for mapping in mappings:
+        left, separator, right = (part.strip() for part in mapping.partition("="))
+        if not separator or not left:
+            raise click.UsageError(_("--map 要写成「表头=列名」，「{text}」不是").format(text=mapping))
+        name, colon, spelling = left.replace("：", ":").partition(":")
+        if colon and spelling and right:
+            values[name.strip(), spelling.strip()] = right
+        else:
+            columns[left] = right
+    fixed = {}
+    for constant in constants:
+        left, separator, right = (part.strip() for part in constant.partition("="))
+        if not separator or not left or not right:
+            raise click.UsageError(_("--set 要写成「列名=内容」，「{text}」不是").format(text=constant))
+        fixed[left] = right
+    return ColumnMapping(columns, values, fixed)
+
+
+def require_outside(folder: Path, config: CountyConfig) -> None:
+    """Raise UsageError when copies would lie among the records: a clerk's sheet may hold anything."""
+    settings = config.settings
+    for base in (settings.content, settings.private_content):
+        if base is not None and folder.resolve().is_relative_to(base.resolve()):
+            raise click.UsageError(
+                _("标出错误的表不能放进 {path}，请换一个文件夹").format(path=config.shown(base))
+            )
+
+
+def write_annotated(files: Sequence[Path], report: ImportReport, folder: Path) -> Iterator[Path]:
+    """Write an annotated copy of each file that has findings and yield its path; overwrites nothing."""
+    return _annotated(distinct_names(files), report, folder)
+
+
+def _annotated(names: Mapping[Path, str], report: ImportReport, folder: Path) -> Iterator[Path]:
+    # Loaded here: only --mark needs openpyxl, which is slow to load.
+    from generator._internal.importer.excel_output.annotated_workbook import marked_copy
+
+    remarks = report.all_remarks()
+    for path, distinct in names.items():
+        name = printable(distinct)
+        file_findings = [remark for file, remark in remarks if file == name]
+        content = read_bytes(str(path), path.name)
+        if not file_findings or isinstance(content, Finding):
+            continue
+        book = report.books.get(name)
+        if book is None or not book.grids:
+            continue
+        copy = marked_copy(content, report.book_to_mark(name), file_findings)
+        target = _free_name(folder, path.stem.removeprefix(_("待修改-")), copy)
+        folder.mkdir(parents=True, exist_ok=True)
+        write_atomic(target, copy)
+        yield target
+
+
+def _free_name(folder: Path, stem: str, content: bytes) -> Path:
+    """Return an unused path, or that of an identical copy: a clerk may be editing an earlier copy."""
+    target = folder / _("待修改-{name}.xlsx").format(name=stem)
+    number = 1
+    while target.exists() and target.read_bytes() != content:
+        number += 1
+        target = folder / _("待修改-{name}.xlsx").format(name=f"{stem}-{number}")
+    return target

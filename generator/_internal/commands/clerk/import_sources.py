@@ -1,0 +1,123 @@
+"""The files that an import is given: those in a folder, and a name for each that tells it from the rest."""
+
+from __future__ import annotations
+
+import os
+from collections import Counter
+from collections.abc import Iterator, Sequence
+from pathlib import Path
+
+import click
+
+from generator._internal.config.county_config import mask_digits, printable
+from generator._internal.importer.folders.sort_files import VOID, FolderFile
+from generator._internal.messages import _
+
+# Photographs and PDFs beside the books are mostly receipts, so they are read only when they are named.
+_TAKEN = frozenset({".xlsx", ".xlsm", ".xls", ".et", ".ods", ".csv", ".tsv", ".txt", ".fods", ".docx"})
+# What a file manager leaves in a folder, or an office program beside an open file.
+_LITTER = ("~$", ".~lock.", "._", ".DS_Store", "Thumbs.db", "desktop.ini", "__MACOSX")
+_PHOTOGRAPHS = frozenset({".jpg", ".jpeg", ".png", ".heic"})
+_SHOWN_NAMES = 5
+
+
+def files_in(paths: Sequence[Path]) -> tuple[Path, ...]:
+    """Return the files that ``paths`` name or hold at any depth; raises UsageError where there are none."""
+    files: list[Path] = []
+    for path in paths:
+        if path.is_dir():
+            files += _taken_from(path)
+        elif path.is_file():
+            files.append(path)
+        else:
+            raise click.UsageError(_("找不到 {path}").format(path=path))
+    return tuple(files)
+
+
+def folder_files(paths: Sequence[Path], files: Sequence[Path]) -> list[FolderFile]:
+    """Return ``files`` with the folders that they lie in, from the one that ``paths`` name downwards."""
+    names = distinct_names(files)
+    found = []
+    for file, name in names.items():
+        top = next((path for path in paths if path.is_dir() and file.is_relative_to(path)), None)
+        folders = (top.resolve().name, *file.relative_to(top).parts[:-1]) if top else ()
+        shown = file.relative_to(top).as_posix() if top and len(paths) == 1 else name
+        found.append(FolderFile(file, printable(shown), folders))
+    return found
+
+
+def unread_in(paths: Sequence[Path], files: Sequence[Path]) -> list[str]:
+    """Return the names of what the folders hold beside ``files``; photographs, which are many, come last."""
+    taken = set(files)
+    others = [
+        (file.relative_to(path), reason)
+        for path in paths
+        if path.is_dir()
+        for file, reason in sorted(_walk(path))
+        if file not in taken
+    ]
+    others.sort(key=lambda entry: (not entry[1], entry[0].suffix.lower() in _PHOTOGRAPHS))
+    return [_told(file.as_posix(), reason) for file, reason in others]
+
+
+def _told(name: str, reason: str) -> str:
+    name = mask_digits(printable(name))
+    return _("{name}（{reason}）").format(name=name, reason=reason) if reason else name
+
+
+def _taken_from(folder: Path) -> list[Path]:
+    entries = sorted(_walk(folder))
+    found = [path for path, reason in entries if not reason]
+    for path, reason in entries:
+        if reason:
+            click.echo(_("没有读 {name}").format(name=_told(str(path), reason)), err=True)
+    taken = [path for path in found if path.suffix.lower() in _TAKEN]
+    if not taken:
+        raise click.UsageError(
+            _("{path} 是文件夹，里面没有表格；照片和 PDF 请写出文件名").format(path=folder)
+        )
+    others = [mask_digits(printable(path.name)) for path in found if path.suffix.lower() not in _TAKEN]
+    if others:
+        text = _("{path} 里有 {count} 个文件不是表格，没有读（{names}）；要读的，请写出文件名")
+        names = "、".join(others[:_SHOWN_NAMES]) + ("…" if len(others) > _SHOWN_NAMES else "")
+        click.echo(text.format(path=printable(str(folder)), count=len(others), names=names), err=True)
+    return taken
+
+
+def _walk(folder: Path) -> Iterator[tuple[Path, str]]:
+    """Yield each file, and each folder that is not entered, with the reason if it is passed over."""
+    for parent, folders, names in os.walk(folder, onerror=_refuse):
+        paths = [Path(parent, name) for name in (*folders, *names) if not name.startswith(_LITTER)]
+        entries = [(path, _reason_to_pass(path)) for path in paths]
+        folders[:] = [path.name for path, reason in entries if not reason and path.is_dir()]
+        yield from ((path, reason) for path, reason in entries if reason or not path.is_dir())
+
+
+def _reason_to_pass(path: Path) -> str:
+    if path.name.startswith("."):
+        return _("名字以点开头，是隐藏的")
+    if path.is_dir():
+        if VOID in path.name:
+            return _("文件夹的名字里写着作废，要收请另外导入它")
+        # A link may lead in a circle, or to far more than was meant.
+        return _("是指向文件夹的链接，要收请另外导入它") if path.is_symlink() else ""
+    return "" if path.is_file() else _("是断了的链接，或不是普通的文件")
+
+
+def _refuse(error: OSError) -> None:
+    """Raise UsageError: a folder that is passed over would look like a year without books."""
+    raise click.UsageError(_("打不开文件夹 {path}").format(path=printable(str(error.filename))))
+
+
+def distinct_names(files: Sequence[Path]) -> dict[Path, str]:
+    """Return each file's name, with as many of its folders as tell it from its namesakes."""
+    parts = {path: (path.parent.resolve() / path.name).parts for path in files}
+    names: dict[Path, str] = {}
+    depth = 0
+    while len(names) < len(parts):
+        depth += 1
+        counts = Counter(whole[-depth:] for whole in set(parts.values()))
+        for path, whole in parts.items():
+            if path not in names and counts[whole[-depth:]] == 1:
+                names[path] = Path(*whole[-depth:]).as_posix()
+    return names

@@ -1,0 +1,140 @@
+"""cunwu sync: takes in what is new, and sends the records with their lists and receipts."""
+
+from __future__ import annotations
+
+import os
+from pathlib import Path
+
+import click
+
+from generator._internal.commands.common_options import root_option
+from generator._internal.config.settings import load_settings
+from generator._internal.desk.sync.carry_along import CarryAlong, lists_address
+from generator._internal.desk.sync.left_behind import left_behind, off_main
+from generator._internal.git.hooks.install_hooks import install_hooks
+from generator._internal.git.remote.carried_note import forget_carried
+from generator._internal.git.remote.catch_up import catch_up, commit_of
+from generator._internal.git.remote.receipt_refs import PUBLISHING_HOOK, remote_settings
+from generator._internal.git.remote.remote_sync import CARRIED, MAIN, main_branch, remote_of, upstream_branch
+from generator._internal.git.remote.remotes import repository_root
+from generator._internal.git.run_git import feed_git, git_output, last_line, must_git, outside_git, run_git
+from generator._internal.messages import N_, _
+from generator._internal.model.finding import HaltError, SetupError
+from generator._internal.programs.server_user import require_owner
+from generator._internal.publish.verify.publication_proof import publication_proof
+
+
+@click.command(name="sync")
+@click.argument("address", default="")
+@root_option
+@click.option("--before-push", is_flag=True, help=N_("只传送名单和票据；推送的钩子自己会运行"))
+@click.option("--receipts", is_flag=True, help=N_("只从 CUNWU_PRIVATE 取票据；发布的脚本自己会运行"))
+def sync_county(address: str, root: Path, before_push: bool, receipts: bool) -> None:
+    """Exchange commits with the remote, or with the one at ADDRESS from now on; exit 1 if anything stays."""
+    if receipts:
+        private = os.environ.get("CUNWU_PRIVATE", "")
+        along = CarryAlong(root, load_settings(root, needs_private=False), private)
+        along.exchange_receipts(is_publisher=True, repairs=bool(os.environ.get("CUNWU_NIGHT")))
+        _report(along)
+    elif before_push:
+        try:
+            settings = load_settings(root, needs_private=False)
+        except SetupError:
+            return  # the server refuses these settings, and says why
+        forget_carried(root)
+        along = CarryAlong(root, settings, lists_address(root, address))
+        _carry(along, publishes=False)
+        along.note_arrival(address)
+    elif not _sync(root, address):
+        raise SystemExit(1)
+
+
+def _sync(root: Path, address: str) -> bool:
+    """Return whether everything has arrived, and no publication is known to have failed."""
+    require_owner(root)
+    top = repository_root(root)
+    if top is None:
+        raise outside_git(root)
+    branch = git_output(top, "symbolic-ref", "HEAD")
+    if branch is None:
+        raise HaltError(off_main(top, MAIN))
+    remote, upstream = _connect(top, branch, address), upstream_branch(top, branch)
+    tracked = f"refs/remotes/{remote}/{upstream.removeprefix('refs/heads/')}"
+    if git_output(top, "config", "core.hooksPath") is None:
+        install_hooks(top, is_server=False, force=False)
+    _pull(top, remote, tracked)
+    has_news = commit_of(top, "HEAD") != commit_of(top, tracked)
+    settings = load_settings(root, needs_private=False)
+    address = must_git(top, "remote", "get-url", "--", remote)
+    along = CarryAlong(root, settings, lists_address(top, address))
+    _carry(along, publishes=not has_news)
+    said = "\n".join(along.said)
+    if has_news:
+        words = ("push", "--quiet", "--set-upstream", "--", remote, f"{branch}:{upstream}")
+        done = feed_git(top, *words, extra=CARRIED)
+        said = done.stderr.decode("utf-8", "replace")
+        click.echo(said, nl=False, err=True)
+        if done.returncode:
+            return False
+    # The server has committed the log meanwhile.
+    _pull(top, remote, tracked)
+    left = list(left_behind(root, settings, remote))
+    main = main_branch(_ask(top, "ls-remote", "--symref", "--", remote, "HEAD"))
+    if upstream != main:
+        left.append(off_main(top, main))
+    if PUBLISHING_HOOK in "\n".join((said, *along.said)):
+        left.append(_("送到了，但服务器的钩子没有运行，没有发布：请管理员运行 cunwu doctor"))
+    for line in left:
+        click.echo(line, err=True)
+    # A hook that runs after the push cannot fail it, so its words are the only sign.
+    lines = (line.removeprefix("remote:").strip() for line in said.splitlines())
+    is_refused = any(line.startswith(_("没有发布")) for line in lines)
+    proof = publication_proof(root, settings, address, said, has_sent=has_news or along.has_sent)
+    if left or along.notes or is_refused:
+        return False
+    click.echo(proof.told, err=proof.has_failed)
+    return not proof.has_failed
+
+
+def _connect(top: Path, branch: str, address: str) -> str:
+    """Return the remote of ``branch``, which is at ``address`` from now on if one is given."""
+    remote = remote_of(top, branch)
+    if address:
+        remote = remote or "origin"
+        place = str(Path(address).resolve()) if os.path.isdir(address) else address  # noqa: PTH112
+        settings = remote_settings(remote, place)
+        options = [word for key, value in settings.items() for word in ("-c", f"{key}={value}")]
+        # A mistyped address must not replace the one that works.
+        probe = [option.replace(f"remote.{remote}.", "remote.cunwu-new.", 1) for option in options]
+        _ask(top, *probe, "ls-remote", "--", "cunwu-new", "HEAD")
+        for key in ("uploadpack", "receivepack"):
+            git_output(top, "config", "--unset", f"remote.{remote}.{key}")
+        for key, value in settings.items():
+            run_git(top, "config", "--replace-all", key, value)
+    if remote is None:
+        raise SetupError(_("还没有远端。第一次请写上地址：cunwu sync ssh://git@服务器/srv/git/county.git"))
+    return remote
+
+
+def _pull(top: Path, remote: str, tracked: str) -> None:
+    _ask(top, "fetch", "--quiet", "--prune", "--", remote)
+    catch_up(top, tracked)
+
+
+def _ask(top: Path, *words: str) -> bytes:
+    done = feed_git(top, *words)
+    if done.returncode:
+        raise HaltError(_("连不上远端，或没有权限：{problem}").format(problem=last_line(done.stderr)))
+    return done.stdout
+
+
+def _carry(along: CarryAlong, *, publishes: bool) -> None:
+    along.connect()
+    along.send_lists(publishes=publishes)
+    along.exchange_receipts(publishes=publishes)
+    _report(along)
+
+
+def _report(along: CarryAlong) -> None:
+    for line in (*along.said, *along.notes):
+        click.echo(line, err=True)

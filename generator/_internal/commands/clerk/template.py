@@ -1,0 +1,64 @@
+"""cunwu template: a workbook per item that a clerk fills in and hands over as it is."""
+
+from __future__ import annotations
+
+import re
+from pathlib import Path
+
+import click
+
+from generator._internal.commands.arguments import (
+    require_applicable,
+    resolve_item,
+    resolve_period,
+    resolve_village,
+)
+from generator._internal.commands.common_options import root_option
+from generator._internal.config.county_config import load_config
+from generator._internal.importer.excel_output.workbook_template import template_bytes
+from generator._internal.messages import N_, _
+from generator._internal.model.item import DisclosureItem
+from generator._internal.records.find_files import walk_county
+from generator._internal.system.atomic_write import write_atomic
+
+_UNSAFE = re.compile(r'[<>:"/\\|?*\x00-\x1f]')
+
+
+@click.command()
+@click.argument("items", nargs=-1, required=True, metavar="ITEM…")
+@root_option
+@click.option("--village", default="", help=N_("填好村名（村名、网址名或 12 位代码）"))
+@click.option("--period", default="", help=N_("填好期间（2026-03、2026Q1、2026）"))
+@click.option(
+    "--out",
+    type=click.Path(file_okay=False, path_type=Path),
+    default=".",
+    help=N_("写到哪个文件夹，默认是当前文件夹"),
+)
+def template(items: tuple[str, ...], root: Path, village: str, period: str, out: Path) -> None:
+    """Write a workbook for each of ``items``; nothing that a clerk may have filled in is overwritten."""
+    config = load_config(root)
+    given_village = resolve_village(walk_county(config), village) if village else None
+    given_period = resolve_period(period) if period else None
+    workbooks = []
+    for name in dict.fromkeys(items):
+        item = resolve_item(config.catalogue, name, given_period)
+        _require_table(item)
+        require_applicable(item, given_village, given_period)
+        owner, when = given_village.name if given_village else "", given_period.title if given_period else ""
+        path = out / (_UNSAFE.sub("", f"{owner}{when}{item.title}") + ".xlsx")
+        content = template_bytes(item, village=owner, period=when)
+        if path.exists() and path.read_bytes() != content:
+            raise click.UsageError(_("{path} 已经存在").format(path=path))
+        workbooks.append((path, content))
+    out.mkdir(parents=True, exist_ok=True)
+    for path, content in workbooks:
+        write_atomic(path, content)
+        click.echo(_("已写 {path}，填好后运行 cunwu import").format(path=path))
+
+
+def _require_table(item: DisclosureItem) -> None:
+    if item.is_document:
+        raise click.UsageError(
+            _("「{item}」是一篇文书，不是一张表；请运行 cunwu new 取空白文书").format(item=item.title)
+        )

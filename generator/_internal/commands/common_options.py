@@ -1,0 +1,132 @@
+"""Options that several verbs share."""
+
+from __future__ import annotations
+
+import os
+import sys
+from collections.abc import Iterable
+from datetime import UTC, date, datetime, timedelta, timezone
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+import click
+
+from generator._internal.config.settings import Settings
+from generator._internal.messages import N_, _
+from generator._internal.system.atomic_write import replacing, write_all
+
+if TYPE_CHECKING:
+    from generator._internal.config.settings import Settings
+
+_MANY_PICTURES = 50
+_CHINA = timezone(timedelta(hours=8))
+
+root_option = click.option(
+    "--root",
+    type=click.Path(exists=True, file_okay=False, resolve_path=True, path_type=Path),
+    default=".",
+    help=N_("县的工作文件夹，默认是当前文件夹"),
+)
+
+workers_option = click.option(
+    "--workers", type=click.IntRange(1), default=None, help=N_("同时工作的进程数，默认等于处理器核数")
+)
+output_option = click.option(
+    "--output",
+    type=click.Path(dir_okay=False, path_type=Path),
+    default=None,
+    help=N_("写到这个文件，不写在屏幕上"),
+)
+
+
+def write_report(text: str, output: Path | None) -> None:
+    """Write a report to the file that was asked for, or to the screen."""
+    write_report_parts([text], output)
+
+
+def write_report_parts(parts: Iterable[str], output: Path | None) -> None:
+    """Write a report, which need not be in memory at once, part by part."""
+    if output is None:
+        for part in parts:
+            click.echo(part, nl=False)
+        return
+    output.parent.mkdir(parents=True, exist_ok=True)
+    place = output.resolve()
+    if place.exists() and not place.is_file():  # a pipe, or the screen by its name
+        with place.open("w", encoding="utf-8", newline="\n") as stream:
+            stream.writelines(parts)
+        return
+    # On a full disk the former report stays.
+    with replacing(str(place), str(place.with_name(f".{place.name}.{os.getpid()}"))) as file:
+        for part in parts:
+            write_all(file, part.encode())
+
+
+def show_progress(done: int, total: int, name: str) -> None:
+    """Say on standard error how much of something long is done; a terminal shows it in one line."""
+    if sys.stderr.isatty():
+        end = "\n" if done == total else ""
+        click.echo(f"\r\033[K{done}/{total} {name}{end}", nl=False, err=True)
+    elif done == total or done % 50 == 0:
+        click.echo(f"{done}/{total}", err=True)
+
+
+def show_pictures_read(done: int, total: int) -> None:
+    """Show the progress of reading pictures; outside a terminal only when there are many."""
+    if sys.stderr.isatty() or total >= _MANY_PICTURES:
+        show_progress(done, total, _("张图片"))
+
+
+def settings_without_lists(root: Path) -> Settings:
+    """Return the settings of a county that may lack its lists of persons, and say so where it does."""
+    from generator._internal.config.settings import load_settings
+
+    settings = load_settings(root, needs_private=False)
+    if settings.private_content is not None and not settings.private_content.is_dir():
+        click.echo(_("这里没有名单的仓库，不查名单"), err=True)
+    return settings
+
+
+class DateParam(click.ParamType[date]):
+    """A date written 2026-10-20."""
+
+    name = "date"
+
+    def convert(self, value: Any, param: click.Parameter | None, ctx: click.Context | None) -> date:
+        """Return the date, or fail as click does."""
+        if isinstance(value, date):
+            return value
+        try:
+            return datetime.strptime(value, "%Y-%m-%d").date()
+        except ValueError:
+            self.fail(_("日期应写成 2026-01-31"), param, ctx)
+
+
+as_of_option = click.option(
+    "--as-of",
+    type=DateParam(),
+    help=N_("按哪一天判断是否到期，默认今天（演示的县是 county.yaml 里的 as_of）"),
+)
+
+
+def effective_date(as_of: date | None, pinned: date | None) -> date:
+    """Return the day of judgement: the option, else the county's pinned day, else today."""
+    return as_of or pinned or china_date(datetime.now(UTC))
+
+
+def day_of_lists(settings: Settings) -> date:
+    """Return the day that decides whether a list has expired: only a demonstration may pin it."""
+    return effective_date(None, settings.as_of)
+
+
+def tell_pinned_day(asked: date | None, settings: Settings) -> None:
+    """Say that a county which is no demonstration is judged by today, whatever day its settings name."""
+    if asked is None and settings.check_as_of != settings.as_of:
+        click.echo(
+            _("提醒：county.yaml 里的 as_of 对网站不起作用，网站按今天生成；不是演示请删去这一行"), err=True
+        )
+
+
+def china_date(moment: datetime) -> date:
+    """Return the day on a villager's calendar at ``moment``: a server elsewhere must not judge by its own."""
+    return moment.astimezone(_CHINA).date()

@@ -1,0 +1,1 @@
+"""The verbs that set a county up, and check and build it."""

@@ -1,0 +1,188 @@
+"""cunwu build: check the records and build every site that changed."""
+
+from __future__ import annotations
+
+import os
+import time
+from datetime import date
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+import click
+
+from generator._internal.build.build_lock import LOCK_TIMEOUT
+from generator._internal.build.build_paths import BuildPaths
+from generator._internal.commands.clerk.poster import clear_expired_posters
+from generator._internal.commands.common_options import (
+    as_of_option,
+    effective_date,
+    root_option,
+    show_progress,
+    tell_pinned_day,
+    workers_option,
+)
+from generator._internal.messages import N_, _
+
+if TYPE_CHECKING:
+    from generator._internal.build.build_county import BuildReport
+    from generator._internal.build.workers.executors import BuildExecutor
+    from generator._internal.config.settings import Settings
+    from generator._internal.publish.mirrors.upload_staging import StagingUploader
+
+
+@click.command()
+@root_option
+@as_of_option
+@workers_option
+@click.option("--scheduler", default="", help=N_("由 Dask 集群来做：调度器的地址，如 tcp://10.0.0.1:8786"))
+@click.option("--content-from", default="", help=N_("工作机从这个 git 仓库取记录，不用共享目录里的"))
+@click.option(
+    "--bucket",
+    "address",
+    default="",
+    metavar="s3://NAME/PREFIX",
+    help=N_("每台工作机把做好的村先传到这个存储桶里等着；cunwu publish --bucket 时才换上"),
+)
+@click.option("--endpoint", default="", metavar="URL", help=N_("存储服务的地址；亚马逊的不用写"))
+@click.option(
+    "--patience",
+    type=click.IntRange(1),
+    default=600,
+    show_default=True,
+    help=N_("集群多少秒没有动静，就重新启动那里的工作进程"),
+)
+@click.option(
+    "--wait",
+    type=click.FloatRange(0),
+    default=LOCK_TIMEOUT,
+    show_default=True,
+    help=N_("另一个生成正在写这个文件夹时，最多等多少秒"),
+)
+@click.option(
+    "--whole", "is_whole", is_flag=True, help=N_("每份记录、每个网页都重新核对（网页被改动或删去时用）")
+)
+def build(
+    root: Path,
+    as_of: date | None,
+    workers: int | None,
+    scheduler: str,
+    content_from: str,
+    address: str,
+    endpoint: str,
+    patience: int,
+    wait: float,
+    is_whole: bool,
+) -> None:
+    """Build what changed and say what was done."""
+    started = time.monotonic()
+    if content_from and not scheduler:
+        raise click.UsageError(_("--content-from 要和 --scheduler 一起用"))
+    if address and not scheduler:
+        raise click.UsageError(
+            _("--bucket 要和 --scheduler 一起用；一台机器生成的，用 cunwu publish --bucket")
+        )
+    from generator._internal.build.build_county import run_build
+    from generator._internal.build.workers.executors import ProcessPool
+
+    def judged_on(settings: Settings) -> date:
+        tell_pinned_day(as_of, settings)
+        return effective_date(as_of, settings.as_of)
+
+    executor: BuildExecutor = ProcessPool(workers or os.cpu_count() or 1)
+    if scheduler:
+        from generator._internal.build.workers.dask_executor import DaskExecutor
+
+        executor = DaskExecutor(
+            scheduler,
+            content_from,
+            patience,
+            tell=lambda text: click.echo(text, err=True),
+            deliver=_staging(root, address, endpoint) if address else None,
+        )
+    report = run_build(
+        root,
+        BuildPaths.below(root),
+        as_of=judged_on,
+        executor=executor,
+        is_whole=is_whole,
+        progress=show_progress,
+        patience=wait,
+        tell=lambda text: click.echo(text, err=True),
+        today=effective_date(None, None),
+    )
+    clear_expired_posters(root)
+    print_report(report, time.monotonic() - started)
+    # The other villages are to be published, so the exit code cannot tell the script of a crash in one.
+    note = BuildPaths.below(root).states / "crashed"
+    if report.failures:
+        note.touch()
+    else:
+        note.unlink(missing_ok=True)
+    if report.failures or report.errors:
+        raise SystemExit(1)
+
+
+def _staging(root: Path, address: str, endpoint: str) -> StagingUploader:
+    """Return what brings villages to a bucket; raises SetupError where that keeps old versions."""
+    from generator._internal.config.county_config import load_config
+    from generator._internal.publish.mirrors.bucket_client import Bucket
+    from generator._internal.publish.mirrors.upload_staging import StagingUploader
+    from generator._internal.publish.server.web_server import (
+        languages_below,
+        passing_lists,
+        temporary_pages_pattern,
+    )
+
+    Bucket(address, endpoint).require_no_versions()
+    config = load_config(root)
+    return StagingUploader(
+        address, endpoint, temporary_pages_pattern(passing_lists(config), languages_below(config))
+    )
+
+
+def print_report(report: BuildReport, seconds: float) -> None:
+    """Say what a build did, and what it left undone."""
+    click.echo(
+        _(
+            "生成 {built} 个网站（{pages} 页），{unchanged} 个没有变化；"
+            "写入 {changed} 个文件，删去 {removed} 个，用时 {seconds:.1f} 秒"
+        ).format(
+            built=report.built,
+            pages=report.pages,
+            unchanged=report.unchanged,
+            changed=report.changed,
+            removed=report.removed,
+            seconds=seconds,
+        )
+    )
+    if report.staged:
+        click.echo(
+            _("{staged} 个对象已经传到存储桶里等着，用 cunwu publish --bucket 换上").format(
+                staged=report.staged
+            )
+        )
+    for failure in report.failures:
+        click.echo(
+            _("{name}（{slug}）没有生成，原来的网页保持不动：").format(name=failure.name, slug=failure.slug),
+            err=True,
+        )
+        click.echo(failure.reason.rstrip(), err=True)
+    for withheld in report.withheld:
+        click.echo(
+            _("{name}（{slug}）含有不该公开的个人信息，网页没有更新：").format(
+                name=withheld.name, slug=withheld.slug
+            ),
+            err=True,
+        )
+    from generator._internal.reports.finding_text import finding_line
+
+    if not report.errors and not report.warnings:
+        click.echo(_("没有发现问题"))
+        return
+    click.echo(
+        _("错误 {errors} 处，提醒 {warnings} 处；详情请运行 cunwu check").format(
+            errors=len(report.errors), warnings=report.warnings
+        )
+    )
+    for finding in (*report.errors, *report.reminders):
+        click.echo(f"  {finding['file']} {finding_line(finding)}", err=True)

@@ -1,0 +1,197 @@
+"""cunwu check: say everything that is wrong with the records, and write nothing."""
+
+from __future__ import annotations
+
+import json
+import os
+from collections.abc import Collection, Iterable, Iterator
+from datetime import date
+from pathlib import Path
+from typing import Any
+
+import click
+
+from generator._internal.build.config_cache import load_county
+from generator._internal.commands.common_options import (
+    as_of_option,
+    effective_date,
+    output_option,
+    root_option,
+    settings_without_lists,
+    show_pictures_read,
+    workers_option,
+    write_report_parts,
+)
+from generator._internal.git.repository_health import require_readable_head
+from generator._internal.messages import N_, _
+from generator._internal.reports.county_check import FindingDict, FindingStore, by_file, check_county
+from generator._internal.reports.finding_json import finding_as_dict
+from generator._internal.reports.finding_text import SHOWN_ALIKE, finding_lines
+from generator._internal.reports.report_formats import REPORTS
+
+
+@click.command()
+@click.argument("paths", nargs=-1, type=click.Path(path_type=Path))
+@root_option
+@as_of_option
+@click.option(
+    "--format",
+    "form",
+    type=click.Choice(["text", "json", "github", *REPORTS]),
+    default="text",
+    help=N_("输出格式"),
+)
+@output_option
+@click.option("--all", "shows_all", is_flag=True, help=N_("同类的提示也逐条列出"))
+@workers_option
+@click.option("--range", "span", metavar="A..B", help=N_("只查这些提交是不是有权做的：范围、签名、历史"))
+@click.option("--as", "user", default="", metavar="USER", help=N_("谁要提交：people.yaml 里的名称或账号"))
+@click.option("--proposed", "is_proposed", is_flag=True, help=N_("还在等审核，不要求第二个人的签名"))
+def check(
+    paths: tuple[Path, ...],
+    root: Path,
+    as_of: date | None,
+    form: str,
+    output: Path | None,
+    shows_all: bool,
+    workers: int | None,
+    span: str | None,
+    user: str,
+    is_proposed: bool,
+) -> None:
+    """Print the findings below ``paths`` (default: all) and exit 1 when one of them is an error."""
+    if span is not None:
+        found = permission_findings(root, user, span, is_proposed=is_proposed)
+        write_report_parts(
+            _report_parts(form, found, permission_summary(root, span, found), shows_all=True), output
+        )
+        raise SystemExit(1 if found else 0)
+    if user or is_proposed:
+        raise click.UsageError(_("--as 和 --proposed 要和 --range 一起写"))
+    settings = settings_without_lists(root)
+    # The check needs no history, but a clerk could not commit corrections onto an unreadable HEAD.
+    require_readable_head(settings.content)
+    day = effective_date(as_of, settings.check_as_of)
+    below = _below(paths, root)
+    has_all_roots = settings.private_content is None or settings.private_content.is_dir()
+    result = check_county(
+        root,
+        as_of=day,
+        workers=workers or os.cpu_count() or 1,
+        below=below,
+        progress=show_pictures_read,
+        # A check of a few paths starts from the last build's cache; a check of everything trusts no cache.
+        loaded=load_county(root) if below and has_all_roots else None,
+    )
+    findings = result.findings
+    summary = summary_line(findings, result.villages, result.rows)
+    write_report_parts(_report_parts(form, findings, summary, shows_all=shows_all), output)
+    if findings.errors:
+        raise SystemExit(1)
+
+
+def _report_parts(
+    form: str, findings: Collection[FindingDict], summary: str, *, shows_all: bool
+) -> Iterator[str]:
+    """Yield the report in the format that is asked for."""
+    if form in REPORTS:
+        yield REPORTS[form](findings, _("村务公开检查"), summary)
+    elif form == "json":
+        yield from _json_parts(findings)
+    elif form == "github":
+        yield from (f"{annotation(finding)}\n" for finding in findings)
+    else:
+        limit = None if shows_all else SHOWN_ALIKE
+        rest = _("同类的还有 {count} 处没有列出 [{code}]，用 --all 全部列出")
+        for file, found in findings.by_file() if isinstance(findings, FindingStore) else by_file(findings):
+            yield "".join(f"{line}\n" for line in (file, *finding_lines(found, rest, limit)))
+        yield f"{summary}\n"
+
+
+def _json_parts(findings: Iterable[FindingDict]) -> Iterator[str]:
+    """Yield the findings as JSON, one after the other."""
+    before = "["
+    for finding in findings:
+        text = json.dumps(finding, ensure_ascii=False, indent=1).replace("\n", "\n ")
+        yield f"{before}\n {text}"
+        before = ","
+    yield "[]\n" if before == "[" else "\n]\n"
+
+
+def _below(paths: Iterable[Path], root: Path) -> tuple[str, ...]:
+    """Return the paths as findings name them; raises UsageError for one that does not exist."""
+    names = []
+    for path in paths:
+        absolute = root / path if (root / path).exists() else Path.cwd() / path
+        if not absolute.exists():
+            raise click.UsageError(_("找不到 {path}").format(path=path))
+        absolute = absolute.resolve()
+        names.append(
+            absolute.relative_to(root).as_posix() if absolute.is_relative_to(root) else absolute.as_posix()
+        )
+    return tuple(name for name in names if name != ".")
+
+
+def summary_line(findings: FindingStore, villages: int, rows: int) -> str:
+    """Return the last line of a report: how much was looked at and what was found."""
+    counts = _("查了 {villages} 个村和单位、{rows} 行").format(villages=villages, rows=rows)
+    if not findings:
+        return counts + _("，没有发现问题")
+    return counts + _("：错误 {errors} 处，提醒 {warnings} 处").format(
+        errors=findings.errors, warnings=len(findings) - findings.errors
+    )
+
+
+def annotation(finding: FindingDict) -> str:
+    """Return a finding as a workflow command that code hosts show beside the line."""
+    place = f"file={_escaped(finding['file'], ':,')}"
+    if finding["line"]:
+        place += f",line={finding['line']}"
+    title = _escaped(f"{finding['column'] or ''} {finding['code']}".strip(), ":,")
+    text = _escaped(f"{finding['message']}。{finding['hint']}")
+    return f"::{finding['severity']} {place},title={title}::{text}"
+
+
+def _escaped(text: str, extra: str = "") -> str:
+    for char in "%\r\n" + extra:
+        text = text.replace(char, f"%{ord(char):02X}")
+    return text
+
+
+def permission_findings(root: Path, user: str, span: str, *, is_proposed: bool) -> list[dict[str, Any]]:
+    """Return the findings on the commits in ``span``, written A..B, as ``user`` wants to add them."""
+    # Only --range needs these, and they load most of git/.
+    from generator._internal.desk.sync.push_rules import check_push, require_sound_setup
+
+    old, separator, new = span.rpartition("..")
+    if not separator or not old:
+        raise click.UsageError(_("--range 写成 A..B；A 全为 0 表示新分支"))
+    top, prefix = _repository_and_prefix(root)
+    if not is_proposed and new.strip("0"):
+        require_sound_setup(top, old, new or "HEAD", prefix=prefix)
+    found = check_push(top, old, new or "HEAD", user, prefix=prefix, is_proposed=is_proposed)
+    return [finding_as_dict(finding) for finding in found]
+
+
+def permission_summary(root: Path, span: str, findings: list[dict[str, Any]]) -> str:
+    """Return the last line of the report."""
+    from generator._internal.desk.sync.push_rules import has_rules
+
+    top, prefix = _repository_and_prefix(root)
+    old = span.rpartition("..")[0]
+    if findings:
+        return _("不能收下：{count} 处").format(count=len(findings))
+    if not has_rules(top, old if old.strip("0") else "HEAD", prefix):
+        return _("没有规定谁可以改什么：site_config/people.yaml 里还没有 editors 和 keepers")
+    return _("这些提交都在职责范围内")
+
+
+def _repository_and_prefix(root: Path) -> tuple[Path, str]:
+    """Return the top of the repository around ``root``, and the path from there, with a slash behind it."""
+    from generator._internal.git.queries import find_top
+
+    top = find_top(root)
+    if top is None:
+        raise click.UsageError(_("{path} 不在 git 仓库里").format(path=root))
+    is_below = root.is_relative_to(top) and root != top
+    return top, f"{root.relative_to(top).as_posix()}/" if is_below else ""

@@ -1,0 +1,139 @@
+"""cunwu comment: posts or updates the findings of a check as one comment on a merge request."""
+
+from __future__ import annotations
+
+import json
+import os
+import urllib.error
+import urllib.parse
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Any
+
+import click
+
+from generator._internal.messages import N_, _
+from generator._internal.publish.http_client import http_request
+from generator._internal.reports.report_formats import MARKER
+
+HOSTS = ("github", "gitea", "gitlab")
+_SECONDS = 30
+# GitHub rejects comments longer than 65,536 characters.
+_LENGTH_LIMIT = 65_000
+_PER_PAGE, _MOST_PAGES = 100, 50
+_Request = Callable[[str, str, Mapping[str, str] | None], Any]
+
+
+class CommentError(Exception):
+    """The host did not accept the comment; the message never contains the token."""
+
+
+@dataclass(frozen=True, slots=True)
+class MergeRequest:
+    """A merge request: its ``host``, the base URL of that host's API, its repository and its number."""
+
+    host: str
+    api: str
+    repository: str
+    number: int
+
+    @property
+    def comments(self) -> str:
+        """Return the address of the comments below the merge request."""
+        if self.host == "gitlab":
+            project = urllib.parse.quote(self.repository, safe="")
+            return f"{self.api.rstrip('/')}/projects/{project}/merge_requests/{self.number}/notes"
+        path = urllib.parse.quote(self.repository)
+        return f"{self.api.rstrip('/')}/repos/{path}/issues/{self.number}/comments"
+
+    def comment(self, number: int) -> str:
+        """Return the address of one comment, by which it is changed."""
+        if self.host == "gitlab":
+            return f"{self.comments}/{number}"
+        path = urllib.parse.quote(self.repository)
+        return f"{self.api.rstrip('/')}/repos/{path}/issues/comments/{number}"
+
+
+@click.command()
+@click.argument("file", type=click.Path(dir_okay=False, path_type=Path))
+@click.option("--host", required=True, type=click.Choice(HOSTS), help=N_("代码托管平台"))
+@click.option("--api", required=True, help=N_("平台的接口地址，如 https://api.github.com"))
+@click.option("--repository", required=True, help=N_("仓库：组织/名称，GitLab 也可以写项目编号"))
+@click.option("--number", required=True, type=click.IntRange(1), help=N_("合并请求的编号"))
+def comment(file: Path, host: str, api: str, repository: str, number: int) -> None:
+    """Post FILE (from cunwu check --format markdown) on a merge request, using CUNWU_TOKEN.
+
+    A failure to post does not fail the pipeline, since the findings are in its log too.
+    """
+    token = os.environ.get("CUNWU_TOKEN", "")
+    if not file.is_file():
+        click.echo(_("没有评论：还没有检查结果 {file}").format(file=file), err=True)
+        return
+    text = file.read_text(encoding="utf-8")
+    if not text.startswith(MARKER):
+        raise click.UsageError(_("{file} 不是 cunwu check --format markdown 写的").format(file=file))
+    if not token:
+        click.echo(_("没有评论：没有设置 CUNWU_TOKEN"), err=True)
+        return
+    try:
+        was_there = put_comment(MergeRequest(host, api, repository, number), text, token)
+    except CommentError as error:
+        click.echo(_("没有评论：{problem}").format(problem=error), err=True)
+        return
+    click.echo(_("评论已更新") if was_there else _("已写评论"))
+
+
+def put_comment(thread: MergeRequest, text: str, token: str) -> bool:
+    """Post ``text`` on the merge request, replacing our earlier comment; return whether there was one.
+
+    The first line of ``text`` is the marker that identifies the comment. Raises CommentError.
+    """
+    if len(text) > _LENGTH_LIMIT:
+        text = text[:_LENGTH_LIMIT].rpartition("\n")[0] + "\n\n" + _("还有没列出的，见流程的日志。") + "\n"
+    request = _api_client(thread.host, token)
+    number = _earlier_comment(thread, text.partition("\n")[0], request)
+    if number is None:
+        request("POST", thread.comments, {"body": text})
+        return False
+    request("PUT" if thread.host == "gitlab" else "PATCH", thread.comment(number), {"body": text})
+    return True
+
+
+def _earlier_comment(thread: MergeRequest, marker: str, request: _Request) -> int | None:
+    """Return the id of the comment that starts with the marker; one that quotes it later does not count."""
+    for page in range(1, _MOST_PAGES + 1):
+        comments = request(
+            "GET", f"{thread.comments}?per_page={_PER_PAGE}&limit={_PER_PAGE}&page={page}", None
+        )
+        if not isinstance(comments, list):
+            raise CommentError(_("{host} 的回答看不懂").format(host=thread.host))
+        for entry in comments:
+            if str(entry.get("body", "")).startswith(marker):
+                return int(entry["id"])
+        # Gitea ignores paging and returns all comments every time.
+        if len(comments) < _PER_PAGE or thread.host == "gitea":
+            return None
+    return None
+
+
+def _api_client(host: str, token: str) -> _Request:
+    headers = {"Content-Type": "application/json", "Accept": "application/json", "User-Agent": "cunwu"}
+    if host == "gitlab":
+        headers["PRIVATE-TOKEN"] = token
+    else:
+        headers["Authorization"] = f"token {token}" if host == "gitea" else f"Bearer {token}"
+
+    def request(method: str, address: str, body: Mapping[str, str] | None) -> Any:
+        content = None if body is None else json.dumps(body).encode()
+        if not address.startswith(("http://", "https://")):
+            raise CommentError(_("接口地址要以 https:// 开头"))
+        try:
+            answer = http_request(address, content, headers, method=method, seconds=_SECONDS, follows=False)
+            return json.loads(answer.content or b"null")
+        except urllib.error.HTTPError as error:
+            raise CommentError(_("{host} 回答 {code}").format(host=host, code=error.code)) from None
+        except (OSError, ValueError):
+            raise CommentError(_("连不上 {host}，或回答看不懂").format(host=host)) from None
+
+    return request

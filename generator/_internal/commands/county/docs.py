@@ -1,0 +1,132 @@
+"""cunwu docs: writes the installed version's manual as a site."""
+
+from __future__ import annotations
+
+import json
+import re
+from collections.abc import Iterator, Mapping
+from functools import cache
+from html import escape
+from pathlib import Path
+
+import click
+
+from generator._internal import PACKAGE_FOLDER
+from generator._internal.messages import N_, Wording, _
+from generator._internal.messages.findings.arithmetic_findings import ARITHMETIC_WORDING
+from generator._internal.messages.findings.import_findings import SHEETS
+from generator._internal.messages.findings.legal_findings import STATUTES
+from generator._internal.messages.findings.permission_findings import PERMISSIONS
+from generator._internal.messages.findings.privacy_findings import PRIVACY
+from generator._internal.messages.findings.receipt_findings import ATTACHING, RECEIPTS
+from generator._internal.messages.findings.record_findings import RECORDS
+from generator._internal.messages.findings.verification_findings import VERIFICATION
+
+_EXAMPLES = PACKAGE_FOLDER / "manual" / "examples.json"
+# The key of an example that holds the finding's place.
+PLACE = "@"
+GROUPS: Mapping[str, Mapping[str, Wording]] = {
+    "findings-records": RECORDS,
+    "findings-laws": ARITHMETIC_WORDING,
+    "findings-statutes": STATUTES,
+    "findings-privacy": PRIVACY,
+    "findings-sheets": SHEETS,
+    "findings-receipts": {**RECEIPTS, **ATTACHING},
+    "findings-proof": VERIFICATION,
+    "findings-authority": PERMISSIONS,
+}
+_SEVERITIES = {"error": N_("错误"), "warning": N_("提醒")}
+# Characters that Markdown treats as markup.
+_SIGNS = re.compile(r"([\\`*_{}\[\]#+!|])")
+
+
+@click.command()
+@click.argument("target", metavar="DIR", type=click.Path(file_okay=False, path_type=Path))
+@click.pass_context
+def docs(context: click.Context, target: Path) -> None:
+    """Write the manual into DIR, which must be empty."""
+    from generator._internal.build.write_output import write_files
+    from generator._internal.config.settings import load_settings
+    from generator._internal.scaffold.template_files import shipped_folder
+    from generator._internal.site.mkdocs.manual import manual_files
+
+    if target.exists() and any(target.iterdir()):
+        raise click.UsageError(_("{folder} 不是空文件夹").format(folder=target))
+    root = shipped_folder()
+    verbs = context.find_root().command
+    assert isinstance(verbs, click.Group)  # a verb is never the whole program
+    references = {"commands": commands_reference(verbs), **findings_references()}
+    files = manual_files(root, load_settings(root, needs_private=False), references)
+    write_files(target, files, ())
+    pages = sum(file.path.endswith(".html") for file in files)
+    click.echo(
+        _("手册 {pages} 页写在 {folder}，用浏览器打开 {folder}/index.html").format(pages=pages, folder=target)
+    )
+
+
+PROGRAM = "cunwu"
+
+
+def commands_reference(verbs: click.Group) -> str:
+    """Return Markdown on each verb below ``verbs``, those of groups too; hidden options are left out."""
+    return "\n".join(_command_sections(verbs))
+
+
+def commands_of(group: click.Group, path: str = PROGRAM) -> Iterator[tuple[str, click.Command]]:
+    """Yield every command that can be run, with its whole name, in the order in which they are listed."""
+    context = click.Context(group, info_name=path)
+    for name in group.list_commands(context):
+        command = group.get_command(context, name)
+        assert command is not None  # the group has just listed it
+        if isinstance(command, click.Group):
+            yield from commands_of(command, f"{path} {name}")
+        else:
+            yield f"{path} {name}", command
+
+
+def options_of(command: click.Command) -> list[click.Option]:
+    """Return the options of ``command`` that are not hidden."""
+    return [param for param in command.params if isinstance(param, click.Option) and not param.hidden]
+
+
+def _command_sections(verbs: click.Group) -> Iterator[str]:
+    for path, command in commands_of(verbs):
+        usage = " ".join(command.collect_usage_pieces(click.Context(command)))
+        yield f"## {path}\n\n{command.help}\n\n```text\n{path} {usage}\n```\n"
+        options = options_of(command)
+        if options:
+            yield f"| {_('选项')} | {_('做什么')} |\n|---|---|"
+            yield from (_line(option) for option in options)
+            yield ""
+
+
+def _line(option: click.Option) -> str:
+    value = "" if option.is_flag else f" {option.make_metavar(click.Context(click.Command('')))}"
+    names = "` `".join([*option.opts, *option.secondary_opts])
+    return f"| `{names}{value}` | {str(option.help).replace('|', '&#124;')} |"
+
+
+@cache
+def examples() -> Mapping[str, Mapping[str, str]]:
+    """Return the facts of one made-up case for each finding code, with an optional ``PLACE``."""
+    by_code: dict[str, dict[str, str]] = json.loads(_EXAMPLES.read_bytes())
+    return by_code
+
+
+def findings_references() -> dict[str, str]:
+    """Return Markdown tables of all codes, by the name of their group."""
+    return {name: "\n".join(_table(codes)) for name, codes in GROUPS.items()}
+
+
+def _table(codes: Mapping[str, Wording]) -> Iterator[str]:
+    yield f"| {_('代号')} | {_('例子')} | {_('怎么办')} |\n|---|---|---|"
+    for code, wording in codes.items():
+        facts = examples()[code]
+        place, severity = facts.get(PLACE, ""), _(_SEVERITIES[wording.severity])
+        message, hint = (_text(_(words).format_map(facts)) for words in (wording.message, wording.hint))
+        prefix = f"{_text(place)}<br>" if place else ""
+        yield f'| <code id="{code}">{code}</code> {severity} | {prefix}{message} | {hint} |'
+
+
+def _text(words: str) -> str:
+    return _SIGNS.sub(r"\\\1", escape(words, quote=False).replace("\n", " "))

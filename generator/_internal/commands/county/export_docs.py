@@ -1,0 +1,31 @@
+"""cunwu export-docs: one village as a plain docs tree that stock MkDocs can print."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import click
+
+from generator._internal.commands.common_options import effective_date, root_option
+from generator._internal.messages import _
+
+
+@click.command(name="export-docs")
+@click.argument("village")
+@click.argument("target", type=click.Path(file_okay=False, path_type=Path))
+@root_option
+def export_docs(village: str, target: Path, root: Path) -> None:
+    """Write the village's pages as Markdown files beside a mkdocs.yml."""
+    from generator._internal.config.settings import load_settings
+    from generator._internal.site.mkdocs.load_site import load_site
+    from generator._internal.site.mkdocs.mkdocs_export import write_docs_tree as export
+
+    if target.exists() and any(target.iterdir()):
+        raise click.UsageError(_("{folder} 不是空文件夹").format(folder=target))
+    site = load_site(root, village, effective_date(None, None))
+    export(site, load_settings(root), target, root=root)
+    click.echo(
+        _("已导出 {pages} 页到 {folder}，在那里运行 mkdocs build 即可").format(
+            pages=len(site.pages), folder=target
+        )
+    )

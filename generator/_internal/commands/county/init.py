@@ -1,0 +1,223 @@
+"""cunwu init: creates a county's repository, complete but without the engine's source."""
+
+from __future__ import annotations
+
+import sys
+from collections.abc import Callable
+from dataclasses import replace
+from datetime import date
+from importlib.metadata import version
+from pathlib import Path
+
+import click
+
+from generator._internal.commands.auditor.git_diff_driver import driver_commands
+from generator._internal.commands.common_options import DateParam
+from generator._internal.commands.county.new_village import villages_option
+from generator._internal.commands.county.upgrade import unpinned
+from generator._internal.config.county_config import load_config
+from generator._internal.messages import N_, _
+from generator._internal.records.find_files import walk_county
+from generator._internal.scaffold.create_repository import (
+    EngineVersion,
+    county_files,
+    create_private_repository,
+    create_repository,
+    require_empty,
+)
+from generator._internal.scaffold.engine_lock import is_pinned, requirement_for
+from generator._internal.scaffold.init_answers import (
+    AnswerError,
+    CountyAnswers,
+    TownshipAnswer,
+    county_code,
+    township_answer,
+)
+from generator._internal.scaffold.plan_villages import listed_county, plan_villages
+from generator._internal.scaffold.template_files import HOSTS
+from generator._internal.scaffold.village_list import read_village_list
+
+
+@click.command()
+@click.argument("folder", metavar="DIR", type=click.Path(file_okay=False, resolve_path=True, path_type=Path))
+@click.option("--code", help=N_("县的区划代码，6 位或 12 位"))
+@click.option("--name", help=N_("县的名称，如 示范县"))
+@click.option("--township", "townships", multiple=True, help=N_("乡镇：名称=代码[=文件夹]，可写多次"))
+@click.option("--start", type=DateParam(), help=N_("从哪一天起的期间要公开，默认本月 1 日"))
+@click.option(
+    "--private",
+    type=click.Path(file_okay=False, path_type=Path),
+    help=N_("不公开名单的仓库，默认放在旁边：DIR-private"),
+)
+@click.option("--host", "hosts", type=click.Choice(HOSTS), multiple=True, help=N_("代码托管平台；默认都写"))
+@click.option(
+    "--engine",
+    "requirement",
+    help=N_("本程序的安装包（.whl），或 pip 读的一行；默认是现在装的这一个"),
+    default="",
+)
+@click.option("--sample", is_flag=True, help=N_("建一个演示用的县：数据全部是虚构的"))
+@villages_option
+def init(
+    folder: Path,
+    code: str | None,
+    name: str | None,
+    townships: tuple[str, ...],
+    start: date | None,
+    private: Path | None,
+    hosts: tuple[str, ...],
+    requirement: str,
+    sample: bool,
+    village_list: Path | None = None,
+) -> None:
+    """Create a repository in DIR and print the next steps."""
+    require_empty(folder)
+    has_options = any((code, name, townships, start, private, village_list))
+    if sample and has_options:
+        raise click.UsageError(_("--sample 是虚构的县，不能和 --code、--name、--township 等一起写"))
+    notes: tuple[str, ...] = ()
+    if village_list is None:
+        answers = _answers(code, name, townships, start, is_demo=sample)
+    else:
+        answers, notes = _listed_answers(village_list, code, name, townships, start)
+    installed = version("cunwu")
+    engine = EngineVersion(installed, requirement_for(requirement, installed), hosts or HOSTS)
+    private_folder = (private or folder.with_name(f"{folder.name}-private")).absolute()
+    if answers is not None and private_folder.resolve().is_relative_to(folder):
+        raise click.UsageError(_("不公开的名单不能放在公开的仓库里面，请用 --private 另给一个文件夹"))
+    shown = _shown(private_folder / "content", folder)
+    if answers is not None:
+        create_private_repository(private_folder)
+    message = _("建立{county}的公开仓库").format(county=answers.name if answers else _("演示县"))
+    commit = create_repository(folder, county_files(answers, engine, shown), message, driver_commands(folder))
+    config = load_config(folder)
+    county = walk_county(config)
+    click.echo(
+        _(
+            "已建立 {folder}（提交 {commit}）：{count} 个公开项目，{townships} 个乡镇，程序 {engine} 版"
+        ).format(
+            folder=folder,
+            commit=commit[:7],
+            count=len(config.kept_items()),
+            townships=len(county.townships),
+            engine=installed,
+        )
+    )
+    if answers is not None and answers.villages:
+        text = _("照名单建了 {count} 个村（社区），网址名是村名的拼音")
+        click.echo(text.format(count=len(answers.villages)))
+    for note in notes:
+        click.echo(note)
+    if not is_pinned(engine.requirement):
+        click.echo(unpinned())
+    _print_next_steps(folder, private_folder, answers)
+
+
+def _answers(
+    code: str | None, name: str | None, townships: tuple[str, ...], start: date | None, *, is_demo: bool
+) -> CountyAnswers | None:
+    """Return the answers from the options or the terminal; None selects the sample county."""
+    has_options = any((code, name, townships))
+    if is_demo or (not has_options and not sys.stdin.isatty()):
+        return None
+    if not has_options:
+        return _wizard(_first_day(start))
+    if not code or not name:
+        raise click.UsageError(_("--code 和 --name 要一起写"))
+    try:
+        return _given_answers(code, name, townships, start)
+    except AnswerError as error:
+        raise click.UsageError(str(error)) from None
+
+
+def _listed_answers(
+    path: Path, code: str | None, name: str | None, townships: tuple[str, ...], start: date | None
+) -> tuple[CountyAnswers, tuple[str, ...]]:
+    """Return the answers with the townships and villages of a list, and the notes on that list."""
+    try:
+        rows = read_village_list(path)
+        listed_code, listed_name = listed_county(rows)
+        code, name = code or listed_code, name or listed_name
+        if not code or not name:
+            raise AnswerError(_("名单里看不出是哪一个县，请写上 --code 和 --name"))
+        answers = _given_answers(code, name, townships, start)
+        plan = plan_villages(rows, answers.code, answers.townships)
+    except AnswerError as error:
+        raise click.UsageError(str(error)) from None
+    return replace(answers, townships=answers.townships + plan.townships, villages=plan.villages), plan.notes
+
+
+def _given_answers(code: str, name: str, townships: tuple[str, ...], start: date | None) -> CountyAnswers:
+    county, listed = county_code(code), list[TownshipAnswer]()
+    for text in townships:
+        listed.append(township_answer(text, county, listed))
+    return CountyAnswers(county, _name(name), tuple(listed), _first_day(start))
+
+
+def _first_day(start: date | None) -> date:
+    return start or date.today().replace(day=1)
+
+
+def _wizard(start: date) -> CountyAnswers:
+    """Prompt for the answers, repeating a question after an invalid answer."""
+    click.echo(_("建立县的公开仓库，只问三件事。写错了可以再写，按 Ctrl+C 退出，什么也不会留下。"))
+    code = click.prompt(_("1. 县的区划代码（6 位或 12 位）"), value_proc=_with_usage_errors(county_code))
+    name = click.prompt(_("2. 县的名称"), value_proc=_with_usage_errors(_name))
+    click.echo(_("3. 各乡镇、街道，一行一个，写成「清溪镇=999901000000」；写完直接按回车"))
+    townships: list[TownshipAnswer] = []
+    while text := click.prompt(f"   {len(townships) + 1}", default="", show_default=False).strip():
+        try:
+            township = township_answer(text, code, townships)
+        except AnswerError as error:
+            click.echo(f"   {error}")
+            continue
+        townships.append(township)
+        click.echo(_("   {name}，代码 {code}，文件夹 {folder}").format(**_facts(township)))
+    return CountyAnswers(code, name, tuple(townships), start)
+
+
+def _with_usage_errors(read: Callable[[str], str]) -> Callable[[str], str]:
+    def answer(text: str) -> str:
+        try:
+            return read(text)
+        except AnswerError as error:
+            raise click.UsageError(str(error)) from None
+
+    return answer
+
+
+def _facts(township: TownshipAnswer) -> dict[str, str]:
+    return {"name": township.name, "code": township.code, "folder": township.folder}
+
+
+def _name(text: str) -> str:
+    name = text.strip()
+    if not name or len(name) > 40 or not name.isprintable():
+        raise AnswerError(_("请写县的名称，最多 40 个字"))
+    return name
+
+
+def _shown(path: Path, folder: Path) -> str:
+    """Return how county.yaml names a folder beside the county's own."""
+    beside = path.is_relative_to(folder.parent)
+    return f"../{path.relative_to(folder.parent).as_posix()}" if beside else path.as_posix()
+
+
+def _print_next_steps(folder: Path, private: Path, answers: CountyAnswers | None) -> None:
+    click.echo(_("已装好钩子：有个人信息的提交和推送会被拦下"))
+    if answers is None:
+        click.echo(
+            _("这是演示县，数据全部是虚构的。看网站：cunwu serve --root {folder}").format(folder=folder)
+        )
+        return
+    click.echo(_("不公开的名单在另一个仓库：{private}").format(private=private))
+    click.echo(_("接下来："))
+    if answers.villages:
+        first = _("  1. 看一看网站：cunwu serve --root {folder}")
+    else:
+        first = _("  1. 建村：cunwu new-village --villages 名单.xlsx --root {folder}")
+    click.echo(first.format(folder=folder))
+    click.echo(_("  2. 写谁负责哪些村：{file}").format(file=folder / "site_config" / "people.yaml"))
+    click.echo(
+        _("  3. 送到服务器，自动检查、生成、发布：cunwu sync 仓库地址 --root {folder}").format(folder=folder)
+    )

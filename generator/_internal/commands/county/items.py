@@ -1,0 +1,50 @@
+"""cunwu items: lists every disclosure item with its checks and institutions."""
+
+from __future__ import annotations
+
+import json
+from pathlib import Path
+from typing import Any
+
+import click
+
+from generator._internal.commands.common_options import root_option
+from generator._internal.config.county_config import CountyConfig, load_config
+from generator._internal.messages import N_, _
+from generator._internal.model.item import DisclosureItem
+
+
+@click.command()
+@root_option
+@click.option("--format", "form", type=click.Choice(["text", "json"]), default="text", help=N_("输出格式"))
+def items(root: Path, form: str) -> None:
+    """List the catalogue, newest version of each item."""
+    config = load_config(root)
+    all_items = (*config.catalogue.latest(), config.catalogue.register)
+    facts = [item_facts(item, config) for item in sorted(all_items, key=lambda item: item.name)]
+    if form == "json":
+        click.echo(json.dumps(facts, ensure_ascii=False, indent=1))
+        return
+    for fact in facts:
+        rows = "、".join(map(str, fact["institutions"]))
+        served = _("，服务第 {rows} 项制度").format(rows=rows) if rows else ""
+        click.echo(f"{fact['name']}  {fact['title']}（{fact['category']}，{fact['cadence']}{served}）")
+    click.echo(_("共 {count} 项").format(count=len(facts)))
+
+
+# This module kept its 0.1 name, so no former name is mapped for it: programs pass the config as ``promises``.
+def item_facts(item: DisclosureItem, promises: CountyConfig) -> dict[str, Any]:
+    """Return an item's description as plain values; ``due`` is the profile's rule, or ""."""
+    rule = promises.profile.rule_for(item.name, item.cadence)
+    return {
+        "name": item.name,
+        "title": item.title,
+        "category": item.category,
+        "layout": item.layout,
+        "cadence": item.cadence,
+        "due": f"+{rule.days_after_end}d ({rule.basis})" if rule is not None else "",
+        "basis": {kind: list(keys) for kind, keys in item.basis.items() if keys},
+        "privacy": {field.name: field.privacy for field in item.schema.fields if field.privacy},
+        "checks": list(item.laws),
+        "institutions": [entry.row for entry in promises.institutions if item.name in entry.items],
+    }

@@ -1,0 +1,129 @@
+"""cunwu new-village: folders for one village, or for those of a list, that do not have one yet."""
+
+from __future__ import annotations
+
+import shutil
+from pathlib import Path
+
+import click
+
+from generator._internal.commands.arguments import resolve_township
+from generator._internal.commands.common_options import root_option
+from generator._internal.config.county_config import CountyConfig, load_config
+from generator._internal.git.init_repository import commit_new_files
+from generator._internal.messages import N_, _
+from generator._internal.model.finding import Finding, Place, SetupError
+from generator._internal.programs.server_user import require_owner
+from generator._internal.records.find_files import County, walk_county
+from generator._internal.scaffold.create_repository import place_files
+from generator._internal.scaffold.init_answers import FOLDER, AnswerError, TownshipAnswer, VillageAnswer
+from generator._internal.scaffold.plan_villages import VillagePlan, plan_villages
+from generator._internal.scaffold.village_list import read_village_list
+from generator._internal.system.atomic_write import write_atomic
+
+villages_option = click.option(
+    "--villages",
+    "village_list",
+    type=click.Path(exists=True, dir_okay=False, path_type=Path),
+    help=N_("村的名单（Excel 或 CSV）：乡镇、村名、12 位区划代码"),
+)
+
+
+@click.command(name="new-village")
+@click.argument("township", default="")
+@click.argument("slug", default="")
+@click.argument("name", default="")
+@click.argument("code", default="")
+@click.option("--kind", type=click.Choice(["village", "community"]), default="village", help=N_("村或社区"))
+@villages_option
+@click.option(
+    "--commit/--no-commit", "commits", default=None, help=N_("写好以后提交不提交；默认只有照名单建的才提交")
+)
+@root_option
+def new_village(
+    township: str,
+    slug: str,
+    name: str,
+    code: str,
+    kind: str,
+    root: Path,
+    village_list: Path | None = None,
+    commits: bool | None = None,
+) -> None:
+    """Write each new village's village.yaml and empty register, or none of them."""
+    if bool(township) if village_list else not code:
+        raise click.UsageError(_("请写「乡镇 网址名 村名 代码」，或者只写 --villages 名单"))
+    require_owner(root)
+    config = load_config(root)
+    county = walk_county(config)
+    if village_list is None:
+        village = VillageAnswer(name, code, kind, resolve_township(county, township), slug)
+        plan = _plan_of_one(village, county)
+    else:
+        plan = _plan_of_list(village_list, config, county)
+    paths = _write(plan, config, county)
+    if village_list is None:
+        path = paths[0].parent
+        click.echo(_("已新建 {path}，请补上联系电话，再用 cunwu new 建表").format(path=path))
+    else:
+        text = _("新建了 {townships} 个乡镇、{villages} 个村（社区）")
+        click.echo(text.format(townships=len(plan.townships), villages=len(plan.villages)))
+    for note in plan.notes:
+        click.echo(note)
+    # Scripts commit a single village themselves, and git fails where nothing is left to commit.
+    if paths and (village_list is not None if commits is None else commits):
+        _commit(root, paths, name or _(" {count} 个村（社区）").format(count=len(plan.villages)))
+    elif paths:
+        click.echo(_("还没有提交：请 git add、git commit；在填报台交这个村的第一张表时，也会提交"))
+
+
+def _plan_of_one(village: VillageAnswer, county: County) -> VillagePlan:
+    for other in county.villages:
+        if village.slug == other.slug or village.code in (other.code, *other.former_codes):
+            raise click.UsageError(_("网址名或代码已被{village}使用").format(village=other.name))
+    if not FOLDER.fullmatch(village.slug):
+        finding = Finding.of("folder-name", Place(""), name=village.slug)
+        raise click.UsageError(f"{finding.message}。{finding.hint}")
+    return VillagePlan(villages=(village,))
+
+
+def _plan_of_list(path: Path, config: CountyConfig, county: County) -> VillagePlan:
+    settings = config.settings
+    townships = [TownshipAnswer(t.name, t.code, t.folder) for t in county.townships]
+    code = settings.county_code.ljust(12, "0")
+    try:
+        return plan_villages(read_village_list(path), code, townships, county.villages, settings.languages)
+    except AnswerError as error:
+        raise click.UsageError(str(error)) from None
+
+
+def _write(plan: VillagePlan, config: CountyConfig, county: County) -> list[Path]:
+    """Write the plan's files and return their paths; removes them again if the county cannot read them."""
+    content = config.settings.content
+    files = place_files(plan.townships, plan.villages, config.catalogue)
+    folders = dict.fromkeys((content / name).parent for name in files)
+    for folder in folders:
+        if folder.exists():
+            raise click.UsageError(_("{path} 已经存在").format(path=folder))
+    try:
+        for name, text in files.items():
+            write_atomic(content / name, text)
+        for finding in walk_county(config).findings:
+            if finding not in county.findings:
+                raise click.UsageError(f"{finding.message}。{finding.hint}")
+    except BaseException:
+        # A half-written village would block the next attempt.
+        for folder in folders:
+            shutil.rmtree(folder, ignore_errors=True)
+        raise
+    return [content / name for name in files]
+
+
+def _commit(root: Path, paths: list[Path], what: str) -> None:
+    try:
+        commit = commit_new_files(root, paths, _("新建{villages}").format(villages=what))
+    except SetupError as error:
+        text = _("文件写好了，但没有提交。请自己 git add、git commit。{problem}")
+        raise SetupError(text.format(problem=error.problem)) from None
+    if commit:
+        click.echo(_("已提交（{commit}）").format(commit=commit[:7]))

@@ -1,0 +1,38 @@
+"""cunwu owners: writes the code host's file of who must approve which changes."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import click
+
+from generator._internal.commands.common_options import output_option, root_option, write_report
+from generator._internal.config.code_owners import FORMS, code_owners
+from generator._internal.config.county_config import load_config
+from generator._internal.config.people import load_staff
+from generator._internal.messages import N_, _
+from generator._internal.records.find_files import walk_county
+
+
+@click.command()
+@click.option(
+    "--format", "form", type=click.Choice(FORMS), default="github", help=N_("给哪个平台看；默认 github")
+)
+@root_option
+@output_option
+def owners(form: str, root: Path, output: Path | None) -> None:
+    """Write the owners of each village's files; exit 1 if people.yaml names an unknown place."""
+    config = load_config(root)
+    county = walk_county(config)
+    staff = load_staff(root)
+    titles = {village.folder: village.name for village in county.villages}
+    titles |= {township.folder: township.name for township in county.townships}
+    content = config.settings.content.relative_to(root).as_posix()
+    write_report(code_owners(staff, content, form, titles), output)
+    listed = {place for person in (*staff.editors, *staff.reviewers) for place in person.places}
+    unknown = sorted(listed - {".", *titles})
+    if unknown:
+        click.echo(
+            _("名单里的这些地方在 content 里没有：{places}").format(places="、".join(unknown)), err=True
+        )
+        raise SystemExit(1)

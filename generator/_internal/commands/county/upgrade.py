@@ -1,0 +1,117 @@
+"""cunwu upgrade: bring a county's repository to the installed engine, and say first what that changes."""
+
+from __future__ import annotations
+
+import difflib
+from collections.abc import Iterator
+from importlib.metadata import version
+from pathlib import Path
+
+import click
+
+from generator._internal.config.county_config import load_config
+from generator._internal.importer.write.shorten_records import shorten_county
+from generator._internal.messages import N_, _
+from generator._internal.scaffold.engine_lock import is_pinned
+from generator._internal.scaffold.upgrade_files import (
+    FileAction,
+    Upgrade,
+    UpgradeStep,
+    apply_upgrade,
+    plan_upgrade,
+)
+from generator._internal.system.atomic_write import write_atomic
+
+_TITLES = {
+    FileAction.ADDED: N_("新增"),
+    FileAction.CHANGED: N_("改动"),
+    FileAction.REMOVED: N_("删去"),
+    FileAction.KEPT: N_("本县改过，程序也有新的，保留本县的，请人看一看"),
+    FileAction.OWN: N_("本县改过，程序没有变，保留"),
+    FileAction.GONE: N_("本县删去了，不再放回"),
+}
+
+
+@click.command()
+@click.argument(
+    "folder",
+    metavar="[DIR]",
+    type=click.Path(exists=True, file_okay=False, resolve_path=True, path_type=Path),
+    default=".",
+)
+@click.option("--apply", "applies", is_flag=True, help=N_("真的改；不加只说会改什么"))
+@click.option("--diff", "shows_diff", is_flag=True, help=N_("逐行列出每个文件的改动"))
+@click.option(
+    "--engine", "requirement", help=N_("本程序的安装包（.whl），或 pip 读的一行；默认照旧"), default=""
+)
+@click.option(
+    "--records",
+    "shortens",
+    is_flag=True,
+    help=N_("改记录：算得出的结余、合计清空，以后更正一个数，git 里只改一行；网页和下载照旧"),
+)
+def upgrade(folder: Path, applies: bool, shows_diff: bool, requirement: str, shortens: bool) -> None:
+    """Say what the installed engine would change in DIR, and with --apply change it."""
+    if shortens:
+        _shorten(folder, applies=applies)
+        return
+    plan = plan_upgrade(folder, version("cunwu"), requirement)
+    for line in _lines(plan, shows_diff=shows_diff):
+        click.echo(line)
+    if not is_pinned(plan.new.requirement):
+        click.echo(unpinned())
+    if not plan.is_needed:
+        click.echo(_("已经是 {engine} 版，没有要改的").format(engine=plan.new.engine))
+        return
+    if not applies:
+        click.echo(_("现在什么也没有改；加上 --apply 才改"))
+        return
+    apply_upgrade(folder, plan)
+    taken = sum(1 for step in plan.steps if step.is_taken)
+    click.echo(
+        _(
+            "已从 {old} 版升级到 {new} 版，改了 {count} 个文件。请看一遍 git diff，再 git add 和 git commit"
+        ).format(old=plan.old.engine, new=plan.new.engine, count=taken)
+    )
+    # A schema that the county kept may not fit the new engine: report that now, not at the next push.
+    load_config(folder)
+
+
+def _shorten(folder: Path, *, applies: bool) -> None:
+    """Empty the derived cells of all records, or only count the files that have any."""
+    shortened = dict(shorten_county(load_config(folder, needs_private=False)))
+    for path, content in shortened.items() if applies else ():
+        write_atomic(folder / path, content)
+    if applies:
+        message = _("清空了 {count} 个文件里算得出的格子。请运行 cunwu check，再 git commit")
+    else:
+        message = _("有 {count} 个文件写着算得出的结余、合计。现在什么也没有改；加上 --apply 才改")
+    click.echo(message.format(count=len(shortened)))
+
+
+def unpinned() -> str:
+    """Return the advice for when the digest of the engine's wheel is unknown."""
+    return _(
+        "程序自己的指纹还不知道（不是从安装包装的），推送后的流程装到它会停下："
+        "拿到 cunwu-….whl，运行 cunwu upgrade --engine cunwu-….whl --apply，再提交"
+    )
+
+
+def _lines(plan: Upgrade, *, shows_diff: bool) -> Iterator[str]:
+    if plan.old.engine != plan.new.engine:
+        yield _("程序：{old} → {new}").format(old=plan.old.engine, new=plan.new.engine)
+    for action, title in _TITLES.items():
+        steps = [step for step in plan.steps if step.fate is action]
+        if steps:
+            yield _("{title}（{count} 个文件）：").format(title=_(title), count=len(steps))
+        for step in steps:
+            added, removed = step.counts()
+            yield f"  {step.path}  +{added} −{removed}"
+            if shows_diff and action is not FileAction.GONE:
+                yield from _diff(step)
+
+
+def _diff(step: UpgradeStep) -> Iterator[str]:
+    old, new = ((c or b"").decode("utf-8", "replace").splitlines() for c in (step.before, step.after))
+    for line in difflib.unified_diff(old, new, step.path, step.path, lineterm=""):
+        yield f"    {line}"

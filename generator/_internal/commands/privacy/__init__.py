@@ -1,0 +1,1 @@
+"""cunwu privacy and its verbs."""

@@ -1,0 +1,239 @@
+"""cunwu privacy: find personal data, and report each leak by place and kind, never by value."""
+
+from __future__ import annotations
+
+import json
+import os
+from collections.abc import Iterable, Iterator, Sequence
+from contextlib import suppress
+from datetime import UTC, datetime
+from pathlib import Path
+
+import click
+
+from generator._internal.commands.common_options import china_date, show_pictures_read
+from generator._internal.config.settings import load_settings
+from generator._internal.formats.ocr.reader import use_models, why_not
+from generator._internal.messages import N_, _
+from generator._internal.messages.findings.privacy_findings import (
+    IN_PICTURE,
+    KINDS,
+    PLACES,
+    is_in_picture,
+    place_words,
+)
+from generator._internal.model.finding import SetupError
+from generator._internal.privacy.allowlist import Allowlist, load_allowances
+from generator._internal.privacy.leaks import UNREADABLE, Leak, has_errors
+from generator._internal.privacy.scan.scan_folder import Tally, scan_path
+
+
+class _PrivacyGroup(click.Group):
+    """Imports the other commands only when asked for one: every commit and push waits for ``scan``."""
+
+    def list_commands(self, ctx: click.Context) -> list[str]:
+        self._add_other_commands()
+        return super().list_commands(ctx)
+
+    def get_command(self, ctx: click.Context, cmd_name: str) -> click.Command | None:
+        if cmd_name not in self.commands:
+            self._add_other_commands()
+        return super().get_command(ctx, cmd_name)
+
+    def _add_other_commands(self) -> None:
+        from generator._internal.commands.privacy.privacy_hooks import install_hook
+        from generator._internal.commands.privacy.privacy_mask import mask
+        from generator._internal.commands.privacy.privacy_purge import purge
+        from generator._internal.commands.privacy.privacy_seal import expire, seal, withhold
+        from generator._internal.commands.privacy.privacy_sweep import sweep
+
+        for command in (seal, expire, withhold, mask, purge, sweep, install_hook):
+            self.add_command(command)
+
+
+@click.group(cls=_PrivacyGroup)
+def privacy() -> None:
+    """Group the commands of the privacy guard."""
+
+
+@privacy.command(help=N_("查一个文件夹、一个文件或整个仓库，只说在哪里、是什么，不重复内容"))
+@click.argument("path", type=click.Path(exists=True, path_type=Path), default=".")
+@click.option("--history", is_flag=True, help=N_("查仓库的全部历史：每个文件的每个版本、每条提交说明"))
+@click.option("--range", "pushed", metavar="A..B", help=N_("查一次推送新增的全部提交；A 全为 0 表示新分支"))
+@click.option("--staged", is_flag=True, help=N_("查暂存区里将要提交的内容"))
+@click.option(
+    "--message",
+    type=click.Path(exists=True, dir_okay=False, path_type=Path),
+    help=N_("查写在这个文件里的提交说明（供 commit-msg 钩子使用）"),
+)
+@click.option("--format", "form", type=click.Choice(["text", "json"]), default="text", help=N_("输出格式"))
+@click.option("--exclude", multiple=True, metavar="NAME", help=N_("不查叫这个名字的文件夹，可写多次"))
+def scan(
+    path: Path,
+    history: bool,
+    pushed: str | None,
+    staged: bool,
+    message: Path | None,
+    form: str,
+    exclude: tuple[str, ...],
+) -> None:
+    """Print the leaks and exit 1 when any of them is an error."""
+    if sum((history, pushed is not None, staged, message is not None)) > 1:
+        raise click.UsageError(_("--history、--range、--staged、--message 只能选一个"))
+    folder = path if path.is_dir() else path.parent
+    county = county_around(folder.resolve())
+    if county is not None:
+        with suppress(SetupError):  # a county that cannot be built is scanned all the same
+            use_models(load_settings(county, needs_private=False).ocr_models)
+    allowances = load_allowances(county or folder.resolve())
+    tally = Tally()
+    if history or staged or pushed is not None or message is not None:
+        base, leaks = _git_leaks(folder, history, pushed, message, tally)
+    else:
+        base = folder.resolve()
+        leaks = scan_path(path, exclude=exclude, tally=tally, progress=show_pictures_read)
+    if county is None and (history or pushed is not None):
+        # A server keeps the repository without its files.
+        allowances = _allowances_pushed(base, pushed)
+    top = county or base
+
+    def named(file: str) -> str:
+        return Path(os.path.relpath(base / file, top)).as_posix()
+
+    reported = list(allowances.keep(leaks, china_date(datetime.now(UTC)), named=named))
+    if base == top and not (staged or pushed or message):
+        reported.extend(allowances.unused())
+    if form == "json":
+        click.echo(json.dumps([leak.facts() for leak in reported], ensure_ascii=False, indent=1))
+    else:
+        for line in report_lines(reported):
+            click.echo(line)
+        click.echo(summary_line(reported, tally))
+    if has_errors(reported):
+        raise SystemExit(1)
+
+
+def _git_leaks(
+    folder: Path, history: bool, pushed: str | None, message: Path | None, tally: Tally
+) -> tuple[Path, Iterable[Leak]]:
+    from generator._internal.git.queries import find_top
+    from generator._internal.privacy.scan.scan_git import scan_history, scan_message, scan_range, scan_staged
+
+    top = find_top(folder)
+    if top is None:
+        raise click.UsageError(_("{path} 不在 git 仓库里").format(path=folder))
+    if message is not None:
+        return top, scan_message(message.read_text(encoding="utf-8", errors="replace"), tally=tally)
+    if history:
+        return top, scan_history(top, tally=tally)
+    if pushed is not None:
+        # Hooks name the commit that is pushed; the publishing script asks up to HEAD, which is stored.
+        is_push = not pushed.endswith("..HEAD")
+        return top, scan_range(top, _without_erased(top, pushed), tally=tally, is_push=is_push)
+    return top, scan_staged(top, tally=tally)
+
+
+def _without_erased(top: Path, pushed: str) -> str:
+    """Return the range to scan; exit 1 where the push brings back what a purge took out."""
+    from generator._internal.git.run_git import git_output
+
+    # Most counties have no purge, and every push waits for these imports.
+    tips = ("HEAD", pushed.rpartition("..")[2])
+    if not any(git_output(top, "ls-tree", "--end-of-options", tip, "purges", in_hook=True) for tip in tips):
+        return pushed
+    from generator._internal.git.purge.erased_history import judge_push
+
+    new_commits, findings = judge_push(top, pushed)
+    if findings:
+        from generator._internal.reports.finding_text import line_with_file
+
+        click.echo("\n".join(map(line_with_file, findings)), err=True)
+        raise SystemExit(1)
+    return new_commits
+
+
+def _allowances_pushed(top: Path, pushed: str | None) -> Allowlist:
+    from generator._internal.privacy.scan.scan_git import allowances_at
+
+    return allowances_at(top, (pushed or "").rpartition("..")[2] or "HEAD")
+
+
+def county_around(folder: Path) -> Path | None:
+    """Return the nearest county at or above ``folder``."""
+    for place in (folder, *folder.parents):
+        if (place / "site_config" / "county.yaml").is_file():
+            return place
+    return None
+
+
+def report_lines(leaks: Sequence[Leak]) -> Iterator[str]:
+    """Yield the leaks by file, then what could not be checked; of many alike the rest is counted."""
+    if not leaks:
+        return
+    from generator._internal.reports.finding_text import SHOWN_ALIKE, finding_lines
+
+    by_file: dict[str, list[Leak]] = {}
+    for leak in leaks:
+        if leak.kind != UNREADABLE:
+            by_file.setdefault(leak.file, []).append(leak)
+    rest = _("同类的还有 {count} 处没有列出 [{code}]，用 --format json 全部列出")
+    for file, file_leaks in by_file.items():
+        yield file or PLACES["commit-message"]
+        yield from finding_lines(map(_as_finding, file_leaks), rest, SHOWN_ALIKE)
+    yield from _unread_lines([leak for leak in leaks if leak.kind == UNREADABLE])
+
+
+def _as_finding(leak: Leak) -> dict[str, str]:
+    wording = KINDS[leak.kind]
+    place = {"sheet": "", "cell": place_of(leak).strip(), "column": "", "line": ""}
+    return place | {
+        "severity": leak.severity.value,
+        "message": wording.message,
+        "hint": IN_PICTURE if leak.is_error and is_in_picture(leak.where) else wording.hint,
+        "code": leak.kind,
+    }
+
+
+def _unread_lines(leaks: Sequence[Leak]) -> Iterator[str]:
+    if not leaks:
+        return
+    from generator._internal.reports.finding_text import SHOWN_ALIKE, severity_word
+
+    yield f"{KINDS[UNREADABLE].message}：{KINDS[UNREADABLE].hint}"
+    # Errors first: they block the commit or the publication.
+    ordered = sorted(leaks, key=lambda leak: not leak.is_error)
+    for leak in ordered[:SHOWN_ALIKE]:
+        yield f"  {severity_word(_as_finding(leak))}：{leak.file} {place_of(leak).rstrip('， ')}"
+    if len(leaks) > SHOWN_ALIKE:
+        yield "  " + _("还有 {count} 处没有列出，用 --format json 全部列出").format(
+            count=len(leaks) - SHOWN_ALIKE
+        )
+
+
+def place_of(leak: Leak) -> str:
+    """Return where in its file a leak stands, in words, with a space behind it; "" for the whole file."""
+    words = []
+    if leak.cell:
+        words.append(_("{cell} 格").format(cell=leak.cell))
+    elif leak.line:
+        words.append(_("第 {line} 行").format(line=leak.line))
+    if leak.column:
+        words.append(_("「{column}」").format(column=leak.column))
+    words.append(place_words(leak.sheet, leak.where))
+    return " ".join(word for word in words if word) + " " if any(words) else ""
+
+
+def summary_line(leaks: Sequence[Leak], tally: Tally) -> str:
+    """Return the last line of a report: how much was read, what was not, what was found."""
+    summary = _("查了 {files} 个文件").format(files=tally.files)
+    if tally.unchecked:
+        summary += _("，其中 {unchecked} 个有内容无法检查").format(unchecked=tally.unchecked)
+    if tally.unseen:
+        message = _("，{count} 张图片上的字没有看（{why}），要人看")
+        summary += message.format(count=tally.unseen, why=_(why_not()))
+    if not leaks:
+        return summary + _("，没有发现不该公开的个人信息")
+    errors = sum(1 for leak in leaks if leak.is_error)
+    return summary + _("：错误 {errors} 处，提醒 {warnings} 处").format(
+        errors=errors, warnings=len(leaks) - errors
+    )

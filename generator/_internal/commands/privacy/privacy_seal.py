@@ -1,0 +1,96 @@
+"""cunwu privacy seal, expire and withhold: commit to lists of persons, and remove them in time."""
+
+from __future__ import annotations
+
+import secrets
+from datetime import date
+from pathlib import Path
+
+import click
+
+from generator._internal.commands.clerk.poster import clear_expired_posters
+from generator._internal.commands.common_options import as_of_option, day_of_lists, root_option
+from generator._internal.messages import N_, _
+
+_SALT_BYTES = 32
+
+
+@click.command(help=N_("给每份个人名单写下承诺（户数、合计和加盐的校验值），期满删除名单以后仍可核对"))
+@root_option
+def seal(root: Path) -> None:
+    """Write a commitment for every list of persons that has no current one, and list them."""
+    from generator._internal.config.county_config import load_config
+    from generator._internal.privacy.redact.expire_lists import commit_to_lists
+    from generator._internal.records.find_files import walk_county
+
+    config = load_config(root)
+    written = 0
+    for sealed in commit_to_lists(config, walk_county(config), lambda: secrets.token_hex(_SALT_BYTES)):
+        written += 1
+        click.echo(
+            _("{title}：{rows} 行 → {path}").format(title=sealed.title, rows=sealed.rows, path=sealed.path)
+        )
+    click.echo(
+        _("写了 {count} 份承诺，请和名单一起提交（承诺放公开的库，名单和盐值留在不公开的目录）").format(
+            count=written
+        )
+        if written
+        else _("名单都已有承诺，没有要写的")
+    )
+
+
+@click.command(help=N_("公示期满的名单：删去各行和盐值，只留户数、合计和承诺"))
+@root_option
+@as_of_option
+@click.option("--dry-run", is_flag=True, help=N_("只说会删哪些，不动文件"))
+def expire(root: Path, as_of: date | None, dry_run: bool) -> None:
+    """Drop the rows of every list whose display is over, and say what was removed."""
+    from generator._internal.config.county_config import load_config
+    from generator._internal.git.queries import find_top
+    from generator._internal.privacy.redact.expire_lists import expire_lists
+    from generator._internal.records.find_files import walk_county
+
+    config = load_config(root)
+    day = as_of or day_of_lists(config.settings)
+    if not dry_run and not config.settings.is_demo:
+        # What is deleted cannot be shown for the rest of its days.
+        day = min(day, day_of_lists(config.settings))
+    if not dry_run:
+        clear_expired_posters(root)
+    removed = 0
+    for expired in expire_lists(config, walk_county(config), day, keeps_files=dry_run):
+        removed += 1
+        click.echo(
+            _("{title}：{rows} 行，公示到 {until} → {path}").format(
+                title=expired.title, rows=expired.rows, until=expired.shown_until, path=expired.path
+            )
+        )
+    if not removed:
+        click.echo(_("没有期满的名单"))
+        return
+    click.echo((_("会删去 {count} 份名单") if dry_run else _("删去了 {count} 份名单")).format(count=removed))
+    private = config.settings.private_content
+    if private is not None and find_top(private) is not None:
+        click.echo(_("名单所在的目录有版本历史，旧版本里还有：请用 cunwu privacy purge --file 清除"))
+
+
+@click.command(help=N_("从生成好的网站里拿掉正在公示的名单，再放进缓存或附件；下一次生成会补上"))
+@click.argument("site", type=click.Path(exists=True, file_okay=False, path_type=Path), default="site")
+@root_option
+def withhold(site: Path, root: Path) -> None:
+    """Remove the files that show persons from SITE, since a copy of it may outlive their display."""
+    from generator._internal.build.jobs import manifest_path
+    from generator._internal.config.county_config import load_config
+    from generator._internal.publish.private_pages import files_with_persons
+    from generator._internal.publish.server.web_server import passing_lists
+
+    count = 0
+    for path in list(files_with_persons(site, passing_lists(load_config(root)))):
+        path.unlink()
+        for name in path.relative_to(site).parts:
+            # The manifest's new modification time shows the next build that pages are missing.
+            manifest = site / manifest_path(name)
+            if manifest.is_file():
+                manifest.touch()
+        count += 1
+    click.echo(_("拿掉了 {count} 个列有个人的文件").format(count=count))

@@ -1,0 +1,198 @@
+"""cunwu privacy sweep: clears the machine that publishes, and its mirrors, of what was erased."""
+
+from __future__ import annotations
+
+import os
+import shutil
+from collections.abc import Iterator, Sequence
+from pathlib import Path
+
+import click
+
+from generator._internal.commands.common_options import root_option
+from generator._internal.config.settings import lists_folder
+from generator._internal.messages import N_, _
+from generator._internal.model.finding import SetupError
+
+LEFT_OVER = "[purge-left]"
+_STAMP = "cunwu-swept"
+
+
+@click.command(
+    help=N_("清除以后，在发布的机器上删去旧的提交、缓存和留着的网站，并更新别处的副本；发布的脚本自己会运行")
+)
+@click.argument("target", type=click.Path(file_okay=False, resolve_path=True, path_type=Path))
+@root_option
+def sweep(target: Path, root: Path) -> None:
+    """Remove everything from before the erasures of the county at ``root``; exit 1 where something stays."""
+    from generator._internal.git.purge.purge_record import record_digests
+    from generator._internal.git.queries import find_top
+    from generator._internal.history.county_erasures import purged_lists
+
+    problems: list[str] = []
+    if erasures := _erasures(root):
+        forget_output(root)
+        branches: list[str] = []
+        problems += _sweep_sites(root, target, erasures, branches)
+        problems += sweep_other_folders(root, target, branches)
+        # Of lists and receipts the public repository has only the pages on its sites' branches.
+        state = [*erasures, *branches] if branches else list(record_digests(root))
+        store = _server_store(root)
+        for top in (root, *filter(None, [store])) if state else ():
+            problems += _sweep_repository(top, state, is_server=store is not None)
+    lists = purged_lists(root, lists_folder(root))
+    if lists is not None and find_top(lists) == lists:
+        problems += _sweep_repository(lists, list(record_digests(lists)), is_server=False)
+    for problem in problems:
+        click.echo(_("没有清除干净：{problem}").format(problem=problem) + f" {LEFT_OVER}", err=True)
+    if problems:
+        raise SystemExit(1)
+
+
+def _erasures(root: Path) -> list[str]:
+    from generator._internal.history.county_erasures import county_erasures
+
+    return [note.digest for note in county_erasures(root, lists_folder(root))]
+
+
+def forget_output(root: Path) -> None:
+    """Delete the pages, caches and posters that the county at ``root`` made before its last erasure."""
+    from generator._internal.build.build_lock import build_lock
+    from generator._internal.build.build_paths import BuildPaths
+    from generator._internal.build.forget_purged import forget_purged
+    from generator._internal.build.write_output import require_own_output
+
+    places = BuildPaths.below(root)
+    if places.states.parent.is_dir() or places.site.is_dir():
+        require_own_output(root, (places.site, places.audit, places.states.parent))
+        with build_lock(places.states):
+            forget_purged(root, places, lists_folder(root))
+
+
+def sweep_other_folders(root: Path, target: Path | None, branches: list[str]) -> Iterator[str]:
+    """Yield what is left from before the purges in the folders that ``root`` published to, but ``target``.
+
+    They are named and not renewed: each publication adds to the log, so somebody must want it.
+    """
+    from generator._internal.publish.mirrors.known_mirrors import is_before, known_targets
+
+    purges = _erasures(root)
+    for folder in known_targets(root) if purges else ():
+        if folder != target and is_before(folder, purges):
+            yield _old_folder(root, folder)
+        elif folder != target:
+            yield from _sweep_sites(root, folder, purges, branches)
+
+
+def _old_folder(root: Path, folder: Path) -> str:
+    return _(
+        "{folder} 里还是清除以前的网站。请在 {root} 里运行 cunwu build 和 "
+        "cunwu publish {folder} --push；不再用的，删去整个文件夹"
+    ).format(folder=folder, root=root)
+
+
+def _keep_only(target: Path, served: Path) -> None:
+    from generator._internal.publish.releases.release_folders import LOCK, log_line_number, remove_older
+    from generator._internal.publish.releases.village_trees import garbage_collect
+    from generator._internal.system.file_lock import file_lock
+
+    with file_lock(target / LOCK, lambda process: None):
+        remove_older(target, 1, log_line_number(served))
+        garbage_collect(target)
+
+
+def _sweep_sites(root: Path, target: Path, purges: Sequence[str], branches: list[str]) -> Iterator[str]:
+    """Remove the releases from before the purges and renew the mirrors; yield what is left.
+
+    ``branches`` receives the branches that hold no site from before.
+    """
+    from generator._internal.model.publication_log import NAME as LOG
+    from generator._internal.model.publication_log import read_log
+    from generator._internal.publish.releases.release_folders import current_release
+
+    served = current_release(target)
+    if served is None:
+        return
+    lines = {entry.record: entry.number for entry in read_log((served / LOG).read_bytes())[0]}
+    if not lines.keys() >= set(purges):
+        _keep_only(target, served)
+        yield _("正在公开的还是清除以前的网站。请改好上面说的问题，马上再发布")
+        return
+    yield from _renew_mirrors(root, target, served, max(lines[purge] for purge in purges), branches)
+
+
+def _renew_mirrors(root: Path, target: Path, served: Path, last: int, branches: list[str]) -> Iterator[str]:
+    """Copy ``served`` to each mirror that shows a log line before ``last``; yield those out of reach."""
+    from generator._internal.commands.server.mirrors import copy_to_mirrors, mirror_targets
+    from generator._internal.commands.server.publish import put_on_branch
+    from generator._internal.config.county_config import load_config
+    from generator._internal.publish.mirrors.known_mirrors import NOTE, known_mirrors
+    from generator._internal.publish.releases.release_folders import log_line_number
+
+    for mirror, line in known_mirrors(target).items():
+        try:
+            if line < last and mirror.branch:
+                message = _("第 {number} 次公开").format(number=log_line_number(served))
+                put_on_branch(root, served, mirror.branch, mirror.remote, message, forgets=True)
+            elif line < last:
+                onward = mirror_targets(mirror.bucket, mirror.endpoint, mirror.machine, mirror.ssh)
+                copy_to_mirrors(served, onward, load_config(root, needs_private=False))
+        except SetupError as problem:
+            yield _(
+                "{name} 上还是清除以前的网站（{problem}）。请照平时的办法再往那里发布一次；"
+                "已经撤掉的副本，从 {note} 里删去那一行"
+            ).format(name=mirror.name, problem=problem, note=target / NOTE)
+        else:
+            branches += [mirror.name] if mirror.branch else []
+
+
+def _server_store(root: Path) -> Path | None:
+    """Return the bare repository whose hooks publish from the working clone ``root``, or None."""
+    from generator._internal.git.run_git import git_output
+
+    origin = git_output(root, "config", "--get", "remote.origin.url")
+    if not origin or not (root / origin).is_dir():
+        return None
+    work = git_output(root / origin, "config", "--get", "cunwu.work")
+    return root / origin if work and Path(work).resolve() == root.resolve() else None
+
+
+def _sweep_repository(top: Path, purges: Sequence[str], *, is_server: bool) -> Iterator[str]:
+    """Delete the erased objects of one repository, once for each state of ``purges``; yield what is left.
+
+    A server also deletes the branches and tags that lead to them. Elsewhere they are somebody's work.
+    """
+    from generator._internal.git.purge.erased_history import (
+        git_folder,
+        proved_records,
+        prune,
+        stale_refs,
+        stored_remains,
+    )
+    from generator._internal.git.run_git import git_output, run_git
+
+    folder, state = git_folder(top), "\n".join(purges)
+    stamp = folder / _STAMP
+    if stamp.is_file() and stamp.read_text("utf-8") == state:
+        return
+    records = proved_records(top, "HEAD", "HEAD")
+    own = git_output(top, "symbolic-ref", "--quiet", "HEAD")
+    for ref in stale_refs(top, stored_remains(top, records)):
+        if ref != own and (is_server or ref.startswith("refs/remotes/")):
+            run_git(top, "update-ref", "--no-deref", "-d", ref)
+            if folder == top:
+                click.echo(_("删去了 {ref}：它还连着清除以前的历史").format(ref=ref))
+    prune(top)
+    if "CUNWU_NIGHT" not in os.environ:
+        # The last night's findings quote cells.
+        (folder / "cunwu-night.txt").unlink(missing_ok=True)
+    if any(record.removed for record in records):
+        from generator._internal.formats.ocr.reader import kept_folder
+
+        shutil.rmtree(kept_folder().parent, ignore_errors=True)
+    remains = stored_remains(top, records)
+    if any(not remains.isdisjoint(record.commits) for record in records):
+        yield _("{folder} 里还有清除以前的提交：请删去连着它们的分支和标签，再运行一次").format(folder=top)
+        return
+    stamp.write_text(state, "utf-8")
+    click.echo(_("已删去清除以前的提交：{folder}").format(folder=top))

@@ -1,0 +1,49 @@
+"""What a purge in the lists' repository needs of the county's: its list of signers, and its log."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+from generator._internal.config.settings import lists_folder
+from generator._internal.git.purge.purge_record import ALLOWED
+from generator._internal.git.run_git import git_output
+from generator._internal.git.ssh_signatures import Signer, find_signer
+from generator._internal.messages import _
+from generator._internal.model.finding import SetupError
+
+_SETTINGS = "site_config/county.yaml"
+
+
+def holds_lists(root: Path) -> bool:
+    """Return whether the repository at ``root`` is taken for that of lists: it is no county's."""
+    return not (root / _SETTINGS).is_file()
+
+
+def county_beside(root: Path) -> Path | None:
+    """Return the county, around or beside ``root``, whose lists lie in that repository."""
+    beside = sorted(path.parents[1] for path in root.parent.glob(f"*/{_SETTINGS}"))
+    for county in (root.parent, *beside) if holds_lists(root) else ():
+        private = lists_folder(county)
+        if private is not None and private.resolve().is_relative_to(root):
+            return county
+    return None
+
+
+def purge_signer(root: Path, key: Path | None) -> Signer:
+    """Return who signs a purge at ``root``; one of lists is signed by a key that their county lists."""
+    county = county_beside(root)
+    if county is not None and (county / ALLOWED).is_file():
+        signs_from = root if git_output(root, "config", "user.signingkey") else county
+        try:
+            return find_signer(signs_from, key, county / ALLOWED)
+        except SetupError as problem:
+            message = _("名单的清除用县的仓库（{folder}）里登记的钥匙签名，不签名的加 --unsigned。{problem}")
+            raise SetupError(message.format(folder=county, problem=problem)) from None
+    if holds_lists(root) and not (root / ALLOWED).is_file():
+        raise SetupError(
+            _(
+                "名单的清除用县的仓库里登记的钥匙签名（{file}），旁边没有找到这个文件。"
+                "请把县的仓库克隆到旁边，在那里登记钥匙；不签名的加 --unsigned"
+            ).format(file=ALLOWED)
+        )
+    return find_signer(root, key, root / ALLOWED)

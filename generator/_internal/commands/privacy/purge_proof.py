@@ -1,0 +1,172 @@
+"""Checks a purge by what readers get: the cells of the records, and the pages that are made of them."""
+
+from __future__ import annotations
+
+import csv
+import html
+import io
+import re
+from collections.abc import Iterator
+from dataclasses import dataclass
+from datetime import date
+from functools import partial
+from pathlib import Path
+
+import click
+
+from generator._internal.checks.receipt_checks import read_with_receipts
+from generator._internal.commands.common_options import effective_date
+from generator._internal.config.county_config import CountyConfig, load_config
+from generator._internal.formats.decode_text import decode_or_none
+from generator._internal.formats.text_piece import Piece
+from generator._internal.git.purge.value_patterns import ValuePatterns
+from generator._internal.git.run_git import git_output
+from generator._internal.history.corrections.erasures import read_erasures
+from generator._internal.messages import _
+from generator._internal.model.finding import Finding, SetupError
+from generator._internal.model.publication_log import NAME as LOG
+from generator._internal.model.publication_log import read_log
+from generator._internal.model.village import Village
+from generator._internal.privacy.extractors.yaml_text import read_yaml_text
+from generator._internal.records.find_files import walk_county
+from generator._internal.records.package_reader import PackageReader
+from generator._internal.system.parallel_map import parallel_map
+
+_INLINE_TAG = re.compile(r"</?(?:a|b|i|u|s|em|strong|span|mark|small|code|br|wbr)\b[^<>]*>")
+_TAG = re.compile(r"<[^<>]*>")
+
+
+@dataclass(frozen=True, slots=True)
+class Inspection:
+    """The places that show a value, and the errors that keep something off the site; neither repeats a value.
+
+    ``errors`` maps a file, a column and a code to the error's wording. ``unseen`` are the lists of persons
+    that are on display and that this machine lacks.
+    """
+
+    places: tuple[str, ...]
+    errors: dict[tuple[str, str, str], str]
+    unseen: tuple[str, ...]
+
+
+def inspect_records(root: Path, patterns: ValuePatterns, *, draws_pages: bool = True) -> Inspection:
+    """Return what the working tree at ``root`` shows of the values, and what is wrong in its records."""
+    paths = filter(None, (git_output(root, "ls-files", "-z") or "").split("\0"))
+    places = [place for path in paths for place in cells_with_value(root / path, path, patterns)]
+    findings: list[Finding] = []
+    unseen: list[str] = []
+    errors = {}
+    redact = patterns.removed_from_text
+    try:
+        if (root / "site_config" / "county.yaml").is_file():
+            config = load_config(root, needs_private=False)
+            county = walk_county(config)
+            findings += county.findings
+            day = effective_date(None, config.settings.as_of)
+            work = partial(_inspect_village, day=day, patterns=patterns if draws_pages else ValuePatterns(()))
+            for pages, found, lists in parallel_map(work, county.villages, make_tool=partial(_open, root)):
+                places += pages
+                findings += found
+                unseen += lists
+    except SetupError as problem:
+        errors["", "", ""] = redact(str(problem))
+    for finding in (finding for finding in findings if finding.is_error):
+        place = finding.place
+        where = _place(place.file, place.line, place.column)
+        # A message may quote a cell in a spelling that is not recognised.
+        errors[redact(place.file), redact(place.column or ""), finding.code] = (
+            f"{redact(where)} [{finding.code}]"
+        )
+    return Inspection(tuple(map(redact, places)), errors, tuple(map(redact, unseen)))
+
+
+def confirm_purge(root: Path, patterns: ValuePatterns, before: Inspection | None = None) -> bool:
+    """Print where a value is still shown, and the errors that are new since ``before``; return if none is."""
+    after = inspect_records(root, patterns)
+    broken = [text for key, text in after.errors.items() if before and key not in before.errors]
+    reasons = (erasure.record.reason for erasure in read_erasures(root))
+    is_in_reason = any(patterns.removed_from_text(reason) != reason for reason in reasons)
+    is_account = _is_logged_author(root, patterns)
+    if is_account:
+        click.echo(
+            _("没有清除干净：它是公开日志里的账号或密钥名称。日志不能改写，请以后换一个名称"), err=True
+        )
+    for place in after.places:
+        message = _("没有清除干净：{place} 读起来还有，写法不同。请照文件里的写法再清除一次")
+        if is_in_reason:
+            message = _("没有清除干净：{place} 还有。以前一次清除的原因里写了它，那里的再清除也去不掉")
+        elif is_account:
+            message = _("没有清除干净：{place} 还有")
+        click.echo(message.format(place=place), err=True)
+    for problem in broken:
+        message = _("清除以后不合要求，会从网站上撤下：{problem}。请运行 cunwu check，改好再推送")
+        click.echo(message.format(problem=problem), err=True)
+    for title in after.unseen:
+        message = _("没能核对：{title}正在公示，这里没有这份名单。请在有名单的机器上再运行一次")
+        click.echo(message.format(title=title), err=True)
+    if unread := after.errors.get(("", "", "")):
+        click.echo(_("生成不了网页，没能核对：{problem}").format(problem=unread), err=True)
+    return not (after.places or broken or after.unseen or unread or is_account)
+
+
+def _is_logged_author(root: Path, patterns: ValuePatterns) -> bool:
+    entries = read_log((root / LOG).read_bytes())[0] if (root / LOG).is_file() else []
+    authors = {author for entry in entries for names in entry.by.values() for author in names.split(",")}
+    return any(patterns.are_shown_in(author.partition(":")[2]) for author in authors)
+
+
+def cells_with_value(path: Path, shown: str, patterns: ValuePatterns) -> Iterator[str]:
+    """Yield the places in a table or a document whose text, once it is read, holds a value."""
+    is_record = path.suffix.lower() in (".csv", ".yaml", ".yml") and path.is_file()
+    text = decode_or_none(path.read_bytes()) if is_record and patterns.values else None
+    if text is None:
+        return
+    if path.suffix.lower() != ".csv":
+        for piece in read_yaml_text(text):
+            if isinstance(piece, Piece) and patterns.are_shown_in(piece.text):
+                yield _place(shown, piece.line)
+        return
+    try:
+        for line, row in enumerate(csv.reader(io.StringIO(text, newline="")), 1):
+            if patterns.are_shown_in(",".join(row)):
+                yield _place(shown, line)
+    except csv.Error:
+        yield from [shown] if patterns.are_shown_in(text) else ()
+
+
+def _open(root: Path) -> tuple[CountyConfig, PackageReader]:
+    config = load_config(root, needs_private=False)
+    return config, PackageReader(config)
+
+
+def _inspect_village(
+    tool: tuple[CountyConfig, PackageReader], village: Village, *, day: date, patterns: ValuePatterns
+) -> tuple[list[str], list[Finding], list[str]]:
+    """Return the pages of a village that show a value (its corrections too), its errors and missing lists."""
+    from generator._internal.site.public_table import is_on_display
+    from generator._internal.site.renderer import Renderer
+    from generator._internal.site.village.village_site import village_site
+    from generator._internal.site.village_data import load_village, read_history
+
+    config, reader = tool
+    records = read_with_receipts(reader, village, config)
+    book = load_village(records, config, day, read_history(village, config))
+    errors = [finding for finding in book.checked_village.findings if finding.is_error]
+    if not patterns.values:
+        return [], errors, []
+    unseen = [
+        f"{village.name} {one.resource.title}"
+        for one in book.checked_village.obligations
+        if one.resource is not None and one.resource.is_forgotten and is_on_display(one)
+    ]
+    pages = village_site(book, Renderer(config.root / "site_config" / "theme")).pages
+    return [page.path for page in pages if patterns.are_shown_in(_text_of(page.content))], errors, unseen
+
+
+def _text_of(content: str) -> str:
+    """Return the text of a page, with a bar between its cells and paragraphs."""
+    return html.unescape(_TAG.sub("|", _INLINE_TAG.sub("", content)))
+
+
+def _place(file: str, line: int | None, column: str | None = None) -> str:
+    return ":".join(str(part) for part in (file, line, column) if part)

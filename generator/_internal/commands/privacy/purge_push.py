@@ -1,0 +1,204 @@
+"""Brings a purge to the county's remote, and reports where the value may still be."""
+
+from __future__ import annotations
+
+import hashlib
+import tempfile
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from pathlib import Path
+
+import click
+
+from generator._internal.commands.privacy.privacy_sweep import LEFT_OVER, forget_output, sweep_other_folders
+from generator._internal.commands.privacy.purge_lists import county_beside, holds_lists
+from generator._internal.commands.privacy.purge_proof import cells_with_value
+from generator._internal.config.settings import load_settings
+from generator._internal.git.purge.erased_history import site_refs
+from generator._internal.git.purge.purge_history import PurgeRefusedError
+from generator._internal.git.purge.purge_record import ALLOWED
+from generator._internal.git.purge.value_patterns import ValuePatterns
+from generator._internal.git.queries import reaches
+from generator._internal.git.remote.remote_sync import fetch, remote_of, upstream_branch
+from generator._internal.git.run_git import feed_git, git_output, must_git
+from generator._internal.git.ssh_signatures import find_signer
+from generator._internal.messages import _
+from generator._internal.model.finding import SetupError
+from generator._internal.model.publication_log import NAME as LOG
+
+# A code host keeps these for merge requests and pipelines, and lets nobody push them.
+_OF_HOST = (
+    "refs/pull/",
+    "refs/merge-requests/",
+    "refs/pipelines/",
+    "refs/environments/",
+    "refs/keep-around/",
+)
+# Pictures, each without a history; they are erased one by one.
+_RECEIPTS = "refs/receipts/"
+
+
+@dataclass(frozen=True, slots=True)
+class PurgedRemote:
+    """A remote before the purge: the ids of its ``refs``, its ``main`` branch, and its built ``sites``.
+
+    ``of_host`` are the refs that only the code host can change.
+    """
+
+    name: str
+    main: str
+    refs: Mapping[str, str]
+    sites: tuple[str, ...] = ()
+    of_host: Mapping[str, str] = field(default_factory=dict)
+
+    @property
+    def tracking(self) -> str:
+        """Return what the main branch is called here."""
+        return _here(self.name, self.main)
+
+
+def open_remote(root: Path, key: Path | None) -> PurgedRemote:
+    """Fetch all that the remote holds; raises PurgeRefusedError where it would not take the purge."""
+    branch = must_git(root, "symbolic-ref", "HEAD")
+    name = remote_of(root, branch)
+    if name is None:
+        raise PurgeRefusedError(_("这个仓库没有远端，不能 --push"))
+    main, refs = upstream_branch(root, branch), _remote_refs(root, name)
+    of_host = {ref: refs.pop(ref) for ref in list(refs) if ref.startswith(_OF_HOST)}
+    refspecs = [f"+{ref}:{_here(name, ref)}" for ref in refs]
+    if main not in refs or not fetch(root, name, refspecs, is_trusted=False):
+        raise PurgeRefusedError(_("连不上远端「{remote}」，或没有权限").format(remote=name))
+    # A push may have arrived between the listing and the fetch.
+    refs = {ref: must_git(root, "rev-parse", _here(name, ref)) for ref in refs}
+    # The server of lists asks for no signature.
+    if not holds_lists(root):
+        _require_known_key(root, key, refs[main])
+    sites = site_refs(root)
+    return PurgedRemote(name, main, refs, tuple(ref for ref in refs if _here(name, ref) in sites), of_host)
+
+
+def _require_known_key(root: Path, key: Path | None, commit: str) -> None:
+    with tempfile.TemporaryDirectory(prefix="cunwu-") as folder:
+        allowed = Path(folder) / "allowed_signers"
+        allowed.write_bytes(feed_git(root, "cat-file", "blob", f"{commit}:{ALLOWED}").stdout)
+        try:
+            find_signer(root, key, allowed)
+        except SetupError as problem:
+            raise PurgeRefusedError(_("远端不会收这份清除记录：{problem}").format(problem=problem)) from None
+
+
+def push_purge(root: Path, remote: PurgedRemote, record: str) -> bool:
+    """Push the rewritten refs and print what the remote says; return whether all is clean and served."""
+    if not reaches(root, "HEAD", remote.tracking):
+        click.echo(_("没有推送：这里的提交和远端的有冲突。请重新克隆，在新的克隆里再清除一次"), err=True)
+        return False
+    others = {
+        ref: must_git(root, "rev-parse", _here(remote.name, ref))
+        for ref in remote.refs
+        if ref != remote.main and ref not in remote.sites
+    }
+    lease = f"--force-with-lease={remote.main}:{remote.refs[remote.main]}"
+    said = _push(root, lease, remote.name, f"HEAD:{remote.main}")
+    if said is None:
+        click.echo(_("没有推送成，服务器和网站上还有。请照上面的提示改好，再运行一次同样的命令"), err=True)
+        return False
+    # After the main branch: a server judges the other refs from where they leave it.
+    for ref, name in others.items():
+        if name != remote.refs[ref]:
+            _push(root, "--force", remote.name, f"{name}:{ref}")
+    now = _remote_refs(root, remote.name)
+    stale = [ref for ref, old in remote.refs.items() if now.get(ref) == old != others.get(ref)]
+    for ref in stale:
+        message = _("远端的 {ref} 还是清除以前的：放网站的分支请用 cunwu publish --branch 换掉，别的请删去")
+        click.echo(message.format(ref=ref), err=True)
+    # What is still stored here after the purge has been searched; of the rest nothing is known.
+    unseen = [ref for ref, old in remote.of_host.items() if feed_git(root, "cat-file", "-e", old).returncode]
+    if unseen:
+        message = _("平台自己管的 {ref} 等 {count} 处改不了，里面可能还有：请托管平台删去")
+        click.echo(message.format(ref=unseen[0], count=len(unseen)), err=True)
+    # A hook that runs after the push cannot fail it, so its words are the only sign.
+    return is_published(root, remote, record) and not (stale or unseen) and LEFT_OVER not in said
+
+
+def has_no_old_site(root: Path) -> bool:
+    """Return False, and say so, where a folder that this clone published to is from before a purge."""
+    problems = list(sweep_other_folders(county_beside(root) or root, None, []))
+    for problem in problems:
+        click.echo(_("没有清除干净：{problem}").format(problem=problem), err=True)
+    return not problems
+
+
+def finish_here(root: Path, patterns: ValuePatterns) -> bool:
+    """Delete this clone's pages and caches; return False, and say so, where a private list has the value."""
+    try:
+        private = load_settings(root, needs_private=False).private_content
+    except SetupError:
+        if (county := county_beside(root)) is not None:
+            forget_output(county)
+        return True  # no county: the repository of the lists, for one
+    forget_output(root)
+    paths = sorted(private.rglob("*.csv")) if private is not None and patterns.values else []
+    lists = [
+        path
+        for path in paths
+        if patterns.stand_in(path.read_bytes()) or any(cells_with_value(path, "-", patterns))
+    ]
+    for path in lists:
+        message = _(
+            "名单 {path} 里也有，公示期内照样显示。不该有的，请在名单的仓库里再清除一次，"
+            "然后运行 cunwu privacy seal，提交并推送"
+        )
+        click.echo(message.format(path=patterns.removed_from_text(str(path))), err=True)
+    return not lists
+
+
+def is_published(root: Path, remote: PurgedRemote, record: str) -> bool:
+    """Take over the log that the server committed; return whether it names the record, or there is none."""
+    fetch(root, remote.name, [f"+{remote.main}:{remote.tracking}"], is_trusted=False)
+    feed_git(root, "-c", "core.hooksPath=/dev/null", "merge", "--quiet", "--ff-only", remote.tracking)
+    county = county_beside(root) if holds_lists(root) else root
+    if county is None:
+        click.echo(_("已推送；旁边没有县的仓库，没有看网站是不是已经换好"))
+        return True
+    if not (county / LOG).is_file():
+        click.echo(_("已推送"))
+        return True
+    log = (root / LOG).read_bytes() if county == root else _remote_log(county)
+    if hashlib.sha256((root / record).read_bytes()).hexdigest().encode() in log:
+        click.echo(_("已推送；网站已经重新发布，公开日志记下了这次清除"))
+        return True
+    click.echo(_("已推送，但还没有看到重新发布：发布以前，网站上还有。请看上面的提示或平台的流程"), err=True)
+    return False
+
+
+def _remote_log(county: Path) -> bytes:
+    """Return the log of the county's remote; its clone's own branch is left where it is."""
+    branch = git_output(county, "symbolic-ref", "HEAD") or ""
+    name = remote_of(county, branch)
+    if name is None:
+        return b""
+    main = upstream_branch(county, branch)
+    fetch(county, name, [f"+{main}:{_here(name, main)}"], is_trusted=False)
+    return feed_git(county, "cat-file", "blob", f"{_here(name, main)}:{LOG}").stdout
+
+
+def _push(root: Path, force: str, remote: str, refspec: str) -> str | None:
+    """Print and return what the remote says to a push; None where it refuses."""
+    done = feed_git(root, "push", "--quiet", force, "--", remote, refspec)
+    said = done.stderr.decode("utf-8", "replace")
+    click.echo(said, nl=False)
+    return None if done.returncode else said
+
+
+def _remote_refs(root: Path, remote: str) -> dict[str, str]:
+    """Return the remote's refs of every kind with their ids; none if it is away."""
+    listed = git_output(root, "ls-remote", "--refs", "--", remote) or ""
+    pairs = (line.split("\t") for line in listed.splitlines())
+    return {ref: name for name, ref in pairs if not ref.startswith(_RECEIPTS)}
+
+
+def _here(remote: str, ref: str) -> str:
+    """Return the name under which a clone, or the desk, keeps a remote's ref."""
+    kind, _slash, name = ref.removeprefix("refs/").partition("/")
+    other = f"refs/remotes/{kind}-{remote}/{name}".removesuffix("/")
+    return {"heads": f"refs/remotes/{remote}/{name}", "tags": ref}.get(kind, other)

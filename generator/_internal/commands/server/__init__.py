@@ -1,0 +1,1 @@
+"""The verbs of a server: publish, roll back, back up, restore."""

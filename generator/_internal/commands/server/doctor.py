@@ -1,0 +1,76 @@
+"""cunwu doctor: checks whether this machine can keep publishing unattended, and says what to fix."""
+
+from __future__ import annotations
+
+import json
+import os
+import sys
+from dataclasses import asdict
+from datetime import UTC, datetime
+from importlib.metadata import version
+from pathlib import Path
+
+import click
+
+from generator._internal.backups.backup_health import backup_reading
+from generator._internal.backups.former_places import former_readings
+from generator._internal.git.run_git import git_output
+from generator._internal.messages import N_, _
+from generator._internal.model.publication_log import CHINA
+from generator._internal.programs.server_user import owner_of, run_as
+from generator._internal.publish.server.outcome_health import examine_outcomes
+from generator._internal.publish.server.server_health import BAD, DOUBTFUL, GOOD, ServerPlaces, examine
+from generator._internal.publish.server.server_state import read_state, stored_setting
+from generator._internal.publish.server.store_health import examine_store
+from generator._internal.scaffold.template_files import PUBLISH_SCRIPT
+
+_SHOWN = {GOOD: N_("好"), DOUBTFUL: N_("留意"), BAD: N_("要改")}
+
+
+@click.command()
+@click.argument(
+    "folder", type=click.Path(exists=True, file_okay=False, resolve_path=True, path_type=Path), default="."
+)
+@click.option(
+    "--certificate",
+    "certificates",
+    type=click.Path(dir_okay=False, resolve_path=True, path_type=Path),
+    multiple=True,
+    help=N_("也看这张证书到哪天为止；nginx 配置里写的会自己找到"),
+)
+@click.option("--format", "form", type=click.Choice(["text", "json"]), default="text", help=N_("输出格式"))
+def doctor(folder: Path, certificates: tuple[Path, ...], form: str) -> None:
+    """Examine the server repository or the county in FOLDER; exit 1 on a fault."""
+    owner = owner_of(folder)
+    if owner is not None and os.geteuid() == 0 and owner.uid != 0:
+        # Rerun as the owner: git refuses other users' repositories, and the owner's rights are what counts.
+        options = [word for path in certificates for word in ("--certificate", str(path))]
+        arguments = ["-P", "-m", "generator.cli", "doctor", str(folder), *options, "--format", form]
+        raise SystemExit(run_as(owner, [sys.executable, *arguments]))
+    places, now = _places(folder, certificates), datetime.now(UTC)
+    readings = [
+        *examine(places, now, version("cunwu")),
+        *examine_outcomes(places, now.astimezone(CHINA).date()),
+    ]
+    if places.store is not None and places.target is not None:
+        state = read_state(places.store)
+        readings += examine_store(state, PUBLISH_SCRIPT)
+        readings += (backup_reading(state, now), *former_readings(state))
+    is_good = all(reading.state != BAD for reading in readings)
+    if form == "json":
+        report = {"good": is_good, "readings": [asdict(reading) for reading in readings]}
+        click.echo(json.dumps(report, ensure_ascii=False, indent=1))
+    else:
+        for reading in readings:
+            line = "。".join(text for text in (reading.told, reading.advice) if text)
+            click.echo(f"{_(_SHOWN[reading.state])}  {line}")
+    if not is_good:
+        raise SystemExit(1)
+
+
+def _places(folder: Path, certificates: tuple[Path, ...]) -> ServerPlaces:
+    # From the file: a repository that git cannot open any more is a server's all the same.
+    work, target = (stored_setting(folder, name) for name in ("work", "target"))
+    if not target and git_output(folder, "rev-parse", "--is-bare-repository") != "true":
+        return ServerPlaces(folder, certificates=certificates)
+    return ServerPlaces(Path(work or folder), folder, Path(target) if target else None, certificates)

@@ -1,0 +1,229 @@
+"""cunwu publish: serve the built site as a new release, and add a line to the publication log."""
+
+from __future__ import annotations
+
+import re
+import time
+from dataclasses import replace
+from datetime import UTC, datetime
+from functools import partial
+from pathlib import Path
+
+import click
+
+from generator._internal.build.build_paths import BuildPaths
+from generator._internal.build.config_cache import load_county
+from generator._internal.build.outdated_villages import outdated_folders
+from generator._internal.commands.common_options import root_option
+from generator._internal.commands.server.mirrors import copy_to_mirrors, mirror_options, mirror_targets
+from generator._internal.commands.server.publish_common import (
+    disk_errors_as_messages,
+    keep_option,
+    key_option,
+    print_publication,
+    print_refusal,
+    publish_options,
+    push_log,
+    push_option,
+    sign_option,
+)
+from generator._internal.commands.server.release_notice import notice_lines
+from generator._internal.config.county_config import CountyConfig
+from generator._internal.git.remote.copy_to_branch import BranchCopy, copy_to_branch
+from generator._internal.messages import N_, _
+from generator._internal.publish.mirrors.hosting_limits import passed_limits
+from generator._internal.publish.mirrors.known_mirrors import KnownMirror, note_mirror, note_target
+from generator._internal.publish.releases.check_release import ReleaseProblems
+from generator._internal.publish.releases.publish_site import (
+    PublishOptions,
+    PublishResult,
+    UnchangedSite,
+    publish_site,
+)
+from generator._internal.publish.releases.release_folders import files_below
+from generator._internal.publish.releases.rollback_site import RollbackResult, stay_back
+from generator._internal.publish.releases.village_trees import trees_of
+from generator._internal.publish.server.web_server import passing_lists, temporary_pages_pattern
+
+
+@click.command()
+@click.argument("target", type=click.Path(file_okay=False, path_type=Path))
+@root_option
+@key_option
+@sign_option
+@click.option(
+    "--timestamp",
+    "authority",
+    default="",
+    metavar="URL",
+    help=N_("请这家时间戳机构（RFC 3161）给新的一条盖时间戳；盖不上也照样发布"),
+)
+@keep_option
+@click.option(
+    "--whole", is_flag=True, help=N_("不信任以前核对过的文件：全部重新复制、核对（服务器上的文件坏了时用）")
+)
+@click.option(
+    "--if-changed",
+    "only_changes",
+    is_flag=True,
+    help=N_("和正在公开的一样，或退回以后记录没有变的，不再发布，日志也不添（定时运行用）"),
+)
+@click.option(
+    "--drop",
+    "dropped",
+    multiple=True,
+    metavar="SLUG",
+    help=N_("这个村公开过的网页生成不出来了，也照样撤下；不写就留着上一次的。可写多次"),
+)
+@push_option
+@mirror_options
+@click.option(
+    "--branch", default="", metavar="NAME", help=N_("发布好以后，再放到这个只放网站的分支上，如 gh-pages")
+)
+@click.option(
+    "--remote", default="", metavar="NAME", help=N_("把 --branch 推送到这个远端，如 origin；默认不推送")
+)
+@click.option(
+    "--forget", "forgets", is_flag=True, help=N_("--branch 只留这一次的网站，不留以前的（要允许强制推送）")
+)
+def publish(
+    target: Path,
+    root: Path,
+    key: Path | None,
+    signs: bool,
+    authority: str,
+    keep: int,
+    whole: bool,
+    only_changes: bool,
+    pushes: bool,
+    address: str,
+    endpoint: str,
+    machine: str,
+    ssh: str,
+    branch: str,
+    remote: str,
+    forgets: bool,
+    dropped: tuple[str, ...] = (),
+) -> None:
+    """Publish site/ below TARGET; exit 1 when it does not match its manifest or shows personal data."""
+    started = time.monotonic()
+    mirrors = mirror_targets(address, endpoint, machine, ssh)
+    config, county = load_county(root)
+    _require_branch_options(config, branch, remote, forgets=forgets)
+    only_changes = only_changes and not whole
+    options = publish_options(
+        config,
+        key,
+        signs,
+        authority=authority,
+        keep=keep,
+        is_whole=whole,
+        only_changes=only_changes,
+        county=county,
+    )
+    options = replace(options, dropped=dropped, outdated=partial(outdated_folders, BuildPaths.below(root)))
+    with disk_errors_as_messages(target):
+        result = _publish_or_hold(config, target, options)
+        note_target(root, target)
+    if isinstance(result, ReleaseProblems):
+        # Pages may have been damaged since they were built: the next build looks at every one.
+        BuildPaths.below(root).overview.unlink(missing_ok=True)
+        print_refusal(result)
+        raise SystemExit(1)
+    if isinstance(result, UnchangedSite):
+        _print_unchanged(result, target)
+    else:
+        _print_published(result, time.monotonic() - started, authority, target)
+    for line in notice_lines(result.notice, target):
+        click.echo(line, err=True)
+    if pushes:
+        push_log(root, result.number)
+    copy_to_mirrors(result.folder, mirrors, config)
+    if branch:
+        _copy_to_branch(root, result, branch, remote, forgets=forgets)
+
+
+def _publish_or_hold(
+    config: CountyConfig, target: Path, options: PublishOptions
+) -> PublishResult | UnchangedSite | ReleaseProblems:
+    """Publish the county's site, unless a rollback is to stay in force."""
+    moment = datetime.now(UTC)
+    held = stay_back(config, target, moment, options) if options.only_changes else None
+    if held is None:
+        return publish_site(config, config.root / "site", target, moment, options)
+    return held.publication if isinstance(held, RollbackResult) else held
+
+
+def _print_unchanged(result: UnchangedSite, target: Path) -> None:
+    if result.is_held:
+        message = _(
+            "网站停在退回以后的样子（日志第 {number} 条）：记录和设置没有变，没有发布新的。"
+            "改好记录再推送就会发布；要放回最新的网站，运行 cunwu publish {target}"
+        )
+    else:
+        message = _("没有变化，网站保持原样（日志第 {number} 条），没有记新的一条")
+    click.echo(message.format(number=result.number, target=target))
+
+
+def _print_published(result: PublishResult, seconds: float, authority: str, target: Path) -> None:
+    click.echo(
+        _(
+            "已发布（日志第 {number} 条）：新增 {added} 个文件，改动 {changed} 个，删去 {removed} 个，"
+            "{same} 个没有变化，用时 {seconds:.1f} 秒"
+        ).format(
+            number=result.entry.number,
+            added=result.change.added,
+            changed=result.change.changed,
+            removed=result.change.removed,
+            same=result.change.same,
+            seconds=seconds,
+        )
+    )
+    print_publication(result, authority)
+    click.echo(_("网站服务器的根目录请指向 {folder}").format(folder=target / "current"))
+
+
+def _copy_to_branch(
+    root: Path, result: PublishResult | UnchangedSite, branch: str, remote: str, *, forgets: bool
+) -> None:
+    """Commit the served release to a branch that holds only the site; push it if ``remote`` is named."""
+    message = _("第 {number} 次公开").format(number=result.number)
+    copy = put_on_branch(root, result.folder, branch, remote, message, forgets=forgets)
+    summary = _("分支 {branch}：提交 {commit}，{count} 个文件有变动")
+    click.echo(summary.format(branch=branch, commit=copy.commit[:7], count=copy.changed))
+    for line in passed_limits(result.folder):
+        click.echo(line, err=True)
+
+
+def _require_branch_options(config: CountyConfig, branch: str, remote: str, *, forgets: bool) -> None:
+    """Raise UsageError where no branch is named, or the branch's history would keep lists of persons."""
+    if (remote or forgets) and not branch:
+        raise click.UsageError(_("--remote 和 --forget 要和 --branch 一起写"))
+    if not branch or forgets:
+        return
+    from generator._internal.site.portal.dictionary_pages import DICTIONARY
+
+    list_pages = re.compile(temporary_pages_pattern(passing_lists(config)))
+    # The data dictionary has pages with the items' names, but they list no persons.
+    paths = (path for path in files_below(config.root / "site") if not path.startswith(DICTIONARY))
+    if any(list_pages.search(f"/{path}") for path in paths):
+        raise click.UsageError(
+            _("网站里有展示期有限的名单，分支的历史会一直留着它们。加 --forget，只留这一次的网站")
+        )
+
+
+def put_on_branch(
+    root: Path, release: Path, branch: str, remote: str, message: str, *, forgets: bool
+) -> BranchCopy:
+    """Commit the files of ``release`` to ``branch`` with ``copy_to_branch``; raises SetupError.
+
+    The git tree id of each village's folder is saved beside the village tree, so git need not hash it again.
+    """
+    trees = trees_of(release).values()
+    tree_ids = {top: name for tree in trees for top, name in tree.git_names().items()}
+    list_files = partial(files_below, release)
+    copy = copy_to_branch(root, release, list_files, branch, remote, message, known=tree_ids, forgets=forgets)
+    for tree in trees:
+        tree.keep_git_names(copy.folders)
+    note_mirror(release, KnownMirror(branch=branch, remote=remote))
+    return copy

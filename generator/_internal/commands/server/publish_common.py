@@ -1,0 +1,184 @@
+"""Options and messages that ``publish`` and ``rollback`` share."""
+
+from __future__ import annotations
+
+import errno
+import os
+from collections.abc import Container, Iterator
+from contextlib import contextmanager
+from dataclasses import dataclass
+from datetime import date
+from functools import lru_cache
+from pathlib import Path
+
+import click
+
+from generator._internal.commands.common_options import day_of_lists, effective_date
+from generator._internal.config.county_config import CountyConfig
+from generator._internal.git.proved_authors import known_pushes
+from generator._internal.git.purge.purge_record import ALLOWED
+from generator._internal.git.ssh_signatures import Signer, find_signer
+from generator._internal.messages import N_, _
+from generator._internal.model.finding import Finding, SetupError
+from generator._internal.model.log_signatures import NAMESPACE
+from generator._internal.privacy.allowed_in_pages import PageAllowances, page_allowances
+from generator._internal.privacy.allowlist import Allowlist, load_allowances, ruleset_hash
+from generator._internal.privacy.leaks import Leak
+from generator._internal.publish.log_file import register_log
+from generator._internal.publish.releases.check_release import ReleaseProblems
+from generator._internal.publish.releases.publish_site import PublishOptions, PublishResult
+from generator._internal.publish.releases.release_folders import KEEP
+from generator._internal.records.find_files import County, office_phones, walk_county
+
+_SHOWN = 20
+_SHOWN_VILLAGES = 10
+
+key_option = click.option(
+    "--key",
+    type=click.Path(exists=True, dir_okay=False, path_type=Path),
+    help=N_("用这把 SSH 钥匙给日志的新一条签名"),
+)
+sign_option = click.option(
+    "--sign", "signs", is_flag=True, help=N_("用 git 设置里的钥匙（user.signingkey）签名")
+)
+keep_option = click.option(
+    "--keep",
+    type=click.IntRange(1),
+    default=KEEP,
+    show_default=True,
+    help=N_("留几次公开的网站，好退回去（连现在的在内）"),
+)
+push_option = click.option(
+    "--push", "pushes", is_flag=True, help=N_("把公开日志的新一条提交到仓库，并推送到远端")
+)
+
+
+def publish_options(
+    config: CountyConfig,
+    key: Path | None,
+    signs: bool,
+    *,
+    authority: str = "",
+    keep: int = KEEP,
+    is_whole: bool = False,
+    only_changes: bool = False,
+    county: County | None = None,
+) -> PublishOptions:
+    """Return the options for publishing today; ``county`` saves reading the villages again."""
+    county = county or walk_county(config)
+    allowances, phones = load_allowances(config.root), office_phones(config, county)
+    day = day_of_lists(config.settings)
+    today = effective_date(None, None)
+    return PublishOptions(
+        scan=_Scanner(
+            tuple(phones), allowances, today, page_allowances(allowances, config, county.villages, today)
+        ),
+        day=day,
+        rules=ruleset_hash(phones, allowances, today),
+        signer=_signer(config.root, key, signs),
+        authority=authority,
+        keep=keep,
+        is_whole=is_whole,
+        only_changes=only_changes,
+        waiting=lambda process: click.echo(_("另一次发布正在进行，等它结束"), err=True),
+        county=county,
+        pushes=known_pushes(config.root, os.environ),
+    )
+
+
+@contextmanager
+def disk_errors_as_messages(target: Path) -> Iterator[None]:
+    """Turn the OSError of a full or read-only disk into a SetupError that says what to do."""
+    try:
+        yield
+    except OSError as error:
+        reasons = {
+            errno.ENOSPC: _("磁盘满了：请腾出空间，或用 --keep 少留几次，再运行一次"),
+            errno.EDQUOT: _("空间配额用完了：请腾出空间，或用 --keep 少留几次，再运行一次"),
+            errno.EROFS: _("磁盘是只读的：请管理员检查磁盘，再运行一次"),
+            errno.EACCES: _("没有写的权限：请管理员改好权限，再运行一次"),
+            errno.EPERM: _("没有写的权限：请管理员改好权限，再运行一次"),
+        }
+        reason = reasons.get(error.errno or 0, os.strerror(error.errno or 0))
+        raise SetupError(
+            _("没有发布，网站保持原样。{path}：{reason}").format(path=error.filename or target, reason=reason)
+        ) from None
+
+
+def print_publication(done: PublishResult, authority: str = "") -> None:
+    """Print the changed villages, and the digest, signer and time stamp of the new log line."""
+    names = done.change.villages
+    if names:
+        shown = "、".join(names[:_SHOWN_VILLAGES])
+        message = (
+            _("有变动的村 {count} 个：{names}")
+            if len(names) <= _SHOWN_VILLAGES
+            else _("有变动的村 {count} 个：{names} 等")
+        )
+        click.echo(message.format(count=len(names), names=shown))
+    if done.is_early:
+        click.echo(
+            _("提醒：这台电脑的时钟比日志的上一条还早，请核对时钟；先后以序号为准，日志照样成立"), err=True
+        )
+    click.echo(_("日志校验值 {head}").format(head=done.entry.digest))
+    if done.signer:
+        click.echo(_("已签名：{signer}").format(signer=done.signer))
+    if done.unstamped:
+        click.echo(_("没有盖上时间戳：{problem}").format(problem=done.unstamped), err=True)
+    elif authority:
+        click.echo(_("已盖时间戳"))
+
+
+def push_log(root: Path, number: int) -> None:
+    """Commit line ``number`` of the log and push it; exit 1 where the push fails."""
+    if register_log(root, number):
+        click.echo(_("公开日志已经登记到仓库"))
+        return
+    click.echo(
+        _(
+            "网站已经换好，公开日志已提交，但没有推送出去：请在 {folder} 里运行 git pull --rebase 和 git push"
+        ).format(folder=root),
+        err=True,
+    )
+    raise SystemExit(1)
+
+
+def print_refusal(refusal: ReleaseProblems) -> None:
+    """Print why the site was not published."""
+    from generator._internal.privacy.scan.privacy_gate import finding_of
+    from generator._internal.reports.finding_text import line_with_file
+
+    findings: list[Finding] = [*refusal.findings, *map(finding_of, refusal.leaks)]
+    click.echo(_("没有发布，原来的网站保持不动："), err=True)
+    for finding in findings[:_SHOWN]:
+        click.echo(f"  {line_with_file(finding)}", err=True)
+    if len(findings) > _SHOWN:
+        click.echo("  " + _("还有 {count} 处没有列出").format(count=len(findings) - _SHOWN), err=True)
+
+
+def _signer(root: Path, key: Path | None, signs: bool) -> Signer | None:
+    return find_signer(root, key, root / ALLOWED, NAMESPACE) if signs or key is not None else None
+
+
+@dataclass(frozen=True, slots=True)
+class _Scanner:
+    """Scans files for personal data; can be sent to worker processes."""
+
+    phones: tuple[str, ...]
+    allowances: Allowlist
+    day: date
+    in_pages: PageAllowances
+
+    def __call__(self, folder: Path, only: Container[str]) -> list[Leak]:
+        # A release without new files needs no scan, and the detectors are slow to import.
+        from generator._internal.privacy.scan.scan_folder import scan_output
+
+        leaks = scan_output(folder, offices=_offices(self.phones), only=only)
+        return list(self.in_pages.keep(self.allowances.keep(leaks, self.day)))
+
+
+@lru_cache(maxsize=1)  # every village asks, and a city has thousands of offices
+def _offices(phones: tuple[str, ...]) -> frozenset[str]:
+    from generator._internal.privacy.detectors.detect_personal_data import office_lines
+
+    return office_lines(phones)

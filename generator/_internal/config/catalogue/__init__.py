@@ -1,0 +1,1 @@
+"""The disclosure items: their schemas, due dates and statutes."""

@@ -1,0 +1,65 @@
+"""Describes, for clerks, what to write in a column."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from generator._internal.messages import N_, _, translate_term
+from generator._internal.model.item import Field, TableSchema
+from generator._internal.model.receipt import ROLE
+
+# The beginnings of a blank form's comments, which a clerk may leave in the filled form.
+REQUIRED, ALLOWED, EXAMPLE = N_("必填"), N_("只能写 {allowed}"), N_("例如 {example}")
+
+
+def remark_of(field: Field) -> str:
+    """Return the comment that a blank form has beside a field, or ""."""
+    notes = [_(REQUIRED)] if field.is_required else []
+    if "enum" in field.constraints:
+        notes.append(_(ALLOWED).format(allowed="、".join(field.constraints["enum"])))
+    elif field.example:
+        notes.append(_(EXAMPLE).format(example=field.example))
+    return f"# {'，'.join(notes)}" if notes else ""
+
+
+def is_remark(text: str) -> bool:
+    """Return whether a comment comes from a blank form."""
+    starts = (_(word).partition("{")[0] for word in (REQUIRED, ALLOWED, EXAMPLE))
+    return text.startswith(tuple(f"# {start}" for start in starts))
+
+
+def kind_of(field: Field) -> str:
+    """Return what kind of thing is written in a column, with its unit."""
+    kinds = {
+        "string": _("文字"),
+        "number": _("数字"),
+        "integer": _("整数"),
+        "date": _("日期（2026-03-05）"),
+        "boolean": _("是或否（true 或 false）"),
+    }
+    return kinds[field.type] + (
+        _("，单位{unit}").format(unit=translate_term(field.unit)) if field.unit else ""
+    )
+
+
+def rules_of(field: Field, schema: TableSchema) -> Iterator[str]:
+    """Yield the rules that the cells of a column keep to."""
+    constraints = field.constraints
+    if field.is_required:
+        yield _("必填")
+    if field.is_optional:
+        yield _("可以没有这一列")
+    if field.role == ROLE:
+        yield _("用 cunwu attach 附上，不要手写")
+    if constraints.get("unique") or schema.primary_key == (field.name,):
+        yield _("不能重复")
+    if "enum" in constraints:
+        yield _("只能写：{allowed}").format(allowed=_("、").join(map(translate_term, constraints["enum"])))
+    if "minimum" in constraints:
+        yield _("不小于 {minimum}").format(minimum=constraints["minimum"])
+    if "maximum" in constraints:
+        yield _("不大于 {maximum}").format(maximum=constraints["maximum"])
+    if "maxLength" in constraints:
+        yield _("最多 {limit} 字").format(limit=constraints["maxLength"])
+    if field.step is not None:
+        yield _("最小单位 {step}").format(step=field.step)

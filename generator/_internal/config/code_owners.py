@@ -1,0 +1,65 @@
+"""Writes the county's list of people as a CODEOWNERS file, or as GitLab approval rules."""
+
+from __future__ import annotations
+
+import json
+import re
+from collections.abc import Iterator, Sequence
+
+from generator._internal.config.people import EVERYWHERE, People, Person
+from generator._internal.messages import _
+
+FORMS = ("github", "gitlab", "gitea", "gitlab-rules")
+
+
+def code_owners(staff: People, content: str, form: str, titles: dict[str, str] | None = None) -> str:
+    """Return who must agree to a change of which files, for the code host that ``form`` names.
+
+    Reviewers own the places that they review, and keepers own the rest. Only people with an account on the
+    host are listed. ``content`` is the content root's path in the repository, ``titles`` the names of places.
+    "gitlab-rules" gives one approval rule per place, in the form of GitLab's API.
+    """
+    place_titles = titles or {}
+    if form == "gitlab-rules":
+        return _rules(staff, place_titles)
+    lines = [f"# {_('由 cunwu owners 根据 site_config/people.yaml 写成，不要手工改')}"]
+    for title, folder, people in _areas(staff, place_titles):
+        owners = " ".join(f"@{account}" for account in _accounts(people))
+        if not owners:
+            lines.append(f"# {_('{title}：名单里没有人有账号').format(title=title)}")
+            continue
+        if form == "gitlab":
+            lines.append(f"[{title}][1]")
+        lines.append(f"{_pattern(folder, content, form)} {owners}")
+    return "".join(f"{line}\n" for line in lines)
+
+
+def _areas(staff: People, titles: dict[str, str]) -> Iterator[tuple[str, str, Sequence[Person]]]:
+    """Yield each area with its owners, the widest first, since the last matching line wins."""
+    yield _("设置和发布流程"), "", staff.keepers
+    places = {place for person in staff.reviewers for place in person.places}
+    for place in sorted(places, key=lambda place: (place != EVERYWHERE, place.count("/"), place)):
+        owners = [person for person in staff.reviewers if person.covers(place)]
+        title = titles.get(place, _("全县") if place == EVERYWHERE else place)
+        yield title, place, owners
+
+
+def _accounts(people: Sequence[Person]) -> list[str]:
+    return list(dict.fromkeys(account for person in people for account in person.accounts))
+
+
+def _pattern(folder: str, content: str, form: str) -> str:
+    path = "" if not folder else content if folder == EVERYWHERE else f"{content}/{folder}"
+    if form == "gitea":
+        # Gitea reads regular expressions, matched against the whole path.
+        return f"{re.escape(path)}/.*" if path else ".*"
+    return f"/{path}/" if path else "*"
+
+
+def _rules(staff: People, titles: dict[str, str]) -> str:
+    rules = [
+        {"name": title, "approvals_required": 1, "usernames": _accounts(people)}
+        for title, _folder, people in _areas(staff, titles)
+        if _accounts(people)
+    ]
+    return json.dumps(rules, ensure_ascii=False, indent=1) + "\n"

@@ -1,0 +1,202 @@
+"""Loads a county's whole configuration, and checks the references between its parts."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from pathlib import Path
+from typing import Any
+
+from generator._internal.config.catalogue.code_lists import NO_CODES, CodeLists, load_codes
+from generator._internal.config.catalogue.due_dates import Profile, Workdays, load_profile, load_workdays
+from generator._internal.config.catalogue.schemas import Catalogue, load_catalogue
+from generator._internal.config.catalogue.statutes import Statutes, load_statutes
+from generator._internal.config.config_reader import load_section
+from generator._internal.config.settings import DOORS, Settings, load_settings
+from generator._internal.config.translations import load_languages
+from generator._internal.messages import _
+from generator._internal.messages.languages import Language
+from generator._internal.model.finding import SetupError
+from generator._internal.model.item import DisclosureItem
+
+
+@dataclass(frozen=True, slots=True)
+class Institution:
+    """One institution: its row in the list, the items that serve it, the question that their page answers.
+
+    ``checks`` are the codes of the findings that guard it; an institution without arithmetic has none.
+    """
+
+    row: int
+    title: str
+    items: tuple[str, ...]
+    question: str
+    checks: tuple[str, ...]
+
+
+def load_institutions(root: Path, catalogue: Catalogue) -> tuple[Institution, ...]:
+    """Return ``schemas/codes/institutions.yaml`` in order of row; a county without that file has none."""
+    path = root / "schemas" / "codes" / "institutions.yaml"
+    if not path.is_file():
+        return ()
+    section = load_section(path, root)
+    item_names = {*catalogue.versions, catalogue.register.name}
+    by_row: dict[int, Institution] = {}
+    for entry in section.sections("institutions"):
+        institution = Institution(
+            row=entry.integer("row"),
+            title=entry.text("title"),
+            items=entry.texts("items"),
+            question=entry.text("question"),
+            checks=entry.texts("checks"),
+        )
+        entry.close()
+        missing = [item for item in institution.items if item not in item_names]
+        if missing or not institution.items:
+            entry.fail(_("没有公开项目「{item}」").format(item="、".join(missing)), "items")
+        if institution.row in by_row:
+            entry.fail(_("第 {row} 行写了两次").format(row=institution.row), "row")
+        by_row[institution.row] = institution
+    section.close()
+    return tuple(by_row[row] for row in sorted(by_row))
+
+
+_LONG_NUMBER = re.compile(r"[0-9]{11,}[0-9Xx]?")
+
+
+@dataclass(frozen=True, slots=True)
+class CountyConfig:
+    """Settings, disclosure items, statutes, profile, institutions and languages of one county.
+
+    ``languages`` are those of its pages, the main one first; empty if it uses only the source language.
+    ``everyday_words`` map colloquial words to the words that records use.
+    """
+
+    root: Path
+    settings: Settings
+    catalogue: Catalogue
+    law: Statutes
+    profile: Profile
+    workdays: Workdays
+    institutions: tuple[Institution, ...] = ()
+    codes: CodeLists = NO_CODES
+    languages: tuple[Language, ...] = ()
+    everyday_words: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
+
+    def kept_items(self) -> list[tuple[str, tuple[DisclosureItem, ...]]]:
+        """Return the name and versions of each item that this county's villages must disclose."""
+        chosen = self.settings.items
+        return [entry for entry in self.catalogue.versions.items() if not chosen or entry[0] in chosen]
+
+    def item_groups(self, items: Iterable[DisclosureItem]) -> list[tuple[str, list[DisclosureItem]]]:
+        """Return ``items`` by category title; those that the county has chosen come first, under ""."""
+        listed, chosen = list(items), self.settings.items
+        groups = [("", [item for name in chosen for item in listed if item.name == name])]
+        for category, title in self.settings.categories.items():
+            groups.append((title, [i for i in listed if i.category == category and i.name not in chosen]))
+        return [(title, members) for title, members in groups if members]
+
+    def shown(self, path: Path) -> str:
+        """Return the display path that findings use: relative to the root or a content root's parent."""
+        for base in (
+            self.root,
+            self.settings.content.parent,
+            (self.settings.private_content or self.root).parent,
+        ):
+            if path.is_relative_to(base):
+                return printable(path.relative_to(base).as_posix())
+        return path.name
+
+
+def printable(name: str) -> str:
+    """Return a file name with any bytes that are not UTF-8 replaced, so that it can be printed."""
+    return name if name.isascii() else name.encode("utf-8", "surrogateescape").decode("utf-8", "replace")
+
+
+def mask_digits(name: str) -> str:
+    """Return a file name with long numbers masked, since they may be personal data."""
+    return _LONG_NUMBER.sub(lambda match: "*" * len(match[0]), name)
+
+
+def load_config(root: Path, *, needs_private: bool = True) -> CountyConfig:
+    """Return the configuration below ``root``; raises SetupError at the first mistake.
+
+    Without ``needs_private`` the private root may be missing, as it is in an auditor's clone: the county is
+    read as if it had none.
+    """
+    settings = load_settings(root, needs_private=needs_private)
+    if settings.private_content is not None and not settings.private_content.is_dir():
+        settings = replace(settings, private_content=None, lacks_lists=True)
+    catalogue = load_catalogue(root, settings.categories)
+    statutes = load_statutes(root, settings.profile)
+    workdays = load_workdays(root)
+    profile = load_profile(root, settings.profile, settings.suggested_days, workdays)
+    for item in (catalogue.register, *(i for versions in catalogue.versions.values() for i in versions)):
+        for keys in item.basis.values():
+            statutes.require(keys, item.source, "disclosure.basis")
+        for name, options in item.laws.items():
+            for cited in cited_articles(options):
+                statutes.require(cited, item.source, f"disclosure.laws.{name}")
+    statutes.require((rule.basis for rule in profile.due.values()), profile.source, "due")
+    statutes.require((rule.basis for rule in profile.items.values()), profile.source, "items")
+    statutes.require((rule.basis for rule in profile.national.values()), profile.source, "items")
+    for name in profile.items:
+        if name not in catalogue.versions:
+            raise SetupError(_("没有公开项目「{item}」").format(item=name), file=profile.source, key="items")
+    for key, names in (("items", settings.items), ("doors", settings.doors)):
+        for name in names:
+            # The default doors may name items that this county does not have.
+            if name not in catalogue.versions and names is not DOORS:
+                raise SetupError(
+                    _("没有公开项目「{item}」").format(item=name), file="site_config/county.yaml", key=key
+                )
+    _require_thresholds(settings, catalogue)
+    return CountyConfig(
+        root,
+        settings,
+        catalogue,
+        statutes,
+        profile,
+        workdays,
+        load_institutions(root, catalogue),
+        load_codes(root, catalogue),
+        load_languages(root, settings.languages),
+        load_everyday_words(root),
+    )
+
+
+def cited_articles(options: Mapping[str, Any]) -> Iterator[Sequence[str]]:
+    """Yield the articles that the rules of a check cite, one list per kind of village."""
+    rules = options.get("rules")
+    for rule in rules if isinstance(rules, list) else ():
+        articles = rule.get("articles") if isinstance(rule, dict) else None
+        if isinstance(articles, dict):
+            yield from (keys for keys in articles.values() if isinstance(keys, list))
+
+
+def _require_thresholds(settings: Settings, catalogue: Catalogue) -> None:
+    """Raise SetupError for a threshold that no schema uses, since it is most likely misspelt."""
+    items = [item for versions in catalogue.versions.values() for item in versions]
+    rules = [rule for item in items for check in item.laws.values() for rule in check.get("rules", ())]
+    used = sorted({rule["threshold"] for rule in rules if isinstance(rule, dict) and "threshold" in rule})
+    for name in settings.thresholds:
+        if name not in used:
+            problem = _("没有哪个项目用到「{name}」，可以写的有：{allowed}")
+            raise SetupError(
+                problem.format(name=name, allowed="、".join(used)),
+                file="site_config/county.yaml",
+                key=f"thresholds.{name}",
+            )
+
+
+def load_everyday_words(root: Path) -> Mapping[str, tuple[str, ...]]:
+    """Return the words that records use for each colloquial word.
+
+    They come from ``schemas/codes/everyday_words.yaml``, which is optional.
+    """
+    path = root / "schemas" / "codes" / "everyday_words.yaml"
+    if not path.is_file():
+        return {}
+    section = load_section(path, root)
+    return {word: section.texts(word) for word in section.names()}

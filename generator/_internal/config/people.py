@@ -1,0 +1,147 @@
+"""Loads site_config/people.yaml: who may submit, approve or configure, and for which places."""
+
+from __future__ import annotations
+
+import json
+import re
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass
+from pathlib import Path
+
+from generator._internal.config.config_reader import Section, decode_text, load_section, section_of
+from generator._internal.messages import _
+
+FILE = "site_config/people.yaml"
+EVERYWHERE = "."
+_NAME = re.compile(r"[a-z0-9][a-z0-9-]{0,63}")
+_PLACE = re.compile(r"\.|_county|[a-z0-9][a-z0-9-]{0,39}(?:/(?:_township|[a-z0-9][a-z0-9-]{0,39}))?")
+_ACCOUNT = re.compile(r"@?[A-Za-z0-9][A-Za-z0-9_.-]{0,99}(?:/[A-Za-z0-9_.-]{1,100})*")
+_ROLE_LENGTH = 40
+_REVIEWERS, _EDITORS, _KEEPERS = "reviewers", "editors", "keepers"
+
+
+@dataclass(frozen=True, slots=True)
+class Person:
+    """A listed person: ``name`` identifies their key in allowed_signers, ``role`` is shown on pages.
+
+    ``places`` are folders below the content root, "." for all. ``accounts`` are the person's or team's names
+    on the code host, without the @.
+    """
+
+    name: str
+    role: str
+    places: tuple[str, ...]
+    accounts: tuple[str, ...] = ()
+
+    def covers(self, folder: str) -> bool:
+        """Return whether this person is responsible for the village in ``folder``."""
+        return not folders_without_permission(self.places, (folder,))
+
+
+@dataclass(frozen=True, slots=True)
+class People:
+    """All listed people: ``editors`` submit, ``reviewers`` approve, ``keepers`` change the configuration."""
+
+    reviewers: tuple[Person, ...] = ()
+    editors: tuple[Person, ...] = ()
+    keepers: tuple[Person, ...] = ()
+
+    @property
+    def is_listed(self) -> bool:
+        """Return whether the county restricts who may change what; listing only reviewers does not."""
+        return bool(self.editors or self.keepers)
+
+    def named(self, user: str) -> tuple[Person, ...]:
+        """Return every entry of ``user``, who is known by name or by an account of the code host."""
+        account = user.removeprefix("@")
+        everybody = (*self.editors, *self.reviewers, *self.keepers)
+        return tuple(person for person in everybody if person.name == user or account in person.accounts)
+
+    def keeps(self, user: str) -> bool:
+        """Return whether ``user`` may change schemas and settings."""
+        return any(person in self.keepers for person in self.named(user))
+
+
+def folders_without_permission(places: Iterable[str], folders: Iterable[str]) -> list[str]:
+    """Return the village ``folders`` that none of ``places`` covers.
+
+    This is the only permission rule: the web app, the server and the code-owner files all use it.
+    """
+    permitted = tuple(places)
+    return [
+        folder
+        for folder in folders
+        if not any(place in (EVERYWHERE, folder) or folder.startswith(f"{place}/") for place in permitted)
+    ]
+
+
+def load_staff(root: Path) -> People:
+    """Return the people listed below ``root``, none if there is no file; raises SetupError."""
+    path = root / FILE
+    if not path.is_file():
+        return People()
+    return _staff(load_section(path, root))
+
+
+def people_in(content: bytes) -> tuple[Person, ...]:
+    """Return the reviewers in the content of a people.yaml; raises SetupError if it is broken."""
+    return _staff(section_of(*decode_text(FILE, content))).reviewers
+
+
+def _staff(section: Section) -> People:
+    lists = {name: tuple(_people(section, name)) for name in (_EDITORS, _KEEPERS, _REVIEWERS)}
+    if _REVIEWERS in section and section.names()[-1] != _REVIEWERS:
+        # Enrolling at the desk adds a line at the end of the file.
+        section.fail(_("请把 reviewers 移到文件的最后，填报台登记审核人时接着往下写"), _REVIEWERS)
+    section.close()
+    return People(lists[_REVIEWERS], lists[_EDITORS], lists[_KEEPERS])
+
+
+def _people(section: Section, name: str) -> Iterator[Person]:
+    names: set[str] = set()
+    for entry in section.sections(name):
+        person = _person(entry, needs_places=name != _KEEPERS)
+        if person.name in names:
+            entry.fail(_("「{name}」重复了").format(name=person.name), "name")
+        names.add(person.name)
+        yield person
+
+
+def _person(entry: Section, *, needs_places: bool) -> Person:
+    name = entry.text("name")
+    if not _NAME.fullmatch(name):
+        entry.fail(_("只能用小写字母、数字和短横"), "name")
+    role = entry.text("role")
+    if len(role) > _ROLE_LENGTH or not role.isprintable():
+        entry.fail(_("最多 {count} 个字，不能有换行").format(count=_ROLE_LENGTH), "role")
+    places = entry.texts("places")
+    wrong = [place for place in places if not _PLACE.fullmatch(place)]
+    if wrong or (needs_places and not places):
+        entry.fail(_("写 content 下面的文件夹，如 qingxi/qingshi；整个乡镇写 qingxi；全部写一个点"), "places")
+    accounts = entry.texts("accounts")
+    if not all(_ACCOUNT.fullmatch(account) for account in accounts):
+        entry.fail(_("写代码托管平台上的账号，如 @qingshi，或 @组织/小组 的英文名"), "accounts")
+    entry.close()
+    return Person(name, role, places, tuple(account.removeprefix("@") for account in accounts))
+
+
+def is_place(text: str) -> bool:
+    """Return whether ``text`` can be a place in the list: a folder below the content root, or "."."""
+    return _PLACE.fullmatch(text) is not None
+
+
+def with_person(before: bytes | None, person: Person) -> bytes:
+    """Return people.yaml with one reviewer appended; the rest, including comments, is unchanged."""
+    places = ", ".join(json.dumps(place) for place in person.places)
+    role = json.dumps(person.role, ensure_ascii=False)
+    line = f"  - {{name: {person.name}, role: {role}, places: [{places}]}}\n"
+    head = _("# 谁可以审核哪些村的公开内容。钥匙的公开部分在 allowed_signers 里。")
+    text = (before or b"").decode("utf-8-sig")
+    if not text.strip():
+        return f"{head}\nreviewers:\n{line}".encode()
+    end = "\r\n" if "\r\n" in text else "\n"
+    if not text.endswith("\n"):
+        text += end
+    if not re.search(rf"^{_REVIEWERS}\s*:", text, re.MULTILINE):
+        text += f"{_REVIEWERS}:{end}"
+    return (text + line.replace("\n", end)).encode()

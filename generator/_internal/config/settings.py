@@ -1,0 +1,262 @@
+"""Loads a county's settings from site_config/county.yaml."""
+
+from __future__ import annotations
+
+import re
+import sys
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass, field
+from datetime import date
+from decimal import Decimal
+from pathlib import Path
+
+from generator._internal.config.config_reader import Section, load_section
+from generator._internal.messages import _
+from generator._internal.model.finding import SetupError
+from generator._internal.model.village import Contact
+
+REF = "{ref}"
+_EMAIL = re.compile(r"[A-Za-z0-9._+-]+@[A-Za-z0-9-]+(?:\.[A-Za-z0-9-]+)+", re.ASCII)
+_URL = re.compile(r"https://[!-~]+", re.ASCII)
+
+
+@dataclass(frozen=True, slots=True)
+class ContactChannels:
+    """How villagers can ask: a form's URL containing ``{ref}``, an e-mail address, an SMS number.
+
+    A channel that the county does not offer is "".
+    """
+
+    form_url: str = ""
+    email: str = ""
+    sms: str = ""
+
+    def form_for(self, reference: str) -> str:
+        """Return the address of the form about ``reference``, which is ASCII."""
+        return self.form_url.replace(REF, reference)
+
+
+NO_ASKING = ContactChannels()
+
+
+def asking_of(section: Section, contacts: Iterable[Contact]) -> ContactChannels:
+    """Return the contact channels under the setting ``asking``; raises SetupError.
+
+    The SMS number must be one of ``contacts``, since pages show only office telephones.
+    """
+    asking = ContactChannels(section.text("form_url", ""), section.text("email", ""), section.text("sms", ""))
+    section.close()
+    is_url = _URL.fullmatch(asking.form_url) and asking.form_url.count(REF) == 1
+    if asking.form_url and not (is_url and not set("<>\"'") & set(asking.form_url)):
+        section.fail(_("应当是 https:// 开头的网址，并且写上 {ref}，问询编号会填在那里"), "form_url")
+    if asking.email and not _EMAIL.fullmatch(asking.email):
+        section.fail(_("应当是一个邮箱地址"), "email")
+    if asking.sms and _digits(asking.sms) not in {_digits(contact.phone) for contact in contacts}:
+        section.fail(_("这个号码要先写进 contacts：网页上只放办公电话"), "sms")
+    return asking
+
+
+def _digits(phone: str) -> str:
+    return "".join(character for character in phone if character.isdigit())
+
+
+# A tag of BCP 47: language, perhaps script, perhaps region. It becomes the folder of its pages.
+_LANGUAGE = re.compile(r"[a-z]{2,3}(-[A-Z][a-z]{3})?(-[A-Z]{2})?")
+# The site's address, which appears in links, QR codes and feeds.
+_ADDRESS = re.compile(r"https?://[A-Za-z0-9.-]+(:[0-9]{1,5})?(/[A-Za-z0-9._~/%-]*)?", re.ASCII)
+_HOST = re.compile(r"[A-Za-z0-9.-]+|\[?[0-9A-Fa-f:.]+\]?", re.ASCII)
+_CODE = re.compile(r"[0-9]{6}([0-9]{6})?", re.ASCII)
+# The most wanted items; they come first on the home page and within their category.
+DOORS = ("subsidy", "projects", "election", "village_rules", "service_hall")
+# What a new county begins with; manual/new-county.md gives the article of law for each.
+BASIC_ITEMS = (
+    *("finance", "subsidy", "welfare_list", "relief_funds", "cadre_pay", "assist_government"),
+    *("contracts", "projects", "distribution", "land_compensation", "meeting", "election"),
+    *("consultation", "audit_result"),
+)
+# The year of the first law that obliged villages to disclose.
+_FIRST_YEAR = 1998
+
+
+@dataclass(frozen=True, slots=True)
+class Settings:
+    """The county's own choices.
+
+    ``root``, ``content`` and ``private_content`` are folders (absolute); ``as_of`` pins the date of judgement
+    of a demonstration (None: the verb's clock); in a real county the setting moves only ``check_as_of``,
+    the day of ``cunwu check``, and nothing that is published;
+    ``disclosure_start`` is the first day from which periods are owed.
+    ``thresholds`` are sums in 元 above which the county asks for more; what it has not set is not checked.
+    ``lacks_lists`` means that the folder of ``private_content`` is missing; that field is then None,
+    and only ``lists_folder`` names it.
+    ``private_hosts`` are the only hosts to which the repository of ``private_content`` may be connected.
+    ``demo_receipts`` holds pictures drawn for a made-up county, which lie in git;
+    ``receipts`` is the folder (absolute) that keeps the pictures of receipts, outside git;
+    ``ocr_models`` that of the models by which the text in pictures is read.
+    ``languages`` are tags (BCP 47) of the languages of the pages, the main one first; none: Chinese alone.
+    ``requires_signatures`` means that every new line of the publication log must be signed,
+    ``requires_signed_commits`` that every commit must be, and ``requires_sign_off`` that what reaches the
+    main branch must be signed off by a second person's key;
+    ``doors`` are the items that villagers come for, ``items`` those that villages keep (none: all);
+    ``has_downloads`` that the portal offers the whole county's records as files for analysis.
+    """
+
+    county_name: str
+    county_code: str
+    title: str
+    profile: str
+    content: Path
+    private_content: Path | None
+    is_demo: bool
+    as_of: date | None
+    disclosure_start: date
+    suggested_days: int
+    categories: Mapping[str, str]
+    contacts: tuple[Contact, ...] = ()
+    filing_numbers: tuple[str, ...] = ()
+    site_url: str = ""
+    thresholds: Mapping[str, Decimal] = field(default_factory=dict)
+    private_hosts: tuple[str, ...] = ()
+    receipts: Path | None = None
+    asking: ContactChannels = NO_ASKING
+    requires_signatures: bool = False
+    has_downloads: bool = False
+    languages: tuple[str, ...] = ()
+    requires_signed_commits: bool = False
+    requires_sign_off: bool = False
+    lacks_lists: bool = False
+    doors: tuple[str, ...] = DOORS
+    items: tuple[str, ...] = ()
+    demo_receipts: Path | None = None
+    ocr_models: Path | None = None
+    check_as_of: date | None = None
+    root: Path | None = None
+    lists_folder: Path | None = None
+
+
+def lists_folder(root: Path) -> Path | None:
+    """Return the folder of the lists, be it missing; None where ``root`` has no sound settings."""
+    try:
+        return load_settings(root, needs_private=False).lists_folder
+    except SetupError:
+        return None
+
+
+def load_settings(root: Path, *, needs_private: bool = True) -> Settings:
+    """Return the settings in ``root/site_config/county.yaml``; raises SetupError naming file and key.
+
+    Without ``needs_private`` the private root may be missing, as it is for readers of public records.
+    """
+    section = load_section(root / "site_config" / "county.yaml", root)
+    county = section.section("county")
+    start = section.day("disclosure_start")
+    if start is None:
+        section.fail(_("缺少「{key}」").format(key="disclosure_start"), "disclosure_start")
+    categories = section.section("categories")
+    private = section.text("private_content", "")
+    receipts = section.text("receipts", "")
+    models = section.text("ocr_models", "")
+    contacts, pinned = contacts_of(section), section.day("as_of")
+    settings = Settings(
+        county_name=county.text("name"),
+        county_code=county.text("code"),
+        title=section.text("title"),
+        profile=section.text("profile", ""),
+        content=root / section.text("content", "content"),
+        private_content=root / private if private else None,
+        is_demo=section.flag("demo"),
+        as_of=pinned if section.flag("demo") else None,
+        check_as_of=pinned,
+        root=root,
+        lists_folder=root / private if private else None,
+        disclosure_start=start,
+        suggested_days=section.integer("suggested_days", 15),
+        categories={key: categories.text(key) for key in categories.names()},
+        contacts=contacts,
+        filing_numbers=section.texts("filing_numbers"),
+        site_url=section.text("site_url", ""),
+        thresholds=_thresholds(section.section("thresholds")),
+        private_hosts=section.texts("private_hosts"),
+        receipts=root / receipts if receipts else None,
+        ocr_models=root / models if models else None,
+        asking=asking_of(section.section("asking"), contacts),
+        requires_signatures=is_required(section, "log_signatures"),
+        requires_signed_commits=is_required(section, "commit_signatures"),
+        requires_sign_off=is_required(section, "sign_off"),
+        has_downloads=section.flag("downloads"),
+        languages=_languages(section),
+        doors=section.texts("doors") or DOORS,
+        items=section.texts("items"),
+        demo_receipts=root / "site_config" / "demo_receipts" if section.flag("demo") else None,
+    )
+    county.close()
+    section.close()
+    _require_plausible(section, county, settings)
+    if not settings.content.is_dir():
+        section.fail(_("找不到这个文件夹"), "content")
+    private_root = settings.private_content
+    if needs_private and private_root is not None and not private_root.is_dir():
+        # A server keeps an empty folder for the lists' clone until it is sent any.
+        clone = private_root.parent
+        if not clone.is_dir() or any(clone.iterdir()):
+            section.fail(_("找不到这个文件夹"), "private_content")
+    return settings
+
+
+def _require_plausible(section: Section, county: Section, settings: Settings) -> None:
+    """Raise SetupError for an implausible name, code, date or address."""
+    if not settings.county_name.isprintable() or set("<>") & set(settings.county_name):
+        county.fail(_("应当是县的名称，如 示范县"), "name")
+    if not _CODE.fullmatch(settings.county_code):
+        county.fail(_("应当是 12 位的区划代码，如 999900000000"), "code")
+    if settings.disclosure_start.year < _FIRST_YEAR:
+        section.fail(_("年份写错了：{day}").format(day=settings.disclosure_start), "disclosure_start")
+    if settings.site_url and not _ADDRESS.fullmatch(settings.site_url):
+        section.fail(_("应当是网站的地址，如 https://cunwu.example.gov.cn/"), "site_url")
+    for host in settings.private_hosts:
+        if not _HOST.fullmatch(host.strip()):
+            section.fail(
+                _("「{host}」不是主机名，只写 git.example.gov.cn 这样").format(host=host), "private_hosts"
+            )
+
+
+def _languages(section: Section) -> tuple[str, ...]:
+    codes = section.texts("languages")
+    for code in codes:
+        if not _LANGUAGE.fullmatch(code):
+            section.fail(
+                _("「{code}」不是语言代码，写成 zh-Hans、zh-Hant、en、bo 这样").format(code=code), "languages"
+            )
+        if codes.count(code) > 1:
+            section.fail(_("「{name}」写了两次").format(name=code), "languages")
+    return codes
+
+
+def is_required(section: Section, key: str) -> bool:
+    """Return whether the setting ``key`` is "required" rather than "optional"."""
+    value = section.text(key, "optional")
+    if value not in ("optional", "required"):
+        section.fail(_("只能写 optional 或 required"), key)
+    return value == "required"
+
+
+def contacts_of(section: Section) -> tuple[Contact, ...]:
+    """Return the offices listed under ``contacts``."""
+    offices = []
+    for entry in section.sections("contacts"):
+        # Thousands of villages share the same office titles and hours.
+        title, hours = sys.intern(entry.text("title")), sys.intern(entry.text("hours", ""))
+        offices.append(Contact(title, entry.text("phone"), hours))
+        entry.close()
+    return tuple(offices)
+
+
+def _thresholds(section: Section) -> dict[str, Decimal]:
+    thresholds = {}
+    for name in section.names():
+        amount = section.decimal(name)
+        if amount is None or amount < 0:
+            section.fail(_("应当是不小于 0 的金额，单位元；没有规定的不写这一行"), name)
+        thresholds[name] = amount
+    section.close()
+    return thresholds

@@ -1,0 +1,208 @@
+"""Loads gettext catalogues: those that ship with the package, and a county's in site_config/locale."""
+
+from __future__ import annotations
+
+import gettext
+import re
+import string
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
+from functools import lru_cache
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+from generator._internal import PACKAGE_FOLDER
+from generator._internal.messages import N_, _
+from generator._internal.messages.languages import EXTRA_FACTS, SOURCE, Language
+from generator._internal.model.finding import SetupError
+
+if TYPE_CHECKING:
+    from babel.messages.catalog import Catalog, Message
+
+PACKAGE = PACKAGE_FOLDER / "locale"
+MESSAGES, TERMS = "cunwu", "schemas"
+COUNTY = "site_config/locale"
+# In a county's file, entries with this context translate only terms of schemas and settings.
+TERM_CONTEXT = "schemas"
+_RULES_TRIED = 400
+# The lang attribute of pages in the source language.
+_CHINA = "zh-CN"
+_PAGE_LANGUAGE = re.compile(rb'<html lang="([A-Za-z-]+)"')
+_X_HEADER = re.compile(r'^"(X-[A-Za-z-]+): (.*?)\\n"$', re.MULTILINE)
+_NAMED = re.compile(r"%\((\w+)\)s")
+_BARE = re.compile(r"%(?!\(\w+\)s)")
+_TAG = re.compile(r"</?[a-zA-Z][^>]*>")
+
+
+def load_languages(root: Path, codes: Sequence[str]) -> tuple[Language, ...]:
+    """Return the languages called ``codes``, the county's main one first; none for a county of one language.
+
+    What a language lacks is filled in from the main one, and that from the source language. Raises
+    SetupError naming file and line or message where a catalogue is broken.
+    """
+    languages: list[Language] = []
+    for code in codes:
+        language = _source() if code == SOURCE else load_language(root, code)
+        if languages:
+            main = languages[0]
+            language = replace(
+                language,
+                messages={**main.messages, **language.messages},
+                terms={**main.terms, **language.terms},
+            )
+        languages.append(language)
+    return tuple(languages) if len(codes) > 1 or (codes and codes[0] != SOURCE) else ()
+
+
+def load_language(root: Path, code: str) -> Language:
+    """Return the language ``code`` as far as it is translated; raises SetupError if it has no file."""
+    paths = [path for path in _paths(root, code) if path.is_file()]
+    if not paths:
+        problem = _("没有「{code}」的译文：先用 cunwu words {code} 写出 {file}，译好再写进 languages")
+        raise SetupError(
+            problem.format(code=code, file=f"{COUNTY}/{code}.po"),
+            file="site_config/county.yaml",
+            key="languages",
+        )
+    return _read(code, root, tuple((path, path.stat().st_mtime_ns, path.stat().st_size) for path in paths))
+
+
+def language_of_page(root: Path, page: bytes) -> Language | None:
+    """Return the language of a published page, None for the source language and for one that is not known."""
+    match = _PAGE_LANGUAGE.search(page)
+    code = match[1].decode() if match is not None else _CHINA
+    try:
+        return load_language(root, code) if code not in (_CHINA, SOURCE) else None
+    except SetupError:
+        return None
+
+
+def catalogue_folder(code: str) -> Path:
+    """Return where the package keeps its own catalogues of the language ``code``."""
+    return PACKAGE / code.replace("-", "_")
+
+
+def read_catalogue(path: Path, shown: str) -> Catalog:
+    """Return the .po file at ``path``, which messages call ``shown``; raises SetupError."""
+    from babel.messages.pofile import PoFileError, read_po
+
+    try:
+        with path.open("rb") as file:
+            catalogue = read_po(file, abort_invalid=True)
+    except PoFileError as error:
+        line = getattr(error, "lineno", None)
+        raise SetupError(_("不是完好的 .po 文件：{why}").format(why=error), file=shown, line=line) from error
+    except (OSError, ValueError) as error:
+        raise SetupError(_("读不出来，请存为 UTF-8 编码的文本"), file=shown) from error
+    return catalogue
+
+
+def own_header(path: Path) -> dict[str, str]:
+    """Return a catalogue's X-… headers, which Babel ignores, by their lower-case names."""
+    head = path.read_text(encoding="utf-8").partition("\n\n")[0]
+    return {name.lower(): value for name, value in _X_HEADER.findall(head)}
+
+
+def translated(catalogue: Catalog) -> Iterator[tuple[Message, str, tuple[str, ...]]]:
+    """Yield each translated entry with its message and its forms, skipping fuzzy ones."""
+    for entry in catalogue:
+        message = entry.id[0] if isinstance(entry.id, tuple | list) else entry.id
+        forms = tuple(entry.string) if isinstance(entry.string, tuple | list) else (str(entry.string or ""),)
+        if message and all(forms) and not entry.fuzzy:
+            yield entry, str(message), tuple(str(form) for form in forms)
+
+
+def name_and_direction(code: str, header: Mapping[str, str]) -> tuple[str, bool]:
+    """Return the native name of the language ``code``, and whether it is written right to left.
+
+    The header of a catalogue may say so (X-Native-Name, X-Direction), for a language that CLDR lacks.
+    """
+    from babel.core import Locale, UnknownLocaleError
+
+    name, direction = header.get("x-native-name", ""), header.get("x-direction", "")
+    try:
+        locale = Locale.parse(code, sep="-")
+    except (UnknownLocaleError, ValueError):
+        return name or code, direction == "rtl"
+    native = name or locale.get_display_name(locale) or code
+    return native, (direction or locale.text_direction) == "rtl"
+
+
+def _source() -> Language:
+    return Language(SOURCE, N_("简体"), {}, {})
+
+
+def _paths(root: Path, code: str) -> tuple[Path, ...]:
+    """Return the possible catalogues of ``code``; later ones override earlier ones."""
+    shipped = catalogue_folder(code)
+    return (shipped / f"{MESSAGES}.po", shipped / f"{TERMS}.po", root / COUNTY / f"{code}.po")
+
+
+@lru_cache(maxsize=32)
+def _read(code: str, root: Path, file_stats: tuple[tuple[Path, int, int], ...]) -> Language:
+    """Merge the catalogues into a language; their times and sizes are part of the cache key."""
+    messages: dict[str, str] = {}
+    terms: dict[str, str] = {}
+    plurals: dict[str, tuple[str, ...]] = {}
+    header: dict[str, str] = {}
+    plural_of: tuple[int, ...] = (0,)
+    for path, _time, _size in file_stats:
+        base = root if path.is_relative_to(root) else PACKAGE.parents[1]
+        shown = path.relative_to(base).as_posix()
+        catalogue = read_catalogue(path, shown)
+        header |= own_header(path)
+        plural_of = _plural_table(catalogue, shown)
+        for entry, message, forms in translated(catalogue):
+            for form in forms:
+                problem = placeholder_problem(message, form)
+                if problem:
+                    raise SetupError(problem, file=shown, line=entry.lineno, key=message)
+            is_term = path.stem == TERMS or entry.context == TERM_CONTEXT
+            if not is_term:
+                messages[message] = forms[0]
+                if len(forms) > 1:
+                    plurals[message] = forms
+            if is_term or path.parent.name == "locale":
+                terms[message] = forms[0]
+    name, is_rtl = name_and_direction(code, header)
+    return Language(code, name, messages, terms, plurals, plural_of, is_rtl)
+
+
+def _plural_table(catalogue: Catalog, shown: str) -> tuple[int, ...]:
+    try:
+        rule = gettext.c2py(catalogue.plural_expr)
+        return tuple(int(rule(number)) for number in range(_RULES_TRIED))
+    except (ValueError, ZeroDivisionError) as error:
+        raise SetupError(_("文件头里的 Plural-Forms 看不懂"), file=shown, key="Plural-Forms") from error
+
+
+def placeholder_problem(message: str, translation: str) -> str:
+    """Return what is wrong with the placeholders of ``translation``, or ""."""
+    wanted, present = _placeholders(message), _placeholders(translation)
+    if wanted is None:  # the braces are not placeholders: the message is never formatted
+        return ""
+    if present is None:
+        return _("大括号不成对")
+    extra = EXTRA_FACTS.get(message, frozenset())
+    unknown = present - wanted - extra
+    missing = set() if present & extra else wanted - present
+    if unknown or missing:
+        names = "、".join(sorted(f"{{{name}}}" for name in unknown or missing))
+        problem = _("译文里多出 {names}") if unknown else _("译文里缺少 {names}")
+        return problem.format(names=names)
+    if sorted(set(_NAMED.findall(message))) != sorted(set(_NAMED.findall(translation))):
+        return _("译文里的 %(…)s 和原文不同")
+    if len(_BARE.findall(message)) != len(_BARE.findall(translation)):
+        return _("译文里的百分号和原文不同")
+    if sorted(_TAG.findall(message)) != sorted(_TAG.findall(translation)):
+        return _("译文里的网页标签和原文不同")
+    return ""
+
+
+def _placeholders(text: str) -> set[str] | None:
+    try:
+        return {
+            name for _text, name, _form, _conversion in string.Formatter().parse(text) if name is not None
+        }
+    except ValueError:
+        return None

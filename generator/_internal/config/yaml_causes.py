@@ -1,0 +1,210 @@
+"""Finds the typing mistakes that make a text invalid YAML, by trying repairs line by line."""
+
+from __future__ import annotations
+
+import re
+import unicodedata
+from collections.abc import Callable, Container, Iterator, Sequence
+
+from generator._internal.config.yaml_document import YamlProblem
+from generator._internal.messages import N_
+
+Spot = tuple[int, int]
+"""A zero-based line and column."""
+
+CHINESE_COLON = N_("后面是中文冒号「：」")
+_SIZE_LIMIT = 100_000
+_TRIES = 400
+_LINES_BACK = 4
+_INDENT = re.compile(r"[^\S\n]*")
+_DASH = re.compile(r"(\s*)(?:-(?![-0-9\s])|[－—–−•·●▪]+\s*)(?=\S)")
+_KEY = re.compile(
+    r"(\s*(?:- +)*)([^\s:：#\"'\[\]{}-][^:：\[\]{}]{0,60}?)\s*(：\s*|:[^\S ]\s*|:(?=[^\s:]))(.*)"
+)
+_VALUE = re.compile(r"(\s*(?:- +)*(?:([^\s:#\"'\[{-][^:]{0,60}?): +)?)(\S(?:.*\S)?)\s*")
+# The lookbehind avoids retrying inside a run of blanks, which may be thousands long.
+_COMMA, _COLON = re.compile(r"(?<!\s)\s*，\s*"), re.compile(r"(?<!\s)\s*：\s*")
+_BLOCK = re.compile(r"[|>][-+0-9]{0,2}\s*(?:#.*)?$")
+_WHOLE = re.compile(r"\"(?:[^\"\\]|\\.)*\"|'(?:[^']|'')*'|[|>][-+0-9]{0,2}")
+_SPECIAL = "[]{}&*!|>%@`,?\"'#-"
+
+
+def causes_in(
+    text: str, first_break: Callable[[str], Spot | None], known: Container[str] | None = None
+) -> list[YamlProblem]:
+    """Return the mistakes that make ``text`` invalid YAML, each with its line.
+
+    A mistake counts if repairing it lets the parser get further; ``first_break`` returns where the parser
+    stops. ``known`` are the allowed keys, None for any.
+    """
+    lines = text.rstrip("\n").split("\n")
+    tries_left = iter(range(_TRIES if len(text) <= _SIZE_LIMIT else 0))
+
+    def reach() -> Spot | None:
+        return first_break("\n".join(lines) + "\n")
+
+    causes: list[YamlProblem] = []
+    broken = reach()
+    while broken is not None:
+        new_causes = _next_cause(lines, broken, reach, known, tries_left)
+        if new_causes is None:
+            causes.append(YamlProblem("yaml-syntax", min(broken[0], len(lines) - 1) + 1))
+            break
+        causes += new_causes
+        broken = reach()
+    return sorted(causes, key=lambda cause: cause.line)
+
+
+def _next_cause(
+    lines: list[str],
+    broken: Spot,
+    reach: Callable[[], Spot | None],
+    keys: Container[str] | None,
+    tries_left: Iterator[int],
+) -> list[YamlProblem] | None:
+    """Repair the line that makes parsing stop at ``broken``, and return its mistakes, or None."""
+    last = min(broken[0], len(lines) - 1)
+    near = [number for number in range(last, max(-1, last - _LINES_BACK), -1) if lines[number].strip()]
+    # A quote that is never closed breaks the text far below.
+    near += [number for number in range(last, -1, -1) if number not in near and _is_open(lines[number])][:1]
+    for repair in _repairs(keys):
+        for number in near:
+            before, causes = lines[number], []
+            for code, facts, repaired in repair(lines, number):
+                if next(tries_left, None) is None:
+                    lines[number] = before
+                    return None
+                causes.append(YamlProblem(code, number + 1, facts))
+                lines[number] = repaired
+                now = reach()
+                if now is None or now[0] > broken[0] or (number < broken[0] and now > broken):
+                    return causes
+                if code == "yaml-indent":
+                    causes.pop()
+            lines[number] = before
+    return None
+
+
+_Step = tuple[str, dict[str, str], str]
+_Repair = Callable[[Sequence[str], int], Iterator[_Step]]
+
+
+def _repairs(keys: Container[str] | None) -> Iterator[_Repair]:
+    """Yield the ways of repairing a line, the most certain first."""
+    yield lambda lines, number: _punctuation(lines[number], keys)
+    yield lambda lines, number: _hanging_dash(lines[number])
+    yield _odd_indents
+    yield _first_indent
+    yield lambda lines, number: _indents(lines, number) if _is_in_block(lines, number) else iter(())
+    if keys is not None:
+        yield lambda lines, number: _punctuation(lines[number], None)
+    yield _indents
+
+
+def _punctuation(line: str, keys: Container[str] | None) -> Iterator[_Step]:
+    """Yield ``line`` after each successive repair of its punctuation."""
+    if line.strip() in ("...", "---"):
+        yield "yaml-documents", {}, ""
+        return
+    seen = seen_part(line)
+    if seen != line:
+        unseen = next(char for char in line if not seen_part(char))
+        line = seen
+        yield "cell-unseen", {"character": f"U+{ord(unseen):04X}"}, line
+    dash = _DASH.match(line)
+    if dash is not None:
+        line = f"{dash[1]}- {line[dash.end() :]}"
+        yield "yaml-dash", {}, line
+    key = _KEY.fullmatch(line)
+    if key is not None and (keys is None or key[2] in keys):
+        what = CHINESE_COLON if key[3][0] == "：" else N_("的冒号后面没有英文空格")
+        line = f"{key[1]}{key[2]}: {key[4]}"
+        yield "yaml-colon", {"key": key[2], "what": what}, line
+    value = _VALUE.fullmatch(line)
+    if value is None or _WHOLE.fullmatch(value[3]):
+        return
+    if value[3][0] in "[{" and re.search("[，：]", value[3]):
+        line = value[1] + _COLON.sub(": ", _COMMA.sub(", ", value[3]))
+        yield "yaml-comma", {}, line
+    what = _needs_quotes(value[3])
+    if what:
+        inner = value[3].strip("\"'").replace("'", "''")
+        yield "yaml-quotes", {"what": what}, f"{value[1]}'{inner}'"
+    elif " #" in value[3]:
+        # A comment cuts off a value that continues on the next line.
+        what = N_("内容里有空格加 #，后面的会被当作备注")
+        yield "yaml-quotes", {"what": what}, line.replace(" #", "#")
+
+
+def seen_part(text: str) -> str:
+    """Return ``text`` without control and format characters, except tabs."""
+    if text.isprintable():
+        return text
+    return "".join(char for char in text if char == "\t" or unicodedata.category(char) not in ("Cc", "Cf"))
+
+
+def _needs_quotes(value: str) -> str:
+    """Return why a value needs quotes, or "" if it does not."""
+    if value[0] in "\"'":
+        return N_("引号没有成对，或者没有括住全部内容")
+    if value[0] in _SPECIAL:
+        return N_("内容以符号开头，这个符号在这里另有用处")
+    return N_("内容里还有一个冒号加空格") if re.search(r":(?:\s|$)", value) else ""
+
+
+def _hanging_dash(line: str) -> Iterator[_Step]:
+    """Yield the line with its dash repaired and its text still aligned with the lines below."""
+    dash = _DASH.match(line)
+    if dash is not None and dash[1]:
+        yield "yaml-dash", {}, f"{dash[1][1:]}- {line[dash.end() :]}"
+
+
+def _first_indent(lines: Sequence[str], number: int) -> Iterator[_Step]:
+    """Yield the first line without its indent, which makes all other lines look outdented."""
+    if lines[number][:1] == " " and not any(map(str.strip, lines[:number])):
+        yield "yaml-indent", {"what": N_("是多出来的")}, lines[number].lstrip(" ")
+
+
+def _odd_indents(lines: Sequence[str], number: int) -> Iterator[_Step]:
+    """Yield repairs of a line that is indented with characters other than spaces."""
+    if _indent(lines[number]).strip(" "):
+        yield from _indents(lines, number)
+
+
+def _indents(lines: Sequence[str], number: int) -> Iterator[_Step]:
+    """Yield the line indented like each of its neighbours, and one level deeper."""
+    line, indent = lines[number], _indent(lines[number])
+    neighbours = [lines[n] for n in range(number - 1, -1, -1) if lines[n].strip()][:1]
+    neighbours += [lines[n] for n in range(number + 1, len(lines)) if lines[n].strip()][:1]
+    widths = [len(_indent(other)) for other in neighbours]
+    odd = indent.strip(" ")
+    what = (
+        N_("是制表符") if "\t" in indent else N_("是全角空格或别的空白") if odd else N_("和上下各行没有对齐")
+    )
+    for width in dict.fromkeys([*widths, *(width + 2 for width in widths)]):
+        if odd or width != len(indent):
+            yield "yaml-indent", {"what": what}, " " * width + line[len(indent) :]
+
+
+def _is_in_block(lines: Sequence[str], number: int) -> bool:
+    """Return whether the lines above ``number`` belong to a block scalar (| or >)."""
+    least = None
+    for line in reversed(lines[:number]):
+        if line.strip():
+            width = len(_indent(line))
+            if least is None or width < least:
+                if _BLOCK.search(line) or width == 0:
+                    return _BLOCK.search(line) is not None
+                least = width
+    return False
+
+
+def _is_open(line: str) -> bool:
+    """Return whether the value of a line begins with a quote that does not end there."""
+    value = _VALUE.fullmatch(line)
+    return value is not None and value[3][0] in "\"'" and _WHOLE.fullmatch(value[3]) is None
+
+
+def _indent(line: str) -> str:
+    match = _INDENT.match(line)
+    return match[0] if match else ""

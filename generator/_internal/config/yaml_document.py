@@ -1,0 +1,146 @@
+"""Reads strict YAML: every scalar is text, and every value keeps its line number."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Container
+from dataclasses import dataclass, field
+from typing import Any
+
+Lines = dict[tuple[str | int, ...], int]
+_DEPTH = 8
+_QUOTED = r"\"[^\"\\\n]*\"|'[^'\n]*'"
+_FIRST = r"(?:[^\s\-?:,\[\]{}#&*!|>'\"%@`~]|-(?=[0-9]))"
+_REST = r"[^\n:#]*(?:(?::(?=\S)|(?<=\S)#)[^\n:#]*)*"
+_SCALAR = rf"{_QUOTED}|{_FIRST}{_REST}"
+# One line: its indent, the dash of an item, a key with or without a value, or a value alone; or a comment.
+_LINE = re.compile(
+    rf"^( *)(?:(- )?(?:(\w{{1,100}}):(?: +({_SCALAR}))?|({_SCALAR}))? *|#[^\n]*)$", re.MULTILINE
+)
+
+
+class _Level:
+    """A mapping or list that is being read: its indent, its path and its content."""
+
+    __slots__ = ("indent", "items", "path", "record")
+
+    def __init__(
+        self, indent: int, path: tuple[str | int, ...], record: dict[str, Any] | None, items: list[Any] | None
+    ) -> None:
+        self.indent, self.path, self.record, self.items = indent, path, record, items
+
+
+@dataclass(frozen=True, slots=True)
+class YamlProblem:
+    """Something that strict YAML does not allow: ``code`` names the wording, ``facts`` fill it."""
+
+    code: str
+    line: int
+    facts: dict[str, str] = field(default_factory=dict)
+
+
+@dataclass(frozen=True, slots=True)
+class YamlText:
+    """A YAML document: ``value`` of mappings, lists and text; ``lines`` from path to 1-based line.
+
+    ``doubts`` are valid parts that YAML may read differently from what their author meant.
+    """
+
+    value: Any
+    lines: dict[tuple[str | int, ...], int]
+    problems: tuple[YamlProblem, ...]
+    doubts: tuple[YamlProblem, ...] = ()
+
+    def line_of(self, *path: str | int) -> int:
+        """Return the line of the value at ``path``, or of the nearest value around it."""
+        while path and path not in self.lines:
+            path = path[:-1]
+        return self.lines.get(path, 1)
+
+
+def read_yaml(text: str, known: Container[str] | None = None) -> YamlText:
+    """Return the one document in ``text``; what breaks the rules is listed in ``problems``.
+
+    Duplicate keys, anchors, aliases, several documents, custom tags and deep nesting are problems. An empty
+    plain scalar and ``~`` read as "". ``known`` are the allowed keys; they help to diagnose mistakes.
+    """
+    if "\r" in text:
+        text = text.replace("\r\n", "\n").replace("\r", "\n")
+    plain = read_plain(text)
+    if plain is not None:
+        return YamlText(*plain, ())
+    # Import PyYAML only when needed: that takes longer than reading a plain file.
+    from generator._internal.config.yaml_reader import read_any
+
+    return read_any(text, known)
+
+
+def read_plain(text: str) -> tuple[dict[str, Any], Lines] | None:
+    """Return the mapping in ``text`` with the line of each value, or None if it needs PyYAML.
+
+    This fast path reads block mappings and lists with one key or item per line, whose values are plain or
+    quoted without escapes. It returns None for any text that has a problem.
+    """
+    # Leave tabs, unusual line breaks and forbidden characters to PyYAML.
+    if not text.replace("\n", "").isprintable():
+        return None
+    matches = _LINE.findall(text)
+    if len(matches) != text.count("\n") + 1:
+        return None
+    root: dict[str, Any] = {}
+    lines: Lines = {(): 1}
+    level = _Level(0, (), root, None)
+    levels = [level]
+    open_key: str | None = None  # the key of the line before, when its value is still to come
+    for number, (spaces, dash, key, written, alone) in enumerate(matches, start=1):
+        if not (key or dash or alone):
+            continue
+        indent = len(spaces)
+        if dash:
+            if open_key is not None and indent >= level.indent:
+                assert level.record is not None
+                items: list[Any] = []
+                level.record[open_key] = items
+                level = _Level(indent, (*level.path, open_key), None, items)
+                levels.append(level)
+            else:
+                while level.indent > indent and len(levels) > 1:
+                    levels.pop()
+                    level = levels[-1]
+            if level.items is None or level.indent != indent:
+                return None
+            path = (*level.path, len(level.items))
+            lines[path] = number
+            open_key = None
+            if not key:
+                if not alone:
+                    return None
+                level.items.append(_value(alone))
+                continue
+            record: dict[str, Any] = {}
+            level.items.append(record)
+            level = _Level(indent + 2, path, record, None)
+            levels.append(level)
+        elif not key:
+            return None
+        elif open_key is not None and indent > level.indent:
+            assert level.record is not None
+            record = level.record[open_key] = {}
+            level = _Level(indent, (*level.path, open_key), record, None)
+            levels.append(level)
+        else:
+            while (level.indent > indent or level.items is not None) and len(levels) > 1:
+                levels.pop()
+                level = levels[-1]
+        if level.record is None or level.indent != indent + len(dash) or key in level.record:
+            return None
+        if len(levels) > _DEPTH:
+            return None
+        lines[(*level.path, key)] = number
+        level.record[key] = _value(written) if written else ""
+        open_key = None if written else key
+    return (root, lines) if root else None
+
+
+def _value(written: str) -> str:
+    return written[1:-1] if written[0] in "\"'" else written.rstrip(" ")

@@ -1,0 +1,316 @@
+"""Approves a submission: merges it into the main branch with a commit that a reviewer signs."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, field
+from datetime import datetime
+from pathlib import Path
+
+from generator._internal.config.people import Person
+from generator._internal.desk.submissions.privacy_check import reject_personal_data
+from generator._internal.desk.submissions.publication_lines import commitments_of, with_publication_lines
+from generator._internal.desk.submissions.record_roots import RecordRoot, RecordRoots
+from generator._internal.desk.submissions.reviewers import Reviewers, uncommitted_changes_error
+from generator._internal.desk.submissions.submission import Conflict, Submission, SubmissionStatus
+from generator._internal.desk.submissions.submission_contents import (
+    WAITING,
+    SubmissionContents,
+    SubmittedVersions,
+)
+from generator._internal.desk.submissions.submission_message import (
+    NUMBER,
+    PREPARED,
+    REASON,
+    REVIEWED,
+    SubmissionMessage,
+    format_message,
+    message_subject,
+)
+from generator._internal.desk.submissions.submission_status import SubmissionRecord, find_submission
+from generator._internal.desk.submissions.submit import last_role
+from generator._internal.desk.sync.review_signatures import plain_role
+from generator._internal.git.repository import Blob, CommitAuthor, GitRefusedError, Repository
+from generator._internal.importer.write.register_entry import CORRECTION, FIRST
+from generator._internal.messages import _
+from generator._internal.programs.locked_keys import UnlockedKey
+from generator._internal.system.atomic_write import write_atomic
+
+_TRIES, _PAUSE = 5, 0.1
+
+
+@dataclass(slots=True)
+class MergePlan:
+    """The files that one record root receives, the commit they go on top of, and the resulting commit."""
+
+    record_root: RecordRoot
+    base: str
+    theirs: str
+    files: dict[str, bytes | Blob | None] = field(default_factory=dict)
+    commit: str = ""
+
+
+@dataclass(frozen=True, slots=True)
+class ApprovalSignature:
+    """The reviewer who signs, their unlocked key, and the time of signing."""
+
+    person: Person
+    key: UnlockedKey
+    moment: datetime
+
+
+class Approval:
+    """Merges submissions into the main branch of every record root that they touch."""
+
+    def __init__(self, record_roots: RecordRoots, shelf: SubmissionContents, reviewers: Reviewers) -> None:
+        self._record_roots, self._contents_store, self._reviewers = record_roots, shelf, reviewers
+
+    def sign_off(
+        self, number: str, reviewer: str, passphrase: str, moment: datetime
+    ) -> Submission | tuple[Conflict, ...]:
+        """Merge a submission with commits that the reviewer signs, or return its conflicts."""
+        for _try in range(_TRIES):
+            tips = self._tips()
+            record = find_submission(self._record_roots.main_repository, self._contents_store, number)
+            tables = self.waiting_tables(record)
+            person = self._reviewers.require(reviewer, [table.spot.folder for table in tables])
+            require_second_person(record.submission.role, person)
+            moved = [table for table in tables if table.has_moved]
+            if moved:
+                return tuple(table.clash(last_role(table.record_root, table.name)) for table in moved)
+            if record.submission.state is SubmissionStatus.STALE:
+                raise GitRefusedError(_("已有更新的一份代替了它。请审核新的那一份，或先把新的撤回。"))
+            with self._reviewers.opened(reviewer, passphrase, moment) as key:
+                is_merged = self._merge(record, tables, tips, ApprovalSignature(person, key, moment))
+            if is_merged:
+                return find_submission(
+                    self._record_roots.main_repository, self._contents_store, number
+                ).submission
+        raise GitRefusedError(_("没有签署成功，另一个程序正在写这个仓库，请稍后再试"))
+
+    def _tips(self) -> dict[Path, str]:
+        """Return the tips of the main branches; taken before any reading, to detect concurrent commits."""
+        repositories = [
+            record_root.repository
+            for record_root in self._record_roots.all()
+            if record_root.repository is not None
+        ]
+        return {repository.top: repository.tip(repository.branch()) for repository in repositories}
+
+    def waiting_tables(self, standing: SubmissionRecord) -> list[SubmittedVersions]:
+        """Return a waiting submission's tables; raises GitRefusedError if it is finished or incomplete."""
+        if standing.submission.state not in (SubmissionStatus.WAITING, SubmissionStatus.STALE):
+            raise GitRefusedError(_("这份提交已经办完了，请刷新页面看现在的情况"))
+        read = self._contents_store.read([(standing.number, standing.commit, standing.slip)])
+        tables = read.get(standing.number)
+        if not tables:
+            raise GitRefusedError(
+                _("这份提交不完整：里面的个人名单不在这台电脑上，或位置不对。请在做提交的那台电脑上办理。")
+            )
+        return tables
+
+    def _merge(
+        self,
+        record: SubmissionRecord,
+        tables: Sequence[SubmittedVersions],
+        tips: Mapping[Path, str],
+        signature: ApprovalSignature,
+    ) -> bool:
+        """Commit, move the branches and update the files; return False if a branch moved meanwhile."""
+        plans = self._plans(record, tables, tips, signature)
+        self._require_saved(plans)
+        self._commit(plans, record, tables, signature)
+        if not self._move_branches(plans, record.number):
+            return False
+        self._update_working_trees(plans)
+        return True
+
+    def _plans(
+        self,
+        record: SubmissionRecord,
+        tables: Sequence[SubmittedVersions],
+        tips: Mapping[Path, str],
+        signature: ApprovalSignature,
+    ) -> list[MergePlan]:
+        """Return a plan per record root; the main repository is last, as its merge is the approval."""
+        plans: dict[Path, MergePlan] = {}
+        main_repository = self._record_roots.all()[0]
+        for record_root in (*(table.record_root for table in tables), main_repository):
+            if record_root.folder not in plans:
+                plans[record_root.folder] = self._plan(record_root, record, tips)
+        for table in tables:
+            plan = plans[table.record_root.folder]
+            if table.record_root.repository is None and not table.sheet.is_nil:
+                plan.files[table.name] = table.ours
+        # The clerk's answers lie in the private root, even where all her tables are public.
+        for private in map(self._record_roots.of, self._record_roots.bases()[1:]):
+            plan = plans.get(private.folder) or self._plan(private, record, tips)
+            plan.files |= self._contents_store.kept_answers(record.number, private, tables)
+            if plan.files or plan.theirs:
+                plans[private.folder] = plan
+        day = signature.moment.date()
+        generated: dict[Path, bytes] = {}
+        generated |= with_publication_lines(
+            self._record_roots, record, tables, signature.person.role, day, self._committed
+        )
+        generated |= commitments_of(self._record_roots, tables, self._committed)
+        for path, content in generated.items():
+            record_root = self._record_roots.of(path)
+            if record_root.folder not in plans:
+                plans[record_root.folder] = self._plan(record_root, record, tips)
+            plans[record_root.folder].files[record_root.name(path)] = content
+        to_scan = {table.sheet.path: table.ours for table in tables}
+        to_scan |= {self._record_roots.shown(path): content for path, content in generated.items()}
+        reject_personal_data(
+            self._record_roots, to_scan, self._commit_message(record, tables, signature.person), day
+        )
+        return [plan for folder, plan in plans.items() if folder != main_repository.folder] + [
+            plans[main_repository.folder]
+        ]
+
+    def _plan(self, record_root: RecordRoot, record: SubmissionRecord, tips: Mapping[Path, str]) -> MergePlan:
+        repository = record_root.repository
+        if repository is None:
+            return MergePlan(record_root, "", "")
+        try:
+            theirs = self._contents_store.commit_in(record_root, record.number, record.commit)
+        except GitRefusedError:
+            # A record root that receives only a register or a list commitment has no submission branch.
+            theirs = ""
+        plan = MergePlan(record_root, tips[repository.top], theirs)
+        if theirs:
+            plan.files |= dict(self._submitted_files(repository, theirs, plan.base, record.slip))
+        return plan
+
+    def _submitted_files(
+        self, repository: Repository, theirs: str, tip: str, message: SubmissionMessage
+    ) -> Iterator[tuple[str, Blob]]:
+        """Yield the files of a submission's commit; raises GitRefusedError for one that it may not change."""
+        base = f"{theirs}^1"
+        for name, blob in repository.changes(base, theirs).items():
+            path = repository.top / name
+            shown = self._record_roots.shown(path)
+            is_mapping = self._record_roots.is_mapping(path)
+            if blob is None or not blob.is_plain or not (is_mapping or shown in message.paths):
+                raise GitRefusedError(_("这份提交改了不该改的文件（{path}），没有收下").format(path=shown))
+            if is_mapping:
+                before, now = repository.blobs([f"{base}:{name}", f"{tip}:{name}"])
+                if now != before or repository.dirty_paths([name]):
+                    continue
+            yield name, blob
+
+    def _committed(self, path: Path) -> bytes | None:
+        """Return the committed content of ``path``, or the content on disk in a root without git."""
+        record_root = self._record_roots.of(path)
+        if record_root.repository is None:
+            return path.read_bytes() if path.is_file() else None
+        return record_root.repository.read([f"HEAD:{record_root.name(path)}"])[0]
+
+    def _require_saved(self, plans: Sequence[MergePlan]) -> None:
+        """Raise GitRefusedError if a file to be written has uncommitted changes."""
+        for plan in plans:
+            repository = plan.record_root.repository
+            if repository is None:
+                continue
+            if repository.is_locked():
+                raise GitRefusedError(_("另一个 git 程序正在写这个仓库，请等它做完再试"))
+            for _try in range(_TRIES):
+                dirty_paths = _endangered_files(plan, repository)
+                if not dirty_paths:
+                    break
+                # Another process may have moved the branch and be about to update the files.
+                time.sleep(_PAUSE)
+            if dirty_paths:
+                raise uncommitted_changes_error(
+                    self._record_roots.shown(repository.top / name) for name in dirty_paths
+                )
+
+    def _commit(
+        self,
+        plans: Sequence[MergePlan],
+        record: SubmissionRecord,
+        tables: Sequence[SubmittedVersions],
+        signature: ApprovalSignature,
+    ) -> None:
+        text = self._commit_message(record, tables, signature.person)
+        author = CommitAuthor(signature.person.role, signature.moment)
+        allowed = self._reviewers.signers(self._record_roots.main_repository.tip("HEAD"))
+        for plan in plans:
+            repository = plan.record_root.repository
+            if repository is None:
+                continue
+            parents = (plan.base, plan.theirs) if plan.theirs else (plan.base,)
+            plan.commit = repository.commit(
+                plan.base, plan.files, text, author, parents=parents, key=signature.key
+            )
+            if repository.signer_of(plan.commit, allowed) != signature.person.name:
+                raise GitRefusedError(
+                    _("签名对不上：这台电脑上的钥匙不是主分支名单（allowed_signers）里{role}的那一把").format(
+                        role=signature.person.role
+                    )
+                )
+
+    def _commit_message(
+        self, record: SubmissionRecord, tables: Sequence[SubmittedVersions], person: Person
+    ) -> str:
+        is_correction = any(table.before is not None for table in tables)
+        trailers: Mapping[str, str] = {
+            NUMBER: record.number,
+            PREPARED: record.slip.get(PREPARED),
+            REVIEWED: f"{person.role}（{person.name}）",
+            REASON: record.slip.get(REASON),
+        }
+        entries = record.slip.sheets
+        return format_message(
+            message_subject(CORRECTION if is_correction else FIRST, entries), entries, trailers
+        )
+
+    def _move_branches(self, plans: Sequence[MergePlan], number: str) -> bool:
+        """Move all branches, the main repository's last; if one move fails, undo the earlier ones."""
+        moved: list[tuple[MergePlan, list[tuple[str, str, str]]]] = []
+        for plan in plans:
+            repository = plan.record_root.repository
+            if repository is None:
+                continue
+            refs = [(repository.branch(), plan.commit, plan.base)]
+            if plan.theirs:
+                refs.append((f"{WAITING}{number}", "", plan.theirs))
+            if not repository.move(refs, number):
+                for earlier, moved_refs in reversed(moved):
+                    assert earlier.record_root.repository is not None
+                    earlier.record_root.repository.move(
+                        [(ref, old, new) for ref, new, old in moved_refs], number
+                    )
+                return False
+            moved.append((plan, refs))
+        return True
+
+    def _update_working_trees(self, plans: Sequence[MergePlan]) -> None:
+        for plan in plans:
+            if plan.record_root.repository is None:
+                for name, content in plan.files.items():
+                    assert isinstance(content, bytes)
+                    write_atomic(plan.record_root.folder / name, content)
+            else:
+                plan.record_root.repository.follow(list(plan.files), plan.base)
+
+
+def require_second_person(role: str, reviewer: Person) -> None:
+    """Raise GitRefusedError if the reviewer has the same role as the author of the change."""
+    if plain_role(reviewer.role) == plain_role(role):
+        raise GitRefusedError(_("编制和审核不能都是{role}，请另一个人来审核").format(role=reviewer.role))
+
+
+def _endangered_files(plan: MergePlan, repository: Repository) -> list[str]:
+    """Return the plan's files whose uncommitted changes would be overwritten."""
+    names = repository.dirty_paths(list(plan.files))
+    return [name for name in names if not _is_same(repository, name, plan.files.get(name))]
+
+
+def _is_same(repository: Repository, name: str, content: bytes | Blob | None) -> bool:
+    """Return whether the working tree's file already has the planned content."""
+    path = repository.top / name
+    if isinstance(content, Blob):
+        content = repository.read([content.oid])[0]
+    return content is not None and path.is_file() and path.read_bytes() == content

@@ -1,0 +1,135 @@
+"""Adds to the register when and where an approved table was posted on the notice board."""
+
+from __future__ import annotations
+
+import csv
+import io
+from collections.abc import Iterator
+from dataclasses import dataclass
+from datetime import date, datetime
+from pathlib import Path
+
+from generator._internal.desk.submissions.approve import require_second_person
+from generator._internal.desk.submissions.privacy_check import reject_personal_data, validate_cell
+from generator._internal.desk.submissions.record_roots import RecordRoots, TableLocation
+from generator._internal.desk.submissions.reviewers import Reviewers, require_saved
+from generator._internal.desk.submissions.submission import SubmissionStatus
+from generator._internal.desk.submissions.submission_contents import SubmissionContents
+from generator._internal.desk.submissions.submission_message import (
+    PREPARED,
+    REVIEWED,
+    csv_line,
+    format_message,
+    message_subject,
+)
+from generator._internal.desk.submissions.submission_status import find_submission, list_finished
+from generator._internal.git.repository import CommitAuthor, GitRefusedError
+from generator._internal.messages import _
+
+_FROM, _TO, _PLACE, _ATTEMPT = "张贴起", "张贴止", "地点", "次"
+
+
+@dataclass(frozen=True, slots=True)
+class Posting:
+    """The days and the place of a posting; None or "" for what is not known yet."""
+
+    first: date
+    last: date | None = None
+    place: str = ""
+
+    def cells(self) -> dict[str, str]:
+        """Return the register's cells for this posting."""
+        place = validate_cell(self.place, f"「{_PLACE}」") if self.place.strip() else ""
+        return {_FROM: self.first.isoformat(), _TO: self.last.isoformat() if self.last else "", _PLACE: place}
+
+
+class Postings:
+    """Writes postings into a county's registers, with commits that a reviewer signs."""
+
+    def __init__(self, record_roots: RecordRoots, shelf: SubmissionContents, reviewers: Reviewers) -> None:
+        self._record_roots, self._contents_store, self._reviewers = record_roots, shelf, reviewers
+
+    def unposted(self) -> frozenset[str]:
+        """Return the display paths of recently approved tables that have no posting date yet."""
+        paths = set()
+        registers: dict[Path, bytes | None] = {}
+        for record in list_finished(self._record_roots.main_repository):
+            if record.submission.state is not SubmissionStatus.LANDED:
+                continue
+            for path in record.slip.paths:
+                try:
+                    location = self._record_roots.spot(path)
+                except GitRefusedError:
+                    continue
+                register = self._record_roots.register_of(location)
+                if register not in registers:
+                    registers[register] = register.read_bytes() if register.is_file() else None
+                content = registers[register]
+                if content is not None and _with_posting(content, location, {_FROM: "x"}) is not None:
+                    paths.add(path)
+        return frozenset(paths)
+
+    def add(self, number: str, posting: Posting, reviewer: str, passphrase: str, moment: datetime) -> None:
+        """Fill in an approved submission's posting; raises GitRefusedError if it is already there."""
+        record = find_submission(self._record_roots.main_repository, self._contents_store, number)
+        if record.submission.state is not SubmissionStatus.LANDED:
+            raise GitRefusedError(_("这一份现在没有公开，不能登记张贴"))
+        locations = [self._record_roots.spot(path) for path in record.slip.paths]
+        person = self._reviewers.require(reviewer, [location.folder for location in locations])
+        require_second_person(record.submission.role, person)
+        record_root = self._record_roots.of(self._record_roots.register_of(locations[0]))
+        repository = record_root.repository
+        if repository is None:
+            raise GitRefusedError(_("公开登记簿不在 git 仓库里，请管理员直接填写"))
+        tip = repository.tip(repository.branch())
+        files: dict[str, bytes] = {}
+        for location in locations:
+            name = record_root.name(self._record_roots.register_of(location))
+            before = files.get(name) or repository.read([f"{tip}:{name}"])[0] or b""
+            after = _with_posting(before, location, posting.cells())
+            if after is not None:
+                files[name] = after
+        if not files:
+            raise GitRefusedError(_("登记簿里已经写了张贴的日子"))
+        require_saved(repository, files)
+        trailers = {PREPARED: record.submission.role, REVIEWED: f"{person.role}（{person.name}）"}
+        text = format_message(message_subject(_("登记张贴"), record.slip.sheets), (), trailers)
+        reject_personal_data(self._record_roots, files, text, moment.date())
+        with self._reviewers.opened(reviewer, passphrase, moment) as key:
+            author = CommitAuthor(person.role, moment)
+            commit = repository.commit(tip, files, text, author, parents=(tip,), key=key)
+        if not repository.move([(repository.branch(), commit, tip)], number):
+            raise GitRefusedError(_("没有登记上，另一个程序正在写这个仓库，请稍后再按一次"))
+        repository.follow(list(files), tip)
+
+
+def _with_posting(register: bytes, location: TableLocation, cells: dict[str, str]) -> bytes | None:
+    """Return the register with the table's latest line filled in; None if that line has a posting date."""
+    try:
+        lines = register.decode("utf-8").splitlines(keepends=True)
+    except UnicodeDecodeError:
+        return None
+    header = next(csv.reader([lines[0].lstrip("\ufeff")]), []) if lines else []
+    table_rows = [(number, row) for number, row in _rows(lines, header) if _is_about(row, location)]
+    if not table_rows or _FROM not in header:
+        return None
+    number, row = max(
+        table_rows, key=lambda pair: int(pair[1][_ATTEMPT]) if pair[1][_ATTEMPT].isdecimal() else 0
+    )
+    if row[_FROM]:
+        return None
+    end = lines[number][len(lines[number].rstrip("\r\n")) :]
+    filled = {name: text or cells.get(name, "") for name, text in row.items()}
+    lines[number] = csv_line([filled[name] for name in header]) + end
+    return "".join(lines).encode("utf-8")
+
+
+def _rows(lines: list[str], header: list[str]) -> Iterator[tuple[int, dict[str, str]]]:
+    for number, line in enumerate(lines[1:], start=1):
+        cells = next(csv.reader(io.StringIO(line, newline="")), [])
+        if len(cells) == len(header):
+            yield number, dict(zip(header, cells, strict=True))
+
+
+def _is_about(row: dict[str, str], location: TableLocation) -> bool:
+    return row.get("项目") in (location.item.title, location.item.name) and row.get("期间") == location.stem

@@ -1,0 +1,114 @@
+"""Scans a submission for personal data before any of it reaches git.
+
+Plumbing commands run no hooks, so this module runs the scan that the hooks would run.
+"""
+
+from __future__ import annotations
+
+import unicodedata
+from collections.abc import Mapping
+from datetime import date
+
+from generator._internal.desk.submissions.record_roots import RecordRoots
+from generator._internal.formats.cells.damaged_text import FORMULA, UNSEEN
+from generator._internal.git.repository import GitRefusedError
+from generator._internal.messages import WORDING, _
+from generator._internal.messages.findings.privacy_findings import place_words
+from generator._internal.privacy.allowlist import load_allowances
+from generator._internal.privacy.detectors.detect_personal_data import detect, office_lines
+from generator._internal.privacy.detectors.named_facts import masked_text
+from generator._internal.privacy.detectors.person_names import names_person
+from generator._internal.privacy.extractors.extract import read_file
+from generator._internal.privacy.leaks import Leak
+from generator._internal.privacy.scan.leak_scanner import LeakScanner
+from generator._internal.privacy.scan.scan_git import scan_message
+from generator._internal.privacy.scan.stored_names import new_against_file
+from generator._internal.records.find_files import office_phones, walk_county
+
+LONGEST = 200
+_ROLE_LENGTH = 40
+
+
+def validate_role(text: str) -> str:
+    """Return a role fit for a commit; raises GitRefusedError for anything else, such as a name."""
+    role = validate_cell(text, _("经办角色"), longest=_ROLE_LENGTH)
+    if not any(character.isalpha() for character in role) or set(role) & set("<>（）"):
+        raise GitRefusedError(_("请写明经办的角色，例如「报账员」，不要写尖括号和括号。"))
+    if names_person(role):
+        raise GitRefusedError(_("这里写身份（例如报账员），不写姓名：写下的会公开，也删不掉。"))
+    return role
+
+
+def reason_of(text: str, *, is_required: bool = False) -> str:
+    """Return a reason fit for a commit, or "" if it is empty and not required."""
+    if not text.strip() and not is_required:
+        return ""
+    return validate_cell(text, _("原因"), longest=LONGEST)
+
+
+def validate_cell(text: str, what: str, *, longest: int = LONGEST) -> str:
+    """Return a line that goes into the register; raises GitRefusedError for a formula too."""
+    line = validate_line(text, what, longest=longest)
+    if FORMULA.match(line):
+        problem = _("{what}以「{start}」开头，表格软件会把它当作公式。请去掉开头的这个符号")
+        raise GitRefusedError(problem.format(what=what, start=line[0]))
+    return line
+
+
+def validate_line(text: str, what: str, *, longest: int = LONGEST) -> str:
+    """Return the stripped line; raises GitRefusedError if it is empty, long, multi-line or personal."""
+    line = text.strip()
+    if not line:
+        raise GitRefusedError(_("请填写{what}").format(what=what))
+    if len(line) > longest:
+        raise GitRefusedError(_("{what}太长，最多 {count} 个字").format(what=what, count=longest))
+    kinds = {unicodedata.category(character) for character in line}
+    if kinds & {"Cc", "Cf", "Cs", "Co", "Zl", "Zp"} or UNSEEN.search(line):
+        raise GitRefusedError(_("{what}里有换行或看不见的字符，请写成一行").format(what=what))
+    if (masked := masked_text(line)) != line and not detect(masked):
+        message = _("{what}里写了谁生病、受救助或是孩子，会永远留在历史里。可以改写成：{masked}")
+        raise GitRefusedError(message.format(what=what, masked=masked))
+    if detect(line):
+        raise GitRefusedError(
+            _("{what}里有像姓名、电话或证件号的内容，会永远留在历史里。请换个说法，只写角色和事情。").format(
+                what=what
+            )
+        )
+    return line
+
+
+def reject_personal_data(
+    record_roots: RecordRoots, files: Mapping[str, bytes], message: str, day: date
+) -> None:
+    """Raise GitRefusedError for personal data in ``files`` (content by display path) or ``message``.
+
+    The error names the place, never the value.
+    """
+    config = record_roots.open()
+    county = walk_county(config)
+    allowances = load_allowances(config.root)
+    scanner = LeakScanner(office_lines(office_phones(config, county)))
+    candidates: list[Leak] = []
+    for name, content in files.items():
+        candidates += scanner.judge_name(name)
+        is_new = new_against_file(config.root / name)
+        candidates += scanner.judge(name, read_file(name, content), is_content=True, is_new=is_new)
+    candidates += scan_message(message)
+    leaks = [leak for leak in allowances.keep(candidates, day) if leak.is_error]
+    if leaks:
+        raise GitRefusedError(_leak_message(leaks))
+
+
+def _leak_message(leaks: list[Leak]) -> str:
+    leak = leaks[0]
+    wording = WORDING[f"private-{leak.kind}"]
+    where = [leak.file or _("提交说明")]
+    if leak.line:
+        where.append(_("第 {line} 行").format(line=leak.line))
+    if leak.column:
+        where.append(f"「{leak.column}」")
+    where.append(place_words(leak.sheet, leak.where))
+    message = f"{' '.join(part for part in where if part)}：{_(wording.message)}。{_(wording.hint)}"
+    if len(leaks) > 1:
+        message += _("（还有 {count} 处）").format(count=len(leaks) - 1)
+    return _("没有提交，里面有不该公开的个人信息。") + message

@@ -1,0 +1,126 @@
+"""Generates what an approval adds to the public root: register lines and list commitments."""
+
+from __future__ import annotations
+
+import csv
+import io
+import secrets
+from collections.abc import Callable, Iterator, Sequence
+from datetime import date
+from pathlib import Path
+
+from generator._internal.desk.submissions.record_roots import RecordRoots
+from generator._internal.desk.submissions.submission_contents import SubmittedVersions
+from generator._internal.desk.submissions.submission_message import REASON, csv_cells, csv_line
+from generator._internal.desk.submissions.submission_status import SubmissionRecord
+from generator._internal.git.repository import GitRefusedError
+from generator._internal.importer.write.register_entry import CORRECTION, FIRST, with_line
+from generator._internal.messages import _
+from generator._internal.model.finding import Finding
+from generator._internal.model.list_commitment import commitment_of
+from generator._internal.records.commitment_file import commitment_text, read_salt
+from generator._internal.records.csv_file import read_csv
+from generator._internal.records.publications_file import kept_register
+from generator._internal.records.source_file import SALT_SUFFIX, SEAL_SUFFIX
+from generator._internal.records.table_reader import TableReader
+
+_SALT_BYTES = 32
+
+
+def with_publication_lines(
+    record_roots: RecordRoots,
+    standing: SubmissionRecord,
+    tables: Sequence[SubmittedVersions],
+    reviewer: str,
+    day: date,
+    committed: Callable[[Path], bytes | None],
+) -> dict[Path, bytes]:
+    """Return the registers with the lines of ``tables``, signed off by the role ``reviewer`` on ``day``."""
+    catalogue = record_roots.open().catalogue
+    schema = catalogue.register.schema
+    names = [column.name for column in schema.columns_of(())]
+    registers: dict[Path, bytes] = {}
+    for table in tables:
+        if not table.sheet.register:
+            continue
+        path = record_roots.register_of(table.spot)
+        before = registers.get(path, committed(path))
+        before = None if before is None else kept_register(before, catalogue)
+        cells = dict(zip(names, csv_cells(table.sheet.register), strict=False))
+        if len(cells) != len(names):
+            raise GitRefusedError(_("{path} 这一行不完整，没有收下").format(path=record_roots.shown(path)))
+        item_names = (table.spot.item.title, table.spot.item.name)
+        attempts = [
+            int(line["次"])
+            for line in _lines(before)
+            if line.get("项目") in item_names
+            and line.get("期间") == table.spot.stem
+            and (line.get("次") or "").isdecimal()
+        ]
+        kind = cells.get("类型", "")
+        cells["次"] = str(max(attempts, default=0) + 1)
+        if kind in ("", FIRST, CORRECTION):
+            cells["类型"] = CORRECTION if attempts else FIRST
+        cells["审核"], cells["审核日"] = reviewer, day.isoformat()
+        if attempts and not cells.get("说明"):
+            cells["说明"] = standing.slip.get(REASON)
+        content = with_line(before, csv_line([cells[name] for name in names]), schema)
+        if content is None:
+            shown = record_roots.shown(path)
+            raise GitRefusedError(
+                _("{path} 的表头和规定的不一样，加不上这一行，请管理员先改正").format(path=shown)
+            )
+        registers[path] = content
+    return registers
+
+
+def _lines(content: bytes | None) -> Iterator[dict[str, str]]:
+    text = (content or b"").decode("utf-8-sig", "replace")
+    yield from csv.DictReader(io.StringIO(text.replace("\0", ""), newline=""))
+
+
+def without_lines(now: bytes, before: bytes, after: bytes) -> bytes | None:
+    """Return a register without the lines by which ``after`` differs from ``before``.
+
+    Returns None if one of those lines has since been changed or removed.
+    """
+    lines = now.splitlines(keepends=True)
+    old_lines = before.splitlines()
+    added = [line for line in after.splitlines() if line not in old_lines]
+    for line in added:
+        index = next((i for i, current in enumerate(lines) if current.rstrip(b"\r\n") == line), None)
+        if index is None:
+            return None
+        del lines[index]
+    return b"".join(lines)
+
+
+def commitments_of(
+    record_roots: RecordRoots, tables: Sequence[SubmittedVersions], committed: Callable[[Path], bytes | None]
+) -> dict[Path, bytes]:
+    """Return the commitment file of each list of persons in ``tables``, and a salt where it has none.
+
+    An unreadable list gets no commitment: it is held back, and ``cunwu check`` reports it.
+    """
+    files: dict[Path, bytes] = {}
+    content = record_roots.bases()[0]
+    for submitted in tables:
+        location = submitted.spot
+        if not location.item.is_private or location.path.suffix != ".csv":
+            continue
+        reader = TableReader(location.item.schema, hides_values=True)
+        table, findings = read_csv(submitted.ours, submitted.sheet.path, reader)
+        if any(finding.is_error for finding in findings):
+            continue
+        salt_path = location.path.with_name(f"{location.stem}{SALT_SUFFIX}")
+        before = committed(salt_path)
+        salt = (
+            read_salt(before, submitted.sheet.path) if before is not None else secrets.token_hex(_SALT_BYTES)
+        )
+        if isinstance(salt, Finding):
+            continue
+        if before is None:
+            files[salt_path] = f"{salt}\n".encode("ascii")
+        commitment_path = content / location.folder / location.item.name / f"{location.stem}{SEAL_SUFFIX}"
+        files[commitment_path] = commitment_text(commitment_of(table, salt)).encode()
+    return files

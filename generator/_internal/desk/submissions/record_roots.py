@@ -1,0 +1,184 @@
+"""Finds the repositories and plain folders that hold a county's records, and resolves paths in them."""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Iterator
+from dataclasses import dataclass
+from pathlib import Path
+
+from generator._internal.config.county_config import CountyConfig, load_config
+from generator._internal.git.remote.remotes import is_ignored, repository_root
+from generator._internal.git.repository import GitRefusedError, Repository
+from generator._internal.git.run_git import has_git
+from generator._internal.importer.recognise.answers.mapping_file import FOLDER as MAPPINGS
+from generator._internal.importer.write.import_target import is_outside
+from generator._internal.messages import _
+from generator._internal.model.item import DisclosureItem
+from generator._internal.privacy.scan.require_private_root import require_private_root
+from generator._internal.records.find_files import ANSWERS
+from generator._internal.records.record_path import parse_record_path
+
+_SUFFIXES = (".csv", ".yaml")
+_CONFIG_FOLDERS = ("site_config", "schemas")
+
+
+@dataclass(frozen=True, slots=True)
+class RecordRoot:
+    """A folder with records; ``repository`` is None if it is not under git."""
+
+    folder: Path
+    repository: Repository | None
+
+    def name(self, path: Path) -> str:
+        """Return ``path`` relative to this root."""
+        return path.relative_to(self.folder).as_posix()
+
+
+@dataclass(frozen=True, slots=True)
+class TableLocation:
+    """Where a table belongs: the file, its village's folder, its item and its period."""
+
+    path: Path
+    base: Path
+    folder: str
+    item: DisclosureItem
+    stem: str
+
+
+class RecordRoots:
+    """All record roots of one county."""
+
+    def __init__(self, root: Path) -> None:
+        self.root = Path(os.path.realpath(root))
+        self._config: CountyConfig | None = None
+        self._loaded_stats: tuple[int, int] = (0, 0)
+        self._record_roots: tuple[RecordRoot, ...] = ()
+        self._bases: tuple[Path, ...] = ()
+
+    def refresh(self) -> None:
+        """Reload the configuration and the roots if the configuration files have changed.
+
+        Raises SetupError for a broken configuration, and GitRefusedError if there is no repository.
+        """
+        stats = self._config_stats()
+        if self._config is None or stats != self._loaded_stats:
+            config = load_config(self.root)
+            require_private_root(config)
+            self._record_roots = tuple(_find_roots(config))
+            roots = (config.settings.content, config.settings.private_content)
+            self._bases = tuple(Path(os.path.realpath(root)) for root in roots if root is not None)
+            self._config, self._loaded_stats = config, stats
+
+    def open(self) -> CountyConfig:
+        """Return the configuration as of the last refresh."""
+        if self._config is None:
+            self.refresh()
+        assert self._config is not None
+        return self._config
+
+    @property
+    def main_repository(self) -> Repository:
+        """Return the repository of the settings, whose commit messages record every submission."""
+        self.open()
+        repository = self._record_roots[0].repository
+        assert repository is not None
+        return repository
+
+    def all(self) -> tuple[RecordRoot, ...]:
+        """Return every record root, the main repository first."""
+        self.open()
+        return self._record_roots
+
+    def of(self, path: Path) -> RecordRoot:
+        """Return the record root that contains ``path``; raises GitRefusedError if none does."""
+        for record_root in sorted(self.all(), key=lambda record_root: -len(record_root.folder.parts)):
+            if path.is_relative_to(record_root.folder):
+                return record_root
+        raise GitRefusedError(_("{path} 不在本县的文件夹里").format(path=path.name))
+
+    def real(self, path: Path) -> Path:
+        """Return ``path`` with the symlinks among its folders resolved, as they are in record roots."""
+        return Path(os.path.realpath(path.parent)) / path.name
+
+    def bases(self) -> tuple[Path, ...]:
+        """Return the content roots, the public one first, links followed."""
+        self.open()
+        return self._bases
+
+    def shown(self, path: Path) -> str:
+        """Return the display path of ``path``, the form that findings use."""
+        for base in (self.root, *(base.parent for base in self.bases())):
+            if path.is_relative_to(base):
+                return path.relative_to(base).as_posix()
+        return path.name
+
+    def spot(self, shown: str) -> TableLocation:
+        """Return the location of the table with the display path ``shown``.
+
+        Paths may come from another machine, so GitRefusedError is raised for any that is not a table's.
+        """
+        config = self.open()
+        for base in self.bases():
+            path = next((p for p in (self.root / shown, base.parent / shown) if p.is_relative_to(base)), None)
+            if path is None or ".." in path.parts or self.shown(path) != shown:
+                continue
+            record = parse_record_path(path.relative_to(base.parent).as_posix(), config)
+            if record.item is None or not record.has_village or path.suffix not in _SUFFIXES:
+                continue
+            if path.parent != base / record.village / record.name or is_outside(path, base):
+                continue
+            if record.item.is_private == (base != self.bases()[0]) and record.stem == path.stem:
+                return TableLocation(path, base, record.village, record.item, path.stem)
+        raise GitRefusedError(_("「{path}」不是本县公开内容的位置，没有收下").format(path=shown))
+
+    def is_mapping(self, path: Path) -> bool:
+        """Return whether ``path`` is a mapping file, which stores the confirmed layouts of sheets.
+
+        A village's answers in the private root count as one.
+        """
+        for private in self.bases()[1:]:
+            if path.name == ANSWERS and path.is_relative_to(private):
+                return len(path.relative_to(private).parts) in (2, 3) and not is_outside(path, private)
+        base = self.root / MAPPINGS
+        return path.suffix == ".yaml" and path.is_relative_to(base) and not is_outside(path, base)
+
+    def register_of(self, spot: TableLocation) -> Path:
+        """Return the register in which a table is entered."""
+        return self.bases()[0] / spot.folder / "publications.csv"
+
+    def _config_stats(self) -> tuple[int, int]:
+        times = [
+            entry.stat().st_mtime_ns
+            for name in _CONFIG_FOLDERS
+            for entry in (self.root / name).rglob("*.yaml")
+            if entry.is_file()
+        ]
+        return len(times), max(times, default=0)
+
+
+def _find_roots(config: CountyConfig) -> Iterator[RecordRoot]:
+    """Yield the repository of the settings first, then the others and the folders without git."""
+    settings = config.settings
+    top = repository_root(config.root)
+    if not has_git():
+        raise GitRefusedError(_("没有安装 git，不能提交。请安装 git 后再试。"))
+    if top is None:
+        raise GitRefusedError(
+            _(
+                "{folder} 不在 git 仓库里，提交没有地方存。请管理员在这个文件夹里运行 "
+                "git init、git add . 和 git commit，再来用。"
+            ).format(folder=config.root.name)
+        )
+    yield RecordRoot(top, Repository(top))
+    seen = {top}
+    for base in (settings.content, settings.private_content):
+        if base is None:
+            continue
+        folder = Path(os.path.realpath(base))
+        its_top = repository_root(folder)
+        if its_top is None or (its_top in seen and is_ignored(its_top, folder)):
+            yield RecordRoot(folder, None)
+        elif its_top not in seen:
+            seen.add(its_top)
+            yield RecordRoot(its_top, Repository(its_top))

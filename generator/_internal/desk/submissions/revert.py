@@ -1,0 +1,255 @@
+"""Rejects or withdraws a waiting submission, and reverts an approved one with a new commit."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from datetime import datetime
+from pathlib import Path
+
+from generator._internal.desk.submissions.approve import Approval, ApprovalSignature, require_second_person
+from generator._internal.desk.submissions.privacy_check import reason_of, reject_personal_data, validate_role
+from generator._internal.desk.submissions.publication_lines import without_lines
+from generator._internal.desk.submissions.record_roots import RecordRoot, RecordRoots
+from generator._internal.desk.submissions.revert_balances import RevertRequest, following_files
+from generator._internal.desk.submissions.reviewers import Reviewers, require_saved
+from generator._internal.desk.submissions.submission import Submission, SubmissionStatus
+from generator._internal.desk.submissions.submission_contents import (
+    WAITING,
+    SubmissionContents,
+    SubmittedVersions,
+    done_ref,
+    merge_commit_of,
+)
+from generator._internal.desk.submissions.submission_message import (
+    HANDLED,
+    NUMBER,
+    PREPARED,
+    REASON,
+    RETURNED,
+    REVIEWED,
+    WITHDRAWN,
+    format_message,
+    message_subject,
+)
+from generator._internal.desk.submissions.submission_status import SubmissionRecord, find_submission
+from generator._internal.git.repository import CommitAuthor, GitRefusedError
+from generator._internal.messages import _
+from generator._internal.programs.locked_keys import UnlockedKey
+from generator._internal.records.source_file import SALT_SUFFIX
+from generator._internal.system.atomic_write import write_atomic
+
+_TRIES = 5
+
+
+class Revert:
+    """Takes submissions back without losing their content."""
+
+    def __init__(
+        self, record_roots: RecordRoots, shelf: SubmissionContents, reviewers: Reviewers, approval: Approval
+    ) -> None:
+        self._record_roots, self._contents_store = record_roots, shelf
+        self._reviewers, self._approval = reviewers, approval
+
+    def reject(
+        self, number: str, reviewer: str, passphrase: str, reason: str, moment: datetime
+    ) -> Submission:
+        """Return a submission to the clerk with a reason, by a commit that the reviewer's key signs."""
+        reason_text = reason_of(reason, is_required=True)
+        record = self._waiting(number)
+        tables = self._approval.waiting_tables(record)
+        person = self._reviewers.require(reviewer, [table.spot.folder for table in tables])
+        trailers = {REVIEWED: f"{person.role}（{person.name}）", RETURNED: reason_text}
+        with self._reviewers.opened(reviewer, passphrase, moment) as key:
+            self._archive(record, "returned", _("退回"), trailers, CommitAuthor(person.role, moment), key)
+        return find_submission(self._record_roots.main_repository, self._contents_store, number).submission
+
+    def undo(
+        self,
+        number: str,
+        role: str,
+        reason: str,
+        moment: datetime,
+        reviewer: str = "",
+        passphrase: str = "",
+        *,
+        is_confirmed: bool = False,
+    ) -> Submission:
+        """Revert an approved submission with a reviewer's signature, or withdraw a waiting one.
+
+        The author may withdraw alone. Reverting needs a second person, just as approving did.
+        """
+        author, reason_text = CommitAuthor(validate_role(role), moment), reason_of(reason, is_required=True)
+        main_repository = self._record_roots.main_repository
+        main_repository.branch()
+        record = find_submission(main_repository, self._contents_store, number)
+        if record.submission.state in (SubmissionStatus.WAITING, SubmissionStatus.STALE):
+            trailers = {WITHDRAWN: reason_text}
+            self._archive(record, "withdrawn", _("撤回"), trailers, author, None)
+        elif record.submission.state is SubmissionStatus.LANDED:
+            self._revert_signed(record, author, reason_text, reviewer, passphrase, is_confirmed=is_confirmed)
+        else:
+            raise GitRefusedError(_("这份提交已经退回或撤回过了"))
+        return find_submission(main_repository, self._contents_store, number).submission
+
+    def _waiting(self, number: str) -> SubmissionRecord:
+        self._record_roots.main_repository.branch()
+        return find_submission(self._record_roots.main_repository, self._contents_store, number)
+
+    def _archive(
+        self,
+        record: SubmissionRecord,
+        kind: str,
+        verb: str,
+        trailers: Mapping[str, str],
+        author: CommitAuthor,
+        key: UnlockedKey | None,
+    ) -> None:
+        """Archive the submission's branches; in the main repository, add a commit with the reason."""
+        number, message = record.number, record.slip
+        lines = {NUMBER: number, PREPARED: message.get(PREPARED), REASON: message.get(REASON), **trailers}
+        text = format_message(message_subject(verb, message.sheets), message.sheets, lines)
+        reject_personal_data(self._record_roots, {}, text, author.moment.date())
+        for record_root in reversed(self._record_roots.all()):
+            repository = record_root.repository
+            tip = repository.find(f"{WAITING}{number}") if repository is not None else None
+            if repository is None or tip is None:
+                continue
+            archived = tip
+            if record_root.folder == self._record_roots.main_repository.top:
+                archived = repository.commit(tip, {}, text, author, parents=(tip,), key=key)
+            refs = [(done_ref(kind, number), archived, ""), (f"{WAITING}{number}", "", tip)]
+            if not repository.move(refs, number):
+                raise GitRefusedError(_("没有办成，另一个程序正在写这个仓库，请稍后再试"))
+
+    def _revert_signed(
+        self,
+        record: SubmissionRecord,
+        author: CommitAuthor,
+        reason_text: str,
+        reviewer: str,
+        passphrase: str,
+        *,
+        is_confirmed: bool,
+    ) -> None:
+        if not reviewer:
+            raise GitRefusedError(_("撤回已公开的内容，要有审核人签字。请选审核人，并由本人输入口令。"))
+        person = self._reviewers.require(
+            reviewer, [self._record_roots.spot(path).folder for path in record.slip.paths]
+        )
+        require_second_person(author.role, person)
+        with self._reviewers.opened(reviewer, passphrase, author.moment) as key:
+            signature = ApprovalSignature(person, key, author.moment)
+            self._revert(record, author, reason_text, signature, is_confirmed=is_confirmed)
+
+    def _revert(
+        self,
+        record: SubmissionRecord,
+        author: CommitAuthor,
+        reason_text: str,
+        signature: ApprovalSignature,
+        *,
+        is_confirmed: bool,
+    ) -> None:
+        number, message, person = record.number, record.slip, signature.person
+        # The message names the roles that requested and signed the revert, not those of the approval.
+        lines = {
+            NUMBER: number,
+            HANDLED: author.role,
+            PREPARED: author.role,
+            REVIEWED: f"{person.role}（{person.name}）",
+            WITHDRAWN: reason_text,
+        }
+        text = format_message(message_subject(_("撤回公开"), message.sheets), message.sheets, lines)
+        reject_personal_data(self._record_roots, {}, text, author.moment.date())
+        unversioned = self._unversioned_tables(record)
+        # Check every repository before changing any.
+        plans = [
+            (record_root, *self._restored(record_root, number, record))
+            for record_root in reversed(self._record_roots.all())
+            if record_root.repository is not None
+        ]
+        restored = {root.folder / name: text for root, _tip, files in plans for name, text in files.items()}
+        request = RevertRequest(author.role, person.role, author.moment.date(), is_confirmed)
+        following = following_files(self._record_roots, message.paths, restored, request)
+        for record_root, _tip, files in plans:
+            assert record_root.repository is not None
+            files.update(
+                (record_root.name(path), content)
+                for path, content in following.items()
+                if self._record_roots.of(path).folder == record_root.folder
+            )
+            require_saved(record_root.repository, files)
+        for record_root, tip, files in plans:
+            is_main_repository = record_root.folder == self._record_roots.main_repository.top
+            if not files and not is_main_repository:
+                continue
+            repository = record_root.repository
+            assert repository is not None
+            commit = repository.commit(tip, files, text, author, parents=(tip,), key=signature.key)
+            if not repository.move([(repository.branch(), commit, tip)], number):
+                raise GitRefusedError(_("没有撤回，另一个程序正在写这个仓库，请稍后再试"))
+            repository.follow(list(files), tip)
+        for table in unversioned:
+            _restore_unversioned(table)
+
+    def _restored(
+        self, record_root: RecordRoot, number: str, record: SubmissionRecord
+    ) -> tuple[str, dict[str, bytes | None]]:
+        """Return the tip of a root's main branch, and the files as they were before the approval."""
+        repository = record_root.repository
+        assert repository is not None
+        tip = repository.tip(repository.branch())
+        is_main_repository = record_root.folder == self._record_roots.main_repository.top
+        merge = record.commit if is_main_repository else merge_commit_of(record_root, number)
+        if merge is None:
+            return tip, {}
+        names = [
+            name
+            for name in repository.changes(f"{merge}^1", merge)
+            if not self._record_roots.is_mapping(repository.top / name)
+        ]
+        blob_names = [f"{commit}:{name}" for name in names for commit in (f"{merge}^1", merge, tip)]
+        contents = repository.read(blob_names)
+        files: dict[str, bytes | None] = {}
+        for name, before, after, now in zip(
+            names, contents[::3], contents[1::3], contents[2::3], strict=True
+        ):
+            shown = self._record_roots.shown(repository.top / name)
+            if name.endswith("/publications.csv") and now is not None and after is not None:
+                header = after.splitlines(keepends=True)[0]
+                files[name] = without_lines(now, before if before is not None else header, after)
+                if files[name] is None:
+                    raise GitRefusedError(
+                        _("{path} 里这一行后来又改过，不能自动撤回，请改用更正").format(path=shown)
+                    )
+            elif now != after:
+                raise GitRefusedError(
+                    _("{path} 后来又改过，不能撤回这一次；请先撤回后来的那次，或者提交更正").format(
+                        path=shown
+                    )
+                )
+            else:
+                files[name] = before
+        return tip, files
+
+    def _unversioned_tables(self, record: SubmissionRecord) -> list[SubmittedVersions]:
+        """Return the approved lists in roots without git; raises GitRefusedError if one has changed."""
+        if not any(entry.is_apart for entry in record.slip.sheets):
+            return []
+        contents = self._contents_store.read([(record.number, record.commit, record.slip)])
+        if record.number not in contents:
+            raise GitRefusedError(_("这次公开的个人名单不在这台电脑上，请在审核的那台电脑上撤回"))
+        unversioned = [table for table in contents[record.number] if table.record_root.repository is None]
+        for table in unversioned:
+            if table.now != table.ours:
+                raise GitRefusedError(_("{path} 后来又改过，不能撤回这一次").format(path=table.sheet.path))
+        return unversioned
+
+
+def _restore_unversioned(table: SubmittedVersions) -> None:
+    """Restore a list in a root without git; a newly added list is deleted together with its salt."""
+    if table.before is not None:
+        write_atomic(table.spot.path, table.before)
+        return
+    for suffix in (table.spot.path.suffix, SALT_SUFFIX):
+        Path(table.spot.path.with_name(f"{table.spot.stem}{suffix}")).unlink(missing_ok=True)

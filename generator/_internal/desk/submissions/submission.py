@@ -1,0 +1,103 @@
+"""The values that the web app and the submission service exchange."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from datetime import datetime
+from enum import StrEnum
+from pathlib import Path
+
+from generator._internal.importer.write.table_csv import RowsDiff
+from generator._internal.model.village import Village
+
+
+@dataclass(frozen=True, slots=True)
+class SubmittedTable:
+    """One submitted table: its path, its content, and the version that it is based on.
+
+    ``seen`` is the SHA-256 of the file that the clerk saw when the work began ("" where there was none).
+    ``register`` holds the cells of its line in publications.csv by column, less the reviewer's, or is empty
+    where the register asks for none. ``notes`` tell the reviewer what proves it, each a kind and a text.
+    """
+
+    village: Village
+    item: str
+    stem: str
+    path: Path
+    content: bytes
+    seen: str
+    register: Mapping[str, str]
+    notes: tuple[tuple[str, str], ...] = ()
+
+
+@dataclass(frozen=True, slots=True)
+class NewSubmission:
+    """The tables that a clerk submits together, with the clerk's role and the reason for a correction.
+
+    ``beside`` holds the mapping files (confirmed layouts of sheets) that go with them, by path.
+    """
+
+    tables: tuple[SubmittedTable, ...]
+    role: str
+    reason: str = ""
+    beside: Mapping[Path, bytes] = field(default_factory=dict)
+
+
+class SubmissionStatus(StrEnum):
+    """The status of a submission."""
+
+    WAITING = "waiting"  # for a second person
+    STALE = "stale"  # its base version has changed, or a newer submission replaces it
+    LANDED = "landed"
+    RETURNED = "returned"  # to the clerk, by a reviewer
+    UNDONE = "undone"  # withdrawn before approval, or reverted after it
+
+
+@dataclass(frozen=True, slots=True)
+class Submission:
+    """A stored submission: ``name`` is its branch, ``titles`` describe its tables.
+
+    ``paths`` are display paths. ``reviewer`` (a role) and ``commit`` are "" until approval. ``answer`` is the
+    reason for a rejection or revert, and ``moment`` the time of the last change of status.
+    """
+
+    name: str
+    titles: tuple[str, ...]
+    paths: tuple[str, ...]
+    role: str
+    reason: str
+    moment: datetime
+    state: SubmissionStatus
+    reviewer: str = ""
+    commit: str = ""
+    answer: str = ""
+
+
+@dataclass(frozen=True, slots=True)
+class Conflict:
+    """A table that cannot be submitted or approved, because another person changed the same period.
+
+    ``theirs`` is the current content, ``difference`` leads from theirs to ours, and ``who`` is a role.
+    """
+
+    path: str
+    title: str
+    who: str
+    theirs: bytes | None
+    ours: bytes
+    difference: RowsDiff
+
+
+@dataclass(frozen=True, slots=True)
+class Reviewer:
+    """A person who may sign off: ``name`` is the principal in site_config/allowed_signers.
+
+    ``places`` are the folders below content/ that they cover; ``has_key`` is true if their key is
+    on this machine.
+    """
+
+    name: str
+    role: str
+    places: tuple[str, ...]
+    has_key: bool = False

@@ -1,0 +1,194 @@
+"""Reads the base, submitted and current version of each table of a submission."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass
+from pathlib import Path
+
+from generator._internal.desk.submissions.record_roots import RecordRoot, RecordRoots, TableLocation
+from generator._internal.desk.submissions.submission import Conflict
+from generator._internal.desk.submissions.submission_message import SubmissionMessage, SubmittedTableEntry
+from generator._internal.git.commit_messages import list_notes
+from generator._internal.git.repository import GitRefusedError
+from generator._internal.importer.write.table_csv import NO_DIFFERENCE, RowsDiff, difference, parse_table_rows
+from generator._internal.messages import _
+from generator._internal.records.find_files import ANSWERS
+from generator._internal.system.atomic_write import write_atomic
+
+WAITING, DONE = "refs/heads/", "refs/cunwu/"
+BRANCH = "desk/"
+
+
+@dataclass(frozen=True, slots=True)
+class SubmittedVersions:
+    """One table's base version (``before``), submitted version (``ours``) and current version (``now``).
+
+    ``sheet`` is its entry in the commit message, and ``name`` its path in the record root.
+    """
+
+    sheet: SubmittedTableEntry
+    spot: TableLocation
+    record_root: RecordRoot
+    name: str
+    before: bytes | None
+    ours: bytes
+    now: bytes | None
+
+    @property
+    def has_moved(self) -> bool:
+        """Return whether another person has changed the table since it was submitted."""
+        return self.now not in (self.before, self.ours)
+
+    def clash(self, who: str) -> Conflict:
+        """Return the conflict with the current version, whose author has the role ``who``."""
+        return Conflict(
+            self.sheet.path,
+            self.sheet.title,
+            who,
+            self.now,
+            self.ours,
+            differing(self.spot, self.now, self.ours),
+        )
+
+
+def differing(spot: TableLocation, theirs: bytes | None, ours: bytes) -> RowsDiff:
+    """Return the diff from their rows to ours; it is empty if either version is not a table."""
+    schema = spot.item.schema
+    after = parse_table_rows(ours, schema)
+    before = parse_table_rows(theirs, schema) if theirs is not None else []
+    return NO_DIFFERENCE if before is None or after is None else difference(schema, before, after)
+
+
+class SubmissionContents:
+    """Reads and stores submitted tables; lists bound for a root without git are stored below ``home``."""
+
+    def __init__(self, record_roots: RecordRoots, home: Path) -> None:
+        self._record_roots, self._home = record_roots, home
+
+    def read(
+        self, wanted: Iterable[tuple[str, str, SubmissionMessage]]
+    ) -> dict[str, list[SubmittedVersions]]:
+        """Return the tables of submissions, by submission name.
+
+        ``wanted`` gives each name with its commit in the main repository and its message. A submission is
+        left out if one of its lists is missing on this machine or has an invalid path.
+        """
+        tables_by_name: dict[str, list[SubmittedVersions]] = {}
+        requests_by_root: dict[
+            Path, list[tuple[str, SubmittedTableEntry, TableLocation, RecordRoot, str, str]]
+        ] = {}
+        missing: set[str] = set()
+        for number, commit, message in wanted:
+            tables_by_name[number] = []
+            try:
+                for entry in message.sheets:
+                    location = self._record_roots.spot(entry.path)
+                    record_root = self._record_roots.of(location.path)
+                    tip = self.commit_in(record_root, number, commit)
+                    request = (number, entry, location, record_root, record_root.name(location.path), tip)
+                    requests_by_root.setdefault(record_root.folder, []).append(request)
+            except GitRefusedError:
+                missing.add(number)
+        for requests in requests_by_root.values():
+            for (number, entry, location, record_root, name, _tip), contents in zip(
+                requests, self._contents(requests), strict=True
+            ):
+                before, ours, now = contents
+                if ours is None and entry.is_nil:
+                    ours = b""
+                if ours is None:
+                    missing.add(number)
+                else:
+                    tables_by_name[number].append(
+                        SubmittedVersions(entry, location, record_root, name, before, ours, now)
+                    )
+        for number, tables in tables_by_name.items():
+            tables.sort(key=lambda table: table.sheet.path)
+            if not tables:
+                missing.add(number)
+        return {number: tables for number, tables in tables_by_name.items() if number not in missing}
+
+    def commit_in(self, record_root: RecordRoot, number: str, commit: str) -> str:
+        """Return a submission's commit in ``record_root``, given its ``commit`` in the main repository.
+
+        Raises GitRefusedError if there is none.
+        """
+        if (
+            record_root.repository is None
+            or record_root.repository.top == self._record_roots.main_repository.top
+        ):
+            return commit
+        for ref in (f"{WAITING}{number}", *(done_ref(kind, number) for kind in ("returned", "withdrawn"))):
+            tip = record_root.repository.find(ref)
+            if tip is not None:
+                return tip
+        merge = merge_commit_of(record_root, number)
+        if merge is None:
+            raise GitRefusedError(
+                _("这次提交里的个人名单不在这台电脑上，请在做提交的那台电脑上办理，或把名单的包也带来。")
+            )
+        return merge
+
+    def _contents(
+        self, requests: Sequence[tuple[str, SubmittedTableEntry, TableLocation, RecordRoot, str, str]]
+    ) -> Iterator[tuple[bytes | None, bytes | None, bytes | None]]:
+        repository = requests[0][3].repository
+        if repository is None:
+            for number, _entry, location, _root, name, _tip in requests:
+                folder = self.folder_of(number)
+                yield _bytes(folder / "old" / name), _bytes(folder / "new" / name), _bytes(location.path)
+            return
+        names = []
+        for _number, _entry, _location, _root, name, tip in requests:
+            names += [f"{tip}^1:{name}", f"{tip}:{name}", f"HEAD:{name}"]
+        read = repository.read(names)
+        yield from zip(read[::3], read[1::3], read[2::3], strict=True)
+
+    def kept_answers(
+        self, number: str, private: RecordRoot, tables: Iterable[SubmittedVersions]
+    ) -> dict[str, bytes]:
+        """Return the answers stored with a submission for a root without git, unless others came first."""
+        folder = self.folder_of(number)
+        names = {f"{table.spot.folder}/{ANSWERS}" for table in tables if private.repository is None}
+        kept = {name: _bytes(folder / "new" / name) for name in names}
+        return {
+            name: content
+            for name, content in kept.items()
+            if content and _bytes(folder / "old" / name) == _bytes(private.folder / name)
+        }
+
+    def folder_of(self, number: str) -> Path:
+        """Return the folder that stores a submission's lists for a root without git."""
+        return self._home / "held" / number.removeprefix(BRANCH)
+
+    def keep(self, number: str, name: str, old: bytes | None, new: bytes) -> None:
+        """Store a waiting list and its base version."""
+        folder = self.folder_of(number)
+        for private in (self._home, self._home / "held"):
+            private.mkdir(mode=0o700, parents=True, exist_ok=True)
+        for part, content in (("old", old), ("new", new)):
+            if content is not None:
+                path = folder / part / name
+                path.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
+                write_atomic(path, content)
+                path.chmod(0o600)
+
+
+def done_ref(kind: str, number: str) -> str:
+    """Return the ref under which a returned or withdrawn submission is kept."""
+    return f"{DONE}{kind}/{number.removeprefix(BRANCH)}"
+
+
+def merge_commit_of(record_root: RecordRoot, number: str) -> str | None:
+    """Return the merge commit that approved a submission in ``record_root``, or None."""
+    assert record_root.repository is not None
+    grep = f"--grep=提交编号: {number}"
+    for logged in list_notes(record_root.repository.top, "-F", "--merges", grep, "-n", "5", "HEAD"):
+        if f"提交编号: {number}" in logged.text.split("\n"):
+            return logged.commit
+    return None
+
+
+def _bytes(path: Path) -> bytes | None:
+    return path.read_bytes() if path.is_file() else None

@@ -1,0 +1,130 @@
+"""Writes and parses the commit messages of submissions, so that git alone stores their state."""
+
+from __future__ import annotations
+
+import csv
+import io
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, replace
+
+from generator._internal.importer.write.register_entry import NIL
+
+TABLE, LIST, TITLE, REGISTER = "表", "名单", "标题", "公开登记"
+NUMBER, PREPARED, REVIEWED, REASON, INSTEAD = "提交编号", "编制", "审核", "更正原因", "代替"
+RETURNED, WITHDRAWN, HANDLED = "退回原因", "撤回原因", "经办"
+# The kinds of notes on a table.
+PROVED, UNPROVED, SUMS, OUTSTANDING, LEFT_OUT = "已核对", "未核对", "数目", "未达账项", "不收"
+NOTES = (PROVED, UNPROVED, SUMS, OUTSTANDING, LEFT_OUT)
+_SEPARATOR = ": "
+
+
+@dataclass(frozen=True, slots=True)
+class SubmittedTableEntry:
+    """One table of a submission: its display path, its title, and its register line ("" for none).
+
+    ``is_apart`` is true if the table is stored outside the main repository. ``notes`` tell the
+    reviewer what proves it, each one of NOTES and a text.
+    """
+
+    path: str
+    title: str
+    register: str = ""
+    is_apart: bool = False
+    notes: tuple[tuple[str, str], ...] = ()
+
+    @property
+    def is_nil(self) -> bool:
+        """Return whether this is a nil report, which has a register line and no table."""
+        return bool(self.register) and NIL in csv_cells(self.register)
+
+
+@dataclass(frozen=True, slots=True)
+class SubmissionMessage:
+    """A parsed message: its tables (``sheets``) and the first trailer of each name (``said``).
+
+    ``instead`` names the submissions that this one replaces.
+    """
+
+    subject: str
+    sheets: tuple[SubmittedTableEntry, ...]
+    said: Mapping[str, str]
+    instead: tuple[str, ...] = ()
+
+    def get(self, name: str) -> str:
+        """Return the value of the trailer ``name``, or ""."""
+        return self.said.get(name, "")
+
+    @property
+    def titles(self) -> tuple[str, ...]:
+        """Return the titles of the tables."""
+        return tuple(entry.title for entry in self.sheets)
+
+    @property
+    def paths(self) -> tuple[str, ...]:
+        """Return the display paths of the tables."""
+        return tuple(entry.path for entry in self.sheets)
+
+    @property
+    def reviewer(self) -> tuple[str, str]:
+        """Return the reviewer's role and name, both "" where there is none."""
+        role, _bracket, name = self.get(REVIEWED).rpartition("（")
+        return (role, name.removesuffix("）")) if role else ("", "")
+
+
+def message_subject(verb: str, sheets: Sequence[SubmittedTableEntry]) -> str:
+    """Return the first line of a message: what is done with which tables."""
+    more = f" 等 {len(sheets)} 份" if len(sheets) > 1 else ""
+    return f"{verb}：{sheets[0].title}{more}"
+
+
+def format_message(
+    subject: str, sheets: Sequence[SubmittedTableEntry], said: Mapping[str, str], instead: Sequence[str] = ()
+) -> str:
+    """Return a commit message; empty trailers are left out."""
+    lines = [subject, ""]
+    lines += [f"{name}{_SEPARATOR}{text}" for name, text in said.items() if text]
+    lines += [f"{INSTEAD}{_SEPARATOR}{name}" for name in instead]
+    for entry in sheets:
+        lines.append(f"{LIST if entry.is_apart else TABLE}{_SEPARATOR}{entry.path}")
+        lines.append(f"{TITLE}{_SEPARATOR}{entry.title}")
+        if entry.register:
+            lines.append(f"{REGISTER}{_SEPARATOR}{entry.register}")
+        lines += [f"{kind}{_SEPARATOR}{text}" for kind, text in entry.notes]
+    return "\n".join(lines) + "\n"
+
+
+def parse_message(text: str) -> SubmissionMessage:
+    """Parse a commit message; one that belongs to no submission has no tables."""
+    subject, _break, body = text.partition("\n")
+    entries: list[SubmittedTableEntry] = []
+    trailers: dict[str, str] = {}
+    instead: list[str] = []
+    for line in body.split("\n"):
+        name, separator, value = line.partition(_SEPARATOR)
+        if not separator:
+            continue
+        if name in (TABLE, LIST):
+            entries.append(SubmittedTableEntry(value, value, is_apart=name == LIST))
+        elif name == TITLE and entries:
+            entries[-1] = replace(entries[-1], title=value)
+        elif name == REGISTER and entries:
+            entries[-1] = replace(entries[-1], register=value)
+        elif name in NOTES and entries:
+            entries[-1] = replace(entries[-1], notes=(*entries[-1].notes, (name, value)))
+        elif name == INSTEAD:
+            instead.append(value)
+        else:
+            trailers.setdefault(name, value)
+    return SubmissionMessage(subject, tuple(entries), trailers, tuple(instead))
+
+
+def csv_line(cells: Sequence[str]) -> str:
+    """Return cells as one line of CSV, without its end."""
+    buffer = io.StringIO(newline="")
+    csv.writer(buffer, lineterminator="").writerow(cells)
+    return buffer.getvalue()
+
+
+def csv_cells(line: str) -> list[str]:
+    """Return the cells of one line of CSV."""
+    return next(csv.reader(io.StringIO(line, newline="")), [])

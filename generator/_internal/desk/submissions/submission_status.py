@@ -1,0 +1,145 @@
+"""Reads the status of every submission from git."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import dataclass, replace
+
+from generator._internal.desk.submissions.submission import Submission, SubmissionStatus
+from generator._internal.desk.submissions.submission_contents import BRANCH, DONE, WAITING, SubmissionContents
+from generator._internal.desk.submissions.submission_message import (
+    NUMBER,
+    PREPARED,
+    REASON,
+    RETURNED,
+    REVIEWED,
+    WITHDRAWN,
+    SubmissionMessage,
+    parse_message,
+)
+from generator._internal.git.commit_messages import CommitMessage, list_notes, list_ref_commits
+from generator._internal.git.repository import GitRefusedError, Repository
+from generator._internal.messages import _
+
+_SHOWN = 50
+
+
+@dataclass(frozen=True, slots=True)
+class SubmissionRecord:
+    """A submission with its parsed message (``slip``) and its commit in the main repository.
+
+    The commit is the submitted one or, after approval, the merge.
+    """
+
+    submission: Submission
+    commit: str
+    slip: SubmissionMessage
+
+    @property
+    def number(self) -> str:
+        """Return the submission's name, which is that of its branch."""
+        return self.submission.name
+
+
+def list_waiting(repository: Repository, shelf: SubmissionContents) -> list[SubmissionRecord]:
+    """Return the submissions that await review, newest first; conflicting or replaced ones are STALE."""
+    refs = (f"--no-merged={repository.branch()}", "--sort=-committerdate", f"{WAITING}{BRANCH}")
+    commits = [
+        (logged.ref.removeprefix(WAITING), logged) for logged in list_ref_commits(repository.top, *refs)
+    ]
+    messages = {number: parse_message(logged.text) for number, logged in commits}
+    replaced = {name for message in messages.values() for name in message.instead}
+    tables = shelf.read((number, logged.commit, messages[number]) for number, logged in commits)
+    records = []
+    for number, logged in commits:
+        message = messages[number]
+        if not message.sheets:
+            continue
+        is_stale = number in replaced or any(table.has_moved for table in tables.get(number, ()))
+        state = SubmissionStatus.STALE if is_stale else SubmissionStatus.WAITING
+        records.append(_submission_record(number, logged, message, state, logged.commit))
+    return records
+
+
+def list_finished(repository: Repository) -> Iterator[SubmissionRecord]:
+    """Yield the latest approved, reverted, rejected and withdrawn submissions, newest first."""
+    grep = f"--grep={NUMBER}: {BRANCH}"
+    commits = list_notes(repository.top, "-F", grep, "-n", str(3 * _SHOWN), "HEAD")
+    records = list(_approved(commits))
+    for kind, reason_trailer in (("returned", RETURNED), ("withdrawn", WITHDRAWN)):
+        refs = (f"--count={_SHOWN}", "--sort=-committerdate", f"{DONE}{kind}/")
+        for logged in list_ref_commits(repository.top, *refs):
+            message = parse_message(logged.text)
+            number = BRANCH + logged.ref.removeprefix(f"{DONE}{kind}/")
+            if message.sheets and logged.parents:
+                state = SubmissionStatus.RETURNED if kind == "returned" else SubmissionStatus.UNDONE
+                records.append(
+                    _submission_record(
+                        number, logged, message, state, logged.parents[0], message.get(reason_trailer)
+                    )
+                )
+    records.sort(key=lambda record: record.submission.moment, reverse=True)
+    yield from records[:_SHOWN]
+
+
+def find_submission(repository: Repository, shelf: SubmissionContents, number: str) -> SubmissionRecord:
+    """Return the submission called ``number``; raises GitRefusedError if there is none."""
+    for record in list_waiting(repository, shelf):
+        if record.number == number:
+            return record
+    for record in list_finished(repository):
+        if record.number == number:
+            return record
+    grep = f"--grep={NUMBER}: {number}"
+    commits = list_notes(repository.top, "-F", grep, "-n", "9", "HEAD")
+    for record in _approved(logged for logged in commits if number in parse_message(logged.text).get(NUMBER)):
+        if record.number == number:
+            return record
+    raise GitRefusedError(_("没有编号为「{number}」的提交").format(number=number))
+
+
+def _approved(commits: Iterator[CommitMessage]) -> Iterator[SubmissionRecord]:
+    reverted: dict[str, tuple[CommitMessage, SubmissionMessage]] = {}
+    approved: dict[str, tuple[CommitMessage, SubmissionMessage]] = {}
+    for logged in commits:
+        message = parse_message(logged.text)
+        number = message.get(NUMBER)
+        if not message.sheets or not number.startswith(BRANCH):
+            continue
+        if message.get(WITHDRAWN):
+            reverted.setdefault(number, (logged, message))
+        elif len(logged.parents) == 2 and message.get(REVIEWED):
+            approved.setdefault(number, (logged, message))
+    for number, (logged, message) in approved.items():
+        if number not in reverted:
+            yield _submission_record(number, logged, message, SubmissionStatus.LANDED, logged.commit)
+            continue
+        revert, revert_message = reverted[number]
+        record = _submission_record(
+            number, logged, message, SubmissionStatus.UNDONE, logged.commit, revert_message.get(WITHDRAWN)
+        )
+        yield replace(record, submission=replace(record.submission, moment=revert.moment))
+
+
+def _submission_record(
+    number: str,
+    logged: CommitMessage,
+    message: SubmissionMessage,
+    state: SubmissionStatus,
+    commit: str,
+    answer: str = "",
+) -> SubmissionRecord:
+    is_approved = len(logged.parents) == 2
+    submission = Submission(
+        name=number,
+        titles=message.titles,
+        paths=message.paths,
+        role=message.get(PREPARED),
+        reason=message.get(REASON),
+        moment=logged.moment,
+        state=state,
+        reviewer=message.reviewer[0],
+        commit=logged.commit if is_approved else "",
+        answer=answer,
+    )
+    return SubmissionRecord(submission, commit, message)

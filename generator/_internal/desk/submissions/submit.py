@@ -1,0 +1,341 @@
+"""Commits a clerk's tables on a branch of their own, where they wait for review."""
+
+from __future__ import annotations
+
+import hashlib
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+from datetime import datetime
+from pathlib import Path
+
+from generator._internal.desk.submissions.privacy_check import (
+    reason_of,
+    reject_personal_data,
+    validate_cell,
+    validate_line,
+    validate_role,
+)
+from generator._internal.desk.submissions.record_roots import RecordRoot, RecordRoots, TableLocation
+from generator._internal.desk.submissions.submission import (
+    Conflict,
+    NewSubmission,
+    Submission,
+    SubmittedTable,
+)
+from generator._internal.desk.submissions.submission_contents import (
+    BRANCH,
+    WAITING,
+    SubmissionContents,
+    SubmittedVersions,
+    differing,
+)
+from generator._internal.desk.submissions.submission_message import (
+    PREPARED,
+    REASON,
+    SubmittedTableEntry,
+    csv_line,
+    format_message,
+    message_subject,
+)
+from generator._internal.desk.submissions.submission_status import SubmissionRecord, list_waiting
+from generator._internal.git.commit_messages import list_notes
+from generator._internal.git.init_repository import commit_new_files
+from generator._internal.git.repository import CommitAuthor, GitRefusedError, Repository
+from generator._internal.messages import _
+from generator._internal.model.finding import SetupError
+from generator._internal.model.period import read_stem
+from generator._internal.model.village import Village
+
+_FILLED_AT_APPROVAL = ("次", "审核", "审核日")
+_LONGEST_NOTE = 600
+
+
+@dataclass(frozen=True, slots=True)
+class _IncomingTable:
+    """A submitted table with its location and its current content, both committed and on disk."""
+
+    table: SubmittedTable
+    location: TableLocation
+    record_root: RecordRoot
+    entry: SubmittedTableEntry
+    committed: bytes | None
+    on_disk: bytes | None
+    is_dirty: bool
+
+    @property
+    def name(self) -> str:
+        return self.record_root.name(self.location.path)
+
+
+Outcome = Submission | tuple[Conflict, ...] | GitRefusedError
+
+
+def submit(
+    record_roots: RecordRoots,
+    shelf: SubmissionContents,
+    new_submission: NewSubmission,
+    moment: datetime,
+    over: Collection[str],
+) -> Submission | tuple[Conflict, ...]:
+    """Commit a submission on a branch of its own, or return its conflicts."""
+    (outcome,) = submit_each(record_roots, shelf, [new_submission], moment, over)
+    if isinstance(outcome, GitRefusedError):
+        raise outcome
+    return outcome
+
+
+def submit_each(
+    record_roots: RecordRoots,
+    shelf: SubmissionContents,
+    parts: Sequence[NewSubmission],
+    moment: datetime,
+    over: Collection[str],
+) -> list[Outcome]:
+    """Submit each part and return its outcome; a refused part does not block the others.
+
+    The current files and the waiting submissions are read once for all parts.
+    """
+    main_repository = record_roots.main_repository
+    main_repository.branch()
+    roles = [validate_role(part.role) for part in parts]
+    if not all(part.tables for part in parts):
+        raise GitRefusedError(_("没有要提交的表"))
+    tables = [(table, role) for part, role in zip(parts, roles, strict=True) for table in part.tables]
+    incoming = {new.table.path: new for new in _incoming_tables(record_roots, tables)}
+    paths = {new.entry.path for new in incoming.values()}
+    overlapping = [other for other in list_waiting(main_repository, shelf) if paths & set(other.slip.paths)]
+    their_tables = shelf.read((other.number, other.commit, other.slip) for other in overlapping)
+    waiting = [(other, their_tables.get(other.number, [])) for other in overlapping]
+    outcomes: list[str | tuple[Conflict, ...] | GitRefusedError] = []
+    for part, role in zip(parts, roles, strict=True):
+        part_tables = sorted((incoming[table.path] for table in part.tables), key=lambda new: new.entry.path)
+        try:
+            outcomes.append(
+                _submit(record_roots, shelf, part, part_tables, waiting, CommitAuthor(role, moment), over)
+            )
+        except GitRefusedError as refused:
+            outcomes.append(refused)
+    submissions = {record.number: record.submission for record in list_waiting(main_repository, shelf)}
+    return [submissions[outcome] if isinstance(outcome, str) else outcome for outcome in outcomes]
+
+
+def _submit(
+    record_roots: RecordRoots,
+    contents_store: SubmissionContents,
+    new_submission: NewSubmission,
+    incoming: Sequence[_IncomingTable],
+    waiting: Sequence[tuple[SubmissionRecord, Sequence[SubmittedVersions]]],
+    author: CommitAuthor,
+    over: Collection[str],
+) -> str | tuple[Conflict, ...]:
+    """Submit one part and return its name, or return its conflicts."""
+    reason = reason_of(new_submission.reason)
+    paths = {new.entry.path for new in incoming}
+    waiting = [(record, tables) for record, tables in waiting if paths & set(record.slip.paths)]
+    _refuse_same(incoming, [tables for _record, tables in waiting])
+    conflicts = list(_conflicts(incoming))
+    replaced = []
+    for record, tables in waiting:
+        by_path = {theirs.sheet.path: theirs for theirs in tables}
+        shared = [(new, by_path[new.entry.path]) for new in incoming if new.entry.path in by_path]
+        differ = [(new, theirs) for new, theirs in shared if theirs.ours != new.table.content]
+        conflicts += [_conflict(new, theirs.ours, record.submission.role) for new, theirs in differ]
+        if shared:
+            replaced.append(record.number)
+    unresolved = tuple(conflict for conflict in conflicts if conflict.path not in over)
+    if unresolved:
+        return unresolved
+    entries = [new.entry for new in incoming]
+    trailers = {PREPARED: author.role, REASON: reason}
+    text = format_message(message_subject(_("待审核"), entries), entries, trailers, replaced)
+    mappings = _mapping_files(record_roots, new_submission.beside)
+    files = {new.entry.path: new.table.content for new in incoming}
+    files |= {record_roots.shown(path): content for path, content in mappings.items()}
+    reject_personal_data(record_roots, files, text, author.moment.date())
+    for village in {new.location.folder: new.table.village for new in incoming}.values():
+        commit_new_village(record_roots, village)
+    return _create_branches(record_roots, contents_store, incoming, mappings, text, author)
+
+
+def _incoming_tables(
+    record_roots: RecordRoots, tables: Sequence[tuple[SubmittedTable, str]]
+) -> list[_IncomingTable]:
+    incoming: list[_IncomingTable] = []
+    main_repository = record_roots.main_repository
+    for table, role in tables:
+        path = record_roots.real(table.path)
+        location = record_roots.spot(record_roots.shown(path))
+        if (location.folder, location.item.name, location.stem) != (
+            table.village.folder,
+            table.item,
+            table.stem,
+        ):
+            raise GitRefusedError(
+                _("「{path}」不是这个村这一项这一期的位置").format(path=record_roots.shown(path))
+            )
+        if any(new.location.path == location.path for new in incoming):
+            raise GitRefusedError(_("同一期的表有两份：{path}").format(path=record_roots.shown(path)))
+        record_root = record_roots.of(path)
+        is_apart = record_root.repository is None or record_root.repository.top != main_repository.top
+        period, slug = read_stem(location.stem)
+        title = f"{table.village.name} {location.item.schemes.get(slug, location.item.title)} {period.text}"
+        line = _register_line(record_roots, table, location, role) if table.register else ""
+        notes = tuple(
+            (kind, validate_line(text, f"「{kind}」", longest=_LONGEST_NOTE)) for kind, text in table.notes
+        )
+        entry = SubmittedTableEntry(record_roots.shown(path), title, line, is_apart, notes)
+        on_disk = path.read_bytes() if path.is_file() else None
+        if entry.is_nil and on_disk is not None:
+            raise GitRefusedError(_("{title}已经公开了内容，不能登记为「本期无」").format(title=title))
+        incoming.append(_IncomingTable(table, location, record_root, entry, on_disk, on_disk, False))
+    return _with_committed(incoming)
+
+
+def _with_committed(incoming: list[_IncomingTable]) -> list[_IncomingTable]:
+    by_path = {new.entry.path: new for new in incoming}
+    for record_root in {new.record_root.folder: new.record_root for new in incoming}.values():
+        if record_root.repository is None:
+            continue
+        record_root.repository.branch()
+        in_root = [new for new in incoming if new.record_root.folder == record_root.folder]
+        contents = record_root.repository.read([f"HEAD:{new.name}" for new in in_root])
+        dirty_paths = set(record_root.repository.dirty_paths([new.name for new in in_root]))
+        for new, content in zip(in_root, contents, strict=True):
+            by_path[new.entry.path] = replace(new, committed=content, is_dirty=new.name in dirty_paths)
+    return sorted(by_path.values(), key=lambda new: new.entry.path)
+
+
+def _register_line(
+    record_roots: RecordRoots, table: SubmittedTable, location: TableLocation, role: str
+) -> str:
+    """Return the register line, leaving empty the cells that approval fills."""
+    columns = [column.name for column in record_roots.open().catalogue.register.schema.columns_of(())]
+    unknown = [name for name in table.register if name not in columns]
+    if unknown:
+        raise GitRefusedError(_("公开登记簿没有「{name}」这一列").format(name=unknown[0]))
+    cells: dict[str, str] = {"项目": location.item.title, "期间": location.stem, "编制": role}
+    cells |= {
+        name: validate_cell(text, f"「{name}」") for name, text in table.register.items() if text.strip()
+    }
+    cells |= dict.fromkeys(_FILLED_AT_APPROVAL, "")
+    return csv_line([cells.get(name, "") for name in columns])
+
+
+def _refuse_same(incoming: Sequence[_IncomingTable], waiting: Sequence[Sequence[SubmittedVersions]]) -> None:
+    ours = {new.entry.path: (new.table.content, new.entry.register) for new in incoming}
+    for tables in waiting:
+        theirs = {table.sheet.path: (table.ours, table.sheet.register) for table in tables}
+        if all(theirs.get(path) == given for path, given in ours.items()):
+            raise GitRefusedError(_("同样的内容已经提交过，正在等待审核，不用再交"))
+    if all(new.committed == new.table.content and not new.entry.register for new in incoming):
+        raise GitRefusedError(_("和已经公开的内容完全一样，没有要提交的"))
+
+
+def _conflicts(incoming: Sequence[_IncomingTable]) -> Iterator[Conflict]:
+    for new in incoming:
+        ours, seen = new.table.content, new.table.seen
+        current = new.on_disk if new.is_dirty else new.committed
+        # An unchanged file may have other line ends on disk than in git.
+        digests = {_sha(new.committed)} | (set() if new.is_dirty else {_sha(new.on_disk)})
+        if new.is_dirty and current != ours:
+            yield _conflict(new, current, _("这台电脑上还没有提交的改动"))
+        elif seen not in digests and new.committed != ours:
+            yield _conflict(new, new.committed, last_role(new.record_root, new.name))
+
+
+def _conflict(new: _IncomingTable, theirs: bytes | None, who: str) -> Conflict:
+    ours = new.table.content
+    return Conflict(new.entry.path, new.entry.title, who, theirs, ours, differing(new.location, theirs, ours))
+
+
+def last_role(record_root: RecordRoot, name: str) -> str:
+    """Return the role that last changed a file; "" outside the web app, where authors are real names."""
+    if record_root.repository is None:
+        return ""
+    for logged in list_notes(record_root.repository.top, "-n", "1", "HEAD", "--", f":(top,literal){name}"):
+        return logged.author if logged.email.endswith("@desk.invalid") else ""
+    return ""
+
+
+def _sha(content: bytes | None) -> str:
+    return "" if content is None else hashlib.sha256(content).hexdigest()
+
+
+def _mapping_files(record_roots: RecordRoots, files: Mapping[Path, bytes]) -> dict[Path, bytes]:
+    mappings = {}
+    for given, content in files.items():
+        path = record_roots.real(given)
+        if not record_roots.is_mapping(path):
+            raise GitRefusedError(_("「{path}」不能随表提交").format(path=path.name))
+        mappings[path] = content
+    return mappings
+
+
+def _create_branches(
+    record_roots: RecordRoots,
+    contents_store: SubmissionContents,
+    incoming: Sequence[_IncomingTable],
+    mappings: Mapping[Path, bytes],
+    text: str,
+    author: CommitAuthor,
+) -> str:
+    """Commit in every affected record root, the main repository last, and return the branch name."""
+    main_repository = record_roots.main_repository
+    files: dict[Path, dict[str, bytes]] = {}
+    for new in incoming:
+        if not new.entry.is_nil:
+            files.setdefault(new.record_root.folder, {})[new.name] = new.table.content
+    for path, content in mappings.items():
+        record_root = record_roots.of(path)
+        files.setdefault(record_root.folder, {})[record_root.name(path)] = content
+    commit = _commit(main_repository, files.get(main_repository.top, {}), text, author)
+    first = incoming[0].table
+    number = f"{BRANCH}{first.village.slug}-{first.item}-{author.moment:%Y-%m-%d}-{commit[:7]}"
+    for record_root in record_roots.all():
+        if record_root.folder == main_repository.top or record_root.folder not in files:
+            continue
+        if record_root.repository is None:
+            for new in incoming:
+                if new.record_root.folder == record_root.folder:
+                    contents_store.keep(number, new.name, new.on_disk, new.table.content)
+            for path, content in mappings.items():
+                if record_roots.of(path).folder == record_root.folder:
+                    on_disk = path.read_bytes() if path.is_file() else None
+                    contents_store.keep(number, record_root.name(path), on_disk, content)
+            continue
+        root_commit = _commit(record_root.repository, files[record_root.folder], text, author)
+        _create_branch(record_root.repository, number, root_commit)
+    _create_branch(main_repository, number, commit)
+    return number
+
+
+def _commit(repository: Repository, files: Mapping[str, bytes], text: str, author: CommitAuthor) -> str:
+    tip = repository.tip("HEAD")
+    return repository.commit(tip, files, text, author, parents=(tip,))
+
+
+def _create_branch(repository: Repository, number: str, commit: str) -> None:
+    ref = f"{WAITING}{number}"
+    if not repository.move([(ref, commit, "")], number) and repository.find(ref) != commit:
+        raise GitRefusedError(_("没有交上去，另一个程序正在写这个仓库，请稍后再按一次"))
+
+
+def commit_new_village(record_roots: RecordRoots, village: Village) -> None:
+    """Commit the first files of ``village`` that the history lacks; raises GitRefusedError.
+
+    A register that has lines is left alone: nobody has reviewed them.
+    """
+    repository = record_roots.main_repository
+    folder = record_roots.open().settings.content.resolve() / village.folder
+    register = folder / "publications.csv"
+    paths = [folder.parent / "township.yaml", folder / "village.yaml"]
+    if register.is_file() and len(register.read_bytes().strip().splitlines()) == 1:
+        paths.append(register)
+    paths = [path for path in paths if path.is_file() and path.is_relative_to(repository.top)]
+    blobs = repository.blobs([f"HEAD:{path.relative_to(repository.top).as_posix()}" for path in paths])
+    if new := [path for path, blob in zip(paths, blobs, strict=True) if not blob]:
+        try:
+            commit_new_files(repository.top, new, _("新建{villages}").format(villages=village.name))
+        except SetupError as error:
+            text = _("{village}还没有提交过，这次也没有提交成，请管理员查看：{problem}")
+            raise GitRefusedError(text.format(village=village.name, problem=error.problem)) from None

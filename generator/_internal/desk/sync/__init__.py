@@ -1,0 +1,1 @@
+"""Exchanges commits with other machines, and checks who may push them."""

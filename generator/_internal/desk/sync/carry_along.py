@@ -1,0 +1,226 @@
+"""Sends and fetches what the public repository names and does not hold: lists of persons, and receipts."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from pathlib import Path
+
+from generator._internal.config.settings import Settings
+from generator._internal.desk.sync.left_behind import off_main, unsaved_files
+from generator._internal.git.init_repository import init_repository
+from generator._internal.git.purge.purge_record import FOLDER as PURGES
+from generator._internal.git.remote.carried_note import note_carried
+from generator._internal.git.remote.catch_up import catch_up, commit_of
+from generator._internal.git.remote.receipt_refs import (
+    RECEIPTS,
+    Carrier,
+    in_batches,
+    named_digests,
+    remote_settings,
+)
+from generator._internal.git.remote.remote_sync import MAIN, main_branch, remote_of, upstream_branch
+from generator._internal.git.remote.remotes import host_of, repository_root
+from generator._internal.git.run_git import git_output, must_git, run_git
+from generator._internal.messages import _
+from generator._internal.model.finding import HaltError
+from generator._internal.privacy.scan.require_private_root import is_allowed_host, require_known_hosts
+from generator._internal.records.receipt_store import (
+    ReceiptFolder,
+    digest_of,
+    erased_receipts,
+    look_up,
+    stored_of,
+)
+
+_ORIGIN, _PASSING = "origin", "cunwu-lists"
+_HEADS = "refs/heads/"
+
+
+class CarryAlong:
+    """What travels with the records of the county at ``root``.
+
+    ``address`` is that of the lists' repository, for a clone that has no remote of its own. Afterwards
+    ``notes`` tell what did not travel, ``has_sent`` whether anything did, and ``said`` is the answer.
+    """
+
+    def __init__(
+        self, root: Path, settings: Settings, address: str, extra: Mapping[str, str] | None = None
+    ) -> None:
+        self._root, self._settings, self._address, self._extra = root, settings, address, extra or {}
+        self.notes: list[str] = []
+        self.said: list[str] = []
+        self.has_sent = False
+
+    def connect(self) -> None:
+        """Give the lists' clone its remote, and make the clone where it is missing, if the county allows."""
+        private = self._settings.private_content
+        if private is None or private.resolve().is_relative_to(self._root.resolve()):
+            return
+        private = private.resolve()
+        top = self._lists()
+        if top is not None and git_output(top, "remote"):
+            return
+        has_lists = any(private.rglob("*.csv"))
+        is_missing = not private.parent.exists()
+        host = host_of(self._address)
+        if top is None and not is_missing:
+            why = _("{folder} 不是 git 仓库").format(folder=private.parent)
+        elif self._address and host and not is_allowed_host(host, self._settings.private_hosts):
+            why = _("要经 {host} 传送，请在 site_config/county.yaml 里写 private_hosts: [{host}]").format(
+                host=host
+            )
+        elif host is None or self._passing().receipts() is None:
+            why = _(
+                "远端旁边没有名单的仓库。自己的服务器请再运行一次 cunwu install-server；"
+                "代码托管平台请建一个不公开的，名称后面加 -private"
+            )
+        else:
+            self._add_remote(top or private.parent)
+            return
+        if has_lists or is_missing:
+            self.notes.append(_("名单没有传送：{why}").format(why=why))
+
+    def send_lists(self, *, publishes: bool) -> None:
+        """Take in the remote's lists and send ours; raises HaltError where ours cannot go."""
+        carrier = self._own_carrier()
+        if carrier is None:
+            return
+        top = carrier.top
+        require_known_hosts(top, self._settings.private_hosts)
+        branch = git_output(top, "symbolic-ref", "HEAD")
+        upstream = upstream_branch(top, branch) if branch else ""
+        if upstream != MAIN:
+            main = main_branch(carrier.git("ls-remote", "--symref", "--", carrier.remote, "HEAD").stdout)
+            if upstream != main:
+                self.notes.append(off_main(top, main))
+        if not upstream:
+            return
+        tracked = f"refs/remotes/{carrier.remote}/{upstream.removeprefix(_HEADS)}"
+        if carrier.git("fetch", "--quiet", "--prune", "--no-tags", "--", carrier.remote).returncode == 0:
+            catch_up(top, tracked)
+        else:
+            self.notes.append(_("名单没有传送：{why}").format(why=_("连不上名单的仓库，或没有权限")))
+        if commit_of(top, "HEAD") not in (None, commit_of(top, tracked)):
+            self.said += carrier.push([f"HEAD:{upstream}"], publishes=publishes)
+            self.has_sent = True
+        assert self._settings.private_content is not None  # the clone was found by it
+        self._settings.private_content.mkdir(exist_ok=True)
+        if unsaved_files(top, [self._settings.private_content, top / PURGES]):
+            message = _("{folder} 里有名单的改动还没有提交，没有送出：请在那里提交，再运行 cunwu sync")
+            self.notes.append(message.format(folder=top))
+
+    def exchange_receipts(
+        self, *, publishes: bool = False, is_publisher: bool = False, repairs: bool = False
+    ) -> None:
+        """Send the named receipts that the remote lacks, fetch those that we lack, and drop the erased.
+
+        Raises HaltError where the remote refuses, unless this ``is_publisher``, which may only read.
+        With ``repairs`` every stored receipt is read, and a damaged one is fetched again.
+        """
+        if self._settings.receipts is None:
+            return
+        store = ReceiptFolder(self._settings.receipts, self._settings.demo_receipts)
+        erased = erased_receipts(self._root)
+        store.remove(erased)
+        named = named_digests(self._settings.content, with_proposals=not is_publisher) - erased
+        if not named and not erased:
+            return
+        own = self._own_carrier()
+        # A server may follow a remote from before it had a lists' repository of its own.
+        carriers = [*filter(None, [own]), *([self._passing()] if is_publisher or own is None else [])]
+        for carrier in carriers:
+            there = carrier.receipts()
+            if there is not None:
+                blobs = {name: there[name] for name in _among(there, named)}
+                _fetch(carrier, store, blobs, repairs=repairs)
+                try:
+                    self._send(carrier, store, there, named, erased, publishes=publishes)
+                except HaltError:
+                    if not is_publisher:
+                        raise
+            elif not is_publisher:
+                self.notes.append(_("票据图像没有传送：连不上名单的仓库，或远端旁边没有它"))
+        if lacking := sum(not store.holds(digest) for digest in named):
+            message = _("有 {count} 张票据图像不在这台机器上：请在附票据的那台电脑上运行 cunwu sync")
+            self.notes.append(message.format(count=lacking))
+
+    def note_arrival(self, public: str) -> None:
+        """Note for later pushes to the address ``public`` that all has arrived, if it has."""
+        carrier = self._own_carrier()
+        if not self.notes and (carrier is not None or self._settings.private_content is None):
+            note_carried(self._root, public, carrier.top if carrier else None)
+
+    def _send(
+        self,
+        carrier: Carrier,
+        store: ReceiptFolder,
+        there: Mapping[str, str],
+        named: set[str],
+        erased: set[str],
+        *,
+        publishes: bool,
+    ) -> None:
+        for names in in_batches(_among(there, erased)):
+            carrier.push([f":{RECEIPTS}{name}" for name in names], publishes=False)
+        unsent = [name for name in _among(store.names(), named) if name not in there]
+        sound = [name for name in unsent if look_up(store, digest_of(name)).is_sound]
+        if len(sound) < len(unsent):
+            message = _("有 {count} 张票据图像损坏了，没有送出：请重新附上，cunwu check 列出是哪几张")
+            self.notes.append(message.format(count=len(unsent) - len(sound)))
+        for names in in_batches(sound):
+            self.said += carrier.send({name: store.get(name) or b"" for name in names}, publishes=publishes)
+            self.has_sent = True
+
+    def _lists(self) -> Path | None:
+        """Return the top of the lists' clone; None where they are in no repository of their own."""
+        private = self._settings.private_content
+        if private is None:
+            return None
+        # Git keeps no empty folder, so that of the lists may be gone.
+        folder = private if private.is_dir() else private.resolve().parent
+        top = repository_root(folder) if folder.is_dir() else None
+        return None if top is None or self._root.resolve().is_relative_to(top) else top
+
+    def _own_carrier(self) -> Carrier | None:
+        top = self._lists()
+        remote = remote_of(top, git_output(top, "symbolic-ref", "HEAD") or "") if top else None
+        return Carrier(top, remote, extra=self._extra) if top and remote else None
+
+    def _passing(self) -> Carrier:
+        """Return the lists' repository as reached from the public clone, which keeps nothing of it."""
+        settings = remote_settings(_PASSING, self._address)
+        options = tuple(word for key, value in settings.items() for word in ("-c", f"{key}={value}"))
+        return Carrier(self._root, _PASSING, options, self._extra)
+
+    def _add_remote(self, top: Path) -> None:
+        top.mkdir(mode=0o700, parents=True, exist_ok=True)
+        init_repository(top)
+        branch = must_git(top, "symbolic-ref", "--short", "HEAD")
+        upstream = {f"branch.{branch}.remote": _ORIGIN, f"branch.{branch}.merge": f"{_HEADS}main"}
+        for key, value in (remote_settings(_ORIGIN, self._address) | upstream).items():
+            run_git(top, "config", key, value)
+
+
+def lists_address(root: Path, public: str) -> str:
+    """Return the address of the lists' repository beside the public one: county-private.git."""
+    address = public.rstrip("/")
+    if host_of(address) == "" and "://" not in address:
+        address = str((root / address).resolve())
+    stem = address.removesuffix(".git")
+    return f"{stem}-private.git"
+
+
+def _among(names: Iterable[str], digests: set[str]) -> list[str]:
+    return [name for name in names if digest_of(name) in digests]
+
+
+def _fetch(carrier: Carrier, store: ReceiptFolder, blobs: Mapping[str, str], *, repairs: bool) -> None:
+    """Store the receipts of ``blobs`` that are missing; one that is not what its name says is left out."""
+    wanted = {
+        name: blob
+        for name, blob in blobs.items()
+        if not store.stamp(name) or (repairs and not look_up(store, digest_of(name)).is_sound)
+    }
+    for name, content in carrier.fetch(wanted):
+        if stored_of(digest_of(name), name.rpartition(".")[2], content).is_sound:
+            store.put(name, content)

@@ -1,0 +1,65 @@
+"""Finds what belongs to a county and does not travel with a push of its branch."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from pathlib import Path
+
+from generator._internal.config.settings import Settings
+from generator._internal.desk.submissions.submission_contents import BRANCH
+from generator._internal.git.purge.purge_record import FOLDER as PURGES
+from generator._internal.git.remote.remotes import repository_root
+from generator._internal.git.run_git import lines_of_git, run_git
+from generator._internal.messages import _
+
+# Beside the records. A new file anywhere else, such as a clerk's workbook, is not the county's.
+_OWN = ("site_config", "schemas", "mkdocs.yml", "ci", PURGES, "disclosure-log*")
+_RECORDS = (".csv", ".md", ".yaml", ".json", ".salt", ".txt")
+
+
+def left_behind(root: Path, settings: Settings, remote: str) -> Iterator[str]:
+    """Yield a sentence for each sort of thing of the county at ``root`` that ``remote`` was not sent."""
+    root = root.resolve()
+    if unsaved := unsaved_files(root, [settings.content, *(root / name for name in _OWN)]):
+        # A file's name may be a person's, so only its folder is told.
+        folders = dict.fromkeys(name.partition("/")[0] for name in unsaved)
+        text = _("{folders} 里有 {count} 个文件的改动还没有提交，没有送出：请提交，再运行 cunwu sync")
+        yield text.format(folders="、".join(folders), count=len(unsaved))
+    lists = settings.private_content
+    is_inside = lists and lists.is_dir() and repository_root(lists) == repository_root(root)
+    if lists and is_inside and unsaved_files(lists, [lists]):
+        text = _("{folder} 里有名单没有送出：名单要放在旁边的 名称-private 仓库里，提交以后才随记录走")
+        yield text.format(folder=lists)
+    unsent = ("--max-count=1", f"--branches={BRANCH}*", "--not", "HEAD", f"--remotes={remote}")
+    if lines_of_git(root, "rev-list", *unsent):
+        yield _("有等待审核的表没有送出：请在填报台按「送出」")
+
+
+def off_main(top: Path, main: str) -> str:
+    """Return the sentence for a clone whose commits do not go to ``main``, the branch that is published."""
+    text = _(
+        "{folder} 不在 {main} 分支上，这里的提交不会发布：请在那里把它们合并进 {main}，再运行 cunwu sync"
+    )
+    return text.format(folder=top, main=main.removeprefix("refs/heads/"))
+
+
+def unsaved_files(folder: Path, places: Sequence[Path]) -> list[str]:
+    """Return what is new or changed in ``places``, records that git is told to ignore included.
+
+    Elsewhere below ``folder``, only the files that git knows count.
+    """
+    status = ("-c", "core.autocrlf=input", "status", "--porcelain", "-z", "--no-renames")
+    inside = [str(place.resolve()) for place in places if place.resolve().is_relative_to(folder.resolve())]
+    entries = run_git(folder, *status, "--untracked-files=no", "--", ".")
+    if inside:
+        entries += run_git(folder, *status, "--untracked-files=all", "--ignored", "--", *inside)
+    found = (
+        entry[3:]
+        for entry in entries.decode("utf-8", "replace").split("\0")
+        if entry and (not entry.startswith("!!") or _is_record(Path(entry[3:])))
+    )
+    return list(dict.fromkeys(found))
+
+
+def _is_record(path: Path) -> bool:
+    return path.suffix in _RECORDS and not path.name.startswith((".", "~$"))

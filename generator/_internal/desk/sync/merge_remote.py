@@ -1,0 +1,204 @@
+"""Merges another machine's main branch into ours, unless both changed the same table."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+
+from generator._internal.config.people import FILE as PEOPLE
+from generator._internal.config.people import people_in
+from generator._internal.config.permissions import load_rules
+from generator._internal.desk.submissions.record_roots import RecordRoot, RecordRoots
+from generator._internal.desk.submissions.reviewers import Reviewers, require_saved
+from generator._internal.desk.submissions.submission_message import NUMBER, WITHDRAWN, parse_message
+from generator._internal.desk.sync.review_signatures import SIGNERS, unsigned_changes
+from generator._internal.git.commit_messages import list_notes
+from generator._internal.git.git_log import list_commits
+from generator._internal.git.remote.remote_sync import merge_base
+from generator._internal.git.repository import Blob, CommitAuthor, GitRefusedError, Repository
+from generator._internal.messages import _
+from generator._internal.privacy.allowlist import load_allowances
+from generator._internal.privacy.scan.privacy_gate import finding_of
+from generator._internal.privacy.scan.scan_git import scan_range
+
+_TRIES = 3
+
+
+class RemoteMerge:
+    """Merges commits from other machines into a county's main branches."""
+
+    def __init__(self, record_roots: RecordRoots, reviewers: Reviewers) -> None:
+        self._record_roots, self._reviewers = record_roots, reviewers
+
+    def take(self, record_root: RecordRoot, theirs: str, *, is_trusted: bool) -> int:
+        """Merge ``theirs`` into the main branch of ``record_root``; return the number of new commits.
+
+        Raises GitRefusedError and changes nothing if both sides changed a table, a signature is invalid, or a
+        bundle changes more than records or contains personal data.
+        """
+        repository = record_root.repository
+        assert repository is not None
+        for _try in range(_TRIES):
+            branch = repository.branch()
+            ours = repository.tip(branch)
+            base = merge_base(repository.top, ours, theirs)
+            if base is None:
+                raise GitRefusedError(_("带来的内容和本县的不是同一个仓库，没有收下"))
+            if base == theirs:
+                return 0
+            commits = list(list_notes(repository.top, theirs, f"^{ours}"))
+            changed = repository.changes(base, theirs)
+            self._require_signed(repository, theirs, ours)
+            self._require_signed_off(record_root, theirs, ours)
+            if not is_trusted:
+                self._require_only_records(record_root, changed, ours, theirs)
+            files = dict(changed) if base == ours else self._merged(record_root, base, ours, theirs)
+            require_saved(repository, files, lambda name: self._record_roots.shown(repository.top / name))
+            commit = theirs
+            if base != ours:
+                moment = max(
+                    logged.moment for logged in list_notes(repository.top, "--no-walk", ours, theirs)
+                )
+                text = f"{_('合并')}：{_('两台电脑上的公开内容')}\n"
+                author = CommitAuthor(_("合并"), moment)
+                commit = repository.commit(ours, files, text, author, parents=(ours, theirs))
+            if repository.move([(branch, commit, ours)], "merge"):
+                repository.follow(list(files), ours)
+                return len(commits)
+        raise GitRefusedError(_("没有合并成，另一个程序正在写这个仓库，请稍后再试"))
+
+    def _require_signed(self, repository: Repository, theirs: str, ours: str) -> None:
+        """Raise GitRefusedError if a new approval is not signed by the reviewer that it names."""
+        is_main_repository = repository.top == self._record_roots.main_repository.top
+        for logged in list_notes(repository.top, "--merges", theirs, f"^{ours}"):
+            message = parse_message(logged.text)
+            if not message.get(NUMBER) or message.get(WITHDRAWN):
+                continue
+            signers = self._reviewers.signers(logged.parents[0] if is_main_repository else "HEAD")
+            name = message.reviewer[1]
+            if not name or repository.signer_of(logged.commit, signers) != name:
+                raise GitRefusedError(
+                    _("「{title}」的审核签名对不上，可能被改动过，没有收下。请和审核人核对。").format(
+                        title=message.subject
+                    )
+                )
+
+    def _require_signed_off(self, record_root: RecordRoot, theirs: str, ours: str) -> None:
+        """Raise GitRefusedError if the county requires a sign-off and a new commit lacks one."""
+        repository = record_root.repository
+        if repository is None or repository.top != self._record_roots.main_repository.top:
+            return
+        top = self._record_roots.root.relative_to(repository.top).as_posix()
+        rules = load_rules(self._record_roots.root, "" if top == "." else f"{top}/")
+        if not rules.needs_sign_off:
+            return
+        commits = list_commits(repository.top, theirs, since=ours)
+        for finding in unsigned_changes(repository, commits, rules):
+            raise GitRefusedError(
+                _("{file}：{message}，没有收下。{hint}").format(
+                    file=finding.place.file, message=finding.message, hint=finding.hint
+                )
+            )
+
+    def _require_only_records(
+        self, record_root: RecordRoot, changed: Mapping[str, Blob | None], ours: str, theirs: str
+    ) -> None:
+        """Raise GitRefusedError if a bundle changes more than records, or contains personal data."""
+        repository = record_root.repository
+        assert repository is not None
+        bases = self._record_roots.bases()
+        reviewer_files = {self._record_roots.root / name for name in (PEOPLE, SIGNERS)}
+        for name, blob in changed.items():
+            path = repository.top / name
+            is_record = any(path.is_relative_to(base) for base in bases) or self._record_roots.is_mapping(
+                path
+            )
+            if (blob is not None and not blob.is_plain) or not (is_record or path in reviewer_files):
+                raise GitRefusedError(
+                    _(
+                        "带来的主线改动了公开内容以外的文件（{path}），没有并入，等待审核的照收。"
+                        "请管理员用 git 核对后处理。"
+                    ).format(path=self._record_roots.shown(path))
+                )
+        self.require_clean(repository, ours, theirs)
+
+    def require_clean(self, repository: Repository, known: str, new: str) -> None:
+        """Raise GitRefusedError, naming only the place, if ``known``..``new`` adds personal data."""
+        day = max(logged.moment for logged in list_notes(repository.top, "-n", "1", new)).date()
+        leaks = load_allowances(self._record_roots.root).keep(
+            scan_range(repository.top, f"{known}..{new}"),
+            day,
+            named=lambda name: self._record_roots.shown(repository.top / name),
+        )
+        for leak in leaks:
+            if leak.is_error:
+                finding = finding_of(leak)
+                raise GitRefusedError(
+                    _("带来的内容里有不该公开的个人信息，没有收下：{file} {message}").format(
+                        file=finding.place.file, message=finding.message
+                    )
+                )
+
+    def _merged(
+        self, record_root: RecordRoot, base: str, ours: str, theirs: str
+    ) -> dict[str, bytes | Blob | None]:
+        """Return their changes on top of ``ours``; raises GitRefusedError if both changed one table."""
+        repository = record_root.repository
+        assert repository is not None
+        our_changes, their_changes = repository.changes(base, ours), repository.changes(base, theirs)
+        touched = sorted(
+            name for name in their_changes if name in our_changes and our_changes[name] != their_changes[name]
+        )
+        files: dict[str, bytes | Blob | None] = {
+            n: blob for n, blob in their_changes.items() if n not in our_changes
+        }
+        conflicts: list[str] = []
+        contents = repository.read(
+            [f"{commit}:{name}" for name in touched for commit in (base, ours, theirs)]
+        )
+        for name, old, our_text, their_text in zip(
+            touched, contents[::3], contents[1::3], contents[2::3], strict=True
+        ):
+            path = repository.top / name
+            is_list = name.endswith(("/publications.csv", PEOPLE, SIGNERS))
+            if self._record_roots.is_mapping(path):
+                continue
+            if is_list and our_text is not None and their_text is not None:
+                files[name] = both = both_appended(old or b"", our_text, their_text)
+                if name.endswith(PEOPLE):
+                    # Parse the result: two valid lists of people may be invalid once joined.
+                    people_in(both)
+            else:
+                conflicts.append(self._record_roots.shown(path))
+        if conflicts:
+            raise GitRefusedError(
+                _(
+                    "两台电脑都改了同一份表：{paths}。两边的都留着，没有合并，也没有送出。"
+                    "请先在这里撤回这次公开，再按一次推送，然后对照对方的表重新提交。"
+                ).format(paths="、".join(conflicts))
+            )
+        return files
+
+
+def both_appended(base: bytes, ours: bytes, theirs: bytes) -> bytes:
+    """Merge two versions of a list by line, applying both sides' additions and removals."""
+    if ours.startswith(base) and (not base or base.endswith(b"\n")):
+        return _with_final_newline(theirs) + ours[len(base) :] if base else _joined(ours, theirs)
+    old = base.splitlines()
+    our_lines = ours.splitlines()
+    removed = [line for line in old if line not in our_lines]
+    their_lines = [line for line in theirs.splitlines(keepends=True) if line.rstrip(b"\r\n") not in removed]
+    present = {line.rstrip(b"\r\n") for line in their_lines}
+    end = b"\r\n" if b"\r\n" in theirs else b"\n"
+    added = [line + end for line in our_lines if line not in old and line not in present]
+    return _with_final_newline(b"".join(their_lines)) + b"".join(added)
+
+
+def _joined(ours: bytes, theirs: bytes) -> bytes:
+    """Concatenate two lists without a common base, keeping shared lines once."""
+    present: Sequence[bytes] = theirs.splitlines()
+    added = [line for line in ours.splitlines(keepends=True) if line.rstrip(b"\r\n") not in present]
+    return _with_final_newline(theirs) + b"".join(added)
+
+
+def _with_final_newline(content: bytes) -> bytes:
+    return content if not content or content.endswith(b"\n") else content + b"\n"

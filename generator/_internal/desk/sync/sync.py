@@ -1,0 +1,318 @@
+"""Exchanges commits with other machines, over the network or in bundles on a USB stick."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping
+from datetime import date
+from pathlib import Path
+
+from generator._internal.desk.submissions.record_roots import RecordRoot, RecordRoots
+from generator._internal.desk.submissions.reviewers import Reviewers
+from generator._internal.desk.submissions.submission_contents import BRANCH, DONE, WAITING
+from generator._internal.desk.submissions.submission_message import parse_message
+from generator._internal.desk.sync.carry_along import CarryAlong, lists_address
+from generator._internal.desk.sync.merge_remote import RemoteMerge
+from generator._internal.git.commit_messages import list_notes
+from generator._internal.git.remote.remote_sync import (
+    create_bundle,
+    fetch,
+    holds_bundle,
+    no_prompts,
+    push,
+    read_bundle,
+    refs_below,
+    refs_holding,
+    remote_of,
+    upstream_branch,
+)
+from generator._internal.git.repository import GitRefusedError, Repository
+from generator._internal.git.run_git import git_output, lines_of_git
+from generator._internal.messages import N_, _
+from generator._internal.model.finding import HaltError
+from generator._internal.privacy.scan.require_private_root import require_private_root
+from generator._internal.system.atomic_write import write_atomic
+
+_HEADS = "refs/heads/"
+_CARRIED = "carried"
+# The server's hook prints this first when it does not publish; see git/hook_templates.py.
+_NOT_PUBLISHED = N_("没有发布")
+_UNPUBLISHED, _OUTPUT_LINES = "unpublished.txt", 8
+_SIZE_LIMIT = 512 * 1024 * 1024
+_TRIES = 3
+_NAME = re.compile(r"desk/[a-z0-9][a-z0-9_-]{0,150}")
+_DONE_NAME = re.compile(r"(?:returned|withdrawn)/[a-z0-9][a-z0-9_-]{0,150}")
+
+
+class Sync:
+    """Sends and receives the commits of a county's repositories."""
+
+    def __init__(self, record_roots: RecordRoots, reviewers: Reviewers, home: Path) -> None:
+        self._record_roots, self._home = record_roots, home
+        self._server_output: list[str] = []
+        self._remote_merge = RemoteMerge(record_roots, reviewers)
+
+    def push(self) -> str:
+        """Push the main branch and the waiting submissions, and return a message for the user.
+
+        New commits on the remote are merged first. Lists and receipts go before the records that name them.
+        """
+        require_private_root(self._record_roots.open())
+        report: list[str] = []
+        along = self._carry_along()
+        along.connect()
+        remotes = self._remotes()
+        self._server_output.clear()
+        for _try in range(_TRIES):
+            for record_root, remote in remotes:
+                report += self._fetch(record_root, remote)
+            # The server reports on publishing only when the main branch moves.
+            has_news = bool(self.unsent())
+            try:
+                along.send_lists(publishes=not has_news)
+                along.exchange_receipts(publishes=not has_news)
+            except HaltError as problem:
+                raise GitRefusedError(str(problem)) from None
+            self._server_output += along.said
+            if all(self._send(record_root, remote) for record_root, remote in reversed(remotes)):
+                waiting = len(refs_below(self._record_roots.main_repository.top, f"{WAITING}{BRANCH}"))
+                report.append(_("已送到县里"))
+                if waiting:
+                    report.append(_("另有 {count} 份等待审核").format(count=waiting))
+                report += dict.fromkeys(along.notes)
+                if has_news or along.said:
+                    self._note_publishing()
+                refusal = self.unpublished()
+                if refusal:
+                    report.append(
+                        _("但是县里没有发布，网站保持原样。县里说：{reason}").format(reason=refusal)
+                    )
+                return "；".join(report)
+        raise GitRefusedError(_("远端一直有新内容进来，没有送成，请过一会儿再按一次推送"))
+
+    def _carry_along(self) -> CarryAlong:
+        record_root, remote = self._remotes()[0]
+        public = git_output(record_root.folder, "remote", "get-url", "--", remote) or ""
+        settings, address = self._record_roots.open().settings, lists_address(record_root.folder, public)
+        return CarryAlong(self._record_roots.root, settings, address, no_prompts())
+
+    def _note_publishing(self) -> None:
+        """Store the server's reason for not publishing, or delete it once the server publishes."""
+        path = self._home / _UNPUBLISHED
+        if not any(_(_NOT_PUBLISHED) in line for line in self._server_output):
+            path.unlink(missing_ok=True)
+            return
+        path.parent.mkdir(parents=True, exist_ok=True, mode=0o700)
+        write_atomic(path, "\n".join(self._server_output[-_OUTPUT_LINES:]).encode("utf-8"))
+
+    def unpublished(self) -> str:
+        """Return why the server did not publish the last push, or "" if it did."""
+        path = self._home / _UNPUBLISHED
+        return " ".join(path.read_text(encoding="utf-8").split()) if path.is_file() else ""
+
+    def unsent(self) -> frozenset[str] | None:
+        """Return the commits of the main branch that were not sent yet; None without a remote."""
+        repository = self._record_roots.main_repository
+        branch = repository.branch()
+        remote = remote_of(repository.top, branch)
+        if remote is None:
+            return None
+        upstream = upstream_branch(repository.top, branch).removeprefix(_HEADS)
+        tracked = repository.find(f"refs/remotes/{remote}/{upstream}")
+        return frozenset(
+            lines_of_git(repository.top, "rev-list", "HEAD", *([f"^{tracked}"] if tracked else []))
+        )
+
+    def bundle(self, folder: Path, today: date) -> tuple[Path, ...]:
+        """Write the commits that the remote lacks as git bundles, and return their paths."""
+        folder.mkdir(parents=True, exist_ok=True)
+        county = re.sub(r"[^\w-]", "", self._record_roots.open().settings.county_name) or "cunwu"
+        written: list[Path] = []
+        for record_root in self._record_roots.all():
+            repository = record_root.repository
+            if repository is None:
+                continue
+            branch = repository.branch()
+            remote = remote_of(repository.top, branch)
+            remote_refs = refs_below(repository.top, f"refs/remotes/{remote}/") if remote else {}
+            refs = [branch, *refs_below(repository.top, f"{WAITING}{BRANCH}", DONE)]
+            is_private = record_root.folder != self._record_roots.main_repository.top
+            stem = f"{county}-{_('个人名单-不公开-') if is_private else ''}{today.isoformat()}"
+            path = _unused_path(folder, stem)
+            if create_bundle(repository.top, path.resolve(), refs, set(remote_refs.values())):
+                written.append(path)
+        if not written:
+            raise GitRefusedError(_("没有要带走的新内容，远端都有了"))
+        return tuple(written)
+
+    def receive(self, bundle: Path) -> str:
+        """Import a bundle, and return a message about its contents."""
+        record_root, heads = self._open_bundle(bundle)
+        repository = record_root.repository
+        assert repository is not None
+        branch = repository.branch()
+        mains = [ref for ref in heads if ref.startswith(_HEADS) and not ref.startswith(f"{WAITING}{BRANCH}")]
+        main = branch if branch in mains else (mains[0] if len(mains) == 1 else "")
+        wanted = {
+            f"{WAITING}{BRANCH}": f"refs/remotes/{_CARRIED}/{BRANCH}",
+            DONE: f"refs/remotes/cunwu-{_CARRIED}/",
+        }
+        refspecs = [
+            f"+{prefix}*:{place}*"
+            for prefix, place in wanted.items()
+            if any(ref.startswith(prefix) for ref in heads)
+        ]
+        tracked = f"refs/remotes/{_CARRIED}/{branch.removeprefix(_HEADS)}"
+        if main:
+            refspecs.append(f"+{main}:{tracked}")
+        if not refspecs:
+            raise GitRefusedError(_("这个包里没有能收的内容"))
+        if not fetch(repository.top, str(bundle.resolve()), refspecs, is_trusted=False):
+            raise GitRefusedError(_("这个包坏了，或检查没有通过，没有收下。请重新做一个再带来。"))
+        report = [self._adopt_submissions(repository, _CARRIED, is_trusted=False)]
+        theirs = repository.find(tracked) if main else None
+        if theirs is not None:
+            try:
+                count = self._remote_merge.take(record_root, theirs, is_trusted=False)
+            except GitRefusedError as refusal:
+                raise GitRefusedError("；".join((*report, str(refusal)))) from None
+            report.append(_("主线新增 {count} 次提交").format(count=count))
+        self._delete_refs(repository, f"refs/remotes/{_CARRIED}/", f"refs/remotes/cunwu-{_CARRIED}/")
+        return "；".join(report)
+
+    def _remotes(self) -> list[tuple[RecordRoot, str]]:
+        remotes = []
+        for record_root in self._record_roots.all():
+            if record_root.repository is None:
+                continue
+            remote = remote_of(record_root.repository.top, record_root.repository.branch())
+            if remote is not None:
+                remotes.append((record_root, remote))
+            elif record_root.folder == self._record_roots.main_repository.top:
+                raise GitRefusedError(_("这个仓库没有设置远端，推送不了。可以做成一个包，用优盘带到乡镇。"))
+        return remotes
+
+    def _fetch(self, record_root: RecordRoot, remote: str) -> list[str]:
+        """Fetch and merge from the remote, and return messages about what was new."""
+        repository = record_root.repository
+        assert repository is not None
+        refspecs = (f"+{_HEADS}*:refs/remotes/{remote}/*", f"+{DONE}*:refs/remotes/cunwu-{remote}/*")
+        if not fetch(repository.top, remote, refspecs, is_trusted=True):
+            raise GitRefusedError(
+                _("连不上远端，或没有权限，什么也没有送出。请检查网络；也可以做成一个包，用优盘带到乡镇。")
+            )
+        upstream = upstream_branch(repository.top, repository.branch()).removeprefix(_HEADS)
+        theirs = repository.find(f"refs/remotes/{remote}/{upstream}")
+        count = 0 if theirs is None else self._remote_merge.take(record_root, theirs, is_trusted=True)
+        adopted = self._adopt_submissions(repository, remote, is_trusted=True)
+        report = [adopted] if adopted and record_root.folder == self._record_roots.main_repository.top else []
+        return [*report, _("主线新增 {count} 次提交").format(count=count)] if count else report
+
+    def _send(self, record_root: RecordRoot, remote: str) -> bool:
+        """Push, and return False if the remote has moved on since the fetch."""
+        repository = record_root.repository
+        assert repository is not None
+        branch = repository.branch()
+        upstream = upstream_branch(repository.top, branch)
+        waiting = refs_below(repository.top, f"{WAITING}{BRANCH}")
+        archived = refs_below(repository.top, DONE)
+        remote_refs = refs_below(repository.top, f"refs/remotes/{remote}/{BRANCH}")
+        names = {_HEADS + ref.removeprefix(f"refs/remotes/{remote}/") for ref in remote_refs}
+        # Delete finished branches on the remote too; their commits are in main or below refs/cunwu.
+        deletions = [f":{ref}" for ref in sorted(names - set(waiting))]
+        result = push(repository.top, remote, [f"{branch}:{upstream}", *(f"{ref}:{ref}" for ref in waiting)])
+        if result.is_behind:
+            return False
+        self._server_output += result.said
+        if not result.has_arrived or result.refused:
+            server_output = " ".join(result.said[:5])
+            raise GitRefusedError(
+                _("远端没有收下。{said}请检查网络和权限；也可以做成一个包，用优盘带到乡镇。").format(
+                    said=server_output
+                )
+            )
+        if archived or deletions:
+            # This push may fail: a host that accepts only branches already has what matters.
+            push(repository.top, remote, [*(f"{ref}:{ref}" for ref in archived), *deletions])
+        return True
+
+    def _adopt_submissions(self, repository: Repository, source: str, *, is_trusted: bool) -> str:
+        """Create branches for the new submissions of ``source``, and return a message with their count."""
+        waiting = refs_below(repository.top, f"{WAITING}{BRANCH}")
+        archived = refs_below(repository.top, DONE)
+        for ref, commit in refs_below(repository.top, f"refs/remotes/cunwu-{source}/").items():
+            name = ref.removeprefix(f"refs/remotes/cunwu-{source}/")
+            local_ref = f"{WAITING}{BRANCH}{name.partition('/')[2]}"
+            if _DONE_NAME.fullmatch(name) and f"{DONE}{name}" not in archived:
+                moves = [(f"{DONE}{name}", commit, "")]
+                if local_ref in waiting:
+                    moves.append((local_ref, "", waiting.pop(local_ref)))
+                repository.move(moves, source)
+                archived[f"{DONE}{name}"] = commit
+        settled = {f"{WAITING}{BRANCH}{ref.removeprefix(DONE).partition('/')[2]}" for ref in archived}
+        merged = refs_holding(repository.top, repository.tip("HEAD"), f"refs/remotes/{source}/{BRANCH}")
+        report: list[str] = []
+        count = 0
+        for ref, commit in refs_below(repository.top, f"refs/remotes/{source}/{BRANCH}").items():
+            name = ref.removeprefix(f"refs/remotes/{source}/")
+            local_ref = _HEADS + name
+            if local_ref in waiting or local_ref in settled or ref in merged or not _NAME.fullmatch(name):
+                continue
+            if _is_submission(repository, commit):
+                try:
+                    if not is_trusted:
+                        # No server hook has scanned a bundle, and an adopted submission will be pushed on.
+                        self._remote_merge.require_clean(repository, repository.tip("HEAD"), commit)
+                except GitRefusedError as refusal:
+                    report.append(str(refusal))
+                    continue
+                count += repository.move([(local_ref, commit, "")], source)
+        self._delete_merged(repository, waiting)
+        if count or not is_trusted:
+            report.insert(0, _("收到 {count} 份等待审核的提交").format(count=count))
+        return "；".join(report)
+
+    def _delete_merged(self, repository: Repository, waiting: Mapping[str, str]) -> None:
+        """Delete the branches of submissions that are merged into the main branch."""
+        for ref in refs_holding(repository.top, repository.tip("HEAD"), f"{WAITING}{BRANCH}"):
+            repository.move([(ref, "", waiting.get(ref) or repository.tip(ref))], "landed")
+
+    def _open_bundle(self, path: Path) -> tuple[RecordRoot, Mapping[str, str]]:
+        """Return the record root that a bundle belongs to, and its refs; raises GitRefusedError."""
+        if not path.is_file():
+            raise GitRefusedError(_("找不到这个包：{name}").format(name=path.name))
+        if path.stat().st_size > _SIZE_LIMIT:
+            raise GitRefusedError(_("这个包太大（超过 512 MB），没有收下"))
+        bundle = read_bundle(path)
+        if bundle is None:
+            raise GitRefusedError(_("「{name}」不是 git 包（.bundle），或已经损坏").format(name=path.name))
+        self._home.mkdir(mode=0o700, parents=True, exist_ok=True)
+        for record_root in self._record_roots.all():
+            repository = record_root.repository
+            if repository is not None and holds_bundle(
+                repository.top, path.resolve(), bundle, quarantine=self._home
+            ):
+                return record_root, bundle.heads
+        raise GitRefusedError(
+            _("这个包接不上这里的内容：不是本县的，缺了前面的包，或已经损坏。请对方重新做一个完整的包。")
+        )
+
+    def _delete_refs(self, repository: Repository, *prefixes: str) -> None:
+        moves = [(ref, "", commit) for ref, commit in refs_below(repository.top, *prefixes).items()]
+        if moves:
+            repository.move(moves, _CARRIED)
+
+
+def _is_submission(repository: Repository, commit: str) -> bool:
+    """Return whether a commit is a submission: it has one parent, and its message lists tables."""
+    for logged in list_notes(repository.top, "-n", "1", commit):
+        return len(logged.parents) == 1 and bool(parse_message(logged.text).sheets)
+    return False
+
+
+def _unused_path(folder: Path, stem: str) -> Path:
+    path, number = folder / f"{stem}.bundle", 1
+    while path.exists():
+        number += 1
+        path = folder / f"{stem}-{number}.bundle"
+    return path

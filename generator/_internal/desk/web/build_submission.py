@@ -1,0 +1,186 @@
+"""Builds submissions from the tables of an upload and their lines of the register."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping
+from dataclasses import replace
+from datetime import date
+from pathlib import Path
+
+from generator._internal.desk.submissions.submission_message import (
+    LEFT_OUT,
+    OUTSTANDING,
+    PROVED,
+    SUMS,
+    UNPROVED,
+)
+from generator._internal.desk.submissions.submission_service import NewSubmission, SubmittedTable
+from generator._internal.desk.web.import_cache import ImportedUpload
+from generator._internal.desk.web.preview_site import DraftChange
+from generator._internal.desk.web.uploads import Upload
+from generator._internal.desk.web.views.proof_view import status_of
+from generator._internal.desk.web.views.row_choices import answer_titles, choices_made
+from generator._internal.importer.import_results import REPLACED, ImportedTable
+from generator._internal.importer.prove.preview_checks import StagedTable
+from generator._internal.importer.recognise.answers.mapping_file import confirmed_path
+from generator._internal.importer.recognise.answers.saved_answers import answers_path
+from generator._internal.importer.recognise.rows.row_words import ANSWERS, Role
+from generator._internal.importer.write.register_entry import CORRECTION, NIL
+from generator._internal.messages import _
+from generator._internal.model.resource import Publication
+from generator._internal.model.village import Village
+
+# The register columns that the reviewer fills in; _FORM has those that the clerk's form may fill.
+_REVIEWER = ("审核", "审核日")
+# The register cells of a period in which nothing happened.
+NOTHING = {"类型": NIL}
+_FORM = {"编制": "role", "张贴起": "posted_from", "张贴止": "posted_to", "地点": "place"}
+_LISTED_PLACES = 30
+
+
+def needs_reason(placed: ImportedTable) -> bool:
+    """Return whether a table needs a reason, as it replaces a file or was published before."""
+    is_correction = placed.entry is not None and placed.entry.cells.get("类型") == CORRECTION
+    return placed.state == REPLACED or is_correction
+
+
+def register_of(placed: ImportedTable, form: Mapping[str, str]) -> dict[str, str]:
+    """Return the cells of a table's register line, less the reviewer's; {} if it needs no line.
+
+    The sheet's posting dates and place take precedence; the form fills the gaps.
+    """
+    if placed.entry is None:
+        return {}
+    cells = dict(placed.entry.cells)
+    for column, name in _FORM.items():
+        if column in cells and (column == "编制" or not cells[column]):
+            cells[column] = form.get(name, "") or cells[column]
+    if needs_reason(placed) and "说明" in cells:
+        # A table that only follows another says so itself.
+        cells["说明"] = cells["说明"] or form.get("reason", "")
+    return {column: cell for column, cell in cells.items() if cell and column not in _REVIEWER}
+
+
+def build_submissions(imported: ImportedUpload, form: Mapping[str, str]) -> list[NewSubmission]:
+    """Return one submission for each village of an upload: each village's committee signs its own."""
+    combined = build_submission(imported, form)
+    grouped: dict[str, list[SubmittedTable]] = {}
+    for table in combined.tables:
+        grouped.setdefault(table.village.folder, []).append(table)
+    return [
+        replace(
+            combined,
+            tables=tuple(tables),
+            beside={
+                path: text
+                for path, text in combined.beside.items()
+                if _is_mapping_file(path, folder, imported)
+            },
+        )
+        for folder, tables in grouped.items()
+    ]
+
+
+def _is_mapping_file(path: Path, folder: str, imported: ImportedUpload) -> bool:
+    config = imported.snapshot.config
+    return path in (confirmed_path(config.root, folder), answers_path(config, folder))
+
+
+def build_submission(imported: ImportedUpload, form: Mapping[str, str]) -> NewSubmission:
+    """Return one submission of all tables of an upload."""
+    own = {id(table) for table in imported.tables}
+    tables = tuple(
+        SubmittedTable(
+            village=imported_table.draft.village,
+            item=imported_table.draft.item.name,
+            stem=imported_table.draft.stem,
+            path=imported_table.target.path,
+            content=imported_table.target.content,
+            seen=imported.upload.seen.get(imported_table.target.shown, ""),
+            register=register_of(imported_table, form),
+            notes=tuple(notes_on(imported_table, imported.upload)) if id(imported_table) in own else (),
+        )
+        for imported_table in (*imported.tables, *imported.following)
+    )
+    return NewSubmission(
+        tables, form.get("role", ""), form.get("reason", ""), beside=dict(imported.report.confirmed)
+    )
+
+
+def changes_of(imported: ImportedUpload, form: Mapping[str, str]) -> tuple[DraftChange, ...]:
+    """Return, for each village of an upload, the tables and register lines to preview."""
+    grouped: dict[str, tuple[Village, list[StagedTable], list[Publication]]] = {}
+    for imported_table in (*imported.tables, *imported.following):
+        draft, target = imported_table.draft, imported_table.target
+        _village, tables, lines = grouped.setdefault(draft.village.slug, (draft.village, [], []))
+        tables.append(StagedTable(draft.item, draft.period, draft.slug, target.shown, target.content))
+        cells = register_of(imported_table, form)
+        if cells:
+            lines.append(open_line(draft.item.name, draft.stem, cells))
+    return tuple(
+        DraftChange(village, tuple(tables), tuple(lines)) for village, tables, lines in grouped.values()
+    )
+
+
+def open_line(item: str, stem: str, cells: Mapping[str, str]) -> Publication:
+    """Return a register line for the preview; its reviewer is not known yet."""
+    attempt = cells.get("次", "")
+    return Publication(
+        item=item,
+        stem=stem,
+        attempt=int(attempt) if attempt.isdecimal() else 1,
+        kind=cells.get("类型", ""),
+        prepared_by=cells.get("编制", ""),
+        reviewed_by=_("（待审核）"),
+        reviewed_on=None,
+        posted_from=_day(cells.get("张贴起", "")),
+        posted_to=_day(cells.get("张贴止", "")),
+        location=cells.get("地点", ""),
+        note=cells.get("说明", ""),
+        line=0,
+    )
+
+
+def _day(text: str) -> date | None:
+    try:
+        return date.fromisoformat(text)
+    except ValueError:
+        return None
+
+
+def open_columns(tables: Iterable[ImportedTable]) -> frozenset[str]:
+    """Return the posting fields (posted_from, posted_to, place) that some sheet leaves empty."""
+    entries = [imported_table.entry for imported_table in tables if imported_table.entry is not None]
+    wanted = {name: column for column, name in _FORM.items() if name != "role"}
+    return frozenset(
+        name for name, column in wanted.items() if any(not entry.cells.get(column, "x") for entry in entries)
+    )
+
+
+def notes_on(table: ImportedTable, upload: Upload) -> Iterator[tuple[str, str]]:
+    """Yield kind and text of each note. They stay in the history, so they give places and never contents."""
+    if upload.document is not None:
+        if upload.left_out:
+            places = _places(_("第 {number} 段").format(number=n) for n in sorted(upload.left_out))
+            text = _("原文有 {count} 段，编制的人选了不收：{places}")
+            yield LEFT_OUT, text.format(count=len(upload.left_out), places=places)
+        return
+    yield PROVED if table.is_proved else UNPROVED, status_of(table, upload)
+    for sums in table.verdict.tallies:
+        yield SUMS, sums.sentence()
+        if sums.transfers_note():
+            yield SUMS, sums.transfers_note()
+        if sums.outstanding():
+            yield OUTSTANDING, sums.outstanding()
+    made = [choice for sheet in table.sheets for choice in choices_made(upload, *sheet)]
+    for word, title in answer_titles().items():
+        rows = [choice.row for choice in made if choice.title == title]
+        if rows and ANSWERS[word] is not Role.ENTRY:
+            places = _places(_("第 {row} 行").format(row=row) for row in rows)
+            text = _("原表有 {count} 行，编制的人选了「{answer}」：{places}")
+            yield LEFT_OUT, text.format(count=len(rows), answer=title, places=places)
+
+
+def _places(places: Iterable[str]) -> str:
+    listed = list(places)
+    return _("、").join(listed[:_LISTED_PLACES]) + ("…" if len(listed) > _LISTED_PLACES else "")

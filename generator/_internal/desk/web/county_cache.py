@@ -1,0 +1,74 @@
+"""Caches a county's configuration and villages until one of their files changes."""
+
+from __future__ import annotations
+
+import os
+import threading
+from collections.abc import Iterator
+from dataclasses import dataclass
+from pathlib import Path
+
+from generator._internal.config.county_config import CountyConfig, load_config
+from generator._internal.model.village import Village
+from generator._internal.records.find_files import County, list_files, walk_county
+
+FileStats = tuple[tuple[str, int, int], ...]
+
+
+@dataclass(frozen=True, slots=True)
+class CountySnapshot:
+    """A county's configuration and villages; ``stamp`` counts the reloads."""
+
+    config: CountyConfig
+    county: County
+    stamp: int
+
+
+class CountyCache:
+    """Loads the county below one root, and reloads it after a change."""
+
+    def __init__(self, root: Path) -> None:
+        self._root = root
+        self._lock = threading.Lock()
+        self._stats: FileStats = ()
+        self._snapshot: CountySnapshot | None = None
+
+    def now(self) -> CountySnapshot:
+        """Return the current snapshot; raises SetupError."""
+        with self._lock:
+            stats = tuple(self._current_stats())
+            if self._snapshot is None or stats != self._stats:
+                config = load_config(self._root)
+                number = self._snapshot.stamp + 1 if self._snapshot else 1
+                self._snapshot = CountySnapshot(config, walk_county(config), number)
+                self._stats = tuple(self._current_stats())
+            return self._snapshot
+
+    def _current_stats(self) -> Iterator[tuple[str, int, int]]:
+        for name in ("schemas", "site_config"):
+            for folder, _folders, files in os.walk(self._root / name):
+                yield from (_stat(f"{folder}/{file}") for file in sorted(files))
+        if self._snapshot is not None:
+            content = self._snapshot.config.settings.content
+            for township in [".", *(entry.folder for entry in self._snapshot.county.townships)]:
+                yield _stat(f"{content}/{township}")
+                yield _stat(f"{content}/{township}/township.yaml")
+            for village in self._snapshot.county.villages:
+                yield _stat(f"{content}/{village.folder}/village.yaml")
+
+
+def village_stats(village: Village, config: CountyConfig) -> FileStats:
+    """Return path, modification time and size of each file of ``village``."""
+    listing = list_files(village, config)
+    files = [*listing.files, *listing.seals]
+    files += [file for file in (listing.publications, listing.village_file) if file is not None]
+    return tuple(_stat(file.path) for file in files)
+
+
+def _stat(path: str) -> tuple[str, int, int]:
+    # Paths stay strings: a county has hundreds of villages, and this runs on every request.
+    try:
+        stat = os.stat(path)  # noqa: PTH116
+    except OSError:
+        return path, 0, 0
+    return path, stat.st_mtime_ns, stat.st_size

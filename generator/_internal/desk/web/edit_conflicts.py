@@ -1,0 +1,142 @@
+"""Applies a form to an upload without overwriting another person's concurrent edit."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Mapping
+from dataclasses import dataclass, replace
+
+from flask import redirect, render_template, request, url_for
+from werkzeug.datastructures import MultiDict
+from werkzeug.wrappers import Response
+
+from generator._internal.desk.web.app_context import AppContext
+from generator._internal.desk.web.uploads import EditConflictError, TableHints, Upload
+from generator._internal.desk.web.views.row_choices import answer_titles
+from generator._internal.importer.cell_findings import HIDDEN
+from generator._internal.importer.prove.verdict import money
+from generator._internal.messages import N_, _
+
+Form = Mapping[str, str]
+Edit = Callable[[Upload, Form], Upload]
+_FORM_TITLES = {
+    "role": N_("编制"),
+    "reason": N_("为什么更正"),
+    "posted_from": N_("张贴起"),
+    "posted_to": N_("张贴止"),
+    "place": N_("地点"),
+}
+
+
+@dataclass(frozen=True, slots=True)
+class EditConflict:
+    """One value that two people changed: its place, its current text, and the text in this form."""
+
+    where: str
+    now: str
+    ours: str
+
+
+def apply_edit(desk: AppContext, key: str, edit: Edit, onward: str) -> Response:
+    """Apply a form to an upload and redirect to ``onward``; a stale form gets the conflict page.
+
+    Raises UploadNotFoundError and BadFormError.
+    """
+    upload, form = desk.uploads.load(key), _form_of(desk)
+    while True:
+        changed = edit(upload, form)
+        if _same(changed, upload):
+            return redirect(onward)
+        if form.get("version", "") != str(upload.version):
+            return _conflict_page(desk, upload, changed, form)
+        try:
+            desk.uploads.save(changed)
+        except EditConflictError as stale:
+            upload = stale.current
+            continue
+        return redirect(onward)
+
+
+def _form_of(desk: AppContext) -> MultiDict[str, str]:
+    """Return the posted form, or the pending form that the post confirms."""
+    pending = desk.pending.take(request.form.get("pending", ""))
+    if pending is None:
+        return MultiDict(request.form)
+    form: MultiDict[str, str] = MultiDict([(name, text) for name, texts in pending.items() for text in texts])
+    form["version"] = request.form.get("version", "")
+    return form
+
+
+def _same(first: Upload, second: Upload) -> bool:
+    return replace(first, version=0, seen={}) == replace(second, version=0, seen={})
+
+
+def _conflict_page(desk: AppContext, upload: Upload, changed: Upload, form: MultiDict[str, str]) -> Response:
+    hides = desk.hides(desk.snapshot())
+    conflicts = [
+        replace(
+            conflict,
+            now=HIDDEN if hides(conflict.now) else conflict.now,
+            ours=HIDDEN if hides(conflict.ours) else conflict.ours,
+        )
+        for conflict in collisions(upload, changed)
+    ]
+    pending = desk.pending.put({name: form.getlist(name) for name in form if name != "csrf_token"})
+    page = render_template(
+        "stale.html.j2", work=upload, collisions=conflicts, pending=pending, action=request.path
+    )
+    return Response(page, 409, mimetype="text/html")
+
+
+def collisions(now: Upload, ours: Upload) -> Iterator[EditConflict]:
+    """Yield the differences between the current upload and the one that a form would produce."""
+    for place in sorted({*now.mends, *ours.mends}):
+        pair = (now.mends.get(place), ours.mends.get(place))
+        if pair[0] != pair[1]:
+            texts = [_("（表上原来的）") if text is None else text or _("（空）") for text in pair]
+            yield EditConflict(" ".join(place), texts[0], texts[1])
+    for sheet in sorted({*now.sheets, *ours.sheets}):
+        before, after = now.sheets.get(sheet, TableHints()), ours.sheets.get(sheet, TableHints())
+        if before != after:
+            yield EditConflict(" ".join(sheet), _hints_text(before), _hints_text(after))
+    for title, old, new in (
+        (_("对上列名"), now.columns, ours.columns),
+        (_("全表都填"), now.constants, ours.constants),
+        (_("写法"), _flat(now.values), _flat(ours.values)),
+        (_("这一行是"), _row_texts(now), _row_texts(ours)),
+        (_("核对的数"), _figure_texts(now), _figure_texts(ours)),
+        ("", now.document or {}, ours.document or {}),
+    ):
+        for name in sorted({*old, *new}):
+            if old.get(name) != new.get(name):
+                yield EditConflict(f"{title} {name}".strip(), old.get(name, ""), new.get(name, ""))
+    for name in sorted({*now.form, *ours.form}):
+        if now.form.get(name, "") != ours.form.get(name, ""):
+            yield EditConflict(
+                _(_FORM_TITLES.get(name, name)), now.form.get(name, ""), ours.form.get(name, "")
+            )
+
+
+def _row_texts(upload: Upload) -> dict[str, str]:
+    titles = answer_titles()
+    return {" ".join(place): titles[word] for place, word in upload.rows.items()}
+
+
+def _figure_texts(upload: Upload) -> dict[str, str]:
+    return {
+        " ".join(names): f"{money(given.amount)} {given.reason}".strip() if given else _("手边没有，先不核对")
+        for names, given in upload.figures.items()
+    }
+
+
+def _flat(values: Mapping[tuple[str, str], str]) -> dict[str, str]:
+    return {f"{column} {spelling}": word for (column, spelling), word in values.items()}
+
+
+def _hints_text(hints: TableHints) -> str:
+    parts = (hints.village, hints.item, hints.period, hints.slug)
+    return " ".join(part for part in parts if part) or _("（没有写）")
+
+
+def sheet_url(key: str, file: str = "", sheet: str = "", anchor: str | None = None) -> str:
+    """Return the URL of one sheet of an upload."""
+    return url_for("sheet.show", key=key, _anchor=anchor, file=file or None, sheet=sheet or None)

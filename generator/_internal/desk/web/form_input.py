@@ -1,0 +1,108 @@
+"""Validates and cleans the form fields and files that a browser sends."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Mapping
+from datetime import date
+
+from werkzeug.datastructures import FileStorage
+
+from generator._internal.config.county_config import mask_digits
+from generator._internal.desk.web.county_cache import CountySnapshot
+from generator._internal.desk.web.uploads import TableHints
+from generator._internal.messages import _
+from generator._internal.model.period import read_stem
+
+SIZE_LIMIT = 32 * 1024 * 1024
+FILE_LIMIT = 60
+CELL_LIMIT = 2000
+TEXT_LIMIT = 200
+PASSPHRASE_LIMIT = 200
+_NAME_LIMIT = 80
+_UNPRINTED = re.compile(r"[\x00-\x1f\x7f\u200b-\u200f\u2028-\u202e\u2060-\u2069\ufeff]")
+
+
+class BadFormError(Exception):
+    """A form is invalid; the message says what to write instead."""
+
+
+def text_field(form: Mapping[str, str], name: str, limit: int = TEXT_LIMIT) -> str:
+    """Return a field as one line without invisible characters; raises BadFormError when it is too long."""
+    text = _UNPRINTED.sub(" ", form.get(name, "")).strip()
+    if len(text) > limit:
+        raise BadFormError(_("写得太长了，不超过 {limit} 个字。请返回改短。").format(limit=limit))
+    return text
+
+
+def display_file_name(name: str) -> str:
+    """Return a name for display, never for a path: no folders, invisible characters or long numbers."""
+    last = re.split(r"[/\\]", name.partition("\0")[0])[-1]
+    last = mask_digits(_UNPRINTED.sub("", last).strip()) or _("没有名字的文件")
+    if len(last) <= _NAME_LIMIT:
+        return last
+    stem, dot, suffix = last.rpartition(".")
+    return f"{stem[: _NAME_LIMIT - 8]}…{dot}{suffix[:6]}" if dot else last[:_NAME_LIMIT]
+
+
+def uploads_of(files: Iterable[FileStorage]) -> list[tuple[str, bytes]]:
+    """Return the uploaded files; raises BadFormError for none, too many or too large ones."""
+    chosen = [file for file in files if file.filename]
+    if not chosen:
+        raise BadFormError(_("还没有选文件。请返回，把表拖进方框，或按「选文件」。"))
+    if len(chosen) > FILE_LIMIT:
+        raise BadFormError(_("一次最多 {limit} 个文件，请分几次放。").format(limit=FILE_LIMIT))
+    contents = []
+    for file in chosen:
+        name, content = display_file_name(file.filename or ""), file.stream.read(SIZE_LIMIT + 1)
+        if len(content) > SIZE_LIMIT:
+            message = _("「{name}」超过 32 MB。表里有图片的，请删去图片再存；太长的，请分成几个文件。")
+            raise BadFormError(message.format(name=name))
+        contents.append((name, content))
+    return contents
+
+
+def parse_table_hints(form: Mapping[str, str], snapshot: CountySnapshot) -> TableHints:
+    """Return the identity that a form gives a sheet; raises BadFormError for an invalid value."""
+    hints = TableHints(*(text_field(form, name, 60) for name in ("village", "item", "period", "slug")))
+    if hints.village and snapshot.county.village_named(hints.village) is None:
+        raise BadFormError(_("没有这个村，请在单子里选。"))
+    if hints.item and hints.item not in snapshot.config.catalogue.versions:
+        raise BadFormError(_("没有这个公开项目，请在单子里选。"))
+    try:
+        if hints.period:
+            read_stem(hints.period)
+        if hints.slug:
+            read_stem(f"2026--{hints.slug}")
+    except ValueError:
+        raise BadFormError(
+            _("期间请写成 2026-03、2026Q1、2026 或 2026-03-15；份名只用小写字母、数字和短横。")
+        ) from None
+    return hints
+
+
+def signature_in(form: Mapping[str, str]) -> tuple[str, str]:
+    """Return who signs, and their passphrase; raises BadFormError where one of them is missing."""
+    reviewer = text_field(form, "reviewer", 100)
+    passphrase = form.get("passphrase", "")[:PASSPHRASE_LIMIT]
+    if not reviewer:
+        raise BadFormError(_("请先选您是哪一位审核人。还没有登记的，先登记。"))
+    if not passphrase:
+        raise BadFormError(_("请输入您的审核口令。"))
+    return reviewer, passphrase
+
+
+def parse_submission_form(form: Mapping[str, str]) -> dict[str, str]:
+    """Return the fields of the submission form; raises BadFormError for invalid dates."""
+    fields = {
+        name: text_field(form, name) for name in ("role", "reason", "posted_from", "posted_to", "place")
+    }
+    days = []
+    for name in ("posted_from", "posted_to"):
+        try:
+            days.append(date.fromisoformat(fields[name]) if fields[name] else None)
+        except ValueError:
+            raise BadFormError(_("日期请写成 2026-03-05 这样。")) from None
+    if days[0] and days[1] and days[1] < days[0]:
+        raise BadFormError(_("张贴的最后一天在第一天前面，请核对。"))
+    return fields

@@ -1,0 +1,264 @@
+"""Imports an upload without writing, and caches the report until the upload or its villages change."""
+
+from __future__ import annotations
+
+import hashlib
+import threading
+from collections import OrderedDict
+from dataclasses import dataclass, replace
+from datetime import date
+
+from generator._internal.desk.web.county_cache import CountySnapshot, FileStats, village_stats
+from generator._internal.desk.web.uploads import TableHints, Upload, UploadStore
+from generator._internal.desk.web.views.source_account import account_of
+from generator._internal.formats.cells.header_names import ColumnMapping
+from generator._internal.importer.cell_findings import CellFinding
+from generator._internal.importer.documents.check_document import DocumentDraft, check_document
+from generator._internal.importer.import_results import ImportedTable, ImportReport
+from generator._internal.importer.import_tables import ImportOptions, import_tables
+from generator._internal.importer.prove.given_figures import names_of
+from generator._internal.importer.prove.verdict import GivenFigure, Witness
+from generator._internal.importer.receipts.receipt_changes import ReceiptChange
+from generator._internal.importer.recognise.identity.table_identity import GivenIdentity
+from generator._internal.importer.recognise.rows.row_words import ANSWERS
+from generator._internal.importer.write.import_target import SAME
+from generator._internal.model.period import read_stem
+from generator._internal.model.village import Village
+from generator._internal.privacy.detectors.fact_words import NAMED_KINDS
+
+_CACHE_SIZE = 6
+# Findings that are answered by saying which column a heading is.
+HEADING_QUESTIONS = (
+    *("sheet-heading-unknown", "sheet-heading-twice", "sheet-column-matters"),
+    *("sheet-side-unknown", "sheet-debit-unknown", "sheet-amount-meaning"),
+)
+# Findings that are answered by saying what a row is.
+ROW_QUESTIONS = (
+    "sheet-row-doubt",
+    "sheet-figure-unplaced",
+    "sheet-state",
+    "sheet-summary-state",
+    "sheet-paid-differs",
+    "sheet-below-note",
+    "sheet-not-household",
+    "sheet-debt-side",
+    "sheet-month-differs",
+    "sheet-note-meaning",
+    "sheet-total-name",
+    "sheet-row-ended",
+    "sheet-remark-meaning",
+    "sheet-party-is-village",
+    "sheet-opening-earlier",
+)
+SIDES_QUESTION, FIGURE_DIFFERS = "sheet-sides-open", "sheet-given-differs"
+_QUESTIONS = ("sheet-column-missing", SIDES_QUESTION, *HEADING_QUESTIONS)
+_CacheKey = tuple[str, int, tuple[ReceiptChange, ...], int, date]
+# Findings that the desk handles itself: its form gives the register line, approval writes the list
+# commitment, and the page shows what is replaced.
+IGNORED_CODES = frozenset({"sheet-register-open", "seal-missing", "seal-stale", "sheet-differs"})
+# Findings about other tables than those of the upload: they stand above all its sheets.
+FOLLOWING_CODES = frozenset({"sheet-later-follows", "sheet-other-wrong"})
+
+
+@dataclass(frozen=True, slots=True)
+class ImportedUpload:
+    """An upload with its import report."""
+
+    upload: Upload
+    report: ImportReport
+    snapshot: CountySnapshot
+
+    @property
+    def remarks(self) -> list[tuple[str, CellFinding]]:
+        """Return the findings to show the clerk, each with its file."""
+        return [
+            (file, remark)
+            for file, remark in self.report.all_remarks()
+            if remark.finding.code not in IGNORED_CODES and remark.finding.code not in FOLLOWING_CODES
+        ]
+
+    @property
+    def tables(self) -> list[ImportedTable]:
+        """Return the tables that can be submitted: sound, changed, and not given up."""
+        given_up = self.upload.given_up
+        return [
+            table
+            for table in self.report.placed
+            if table.is_sound and table.state != SAME and table.target.shown not in given_up
+        ]
+
+    @property
+    def following(self) -> list[ImportedTable]:
+        """Return the existing tables that follow from those that can be submitted, and go with them."""
+        causes = {(table.draft.village, sheet) for table in self.tables for sheet in table.sheets}
+        return [
+            table
+            for table in self.report.following
+            if table.target.shown not in self.upload.given_up
+            and any((table.draft.village, sheet) in causes for sheet in table.sheets)
+        ]
+
+    @property
+    def is_all_handed_in(self) -> bool:
+        """Return whether submitting the tables leaves nothing: no error, no table held or given up."""
+        submitted = {id(table) for table in self.tables}
+        rest = (table for table in self.report.placed if id(table) not in submitted)
+        return not self.errors and all(table.state == SAME for table in rest)
+
+    @property
+    def errors(self) -> int:
+        """Return how many errors there are."""
+        return sum(remark.finding.is_error for _file, remark in self.remarks)
+
+    @property
+    def has_names(self) -> bool:
+        """Return whether an error is about a name that the masked wording would mend."""
+        codes = {f"private-{kind}" for kind in NAMED_KINDS}
+        return any(remark.finding.is_error and remark.finding.code in codes for _file, remark in self.remarks)
+
+    @property
+    def questions(self) -> int:
+        """Return the number of distinct questions; one answer settles a column for all sheets."""
+        columns = {remark.finding.message for _file, remark in self.remarks if is_question(remark)}
+        return len(columns) + self.row_questions
+
+    @property
+    def row_questions(self) -> int:
+        """Return the number of questions about single rows."""
+        return sum(remark.finding.code in ROW_QUESTIONS for _file, remark in self.remarks)
+
+    @property
+    def slips(self) -> int:
+        """Return the number of errors that must be corrected one by one."""
+        errors = (remark for _file, remark in self.remarks if remark.finding.is_error)
+        return sum(not is_question(remark) and remark.finding.code not in ROW_QUESTIONS for remark in errors)
+
+
+def is_question(remark: CellFinding) -> bool:
+    """Return whether a finding asks about a whole column."""
+    return remark.finding.code in _QUESTIONS
+
+
+class ImportCache:
+    """Imports uploads and caches the last few reports."""
+
+    def __init__(self, uploads: UploadStore) -> None:
+        self._uploads = uploads
+        self._lock = threading.Lock()
+        self._cache: OrderedDict[_CacheKey, tuple[ImportedUpload, dict[Village, FileStats]]] = OrderedDict()
+
+    def read(self, upload: Upload, snapshot: CountySnapshot, day: date) -> ImportedUpload:
+        """Return the import result of an upload, and record the digests of its new target files."""
+        # The text of a document may be replaced within one version.
+        key = (
+            "/".join((upload.key, *upload.files.values())),
+            upload.version,
+            upload.receipts,
+            snapshot.stamp,
+            day,
+        )
+        with self._lock:
+            cached = self._cache.get(key)
+            if cached is not None and all(
+                village_stats(village, snapshot.config) == stats for village, stats in cached[1].items()
+            ):
+                return cached[0]
+            report = self._report(upload, snapshot, day)
+            villages = {table.draft.village.slug: table.draft.village for table in report.placed}
+            stats = {affected: village_stats(affected, snapshot.config) for affected in villages.values()}
+            upload = self._with_seen(upload, report)
+            imported = ImportedUpload(upload, report, snapshot)
+            self._cache[key] = (imported, stats)
+            while len(self._cache) > _CACHE_SIZE:
+                self._cache.popitem(last=False)
+            return imported
+
+    def _report(self, upload: Upload, snapshot: CountySnapshot, day: date) -> ImportReport:
+        if upload.document is not None:
+            draft = document_draft(upload, snapshot)
+            if draft is not None:
+                draft = replace(draft, lines=account_of(self._uploads, upload, draft.item).lines)
+            return check_document(draft, snapshot.config, day, snapshot.county) if draft else ImportReport()
+        contents = self._uploads.contents(upload)
+        options = _import_options(upload, snapshot)
+        report = import_tables(contents, snapshot.config, options, day, snapshot.county)
+        if any(remark.finding.code == "sheet-given-unplaced" for _file, remark in report.all_remarks()):
+            # She has given a table another village or period since: its figure must not stop the others.
+            options = replace(options, figures=[one for one in options.figures if _has_table(one, report)])
+            report = import_tables(contents, snapshot.config, options, day, snapshot.county)
+        if upload.is_taken_up:
+            for table in report.placed:
+                _forget_own_witnesses(table)
+        return report
+
+    def _with_seen(self, upload: Upload, report: ImportReport) -> Upload:
+        """Return the upload with the digest that each target file had when it was first seen."""
+        digests = {table.target.shown: _digest(table) for table in (*report.placed, *report.following)}
+        new = {shown: digest for shown, digest in digests.items() if shown not in upload.seen}
+        if not new:
+            return upload
+        return self._uploads.note_seen(upload, new)
+
+
+def _has_table(figure: GivenFigure, report: ImportReport) -> bool:
+    accounts = [set(names_of(table, sums)) for table in report.placed for sums in table.verdict.tallies]
+    return sum(set(figure.names) <= names for names in accounts) == 1
+
+
+def _forget_own_witnesses(table: ImportedTable) -> None:
+    """Leave only the clerk's figure as a witness: the balances of our own record may be computed."""
+    tallies = tuple(
+        replace(sums, witnesses=tuple(witness for witness in sums.witnesses if witness is Witness.GIVEN))
+        for sums in table.verdict.tallies
+    )
+    table.verdict = replace(table.verdict, tallies=tallies)
+
+
+def document_draft(upload: Upload, snapshot: CountySnapshot) -> DocumentDraft | None:
+    """Return an upload's document draft; None while its item, village or period is unknown."""
+    village = snapshot.county.village_named(upload.says.village)
+    if upload.document is None or village is None or not upload.says.period:
+        return None
+    period, slug = read_stem(upload.says.period)
+    item = snapshot.config.catalogue.governing(upload.says.item, period)
+    return (
+        None
+        if item is None
+        else DocumentDraft(village, item, period, slug or upload.says.slug, upload.document)
+    )
+
+
+def _digest(table: ImportedTable) -> str:
+    path = table.target.path
+    return hashlib.sha256(path.read_bytes()).hexdigest() if path.is_file() else ""
+
+
+def _import_options(upload: Upload, snapshot: CountySnapshot) -> ImportOptions:
+    sheets = {place: given_identity(upload.said_of(*place), snapshot) for place in upload.sheets}
+    return ImportOptions(
+        asked=given_identity(upload.says, snapshot),
+        confirmed=ColumnMapping(upload.columns, upload.values, upload.constants),
+        sheets=sheets,
+        mends=upload.mends,
+        receipts=upload.receipts,
+        replaces=True,
+        writes=False,
+        has_compared=upload.has_compared,
+        masks_names=upload.masks_names,
+        rows={place: ANSWERS[word] for place, word in upload.rows.items()},
+        figures=[figure for figure in upload.figures.values() if figure is not None],
+    )
+
+
+def given_identity(hints: TableHints, snapshot: CountySnapshot) -> GivenIdentity:
+    """Return the identity in a sheet's hints, ignoring an unknown village, item or period."""
+    item = hints.item if hints.item in snapshot.config.catalogue.versions else ""
+    village = snapshot.county.village_named(hints.village) if hints.village else None
+    identity = GivenIdentity(item, village, None, hints.slug)
+    if not hints.period:
+        return identity
+    try:
+        period, slug = read_stem(hints.period)
+    except ValueError:
+        return identity
+    return replace(identity, period=period, slug=hints.slug or slug)

@@ -1,0 +1,115 @@
+"""Renders a village's whole site in memory, including tables that are not published yet."""
+
+from __future__ import annotations
+
+import threading
+from collections import OrderedDict
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import date
+from functools import partial
+
+from generator._internal.build.village_builder import print_site
+from generator._internal.checks.receipt_checks import check_receipts
+from generator._internal.desk.web.county_cache import CountySnapshot
+from generator._internal.importer.prove.preview_checks import StagedTable, package_with
+from generator._internal.model.resource import Publication
+from generator._internal.model.site import Site
+from generator._internal.model.village import Village
+from generator._internal.records.receipt_store import look_up, store_of
+from generator._internal.site.mkdocs.assets import theme_files
+from generator._internal.site.mkdocs.page_renderer import PageRenderer
+from generator._internal.site.mkdocs.public_receipts import receipt_file
+from generator._internal.site.portal.dictionary_pages import DICTIONARY
+from generator._internal.site.portal.portal_site import portal_site
+from generator._internal.site.renderer import Renderer
+from generator._internal.site.village.period.receipt_list import receipt_paths
+from generator._internal.site.village.related_villages import relatives_of
+from generator._internal.site.village.village_site import village_site
+from generator._internal.site.village_data import load_village, read_history
+
+_CACHE_SIZE = 4
+
+
+@dataclass(frozen=True, slots=True)
+class DraftChange:
+    """The new tables and register lines of one village."""
+
+    village: Village
+    tables: tuple[StagedTable, ...]
+    lines: tuple[Publication, ...] = ()
+
+
+@dataclass(slots=True)
+class _SiteRenderers:
+    """The renderers, theme assets and portal guides of one county snapshot."""
+
+    snapshot: CountySnapshot
+    renderer: Renderer
+    shell: PageRenderer
+    assets: dict[str, bytes]
+    guides: Site | None = None
+
+
+class Previewer:
+    """Renders previews; the renderers are set up once for each county snapshot."""
+
+    def __init__(self) -> None:
+        self._lock = threading.Lock()
+        self._renderers: _SiteRenderers | None = None
+        self._cache: OrderedDict[object, dict[str, bytes]] = OrderedDict()
+
+    def files(
+        self, changes: Sequence[DraftChange], snapshot: CountySnapshot, day: date, kept_as: object
+    ) -> dict[str, bytes]:
+        """Return every file of the villages' sites by its path; ``kept_as`` is the cache key."""
+        key = (kept_as, snapshot.stamp, day)
+        with self._lock:
+            if key in self._cache:
+                self._cache.move_to_end(key)
+                return self._cache[key]
+            renderers = self._renderers_for(snapshot)
+            files = dict(renderers.assets)
+            for change in changes:
+                files |= _render_village(renderers, change, day)
+            self._cache[key] = files
+            while len(self._cache) > _CACHE_SIZE:
+                self._cache.popitem(last=False)
+            return files
+
+    def guide(self, path: str, snapshot: CountySnapshot) -> bytes | None:
+        """Return a page or asset of the guides to filling in; None for any other path."""
+        with self._lock:
+            renderers = self._renderers_for(snapshot)
+            if path in renderers.assets:
+                return renderers.assets[path]
+            if renderers.guides is None:
+                county = snapshot.county
+                renderers.guides = portal_site(snapshot.config, county.townships, (), renderers.renderer)
+            site = renderers.guides
+            if not path.startswith(DICTIONARY):
+                return None
+            page = next((page for page in site.pages if page.path == path), None)
+            if page is None:
+                return next((file.content for file in site.files if file.path == path), None)
+            return renderers.shell.print(site, page)
+
+    def _renderers_for(self, snapshot: CountySnapshot) -> _SiteRenderers:
+        if self._renderers is None or self._renderers.snapshot is not snapshot:
+            root, settings = snapshot.config.root, snapshot.config.settings
+            assets = {file.path: file.content for file in theme_files(root, settings)}
+            self._renderers = _SiteRenderers(
+                snapshot, Renderer(root / "site_config" / "theme"), PageRenderer(root, settings), assets
+            )
+        return self._renderers
+
+
+def _render_village(renderers: _SiteRenderers, change: DraftChange, day: date) -> dict[str, bytes]:
+    config, village = renderers.snapshot.config, change.village
+    store = store_of(config.settings)
+    staged = package_with(village, change.tables, change.lines, config)
+    records = check_receipts(staged, config, partial(look_up, store))
+    book = load_village(records, config, day, read_history(village, config))
+    site = village_site(book, renderers.renderer, relatives_of(renderers.snapshot.county, village))
+    receipts = (receipt_file(config, path, receipt) for path, receipt in receipt_paths(book).items())
+    return {file.path: file.content for file in (*print_site(renderers.shell, site), *site.files, *receipts)}

@@ -1,0 +1,94 @@
+"""Routes that take the clerk's word on a sheet: what a row is, and the figure in the passbook."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from flask import Blueprint, request
+from werkzeug.wrappers import Response
+
+from generator._internal.desk.submissions.privacy_check import reason_of
+from generator._internal.desk.submissions.submission_service import GitRefusedError
+from generator._internal.desk.web.app_context import current_context
+from generator._internal.desk.web.edit_conflicts import Form, apply_edit, sheet_url
+from generator._internal.desk.web.form_input import BadFormError, text_field
+from generator._internal.desk.web.uploads import Upload
+from generator._internal.desk.web.views.proof_view import figure_key
+from generator._internal.desk.web.views.row_choices import row_of
+from generator._internal.formats.cells.amounts import read_amount
+from generator._internal.formats.cells.grid import parse_cell_name
+from generator._internal.importer.prove.given_figures import names_of
+from generator._internal.importer.prove.verdict import GivenFigure
+from generator._internal.importer.recognise.rows.row_words import ANSWERS
+from generator._internal.messages import _
+
+answers = Blueprint("answers", __name__)
+_LONGEST_FIGURE = 30
+_LARGEST_FIGURE = 10**12
+
+
+@answers.post("/works/<key>/rows")
+def row(key: str) -> Response:
+    """Store what a row is, or take that back: ``answer`` is C5=合计, or C5= to take it back."""
+    desk = current_context()
+
+    def edit(upload: Upload, form: Form) -> Upload:
+        file, sheet = form.get("file", ""), form.get("sheet", "")
+        cell, _equals, word = text_field(form, "answer").partition("=")
+        rows = dict(upload.rows)
+        rows.pop((file, sheet, cell), None)
+        if not word:
+            return replace(upload, rows=rows)
+        book = desk.read(upload).report.books.get(file)
+        grid = next((grid for grid in book.grids if grid.name == sheet), None) if book else None
+        number, column = row_of(cell), (parse_cell_name(cell) or (0, 0))[1]
+        if grid is None or word not in ANSWERS or not 0 < number <= len(grid.rows) or column >= grid.width:
+            raise BadFormError(_("表里没有这一行，或没有这个答案。请返回，刷新以后再选。"))
+        if cell.isdigit() or column in grid.added:
+            # The answer for a whole row replaces those for its cells, which would otherwise win.
+            cell = str(number)
+            rows = {p: w for p, w in rows.items() if (*p[:2], row_of(p[2])) != (file, sheet, number)}
+        return replace(upload, rows={**rows, (file, sheet, cell): word})
+
+    return apply_edit(desk, key, edit, _onward(key))
+
+
+@answers.post("/works/<key>/figures")
+def figure(key: str) -> Response:
+    """Store the figure that an account or a list is held against, or that the clerk has none at hand."""
+    desk = current_context()
+
+    def edit(upload: Upload, form: Form) -> Upload:
+        tables = desk.read(upload).report.placed
+        known = [*upload.figures, *(names_of(t, sums) for t in tables for sums in t.verdict.tallies)]
+        names = next((names for names in known if figure_key(names) == form.get("account")), None)
+        if names is None:
+            raise BadFormError(_("这张表已经变了。请返回，刷新以后再填。"))
+        given = None if form.get("act") == "skip" else _given(form, names)
+        return replace(upload, figures={**upload.figures, names: given})
+
+    return apply_edit(desk, key, edit, _onward(key))
+
+
+@answers.post("/works/<key>/names")
+def names(key: str) -> Response:
+    """Store whether the tables are submitted in their masked wording."""
+
+    def edit(upload: Upload, form: Form) -> Upload:
+        return replace(upload, masks_names=form.get("act") == "mask")
+
+    return apply_edit(current_context(), key, edit, _onward(key))
+
+
+def _given(form: Form, names: tuple[str, ...]) -> GivenFigure:
+    amount = read_amount(text_field(form, "amount", _LONGEST_FIGURE))
+    if amount is None or abs(amount.number) >= _LARGEST_FIGURE or amount.number != round(amount.number, 2):
+        raise BadFormError(_("请写一个以元为单位的数目，最多两位小数，例如 12345.60。请返回再填。"))
+    try:
+        return GivenFigure(amount.number, names, reason_of(text_field(form, "reason")))
+    except GitRefusedError as refused:
+        raise BadFormError(str(refused)) from None
+
+
+def _onward(key: str) -> str:
+    return sheet_url(key, request.form.get("file", ""), request.form.get("sheet", ""))

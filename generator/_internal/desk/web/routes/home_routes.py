@@ -1,0 +1,191 @@
+"""Routes of the home page: upload sheets, resume uploads, download blank forms."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from urllib.parse import quote
+
+from flask import Blueprint, Response, flash, redirect, render_template, request, url_for
+from werkzeug.wrappers import Response as AnyResponse
+
+from generator._internal.desk.submissions.submission_service import Submission, SubmissionStatus
+from generator._internal.desk.web.app_context import AppContext, current_context
+from generator._internal.desk.web.county_cache import CountySnapshot
+from generator._internal.desk.web.form_input import BadFormError, parse_table_hints, text_field, uploads_of
+from generator._internal.desk.web.import_cache import ImportedUpload
+from generator._internal.desk.web.routes.document_routes import begin_from_text
+from generator._internal.desk.web.table_location import document_items
+from generator._internal.desk.web.uploads import KEPT_DAYS, TableHints, Upload
+from generator._internal.desk.web.views.choices import (
+    document_choices,
+    item_choices,
+    table_items,
+    village_choices,
+)
+from generator._internal.desk.web.views.document_source import is_text
+from generator._internal.desk.web.views.submission_view import submission_slug
+from generator._internal.formats.ocr.reader import use_models, why_not
+from generator._internal.importer.documents.identify_document import statement_sheets
+from generator._internal.importer.excel_output.document_template import document_template_bytes
+from generator._internal.importer.excel_output.workbook_template import template_bytes
+from generator._internal.importer.read.open_file import holds_anything
+from generator._internal.messages import _
+from generator._internal.model.period import read_stem
+from generator._internal.site.parts.qr_code import qr_svg
+from generator._internal.site.portal.guide_page import guide_url
+
+home = Blueprint("home", __name__)
+_LATEST = 8
+
+
+@home.get("/")
+def show() -> str:
+    """Return the first page."""
+    desk = current_context()
+    snapshot = desk.snapshot()
+    submissions, trouble = desk.handed_in()
+    unsent = desk.office.unsent() if submissions else None
+    invitation = desk.gate.invitation if desk.gate.is_own(request.remote_addr) else ""
+    use_models(snapshot.config.settings.ocr_models)
+    return render_template(
+        "home.html.j2",
+        can_read=not why_not(),
+        county=snapshot.config.settings.title,
+        is_demo=snapshot.config.settings.is_demo,
+        villages=village_choices(snapshot),
+        items=item_choices(snapshot),
+        documents=document_choices(snapshot),
+        works=[_upload_summary(upload, snapshot) for upload in desk.uploads.listed(desk.clock())],
+        waiting=_with_slugs(submissions, SubmissionStatus.WAITING, SubmissionStatus.STALE),
+        returned=_with_slugs(submissions, SubmissionStatus.RETURNED)[:_LATEST],
+        landed=[
+            (submission, unsent is not None and submission.commit in unsent)
+            for submission in submissions
+            if submission.state is SubmissionStatus.LANDED
+        ][:_LATEST],
+        is_unpublished=bool(desk.office.unpublished()),
+        kept_days=KEPT_DAYS,
+        trouble=trouble,
+        invitation=invitation,
+        code=qr_svg(invitation, _("用手机扫的二维码")) if invitation else "",
+    )
+
+
+def _with_slugs(submissions: Sequence[Submission], *states: SubmissionStatus) -> list[tuple[str, Submission]]:
+    return [
+        (submission_slug(submission.name), submission)
+        for submission in submissions
+        if submission.state in states
+    ]
+
+
+def _upload_summary(upload: Upload, snapshot: CountySnapshot) -> tuple[str, str, str]:
+    if upload.document is not None:
+        return upload.key, _document_title(upload, snapshot), f"{upload.begun:%Y-%m-%d %H:%M}"
+    names = list(upload.files)
+    more = _(" 等 {count} 个文件").format(count=len(names)) if len(names) > 1 else ""
+    return upload.key, names[0] + more, f"{upload.begun:%Y-%m-%d %H:%M}"
+
+
+def _document_title(upload: Upload, snapshot: CountySnapshot) -> str:
+    village = snapshot.county.village_named(upload.says.village)
+    item = next(
+        (candidate for candidate in document_items(snapshot) if candidate.name == upload.says.item), None
+    )
+    lead = (upload.document or {}).get(item.schema.name_of("lead") or "", "") if item else ""
+    return " ".join(part for part in (village and village.name, item and item.title, lead) if part)
+
+
+@home.post("/works")
+def begin() -> AnyResponse:
+    """Store the uploaded files and redirect to their sheets, or to the form that a text fills."""
+    desk = current_context()
+    hints = parse_table_hints(request.form, desk.snapshot())
+    files = uploads_of(request.files.getlist("files"))
+    texts = [file for file in files if is_text(*file, desk.snapshot(), hints.item)]
+    sheets = [file for file in files if file not in texts]
+    uploads = [begin_from_text(desk, *text, hints) for text in texts]
+    if sheets:
+        uploads = [*_begin_sheets(desk, sheets, hints), *uploads]
+    if len(uploads) > 1:
+        flash(_("放进来的分成了 {count} 份，另外的在首页「没交完的」里。").format(count=len(uploads)))
+    return redirect(url_for("sheet.show", key=uploads[0].key))
+
+
+def _begin_sheets(desk: AppContext, files: Sequence[tuple[str, bytes]], hints: TableHints) -> list[Upload]:
+    """Begin the upload of tables, and a document for each statement among their sheets."""
+    upload = desk.uploads.begin(files, hints, desk.clock())
+    imported = desk.read(upload)
+    report, contents = imported.report, desk.uploads.contents(upload)
+    taken = {place for table in report.placed for place in table.sheets}
+    documents, rest = [], []
+    for name, content in contents:
+        book = report.books.get(name)
+        sheets = [sheet for sheet in (statement_sheets(book) if book else ()) if (name, sheet) not in taken]
+        documents += [begin_from_text(desk, name, content, hints, sheet) for sheet in sheets]
+        grids = [grid for grid in (book.grids if book else ()) if holds_anything(grid) and not grid.is_hidden]
+        if not sheets or len(sheets) < len(grids):
+            rest.append((name, content))
+    if not documents and len(files) == 1 and _is_of_document(imported):
+        # An election's result is a sheet, and fills a form all the same.
+        documents, rest = [begin_from_text(desk, *files[0], hints)], []
+    if len(rest) == len(files):
+        return [upload, *documents]
+    desk.uploads.drop(upload.key)
+    return [desk.uploads.begin(rest, hints, desk.clock()), *documents] if rest else documents
+
+
+def _is_of_document(imported: ImportedUpload) -> bool:
+    codes = {remark.finding.code for _file, remark in imported.remarks}
+    return not imported.report.placed and "sheet-item-document" in codes
+
+
+@home.get("/forms")
+def forms() -> str:
+    """Return the list of blank forms."""
+    snapshot = current_context().snapshot()
+    chosen = text_field(request.args, "village", 60)
+    village = snapshot.county.village_named(chosen) if chosen else None
+    period = text_field(request.args, "period", 40)
+    items = (*table_items(snapshot), *document_items(snapshot))
+    listed = [item for item in items if village is None or village.kind in item.applies_to]
+    return render_template(
+        "forms.html.j2",
+        groups=dict(snapshot.config.item_groups(listed)),
+        guide_url=guide_url,
+        villages=village_choices(snapshot),
+        village=village,
+        period=period,
+    )
+
+
+@home.get("/forms/<item>.xlsx")
+def form(item: str) -> Response:
+    """Return the blank form of an item, its village and period filled in where they are given."""
+    snapshot = current_context().snapshot()
+    items = (*table_items(snapshot), *document_items(snapshot))
+    chosen = next((candidate for candidate in items if candidate.name == item), None)
+    if chosen is None:
+        raise BadFormError(_("没有这个公开项目，请在单子里选。"))
+    name = text_field(request.args, "village", 60)
+    village = snapshot.county.village_named(name) if name else None
+    text, when = text_field(request.args, "period", 40), ""
+    if text:
+        try:
+            period = read_stem(text)[0]
+        except ValueError:
+            raise BadFormError(_("期间请写成 2026-03、2026Q1、2026 或 2026-03-15。")) from None
+        chosen = snapshot.config.catalogue.governing(item, period) or chosen
+        when = period.title
+    owner = village.name if village else ""
+    if chosen.is_document:
+        return download(document_template_bytes(chosen, owner), f"{owner}{chosen.title}.xlsx")
+    content = template_bytes(chosen, village=owner, period=when)
+    return download(content, f"{owner}{when}{chosen.title}.xlsx")
+
+
+def download(content: bytes, name: str) -> Response:
+    """Return a file to be saved under a Chinese name."""
+    response = Response(content, mimetype="application/octet-stream")
+    response.headers["Content-Disposition"] = f"attachment; filename*=UTF-8''{quote(name, safe='')}"
+    return response

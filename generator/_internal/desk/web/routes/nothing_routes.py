@@ -1,0 +1,126 @@
+"""Routes for nil returns: a period in which nothing happened gets a register line and no file."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from datetime import timedelta
+
+from flask import Blueprint, Response, flash, redirect, render_template, request, url_for
+from werkzeug.wrappers import Response as AnyResponse
+
+from generator._internal.checks.calendar.obligations import Obligation, obligations_of
+from generator._internal.desk.submissions.submission_service import (
+    GitRefusedError,
+    NewSubmission,
+    Submission,
+    SubmittedTable,
+)
+from generator._internal.desk.web.app_context import AppContext, current_context
+from generator._internal.desk.web.build_submission import NOTHING
+from generator._internal.desk.web.form_input import BadFormError, text_field
+from generator._internal.desk.web.views.choices import village_choices
+from generator._internal.messages import _
+from generator._internal.model.period import Period
+from generator._internal.model.village import Village
+from generator._internal.records.package_reader import PackageReader, suffix_of
+
+nothing = Blueprint("nothing", __name__)
+_MAX_LISTED = 60
+
+
+@dataclass(frozen=True, slots=True)
+class OpenPeriod:
+    """An open obligation; ``value`` is its name in the form."""
+
+    value: str
+    title: str
+    is_late: bool
+
+
+@nothing.get("/nil")
+def show() -> str:
+    """Return a village's open obligations, to be ticked where nothing happened."""
+    return _page(request.args)
+
+
+def _page(form: Mapping[str, str], problem: str = "") -> str:
+    desk = current_context()
+    snapshot = desk.snapshot()
+    name = text_field(form, "village", 60)
+    village = snapshot.county.village_named(name) if name else None
+    owed = [] if village is None else _open_periods(desk, village)
+    roles = [entry.role for entry in desk.handed_in()[0]]
+    return render_template(
+        "nothing.html.j2",
+        villages=village_choices(snapshot),
+        village=village,
+        periods=[
+            OpenPeriod(_value(entry), f"{entry.period.title} {entry.item.title}", entry.days_late > 0)
+            for entry in owed[:_MAX_LISTED]
+        ],
+        chosen=set(request.form.getlist("period")),
+        role=form.get("role", "") or next(iter(roles), ""),
+        problem=problem,
+    )
+
+
+def _open_periods(desk: AppContext, village: Village) -> list[Obligation]:
+    """Return a village's open obligations that are not submitted; else those that open after this month."""
+    snapshot = desk.snapshot()
+    package = PackageReader(snapshot.config).read_package(village)
+    waiting = {path for entry in desk.handed_in()[0] if not entry.commit for path in entry.paths}
+    shown = snapshot.config.shown
+    today = desk.day(snapshot)
+    for day in (today, Period.holding(today, "month").end + timedelta(days=1)):
+        obligations = obligations_of(package, snapshot.config, day)
+        unanswered = [
+            entry
+            for entry in obligations
+            if entry.is_open and shown(_table(village, entry, desk).path) not in waiting
+        ]
+        if unanswered:
+            return unanswered
+    return []
+
+
+def _value(obligation: Obligation) -> str:
+    return f"{obligation.item.name}/{obligation.period.text}"
+
+
+def _table(village: Village, obligation: Obligation, desk: AppContext) -> SubmittedTable:
+    settings = desk.snapshot().config.settings
+    base = (settings.private_content or settings.content) if obligation.item.is_private else settings.content
+    path = (
+        base
+        / village.folder
+        / obligation.item.name
+        / f"{obligation.period.text}.{suffix_of(obligation.item)}"
+    )
+    return SubmittedTable(village, obligation.item.name, obligation.period.text, path, b"", "", NOTHING)
+
+
+@nothing.post("/nil")
+def hand_in() -> AnyResponse:
+    """Submit nil returns for the ticked periods; they need approval like any submission."""
+    desk = current_context()
+    village = desk.snapshot().county.village_named(text_field(request.form, "village", 60))
+    try:
+        if village is None:
+            raise BadFormError(_("没有这个村，请在单子里选。"))
+        ticked = set(request.form.getlist("period"))
+        tables = [
+            _table(village, obligation, desk)
+            for obligation in _open_periods(desk, village)
+            if _value(obligation) in ticked
+        ]
+        if not tables:
+            raise BadFormError(_("请在没有发生的项目前打勾。"))
+        new = NewSubmission(tuple(tables), text_field(request.form, "role"))
+        answer = desk.office.hand_in(new, desk.clock())
+        if not isinstance(answer, Submission):
+            raise GitRefusedError(_("其中有的刚刚交了表，请再看一遍。"))
+    except (BadFormError, GitRefusedError) as problem:
+        return Response(_page(request.form, str(problem)), 422, mimetype="text/html")
+    flash(_("已提交「本期无」，等第二个人审核：{titles}。").format(titles="、".join(answer.titles)))
+    return redirect(url_for("home.show"))

@@ -1,0 +1,82 @@
+"""Routes for redacting receipt pictures, and for comparing a photographed table with its cells."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from flask import Blueprint, Response, request
+from werkzeug.wrappers import Response as AnyResponse
+
+from generator._internal.desk.web.app_context import current_context
+from generator._internal.desk.web.edit_conflicts import Form, apply_edit, sheet_url
+from generator._internal.desk.web.form_input import BadFormError
+from generator._internal.desk.web.routes.home_routes import download
+from generator._internal.desk.web.routes.receipt_routes import (
+    AT_ONCE,
+    asked_row,
+    attach_offers,
+    show_attached,
+)
+from generator._internal.desk.web.uploads import Upload, UploadNotFoundError
+from generator._internal.desk.web.views.cover_view import cover_page, offers_of, pictures_in
+from generator._internal.formats.cells.grid import parse_cell_name
+from generator._internal.importer.read.picture_sheet import piece_of
+from generator._internal.messages import _
+from generator._internal.privacy.redact.clean_receipt import form_of
+
+covers = Blueprint("covers", __name__)
+pictures = Blueprint("pictures", __name__)
+
+
+@covers.post("/works/<key>/receipts/cover")
+def cover(key: str) -> AnyResponse:
+    """Attach pictures with their bars blacked out, or show them again with one more bar."""
+    desk, imported, table, row = asked_row(key)
+    pictures = pictures_in(request.form, AT_ONCE)
+    if not pictures:
+        raise BadFormError(_("还没有选照片或 PDF。请返回，拍照或选文件。"))
+    if request.form.get("act") == "add":
+        return Response(cover_page(imported, table, row, pictures), mimetype="text/html")
+    files = offers_of(desk.uploads, key, pictures)
+    outcome = attach_offers(desk, imported, table, row, files)
+    if outcome.has_errors:
+        return Response(cover_page(imported, table, row, pictures, outcome), 422, mimetype="text/html")
+    return show_attached(desk, imported, table, row, files, outcome)
+
+
+@covers.get("/works/<key>/pictures/<name>")
+def picture(key: str, name: str) -> Response:
+    """Return a picture or PDF that waits to be looked at."""
+    content = current_context().uploads.held_picture(key, name)
+    return (
+        download(content, f"{name[:8]}.pdf")
+        if form_of(content) == "PDF"
+        else Response(content, mimetype="image/jpeg")
+    )
+
+
+@pictures.get("/works/<key>/piece")
+def piece(key: str) -> Response:
+    """Return the piece of a photograph in which a cell was read."""
+    desk = current_context()
+    upload = desk.uploads.load(key)
+    file, sheet = request.args.get("file", ""), request.args.get("sheet", "")
+    book = desk.read(upload).report.books.get(file)
+    for number, grid in enumerate(book.grids if book else ()):
+        cell = grid.seen.get(parse_cell_name(request.args.get("cell", "")) or (-1, -1))
+        if grid.name == sheet and cell is not None:
+            content = dict(desk.uploads.contents(upload))[file]
+            return Response(piece_of(content, number, cell), mimetype="image/png")
+    raise UploadNotFoundError(key)
+
+
+@pictures.post("/works/<key>/compared")
+def compared(key: str) -> AnyResponse:
+    """Record that the clerk has compared the OCR result with the photographs."""
+    desk = current_context()
+    onward = sheet_url(key, request.form.get("file", ""), request.form.get("sheet", ""))
+
+    def edit(upload: Upload, form: Form) -> Upload:
+        return replace(upload, has_compared=bool(form.get("compared")) or upload.has_compared)
+
+    return apply_edit(desk, key, edit, onward)

@@ -1,0 +1,97 @@
+"""Routes that preview the public pages before they are published."""
+
+from __future__ import annotations
+
+import mimetypes
+from collections.abc import Sequence
+
+from flask import Blueprint, Response, redirect, render_template, url_for
+from werkzeug.wrappers import Response as AnyResponse
+
+from generator._internal.desk.web.access_control import PREVIEW_POLICY
+from generator._internal.desk.web.app_context import AppContext, current_context
+from generator._internal.desk.web.build_submission import changes_of
+from generator._internal.desk.web.preview_site import DraftChange
+from generator._internal.desk.web.table_location import parse_table_path
+from generator._internal.desk.web.views.submission_view import changes_of_submission, submission_named
+from generator._internal.messages import _
+
+preview = Blueprint("preview", __name__)
+_WORK, _SUBMISSION = "work", "submission"
+# The kind and key in the URLs of the guides to filling in.
+GUIDE = ("guide", "all")
+
+
+@preview.get("/works/<key>/preview")
+def show(key: str) -> AnyResponse:
+    """Redirect to the submission form, which shows the upload's preview."""
+    return redirect(url_for("submit.show", key=key))
+
+
+def work_base(key: str) -> str:
+    """Return the base URL of an upload's previewed site."""
+    return f"/preview/{_WORK}/{key}/"
+
+
+def previewed_pages(desk: AppContext, paths: Sequence[str]) -> list[tuple[str, str]]:
+    """Return title and address of the pages that change: of each table, then the home of its village."""
+    snapshot = desk.snapshot()
+    locations = [location for path in paths if (location := parse_table_path(path, snapshot)) is not None]
+    homes = {location.village.slug: location.village for location in locations}
+    pages = [(location.title, location.address) for location in locations]
+    return pages + [
+        (_("{village}首页").format(village=village.name), f"{village.slug}/") for village in homes.values()
+    ]
+
+
+@preview.get("/review/<name>/preview")
+def of_submission(name: str) -> str:
+    """Return the page that shows a submission's public pages."""
+    desk = current_context()
+    submission = submission_named(desk, name)
+    pages = previewed_pages(desk, submission.paths)
+    base = f"/preview/{_SUBMISSION}/{name}/"
+    return render_template("preview.html.j2", name=name, pages=pages, base=base)
+
+
+@preview.get("/preview/<kind>/<key>/")
+def start(kind: str, key: str) -> AnyResponse:
+    """Redirect to the page that embeds a preview."""
+    if kind == _WORK:
+        return redirect(url_for("submit.show", key=key))
+    return redirect(url_for("preview.of_submission", name=key))
+
+
+@preview.get("/preview/<kind>/<key>/<path:path>")
+def file(kind: str, key: str, path: str) -> Response:
+    """Return one file of a previewed site."""
+    desk = current_context()
+    snapshot = desk.snapshot()
+    name = f"{path}index.html" if path.endswith("/") else path
+    if (kind, key) == GUIDE:
+        content = desk.previewer.guide(name, snapshot)
+    else:
+        changes, cache_key = _changes(desk, kind, key)
+        content = desk.previewer.files(changes, snapshot, desk.day(snapshot), cache_key).get(name)
+    if content is None:
+        page = render_template(
+            "problem.html.j2",
+            title=_("这里没有这一页"),
+            advice=_("预览里只有这几个村；公开以后，别的村和县的页面照常能打开。请返回上一页。"),
+        )
+        return Response(page, 404, mimetype="text/html")
+    media_type = mimetypes.guess_type(name)[0] or "application/octet-stream"
+    response = Response(content, mimetype=media_type)
+    response.headers["Content-Security-Policy"] = PREVIEW_POLICY
+    return response
+
+
+def _changes(desk: AppContext, kind: str, key: str) -> tuple[Sequence[DraftChange], object]:
+    if kind == _WORK:
+        imported = desk.read(desk.uploads.load(key))
+        return changes_of(imported, imported.upload.form), (
+            key,
+            id(imported.report),
+            tuple(sorted(imported.upload.form.items())),
+        )
+    return changes_of_submission(desk, submission_named(desk, key)), key

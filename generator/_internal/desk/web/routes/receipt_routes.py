@@ -1,0 +1,299 @@
+"""Routes that attach photographs and PDF files to the rows of a table, before or after submission."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from flask import Blueprint, Response, flash, redirect, render_template, request, url_for
+from werkzeug.wrappers import Response as AnyResponse
+
+from generator._internal.desk.web.app_context import AppContext, current_context
+from generator._internal.desk.web.form_input import BadFormError, display_file_name, text_field
+from generator._internal.desk.web.import_cache import ImportedUpload
+from generator._internal.desk.web.routes.home_routes import download
+from generator._internal.desk.web.uploads import TableHints, UploadNotFoundError
+from generator._internal.desk.web.views.choices import village_choices
+from generator._internal.desk.web.views.cover_view import cover_page, pictures_to_cover
+from generator._internal.desk.web.views.hints import hint_of
+from generator._internal.desk.web.views.receipt_views import (
+    ReceiptRow,
+    published_tables,
+    row_of,
+    rows_page,
+    tables_with,
+    unavailable_reason,
+)
+from generator._internal.desk.web.views.upload_view import recognised_tables
+from generator._internal.formats.ocr.reader import use_models, why_not
+from generator._internal.importer.import_results import ImportedTable
+from generator._internal.importer.prove.preview_checks import public_phone_numbers
+from generator._internal.importer.receipts.attach_receipts import (
+    FILE_LIMIT,
+    AttachResult,
+    ReceiptTarget,
+    UploadedFile,
+    attach_files,
+    detach_receipt,
+)
+from generator._internal.importer.receipts.receipt_changes import ReceiptChange
+from generator._internal.messages import _
+from generator._internal.messages.findings.privacy_findings import IN_PICTURE
+from generator._internal.model.receipt import CAPTION_LIMIT, SHA256, Receipt
+from generator._internal.records.receipt_store import look_up, store_of
+
+receipts = Blueprint("receipts", __name__)
+# The most files that one form attaches to a row.
+AT_ONCE = 4
+
+
+def _requested_table(imported: ImportedUpload, shown: str) -> ImportedTable:
+    """Return the upload's table at the path ``shown``, or its first table for ""."""
+    tables = tables_with(imported)
+    found = [table for table in tables if table.target.shown == shown] or (tables if not shown else [])
+    if not found:
+        raise BadFormError(_("这里没有可以附票据的表。名单和文书不能附；请回到「整理」看看。"))
+    return found[0]
+
+
+def _address(key: str, placed: ImportedTable, row: Sequence[str] = (), anchor: str | None = None) -> str:
+    table = placed.target.shown
+    return url_for("receipts.show", key=key, table=table, key_=list(row) or None, _anchor=anchor)
+
+
+@receipts.get("/works/<key>/receipts")
+def show(key: str) -> str:
+    """Return the rows of a table with their receipts; of a chosen row the form that takes more."""
+    desk = current_context()
+    imported = desk.read(desk.uploads.load(key))
+    return _page(
+        desk,
+        imported,
+        _requested_table(imported, request.args.get("table", "")),
+        request.args.getlist("key_"),
+    )
+
+
+def _page(
+    desk: AppContext,
+    imported: ImportedUpload,
+    table: ImportedTable,
+    row: Sequence[str],
+    outcome: AttachResult | None = None,
+    captions: Sequence[str] = (),
+) -> str:
+    config = imported.snapshot.config
+    store = store_of(config.settings)
+    titles = {
+        entry.target.shown: view.title
+        for entry, view in zip(imported.report.placed, recognised_tables(imported), strict=True)
+    }
+    words, first = text_field(request.args, "words", 60), request.args.get("first", "")
+    # This page shows no picture, so it asks nobody to have looked.
+    found = outcome.findings if outcome else ()
+    findings = [(entry, hint_of(entry)) for entry in found if entry.code != "attach-unlooked"]
+    shown = table.target.shown
+    return render_template(
+        "receipts.html.j2",
+        work=imported.upload,
+        shown=shown,
+        title=titles[shown],
+        tables=[
+            (titles[entry.target.shown], _address(imported.upload.key, entry), entry is table)
+            for entry in tables_with(imported)
+        ],
+        row=row_of(table, store, row) if row else None,
+        page=rows_page(table, words, int(first) if first.isdecimal() and len(first) < 8 else 0),
+        words=words,
+        address=lambda entry: _address(imported.upload.key, table, entry.key, "row"),
+        whole=_address(imported.upload.key, table),
+        findings=findings,
+        captions=[*captions, *[""] * AT_ONCE][:AT_ONCE],
+        trouble=unavailable_reason(config),
+        store=config.settings.receipts,
+        can_read=not why_not(),
+        limit=FILE_LIMIT // 1_000_000,
+        caption_limit=CAPTION_LIMIT,
+        ready=any(entry.target.shown == shown for entry in imported.tables),
+    )
+
+
+def asked_row(key: str) -> tuple[AppContext, ImportedUpload, ImportedTable, ReceiptRow]:
+    """Return the table and row that the posted form names; raises BadFormError for a missing row."""
+    desk = current_context()
+    imported = desk.read(desk.uploads.load(key))
+    table = _requested_table(imported, request.form.get("table", ""))
+    row = row_of(table, store_of(imported.snapshot.config.settings), request.form.getlist("key_"))
+    if row is None:
+        raise BadFormError(
+            _("这一行现在没有了，或者同一个编号有两行。请先在「整理」里改好，再从列出的行里选。")
+        )
+    return desk, imported, table, row
+
+
+@receipts.post("/works/<key>/receipts")
+def attach(key: str) -> AnyResponse:
+    """Show the chosen files for a look; attach those that were looked at already, or show the findings."""
+    desk, imported, table, row = asked_row(key)
+    config = imported.snapshot.config
+    trouble = unavailable_reason(config)
+    if trouble:
+        raise BadFormError(f"{trouble}。")
+    captions = [text_field(request.form, f"caption.{number}") for number in range(AT_ONCE)]
+    files = _uploaded_files(captions)
+    if not files:
+        raise BadFormError(_("还没有选照片或 PDF。请返回，拍照或选文件。"))
+    is_first_look = request.form.get("act") == "cover" or not request.form.get("looked")
+    if is_first_look and (page := _cover_page(desk, imported, table, row, files)):
+        return Response(page, mimetype="text/html")
+    outcome = attach_offers(desk, imported, table, row, files)
+    if outcome.has_errors:
+        has_leak_in_picture = any(
+            finding.code.startswith("private-") and finding.hint == _(IN_PICTURE)
+            for finding in outcome.findings
+        )
+        page = _cover_page(desk, imported, table, row, files, outcome) if has_leak_in_picture else ""
+        page = page or _page(desk, imported, table, row.key, outcome, captions)
+        return Response(page, 422, mimetype="text/html")
+    return show_attached(desk, imported, table, row, files, outcome)
+
+
+def show_attached(
+    desk: AppContext,
+    imported: ImportedUpload,
+    placed: ImportedTable,
+    row: ReceiptRow,
+    files: Sequence[UploadedFile],
+    outcome: AttachResult,
+) -> AnyResponse:
+    """Attach the stored receipts to the row, and redirect to the page that shows them."""
+    key = imported.upload.key
+    desk.uploads.let_go_of_pictures(key)
+    desk.uploads.put_receipts(key, [_change(placed, row, receipt, False) for receipt in outcome.added])
+    duplicates = len(files) - len(outcome.added)
+    if outcome.added:
+        flash(_("附好 {count} 张，下面是留下的样子。请再看一眼。").format(count=len(outcome.added)))
+    if duplicates:
+        flash(_("有 {count} 张这一行已经附过，没有重复附。").format(count=duplicates))
+    for finding in outcome.findings:
+        flash(f"{finding.place.file}：{finding.message}。{hint_of(finding)}")
+    return redirect(_address(key, placed, row.key, "row"))
+
+
+def _cover_page(
+    desk: AppContext,
+    imported: ImportedUpload,
+    table: ImportedTable,
+    row: ReceiptRow,
+    files: Sequence[UploadedFile],
+    outcome: AttachResult | None = None,
+) -> str:
+    """Return the page that shows the files; "" when one of them cannot be shown."""
+    snapshot = imported.snapshot
+    offices = public_phone_numbers(table.draft.village, snapshot.county.townships, snapshot.config)
+    use_models(snapshot.config.settings.ocr_models)
+    pictures = pictures_to_cover(desk.uploads, imported.upload.key, files, offices)
+    # In a photograph the proposed bars say what was found.
+    told = outcome if any(picture.is_pdf for picture in pictures) else None
+    return cover_page(imported, table, row, pictures, told) if pictures else ""
+
+
+def attach_offers(
+    desk: AppContext,
+    imported: ImportedUpload,
+    placed: ImportedTable,
+    row: ReceiptRow,
+    files: Sequence[UploadedFile],
+) -> AttachResult:
+    """Clean and scan the files, and store them unless there is an error."""
+    return attach_files(
+        imported.snapshot.config,
+        _receipt_target(placed, row),
+        files,
+        has_looked=bool(request.form.get("looked")),
+        as_of=desk.day(imported.snapshot),
+        county=imported.snapshot.county,
+        before=placed.target.content,
+    )
+
+
+def _uploaded_files(captions: Sequence[str]) -> list[UploadedFile]:
+    files = []
+    for number, caption in enumerate(captions):
+        file = request.files.get(f"file.{number}")
+        if file is not None and file.filename:
+            # One byte over the limit is enough to refuse the file.
+            content = file.stream.read(FILE_LIMIT + 1)
+            files.append(UploadedFile(display_file_name(file.filename), content, caption))
+    return files
+
+
+def _receipt_target(table: ImportedTable, row: ReceiptRow) -> ReceiptTarget:
+    draft = table.draft
+    return ReceiptTarget(draft.village, draft.item, draft.stem, row.key)
+
+
+def _change(table: ImportedTable, row: ReceiptRow, receipt: Receipt, is_taken: bool) -> ReceiptChange:
+    return ReceiptChange(table.target.shown, row.key, row.words, receipt, is_taken)
+
+
+@receipts.post("/works/<key>/receipts/remove")
+def remove(key: str) -> AnyResponse:
+    """Take one receipt from its row; the picture stays in the store, as other rows may name it."""
+    desk, imported, table, row = asked_row(key)
+    digest = text_field(request.form, "digest", 64)
+    outcome = detach_receipt(
+        imported.snapshot.config, _receipt_target(table, row), digest, table.target.content
+    )
+    if outcome.has_errors:
+        raise BadFormError(" ".join(f"{entry.message}。{hint_of(entry)}。" for entry in outcome.findings))
+    desk.uploads.put_receipts(key, [_change(table, row, entry, True) for entry in outcome.added])
+    flash(_("拿掉了「{caption}」。").format(caption="、".join(entry.caption for entry in outcome.added)))
+    return redirect(_address(key, table, row.key, "row"))
+
+
+@receipts.get("/receipts")
+def choose() -> str:
+    """Return the public tables whose rows may have receipts, village by village."""
+    desk = current_context()
+    snapshot = desk.snapshot()
+    chosen = text_field(request.args, "village", 60)
+    village = snapshot.county.village_named(chosen) if chosen else None
+    return render_template(
+        "receipts_choose.html.j2",
+        villages=village_choices(snapshot),
+        village=village,
+        tables=published_tables(desk, village.folder) if village else [],
+        trouble=unavailable_reason(snapshot.config),
+    )
+
+
+@receipts.post("/receipts")
+def begin() -> AnyResponse:
+    """Begin an upload from a published table, to attach receipts and submit it again."""
+    desk = current_context()
+    chosen = desk.snapshot().county.village_named(text_field(request.form, "village", 60))
+    wanted = request.form.get("table", "")
+    tables = published_tables(desk, chosen.folder) if chosen is not None else []
+    location = next((entry.spot for entry in tables if entry.spot.shown == wanted), None)
+    if location is None:
+        raise BadFormError(_("没有这张表。请回到上一页，从单子里选。"))
+    settings = desk.snapshot().config.settings
+    content = (
+        settings.content / location.village.folder / location.item.name / f"{location.stem}.csv"
+    ).read_bytes()
+    hints = TableHints(location.village.slug, location.item.name, location.period.text, location.slug)
+    upload = desk.uploads.begin([(f"{location.title}.csv", content)], hints, desk.clock(), is_taken_up=True)
+    return redirect(url_for("receipts.show", key=upload.key))
+
+
+@receipts.get("/receipts/<sha256>")
+def file(sha256: str) -> Response:
+    """Return the stored file of a receipt, as it will be published."""
+    store = store_of(current_context().snapshot().config.settings)
+    stored = look_up(store, sha256) if SHA256.fullmatch(sha256) else None
+    content = store.get(stored.name) if store is not None and stored is not None and stored.is_sound else None
+    if stored is None or content is None:
+        raise UploadNotFoundError(sha256)
+    if stored.kind == "pdf":
+        return download(content, f"{sha256[:8]}.pdf")
+    return Response(content, mimetype="image/jpeg")

@@ -1,0 +1,191 @@
+"""Routes for reviewers, who inspect a submission and sign it with their own key."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from flask import Blueprint, Response, flash, redirect, render_template, request, url_for
+from werkzeug.wrappers import Response as AnyResponse
+
+from generator._internal.desk.submissions.submission_service import (
+    GitRefusedError,
+    Reviewer,
+    Submission,
+    SubmissionStatus,
+)
+from generator._internal.desk.web.app_context import AppContext, current_context
+from generator._internal.desk.web.county_cache import CountySnapshot
+from generator._internal.desk.web.form_input import PASSPHRASE_LIMIT, BadFormError, signature_in, text_field
+from generator._internal.desk.web.views.choices import Choice, ChoiceGroup
+from generator._internal.desk.web.views.following_view import review_notices
+from generator._internal.desk.web.views.submission_view import (
+    changes_in,
+    clash_view,
+    folders_of,
+    new_receipts_of,
+    reviewers_for,
+    submission_named,
+    submission_slug,
+)
+from generator._internal.messages import _
+
+review = Blueprint("review", __name__)
+_LEAST_PASSPHRASE = 8
+
+
+@review.get("/review")
+def show() -> str:
+    """Return the list of submissions that wait for a reviewer."""
+    desk = current_context()
+    office = desk.office
+    waiting = [
+        entry
+        for entry in office.submissions()
+        if entry.state in (SubmissionStatus.WAITING, SubmissionStatus.STALE)
+    ]
+    return render_template(
+        "review.html.j2",
+        waiting=[(submission_slug(entry.name), entry) for entry in waiting],
+        reviewers=[(entry, _place_titles(entry.places, desk.snapshot())) for entry in office.reviewers()],
+    )
+
+
+def _place_titles(places: Sequence[str], snapshot: CountySnapshot) -> str:
+    """Return the titles of the places for which a reviewer may sign."""
+    titles = {choice.value: choice.title for group in _places(snapshot) for choice in group.choices}
+    return "、".join(titles.get(place, place) for place in places)
+
+
+@review.get("/review/<name>")
+def one(name: str) -> str:
+    """Return what one submission changes, and the form that signs it off."""
+    return _page(name)
+
+
+def _page(name: str, problem: str = "") -> str:
+    """Return the page of a submission; after a problem the form keeps the posted values."""
+    desk = current_context()
+    submission = submission_named(desk, name)
+    folders = folders_of(desk, submission)
+    is_waiting = submission.state in (SubmissionStatus.WAITING, SubmissionStatus.STALE)
+    return render_template(
+        "review_one.html.j2",
+        name=name,
+        submission=submission,
+        is_waiting=is_waiting,
+        notices=review_notices(desk, submission) if is_waiting else [],
+        notes=desk.office.notes_of(submission.name),
+        changes_found=changes_in(desk, submission),
+        pictures=new_receipts_of(desk, submission),
+        reviewers=reviewers_for(desk, submission),
+        places=_places(desk.snapshot()),
+        folder=next(iter(folders), "") if len(folders) == 1 else "",
+        least=_LEAST_PASSPHRASE,
+        problem=problem,
+        said=request.form,
+    )
+
+
+@review.post("/review/<name>")
+def decide(name: str) -> AnyResponse:
+    """Approve or reject a submission; a refusal is shown on the same page."""
+    if _is_approved(name):
+        return _show_approved(submission_named(current_context(), name))
+    try:
+        return _approve_or_reject(name)
+    except (BadFormError, GitRefusedError) as problem:
+        if _is_approved(name):
+            return _show_approved(submission_named(current_context(), name))
+        status = 422 if isinstance(problem, BadFormError) else 409
+        return Response(_page(name, str(problem)), status, mimetype="text/html")
+
+
+def _is_approved(name: str) -> bool:
+    """Return whether the first request of a double click has approved the submission already."""
+    submission = submission_named(current_context(), name)
+    return request.form.get("act") != "return" and submission.state is SubmissionStatus.LANDED
+
+
+def _show_approved(submission: Submission) -> AnyResponse:
+    flash(_("审核通过，已写进公开的记录：{titles}。").format(titles="、".join(submission.titles)))
+    return redirect(url_for("done.show"))
+
+
+def _approve_or_reject(name: str) -> AnyResponse:
+    desk = current_context()
+    submission = submission_named(desk, name)
+    if "again" in request.form:
+        # The village has no reviewer yet: the first one enrols with this form.
+        reviewer, passphrase = _enrol_from_form(desk).name, request.form["passphrase"]
+    else:
+        reviewer, passphrase = signature_in(request.form)
+    if request.form.get("act") == "return":
+        reason = text_field(request.form, "reason")
+        if not reason:
+            raise BadFormError(_("退回要写原因，让编制的人知道改什么。"))
+        desk.office.reject(submission.name, reviewer, passphrase, reason, desk.clock())
+        flash(_("已退回：{titles}。").format(titles="、".join(submission.titles)))
+        return redirect(url_for("review.show"))
+    if submission.state is SubmissionStatus.WAITING and any(
+        notice.is_barred for notice in review_notices(desk, submission)
+    ):
+        raise GitRefusedError(_("没有通过：这一份和前后各期接不上，见上面的说明。请退回。"))
+    answer = desk.office.sign_off(submission.name, reviewer, passphrase, desk.clock())
+    if isinstance(answer, Submission):
+        return _show_approved(answer)
+    conflicts = [clash_view(desk, conflict) for conflict in answer]
+    page = render_template("review_clash.html.j2", name=name, submission=submission, clashes=conflicts)
+    return Response(page, 409, mimetype="text/html")
+
+
+@review.get("/reviewers/new")
+def enrolment() -> str:
+    """Return the form that enrols a reviewer."""
+    return _enrolment()
+
+
+def _enrolment(problem: str = "") -> str:
+    return render_template(
+        "enrol.html.j2",
+        places=_places(current_context().snapshot()),
+        least=_LEAST_PASSPHRASE,
+        problem=problem,
+        said=request.form,
+    )
+
+
+def _places(snapshot: CountySnapshot) -> list[ChoiceGroup]:
+    """Return what a reviewer may be enrolled for: everything, a township, a village."""
+    groups = [ChoiceGroup(_("全县"), (Choice(".", _("所有的村")),))]
+    for township in snapshot.county.townships:
+        members = [village for village in snapshot.county.villages if village.township == township.folder]
+        villages = tuple(Choice(village.folder, village.name) for village in members)
+        every = Choice(township.folder, _("{name}所有的村").format(name=township.name))
+        groups.append(ChoiceGroup(township.name, (every, *villages)))
+    return groups
+
+
+@review.post("/reviewers/new")
+def enrol() -> AnyResponse:
+    """Enrol a reviewer; a refusal is shown on the same page."""
+    try:
+        reviewer = _enrol_from_form(current_context())
+    except (BadFormError, GitRefusedError) as problem:
+        return Response(_enrolment(str(problem)), 422, mimetype="text/html")
+    flash(_("已登记审核人：{role}。口令只有本人知道，忘了就重新登记。").format(role=reviewer.role))
+    return redirect(url_for("review.show"))
+
+
+def _enrol_from_form(desk: AppContext) -> Reviewer:
+    role = text_field(request.form, "role", 60)
+    places = [place for place in request.form.getlist("places") if place]
+    passphrase = request.form.get("passphrase", "")
+    if not role:
+        raise BadFormError(_("请写审核人的身份，例如「村务监督委员会」。"))
+    if not places:
+        raise BadFormError(_("请选这位审核人管哪些村。"))
+    if passphrase != request.form.get("again", ""):
+        raise BadFormError(_("两次输入的口令不一样，请再输一次。"))
+    if not _LEAST_PASSPHRASE <= len(passphrase) <= PASSPHRASE_LIMIT:
+        raise BadFormError(_("口令要有 {count} 个字以上。").format(count=_LEAST_PASSPHRASE))
+    return desk.office.enrol(role, places, passphrase, desk.clock())

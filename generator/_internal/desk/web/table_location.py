@@ -1,0 +1,138 @@
+"""Maps paths to their village, item and period, and documents to their files."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator
+from dataclasses import dataclass, replace
+from datetime import date
+from pathlib import Path
+
+from generator._internal.desk.web.county_cache import CountySnapshot
+from generator._internal.desk.web.uploads import TableHints, Upload
+from generator._internal.importer.documents.document_fields import day_of
+from generator._internal.importer.documents.document_yaml import fields_of
+from generator._internal.importer.documents.fields.document_period import filed_period, is_interim
+from generator._internal.model.item import DisclosureItem
+from generator._internal.model.period import Period, read_stem
+from generator._internal.model.village import Village
+from generator._internal.records.package_reader import suffix_of
+from generator._internal.records.record_path import parse_record_path
+
+_MAX_PER_DAY = 99
+
+
+@dataclass(frozen=True, slots=True)
+class PublishedDocument:
+    """A published document: the stem of its file name, and its title."""
+
+    stem: str
+    title: str
+
+
+@dataclass(frozen=True, slots=True)
+class TablePath:
+    """The village, item and period of the record file at the path ``shown``."""
+
+    shown: str
+    village: Village
+    item: DisclosureItem
+    period: Period
+    slug: str
+
+    @property
+    def title(self) -> str:
+        """Return the title that a clerk sees."""
+        scheme = self.item.schemes.get(self.slug, self.slug)
+        return " ".join(
+            part for part in (self.village.name, self.period.title, scheme or self.item.title) if part
+        )
+
+    @property
+    def address(self) -> str:
+        """Return the address of its page below the site."""
+        return f"{self.village.slug}/{self.item.name}/{self.stem}/"
+
+    @property
+    def stem(self) -> str:
+        """Return the name of its file without the suffix."""
+        return f"{self.period.text}--{self.slug}" if self.slug else self.period.text
+
+
+def parse_table_path(shown: str, snapshot: CountySnapshot) -> TablePath | None:
+    """Return where a table or document belongs; None for the register, or a village that is gone."""
+    config = snapshot.config
+    record = parse_record_path(shown, config)
+    village = next(
+        (village for village in snapshot.county.villages if village.folder == record.village), None
+    )
+    if village is None or record.item is None or not shown.endswith(f".{suffix_of(record.item)}"):
+        return None
+    bases = (config.settings.content, config.settings.private_content or config.settings.content)
+    if shown.rpartition("/")[0] not in [config.shown(base / village.folder / record.name) for base in bases]:
+        return None
+    return TablePath(shown, village, record.item, record.period, record.slug)
+
+
+def document_items(snapshot: CountySnapshot) -> Iterator[DisclosureItem]:
+    """Yield the items that are documents, each in its latest version."""
+    yield from (found[-1] for found in snapshot.config.catalogue.versions.values() if found[-1].is_document)
+
+
+def first_place(item: DisclosureItem, village: str, day: date) -> TableHints:
+    """Return where a document that is still empty would be filed."""
+    return TableHints(village, item.name, str(day.year) if _is_by_year(item) else day.isoformat())
+
+
+def place_for(
+    upload: Upload, item: DisclosureItem, snapshot: CountySnapshot, is_taken: Callable[[Path], bool]
+) -> TableHints:
+    """Return where a changed document is filed; a published one keeps its file, whatever its date.
+
+    ``is_taken`` returns whether another document, published or submitted, uses a file.
+    """
+    day, hints = day_of(item, upload.document or {}), upload.says
+    if item.period_kind is not None or day is None:
+        return hints
+    if is_interim(item):
+        period = filed_period(item, upload.document or {}, read_stem(hints.period)[0])
+        return replace(hints, period=period.text) if period else hints
+    if item.cadence == "standing":
+        return replace(hints, period=str(day.year))
+    if upload.seen.get(snapshot.config.shown(file_of(hints, snapshot))) or hints.period == day.isoformat():
+        return hints
+    for number in range(1, _MAX_PER_DAY):
+        found = replace(hints, period=day.isoformat(), slug=str(number) if number > 1 else "")
+        if not is_taken(file_of(found, snapshot)):
+            return found
+    return hints
+
+
+def file_of(hints: TableHints, snapshot: CountySnapshot) -> Path:
+    """Return the file of a document."""
+    village = snapshot.county.village_named(hints.village)
+    folder = village.folder if village is not None else hints.village
+    stem = f"{hints.period}--{hints.slug}" if hints.slug else hints.period
+    return snapshot.config.settings.content / folder / hints.item / f"{stem}.yaml"
+
+
+def _is_by_year(item: DisclosureItem) -> bool:
+    return item.period_kind is not None or item.cadence == "standing"
+
+
+def published_documents(
+    item: DisclosureItem, village: str, snapshot: CountySnapshot
+) -> list[PublishedDocument]:
+    """Return the documents of an item that a village has made public, the newest first."""
+    place = snapshot.county.village_named(village)
+    if place is None:
+        return []
+    folder = snapshot.config.settings.content / place.folder / item.name
+    found = []
+    for path in sorted(folder.glob("*.yaml"), reverse=True):
+        try:
+            period, _slug = read_stem(path.stem)
+        except ValueError:
+            continue
+        lead = fields_of(item, path.read_bytes()).get(item.schema.name_of("lead") or "", "")
+        found.append(PublishedDocument(path.stem, f"{period.title} {lead}".strip()))
+    return found

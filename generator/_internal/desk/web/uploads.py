@@ -1,0 +1,314 @@
+"""Stores the uploads that are not submitted yet, one folder each, outside the repository."""
+
+from __future__ import annotations
+
+import hashlib
+import json
+import re
+import secrets
+import shutil
+import threading
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from datetime import datetime, timedelta
+from decimal import Decimal
+from pathlib import Path
+from typing import Any
+
+from generator._internal.importer.prove.verdict import GivenFigure
+from generator._internal.importer.receipts.receipt_changes import ReceiptChange
+from generator._internal.model.receipt import Receipt
+from generator._internal.system.atomic_write import write_atomic
+
+KEPT_DAYS = 30
+_KEY = re.compile(r"[0-9a-f]{16}")
+_PICTURE = re.compile(r"[0-9a-f]{64}")
+_STATE = "work.json"
+
+
+@dataclass(frozen=True, slots=True)
+class TableHints:
+    """The identity that a clerk gives a sheet: a village's slug, an item, a period and a slug."""
+
+    village: str = ""
+    item: str = ""
+    period: str = ""
+    slug: str = ""
+
+
+@dataclass(frozen=True, slots=True)
+class Upload:
+    """One upload: its stored files by display name, and all the clerk's edits and answers.
+
+    ``mends`` are cell edits by file, sheet and cell; ``seen`` has the SHA-256 of each target file
+    when it was first seen; ``given_up`` are targets not to submit; ``receipts`` are attached to
+    rows; ``form`` holds the submission form. ``version`` grows by one with every change.
+    ``document`` has the fields of a document, None for an upload of sheets. ``has_compared``
+    confirms that the clerk has compared the OCR result with the pictures. ``left_out`` are the
+    numbers of the lines of a document's text that she does not publish. ``rows`` are her answers
+    about rows, by file, sheet and cell; ``figures`` are hers by account, None where she has none at
+    hand. An upload that ``is_taken_up`` again holds our own records, not her sheet. With
+    ``masks_names`` its tables are submitted in their masked wording.
+    """
+
+    key: str
+    begun: datetime
+    files: Mapping[str, str]
+    version: int = 1
+    says: TableHints = field(default_factory=TableHints)
+    sheets: Mapping[tuple[str, str], TableHints] = field(default_factory=dict)
+    mends: Mapping[tuple[str, str, str], str] = field(default_factory=dict)
+    columns: Mapping[str, str] = field(default_factory=dict)
+    values: Mapping[tuple[str, str], str] = field(default_factory=dict)
+    constants: Mapping[str, str] = field(default_factory=dict)
+    seen: Mapping[str, str] = field(default_factory=dict)
+    given_up: tuple[str, ...] = ()
+    receipts: tuple[ReceiptChange, ...] = ()
+    form: Mapping[str, str] = field(default_factory=dict)
+    document: Mapping[str, str] | None = None
+    has_compared: bool = False
+    left_out: tuple[int, ...] = ()
+    rows: Mapping[tuple[str, str, str], str] = field(default_factory=dict)
+    figures: Mapping[tuple[str, ...], GivenFigure | None] = field(default_factory=dict)
+    is_taken_up: bool = False
+    masks_names: bool = False
+
+    def said_of(self, file: str, sheet: str) -> TableHints:
+        """Return a sheet's hints; its own override those for the whole upload."""
+        of_sheet = self.sheets.get((file, sheet), TableHints())
+        names = ("village", "item", "period", "slug")
+        return TableHints(*(getattr(of_sheet, name) or getattr(self.says, name) for name in names))
+
+
+class UploadNotFoundError(Exception):
+    """There is no such upload: it was submitted or discarded, or has expired."""
+
+
+class EditConflictError(Exception):
+    """Another person changed the upload meanwhile; ``current`` is its present state."""
+
+    def __init__(self, current: Upload) -> None:
+        super().__init__(current.key)
+        self.current = current
+
+
+class UploadStore:
+    """The uploads below a folder; a change is written atomically, and only onto its base version."""
+
+    def __init__(self, folder: Path) -> None:
+        self._folder = folder
+        self._lock = threading.Lock()
+
+    def begin(
+        self,
+        files: Sequence[tuple[str, bytes]],
+        hints: TableHints,
+        moment: datetime,
+        document: Mapping[str, str] | None = None,
+        *,
+        is_taken_up: bool = False,
+    ) -> Upload:
+        """Store uploaded files under generated names, and return the new upload."""
+        key = secrets.token_hex(8)
+        folder = self._folder / key
+        folder.mkdir(parents=True, mode=0o700)
+        names: dict[str, str] = {}
+        for number, (name, content) in enumerate(files):
+            stored = f"{number}.bin"
+            (folder / stored).write_bytes(content)
+            names[_unused_name(name, names)] = stored
+        upload = Upload(key, moment, names, says=hints, document=document, is_taken_up=is_taken_up)
+        self._write(upload)
+        return upload
+
+    def load(self, key: str) -> Upload:
+        """Return an upload; raises UploadNotFoundError."""
+        if not _KEY.fullmatch(key):
+            raise UploadNotFoundError(key)
+        try:
+            return _from_json(key, json.loads((self._folder / key / _STATE).read_text(encoding="utf-8")))
+        except (OSError, ValueError, KeyError, TypeError):
+            raise UploadNotFoundError(key) from None
+
+    def contents(self, upload: Upload) -> list[tuple[str, bytes]]:
+        """Return the original files of an upload; raises UploadNotFoundError."""
+        folder = self._folder / upload.key
+        try:
+            return [(name, (folder / stored).read_bytes()) for name, stored in upload.files.items()]
+        except OSError:
+            raise UploadNotFoundError(upload.key) from None
+
+    def save(self, upload: Upload) -> Upload:
+        """Store an upload as its next version; raises EditConflictError if it changed meanwhile."""
+        with self._lock:
+            current = self.load(upload.key)
+            if current.version != upload.version:
+                raise EditConflictError(current)
+            # Only put_receipts changes receipts, and only put_text a document's source, so a concurrent edit
+            # of the sheet cannot undo either.
+            files = upload.files if upload.document is None else current.files
+            changed = replace(upload, version=upload.version + 1, receipts=current.receipts, files=files)
+            self._write(changed)
+            return changed
+
+    def note_seen(self, upload: Upload, seen: Mapping[str, str]) -> Upload:
+        """Record the digests of newly seen targets; this is no edit, so the version stays."""
+        with self._lock:
+            current = self.load(upload.key)
+            noted = replace(current, seen={**seen, **current.seen})
+            self._write(noted)
+        return replace(upload, seen=noted.seen)
+
+    def put_receipts(self, key: str, changes: Sequence[ReceiptChange]) -> Upload:
+        """Store receipt changes, the latest for each receipt and row; raises UploadNotFoundError.
+
+        The version stays the same, so that no open page becomes stale.
+        """
+        replaced = {(change.shown, change.key, change.receipt.sha256) for change in changes}
+        with self._lock:
+            current = self.load(key)
+            others = [
+                old for old in current.receipts if (old.shown, old.key, old.receipt.sha256) not in replaced
+            ]
+            changed = replace(current, receipts=(*others, *changes))
+            self._write(changed)
+            return changed
+
+    def put_text(self, key: str, name: str, content: bytes) -> None:
+        """Store the source file or text of a document, replacing an earlier one."""
+        with self._lock:
+            current = self.load(key)
+            stored = f"{secrets.token_hex(4)}.bin"
+            (self._folder / key / stored).write_bytes(content)
+            self._write(replace(current, files={name: stored}, sheets={}, left_out=()))
+            for earlier in current.files.values():
+                (self._folder / key / earlier).unlink(missing_ok=True)
+
+    def hold_picture(self, key: str, content: bytes) -> str:
+        """Store a picture until the clerk has redacted it, and return its name."""
+        self.load(key)
+        name = hashlib.sha256(content).hexdigest()
+        (self._folder / key / f"{name}.jpg").write_bytes(content)
+        return name
+
+    def held_picture(self, key: str, name: str) -> bytes:
+        """Return a picture that awaits redaction; raises UploadNotFoundError."""
+        path = self._folder / key / f"{name}.jpg"
+        if not (_KEY.fullmatch(key) and _PICTURE.fullmatch(name) and path.is_file()):
+            raise UploadNotFoundError(key)
+        return path.read_bytes()
+
+    def let_go_of_pictures(self, key: str) -> None:
+        """Delete an upload's unredacted pictures: the blacked-out parts must not survive anywhere."""
+        for path in (self._folder / key).glob("*.jpg"):
+            path.unlink(missing_ok=True)
+
+    def drop(self, key: str) -> None:
+        """Delete an upload and its files."""
+        if _KEY.fullmatch(key):
+            shutil.rmtree(self._folder / key, ignore_errors=True)
+
+    def listed(self, moment: datetime) -> Iterator[Upload]:
+        """Yield the open uploads, newest first; delete those older than KEPT_DAYS."""
+        folders = sorted(self._folder.iterdir()) if self._folder.is_dir() else []
+        uploads = []
+        for folder in folders:
+            try:
+                uploads.append(self.load(folder.name))
+            except UploadNotFoundError:
+                continue
+        for upload in sorted(uploads, key=lambda upload: upload.begun, reverse=True):
+            if moment - upload.begun > timedelta(days=KEPT_DAYS):
+                self.drop(upload.key)
+            else:
+                yield upload
+
+    def _write(self, upload: Upload) -> None:
+        text = json.dumps(_to_json(upload), ensure_ascii=False, indent=1)
+        write_atomic(self._folder / upload.key / _STATE, text.encode("utf-8"))
+
+
+def _unused_name(name: str, taken: Mapping[str, str]) -> str:
+    """Return a name that no other file of the upload has: findings identify files by name."""
+    stem, dot, suffix = name.rpartition(".")
+    number, free = 1, name
+    while free in taken:
+        number += 1
+        free = f"{stem}({number}){dot}{suffix}" if dot else f"{name}({number})"
+    return free
+
+
+def _to_json(upload: Upload) -> dict[str, Any]:
+    return {
+        "version": upload.version,
+        "begun": upload.begun.isoformat(),
+        "files": dict(upload.files),
+        "says": _hint_values(upload.says),
+        "sheets": [[*place, _hint_values(hints)] for place, hints in upload.sheets.items()],
+        "mends": [[*place, text] for place, text in upload.mends.items()],
+        "columns": dict(upload.columns),
+        "values": [[*place, text] for place, text in upload.values.items()],
+        "constants": dict(upload.constants),
+        "seen": dict(upload.seen),
+        "given_up": list(upload.given_up),
+        "receipts": [_receipt_facts(change) for change in upload.receipts],
+        "form": dict(upload.form),
+        "document": None if upload.document is None else dict(upload.document),
+        "compared": upload.has_compared,
+        "left_out": list(upload.left_out),
+        "rows": [[*place, word] for place, word in upload.rows.items()],
+        "figures": [
+            [names, str(given.amount), given.reason] if given else [names, None, ""]
+            for names, given in upload.figures.items()
+        ],
+        "taken_up": upload.is_taken_up,
+        "masks_names": upload.masks_names,
+    }
+
+
+def _hint_values(hints: TableHints) -> list[str]:
+    return [hints.village, hints.item, hints.period, hints.slug]
+
+
+def _receipt_facts(change: ReceiptChange) -> list[Any]:
+    receipt = change.receipt
+    return [
+        change.shown,
+        list(change.key),
+        list(change.words),
+        receipt.caption,
+        receipt.sha256,
+        change.is_taken,
+    ]
+
+
+def _from_json(key: str, facts: dict[str, Any]) -> Upload:
+    return Upload(
+        key=key,
+        begun=datetime.fromisoformat(facts["begun"]),
+        files=facts["files"],
+        version=facts["version"],
+        says=TableHints(*facts["says"]),
+        sheets={(file, sheet): TableHints(*hints) for file, sheet, hints in facts["sheets"]},
+        mends={(file, sheet, cell): text for file, sheet, cell, text in facts["mends"]},
+        columns=facts["columns"],
+        values={(column, spelling): word for column, spelling, word in facts["values"]},
+        constants=facts["constants"],
+        seen=facts["seen"],
+        given_up=tuple(facts["given_up"]),
+        receipts=tuple(
+            ReceiptChange(shown, tuple(place), tuple(words), Receipt(caption, sha256), is_taken)
+            for shown, place, words, caption, sha256, is_taken in facts.get("receipts", [])
+        ),
+        form=facts["form"],
+        document=facts.get("document"),
+        has_compared=facts.get("compared", False),
+        left_out=tuple(facts.get("left_out", ())),
+        rows={(file, sheet, cell): word for file, sheet, cell, word in facts.get("rows", ())},
+        figures={
+            tuple(names): None if amount is None else GivenFigure(Decimal(amount), tuple(names), reason)
+            for names, amount, reason in facts.get("figures", ())
+        },
+        is_taken_up=facts.get("taken_up", False),
+        masks_names=facts.get("masks_names", False),
+    )

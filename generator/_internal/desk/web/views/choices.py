@@ -1,0 +1,63 @@
+"""The drop-down lists of villages and items."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass
+
+from generator._internal.desk.web.county_cache import CountySnapshot
+from generator._internal.desk.web.table_location import document_items
+from generator._internal.messages import _
+from generator._internal.model.item import DisclosureItem
+
+
+@dataclass(frozen=True, slots=True)
+class Choice:
+    """One line of a drop-down list."""
+
+    value: str
+    title: str
+
+
+@dataclass(frozen=True, slots=True)
+class ChoiceGroup:
+    """Lines of a drop-down list under a heading."""
+
+    title: str
+    choices: tuple[Choice, ...]
+
+
+def village_choices(snapshot: CountySnapshot) -> list[ChoiceGroup]:
+    """Return the villages and offices to choose from, by township."""
+    names = {township.folder: township.name for township in snapshot.county.townships}
+    groups: dict[str, list[Choice]] = {}
+    for village in snapshot.county.villages:
+        title = names.get(village.township, snapshot.config.settings.county_name)
+        groups.setdefault(title, []).append(Choice(village.slug, village.name))
+    return [ChoiceGroup(title, tuple(choices)) for title, choices in groups.items()]
+
+
+def item_choices(snapshot: CountySnapshot) -> list[ChoiceGroup]:
+    """Return the items that are tables, by category."""
+    return _by_category(snapshot, table_items(snapshot))
+
+
+def document_choices(snapshot: CountySnapshot) -> list[ChoiceGroup]:
+    """Return the items that are documents, by category."""
+    return _by_category(snapshot, document_items(snapshot))
+
+
+def _by_category(snapshot: CountySnapshot, items: Iterable[DisclosureItem]) -> list[ChoiceGroup]:
+    return [
+        ChoiceGroup(title or _("本县要公开的"), tuple(Choice(item.name, item.title) for item in members))
+        for title, members in snapshot.config.item_groups(items)
+    ]
+
+
+def table_items(snapshot: CountySnapshot) -> Iterator[DisclosureItem]:
+    """Yield the items that are tables, each in its latest version."""
+    versions = snapshot.config.catalogue.versions
+    register = snapshot.config.catalogue.register.name
+    yield from (
+        found[-1] for name, found in versions.items() if not found[-1].is_document and name != register
+    )

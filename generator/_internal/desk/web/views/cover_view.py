@@ -1,0 +1,161 @@
+"""The page on which a clerk sees receipts, and blacks out parts of them, before they are stored."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass
+
+from flask import render_template, url_for
+from werkzeug.datastructures import MultiDict
+
+from generator._internal.desk.web.form_input import BadFormError, text_field
+from generator._internal.desk.web.import_cache import ImportedUpload
+from generator._internal.desk.web.uploads import UploadStore
+from generator._internal.desk.web.views.hints import hint_of
+from generator._internal.desk.web.views.receipt_views import ReceiptRow
+from generator._internal.formats.ocr.reader import why_not
+from generator._internal.importer.import_results import ImportedTable
+from generator._internal.importer.receipts.attach_receipts import FILE_LIMIT, AttachResult, UploadedFile
+from generator._internal.messages import N_, _
+from generator._internal.messages.findings.privacy_findings import KINDS, REASONS
+from generator._internal.privacy.redact.clean_image import Bar
+from generator._internal.privacy.redact.clean_receipt import ReceiptRejectedError, cleaned
+from generator._internal.privacy.redact.cover_numbers import proposed_bars
+
+_POINTS = re.compile(r"[0-9]{1,4},[0-9]{1,4}(?: [0-9]{1,4},[0-9]{1,4}){3}")
+_SIDES = ("left", "right", "top", "bottom")
+_SCALE = 1_000
+BY_HAND = N_("自己加的")
+_UNCLEAR = N_("有号码，没有看清")
+
+
+@dataclass(frozen=True, slots=True)
+class BarView:
+    """One area to black out: its corners in thousandths of the picture, and the reason."""
+
+    points: str
+    why: str
+
+
+@dataclass(frozen=True, slots=True)
+class PictureToCover:
+    """A picture awaiting redaction: its name in the upload's folder, file name, caption and bars."""
+
+    name: str
+    file: str
+    caption: str
+    bars: tuple[BarView, ...]
+    is_pdf: bool = False
+
+
+def pictures_to_cover(
+    store: UploadStore, key: str, files: Sequence[UploadedFile], offices: frozenset[str]
+) -> list[PictureToCover]:
+    """Store the uploaded pictures temporarily and return them with proposed bars.
+
+    Return [] when any file is too large or cannot be cleaned; the caller reports that.
+    """
+    pictures = []
+    try:
+        for offer in files:
+            if len(offer.content) > FILE_LIMIT:
+                return []
+            kind, content = cleaned(offer.content)
+            is_pdf = kind == "pdf"
+            proposed = [] if is_pdf or why_not() else proposed_bars(content, offices)
+            bars = tuple(BarView(_points(bar), _why(found)) for found, bar in proposed)
+            # Named for what it now is, or a PNG would be told that its suffix is wrong.
+            file = f"{offer.name.rpartition('.')[0] or offer.name}.{kind}"
+            pictures.append(
+                PictureToCover(store.hold_picture(key, content), file, offer.caption, bars, is_pdf)
+            )
+    except ReceiptRejectedError:
+        return []
+    return pictures
+
+
+def _why(kind: str) -> str:
+    if kind in REASONS:
+        return _(REASONS[kind])
+    return _(_UNCLEAR) if kind == "unreadable" else _(KINDS[kind].message)
+
+
+def _points(bar: Bar) -> str:
+    return " ".join(f"{_thousandth(x)},{_thousandth(y)}" for x, y in bar)
+
+
+def _thousandth(part: float) -> int:
+    return min(_SCALE, max(0, round(part * _SCALE)))
+
+
+def pictures_in(form: MultiDict[str, str], most: int) -> list[PictureToCover]:
+    """Return the pictures of a posted form, with the bars that the clerk kept, drew or typed."""
+    pictures = []
+    for number in range(most):
+        name = form.get(f"picture.{number}", "")
+        if not name:
+            break
+        points = [polygon for polygon in form.getlist(f"bar.{number}") if _POINTS.fullmatch(polygon)]
+        reasons = dict(zip(form.getlist(f"known.{number}"), form.getlist(f"why.{number}"), strict=False))
+        bars = [BarView(polygon, reasons.get(polygon, _(BY_HAND))) for polygon in dict.fromkeys(points)]
+        typed = _typed_bar(form, number)
+        if typed:
+            bars.append(BarView(typed, _(BY_HAND)))
+        caption = text_field(form, f"caption.{number}")
+        file, is_pdf = text_field(form, f"file.{number}"), f"pdf.{number}" in form
+        pictures.append(PictureToCover(name, file, caption, tuple(bars), is_pdf))
+    return pictures
+
+
+def _typed_bar(form: Mapping[str, str], number: int) -> str:
+    """Return the corners of the bar that was typed as percentages, "" for none."""
+    sides = [form.get(f"{side}.{number}", "").strip() for side in _SIDES]
+    if not any(sides):
+        return ""
+    if not all(side.isdecimal() and len(side) <= len("100") for side in sides):
+        raise BadFormError(_("要涂黑的地方，四个数都写 0 到 100。"))
+    left, right, top, bottom = (min(100, int(side)) * _SCALE // 100 for side in sides)
+    if left >= right or top >= bottom:
+        raise BadFormError(_("要涂黑的地方，「到」要比「从」大。"))
+    return f"{left},{top} {right},{top} {right},{bottom} {left},{bottom}"
+
+
+def offers_of(store: UploadStore, key: str, pictures: Iterable[PictureToCover]) -> list[UploadedFile]:
+    """Return the pictures as they are to be attached; raises UploadNotFoundError for one that is gone."""
+    return [
+        UploadedFile(
+            picture.file,
+            store.held_picture(key, picture.name),
+            picture.caption,
+            tuple(map(_bar, picture.bars)),
+        )
+        for picture in pictures
+    ]
+
+
+def _bar(view: BarView) -> Bar:
+    corners = (corner.split(",") for corner in view.points.split(" "))
+    return tuple((int(x) / _SCALE, int(y) / _SCALE) for x, y in corners)
+
+
+def cover_page(
+    imported: ImportedUpload,
+    placed: ImportedTable,
+    row: ReceiptRow,
+    pictures: Sequence[PictureToCover],
+    outcome: AttachResult | None = None,
+) -> str:
+    """Return the page that shows pictures with their bars, and the findings of ``outcome``."""
+    key, shown = imported.upload.key, placed.target.shown
+    return render_template(
+        "cover.html.j2",
+        work=imported.upload,
+        shown=shown,
+        row=row,
+        pictures=pictures,
+        findings=[(finding, hint_of(finding)) for finding in outcome.findings] if outcome else [],
+        back=url_for("receipts.show", key=key, table=shown, key_=list(row.key), _anchor="row"),
+        by_hand=_("涂黑：{why}").format(why=_(BY_HAND)),
+        can_read=not why_not(),
+    )

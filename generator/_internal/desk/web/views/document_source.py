@@ -1,0 +1,98 @@
+"""Shows the Word file, sheet or pasted text beside the form that was filled from it."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from generator._internal.desk.web.app_context import AppContext
+from generator._internal.desk.web.county_cache import CountySnapshot
+from generator._internal.desk.web.table_location import document_items
+from generator._internal.desk.web.uploads import TableHints, Upload
+from generator._internal.desk.web.views.source_account import account_of, source_blocks
+from generator._internal.importer.documents.fields.document_account import (
+    LEFT_OUT,
+    OPEN,
+    TAKEN,
+    SourceLine,
+    text_field_of,
+)
+from generator._internal.importer.documents.identify_document import identify_document, is_document_text
+from generator._internal.importer.documents.reading.text_source import Block, read_source
+from generator._internal.importer.recognise.identity.table_identity import CountyIndex
+from generator._internal.messages import _, translate_term
+from generator._internal.model.item import DisclosureItem
+
+# The file name of a pasted text in an upload.
+PASTED = ".txt"
+
+
+@dataclass(frozen=True, slots=True)
+class SourceView:
+    """The source text: each line with the titles of the fields that it filled, "" for none.
+
+    ``remarks`` warn of values that the text lacks and that were inferred. ``account`` has each line with
+    its fate in words; ``keeps_in`` is the title of the field that can take an open line as it is.
+    """
+
+    name: str
+    lines: tuple[tuple[str, str], ...]
+    remarks: tuple[str, ...]
+    account: tuple[tuple[SourceLine, str], ...] = ()
+    keeps_in: str = ""
+
+    @property
+    def open_lines(self) -> list[SourceLine]:
+        """Return the lines that the clerk has yet to place or leave out."""
+        return [line for line, _words in self.account if line.fate == OPEN]
+
+
+def blocks_of(desk: AppContext, upload: Upload) -> tuple[str, tuple[Block, ...]]:
+    """Return name and blocks of a document's source; ("", ()) where nothing can be read."""
+    return source_blocks(desk.uploads, upload)
+
+
+def source_view(desk: AppContext, upload: Upload, item: DisclosureItem) -> SourceView | None:
+    """Return the text beside the form of ``item``; None without one."""
+    recognised = account_of(desk.uploads, upload, item)
+    if not recognised.lines:
+        return None
+    titles = {part: translate_term(schema.title or part) for part, schema in item.parts.items()}
+    went = [
+        (line, "、".join(titles.get(field, translate_term(field)) for field in line.fields))
+        for line in recognised.lines
+    ]
+    name = next(iter(upload.files))
+    return SourceView(
+        _("粘贴的文字") if name == PASTED else name,
+        tuple((line.text, fields) for line, fields in went),
+        recognised.remarks,
+        tuple((line, _fate_words(line, fields)) for line, fields in went),
+        translate_term(text_field_of(item)),
+    )
+
+
+def _fate_words(line: SourceLine, fields: str) -> str:
+    if line.fate == TAKEN:
+        return _("填进了{fields}").format(fields=fields)
+    if line.fate == OPEN:
+        return _("还没有着落")
+    return _("没有用上：{why}").format(why=line.why) if line.fate == LEFT_OUT else line.why
+
+
+def index_of(snapshot: CountySnapshot) -> CountyIndex:
+    """Return the county's items and villages."""
+    return CountyIndex(snapshot.config.catalogue.versions, snapshot.county.villages)
+
+
+def is_text(name: str, content: bytes, snapshot: CountySnapshot | None = None, item: str = "") -> bool:
+    """Return whether an uploaded file is a text to read and no table; ``item`` is the clerk's choice."""
+    return is_document_text(name, content, index_of(snapshot) if snapshot else CountyIndex({}, ()), item)
+
+
+def identified(
+    name: str, content: bytes, hints: TableHints, snapshot: CountySnapshot, sheet: str = ""
+) -> TableHints:
+    """Return a text's item and village, as given by the clerk or the text; raises SourceError."""
+    item, village = identify_document(name, read_source(name, content, sheet), index_of(snapshot))
+    given_item = hints.item if hints.item in {document.name for document in document_items(snapshot)} else ""
+    return TableHints(hints.village or (village.slug if village else ""), given_item or item)

@@ -1,0 +1,169 @@
+"""Builds the form of a document from its schema, with each finding beside its field."""
+
+from __future__ import annotations
+
+import re
+from collections import defaultdict
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, replace
+
+from generator._internal.desk.web.views.hints import hint_of
+from generator._internal.desk.web.views.sheet_view import allowed_words
+from generator._internal.importer.cell_findings import CellFinding
+from generator._internal.importer.documents.document_fields import is_long
+from generator._internal.importer.documents.document_yaml import field_name, rows_of
+from generator._internal.messages import _, translate_term
+from generator._internal.model.item import DisclosureItem, Field, TableSchema
+
+_DAY = re.compile(r"[0-9]{4}-[0-9]{2}-[0-9]{2}")
+_BLANK_ROWS, _MORE_ROWS = 1, 5
+FindingsByField = Mapping[str, Sequence[CellFinding]]
+
+
+@dataclass(frozen=True, slots=True)
+class FieldView:
+    """One field of the form: ``kind`` is date, choice, long, number or text; ``says`` are its messages."""
+
+    name: str
+    title: str
+    text: str
+    kind: str
+    choices: tuple[str, ...]
+    help: str
+    limit: int
+    is_required: bool
+    says: tuple[str, ...]
+    is_wrong: bool
+
+
+@dataclass(frozen=True, slots=True)
+class ListView:
+    """One list of a document, as a grid: ``is_open`` when it holds anything or something is wrong with it."""
+
+    name: str
+    title: str
+    columns: tuple[FieldView, ...]
+    rows: tuple[tuple[FieldView, ...], ...]
+    filled: int
+    says: tuple[str, ...]
+    is_open: bool
+    is_needed: bool = False
+
+
+@dataclass(frozen=True, slots=True)
+class DocumentView:
+    """The form of a document: its top-level fields, its lists, and the messages on the whole.
+
+    ``wrong`` has name, title and message of each field with an error, in the order of the form.
+    """
+
+    head: tuple[FieldView, ...]
+    lists: tuple[ListView, ...]
+    says: tuple[str, ...]
+    wrong: tuple[tuple[str, str, str], ...]
+
+
+def document_view(
+    item: DisclosureItem, fields: Mapping[str, str], remarks: Sequence[CellFinding], more: str = ""
+) -> DocumentView:
+    """Return the form of ``item`` filled with ``fields``; the list called ``more`` gets more empty rows."""
+    by_field: defaultdict[str, list[CellFinding]] = defaultdict(list)
+    for remark in remarks:
+        by_field[remark.cell].append(remark)
+    head = tuple(
+        _field(field, field.name, fields.get(field.name, ""), by_field, translate_term(field.name))
+        for field in item.schema.fields
+    )
+    # A list whose sum the form must state cannot be left empty.
+    needed = {
+        rule["part"]
+        for rule in item.laws.get("part_totals", {}).get("rules", ())
+        if item.schema.field_named(rule["stated"]).is_required
+    }
+    lists = tuple(
+        replace(
+            _list(part, schema, fields, by_field, _MORE_ROWS if part == more else _BLANK_ROWS),
+            is_needed=part in needed,
+        )
+        for part, schema in item.parts.items()
+    )
+    cells = [*head, *(cell for list_view in lists for row in list_view.rows for cell in row)]
+    wrong = [(cell.name, cell.title, cell.says[0]) for cell in cells if cell.is_wrong]
+    for list_view in lists:
+        if any(remark.finding.is_error for remark in by_field.get(list_view.name, ())):
+            wrong.append((list_view.name, list_view.title, list_view.says[0]))
+    form_names = {cell.name for cell in cells} | {list_view.name for list_view in lists}
+    rest = [remark for name, findings in by_field.items() if name not in form_names for remark in findings]
+    return DocumentView(head, lists, tuple(map(_message, rest)), tuple(wrong))
+
+
+def _list(
+    part: str, schema: TableSchema, fields: Mapping[str, str], by_field: FindingsByField, blank: int
+) -> ListView:
+    filled = rows_of(fields, part)
+    rows = []
+    for number, row in enumerate([*filled, *({} for _row in range(blank))]):
+        title = _("{list}第 {number} 行").format(list=translate_term(schema.title or part), number=number + 1)
+        row_findings = by_field.get(f"{part}.{number}", ())
+        cells = []
+        for place, column in enumerate(schema.fields):
+            name = field_name(part, number, column.name)
+            cell_findings = {name: [*(row_findings if place == 0 else ()), *by_field.get(name, ())]}
+            cells.append(
+                _field(
+                    column,
+                    name,
+                    row.get(column.name, ""),
+                    cell_findings,
+                    f"{title} {translate_term(column.name)}",
+                )
+            )
+        rows.append(tuple(cells))
+    columns = tuple(
+        _field(column, column.name, "", {}, translate_term(column.name)) for column in schema.fields
+    )
+    messages = tuple(map(_message, by_field.get(part, ())))
+    title = translate_term(schema.title or part)
+    return ListView(
+        part, title, columns, tuple(rows), len(filled), messages, bool(filled or messages or blank > 1)
+    )
+
+
+def _field(field: Field, name: str, text: str, by_field: FindingsByField, title: str) -> FieldView:
+    remarks = by_field.get(name, ())
+    choices = allowed_words(field)
+    kind = "text"
+    if choices:
+        kind = "choice"
+    elif field.type == "date" and (not text or _DAY.fullmatch(text)):
+        kind = "date"
+    elif field.is_numeric:
+        kind = "number"
+    elif is_long(field):
+        kind = "long"
+    return FieldView(
+        name=name,
+        title=title,
+        text=text,
+        kind=kind,
+        choices=choices if text in ("", *choices) else (text, *choices),
+        help=_help(field, kind),
+        limit=int(field.constraints.get("maxLength", 0)) or 2000,
+        is_required=field.is_required,
+        says=tuple(map(_message, remarks)),
+        is_wrong=any(remark.finding.is_error for remark in remarks),
+    )
+
+
+def _help(field: Field, kind: str) -> str:
+    parts = [translate_term(field.description)] if field.description else []
+    if field.unit:
+        parts.append(_("单位：{unit}").format(unit=translate_term(field.unit)))
+    if field.example and kind in ("text", "number") and not field.description:
+        parts.append(_("例如 {example}").format(example=field.example))
+    return "；".join(parts)
+
+
+def _message(remark: CellFinding) -> str:
+    hint = hint_of(remark.finding)
+    return f"{remark.finding.message}。{hint}" if hint else remark.finding.message

@@ -1,0 +1,149 @@
+"""The account of a sheet's cells as the page shows it: counted, listed, and marked in the grid."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from dataclasses import dataclass
+
+from generator._internal.desk.web.views.sheet_view import SheetView
+from generator._internal.desk.web.views.upload_view import UNSURE_CATEGORY, Tab
+from generator._internal.formats.cells.grid import Grid, cell_name, column_name
+from generator._internal.importer.account.cell_fates import FATE_WORDS, CellSpan, Fate
+from generator._internal.importer.cell_findings import SkippedCells
+from generator._internal.importer.import_results import ImportedTable, ImportReport
+from generator._internal.messages import _
+
+_LISTED_SPANS = 12
+_LONGEST_TAG = 4
+
+
+@dataclass(frozen=True, slots=True)
+class FateView:
+    """The ``count`` cells that met one fate; ``reasons`` are (field or reason, cells)."""
+
+    fate: str
+    title: str
+    count: int
+    reasons: tuple[tuple[str, str], ...]
+
+
+@dataclass(frozen=True, slots=True)
+class RowTag:
+    """The word under a row's number, the whole reason, and whether nothing of the row is taken."""
+
+    word: str
+    why: str
+    is_out: bool
+
+
+@dataclass(frozen=True, slots=True)
+class GridMarks:
+    """The marks of the rows on a page: style classes by cell, tags by row number.
+
+    ``pinned`` are the style classes of the columns of categories, which stay in sight, by letter.
+    """
+
+    cells: Mapping[str, str]
+    rows: Mapping[int, RowTag]
+    pinned: Mapping[str, str]
+
+
+def fates_of(report: ImportReport, tab: Tab) -> list[FateView]:
+    """Return how many cells of a sheet met each fate, and which."""
+    spans = _spans(report, tab)
+    views = []
+    for fate, title in FATE_WORDS.items():
+        by_reason: dict[str, list[CellSpan]] = {}
+        for span in spans:
+            if span.fate is fate:
+                by_reason.setdefault(span.why, []).append(span)
+        if by_reason:
+            count = sum(span.count for group in by_reason.values() for span in group)
+            reasons = tuple((why, _listed(group)) for why, group in by_reason.items())
+            views.append(FateView(fate.value, _(title), count, reasons))
+    return views
+
+
+def _spans(report: ImportReport, tab: Tab) -> list[CellSpan]:
+    return [span for file, span in report.account if (file, span.sheet) == (tab.file, tab.sheet)]
+
+
+def _listed(spans: Sequence[CellSpan]) -> str:
+    text = _("、").join(span.cells for span in spans[:_LISTED_SPANS])
+    return text + ("…" if len(spans) > _LISTED_SPANS else "")
+
+
+def marks_of(
+    report: ImportReport,
+    tab: Tab,
+    tables: Sequence[ImportedTable],
+    view: SheetView,
+    withheld: Iterable[tuple[int, int]],
+) -> GridMarks:
+    """Return the marks for the rows that ``view`` shows."""
+    assert tab.grid is not None
+    fates = _fates_by_row(tab.grid, _spans(report, tab), {row.number - 1 for row in view.rows})
+    skipped: dict[int | None, list[SkippedCells]] = {}
+    for file, entry in report.skipped:
+        if (file, entry.sheet) == (tab.file, tab.sheet):
+            skipped.setdefault(entry.row, []).append(entry)
+    cells = {
+        cell_name(row, column): "unplaced" if fate is Fate.OPEN else "aside"
+        for row, by_column in fates.items()
+        for column, fate in by_column.items()
+        if fate in (Fate.OPEN, Fate.LEFT_OUT)
+    }
+    cells |= {remark.cell: "unsure" for remark in tab.read_back if remark.finding.code == UNSURE_CATEGORY}
+    cells |= {cell_name(*place): "withheld" for place in withheld}
+    checked = _checked_rows(tab, tables, skipped)
+    tags = {
+        row.number: _tag(fates.get(row.number - 1, {}), skipped[row.number], is_checked=row.number in checked)
+        for row in view.rows
+        if row.number in skipped and row.state != "error"
+    }
+    return GridMarks(cells, {number: tag for number, tag in tags.items() if tag}, _pinned(tables))
+
+
+def _fates_by_row(grid: Grid, spans: Iterable[CellSpan], rows: Collection[int]) -> dict[int, dict[int, Fate]]:
+    fates: dict[int, dict[int, Fate]] = {}
+    for span in spans:
+        for row in range(span.first, span.last + 1):
+            if row in rows and span.column < grid.width and not grid.rows[row][span.column].is_blank:
+                fates.setdefault(row, {})[span.column] = span.fate
+    return fates
+
+
+def _checked_rows(
+    tab: Tab, tables: Sequence[ImportedTable], skipped: Mapping[int | None, Sequence[SkippedCells]]
+) -> set[int | None]:
+    """Return the numbers of the rows whose totals and balances hold; an error leaves them all unsure."""
+    if not tables or not all(table.draft.is_sound for table in tables):
+        return set()
+    claims = (claim for table in tables for claim in table.draft.claims)
+    balances = {claim.row + 1 for claim in claims if (claim.file, claim.sheet) == (tab.file, tab.sheet)}
+    return {row for row, entries in skipped.items() if row in balances or any(one.amounts for one in entries)}
+
+
+def _tag(fates: Mapping[int, Fate], entries: Sequence[SkippedCells], *, is_checked: bool) -> RowTag | None:
+    """Return the tag of a row that is no record; a table beside it may have one in the same row."""
+    if {Fate.TAKEN, Fate.OPEN} & set(fates.values()):
+        return None
+    why = _("；").join(dict.fromkeys(entry.why for entry in entries))
+    if not any(entry.is_understood for entry in entries):
+        return RowTag(_("不收"), why, True)
+    if is_checked:
+        return RowTag(_("已核对"), why, False)
+    return RowTag(why if len(why) <= _LONGEST_TAG else _("不是记录"), why, False)
+
+
+def _pinned(tables: Iterable[ImportedTable]) -> dict[str, str]:
+    columns: set[int] = set()
+    for draft in (table.draft for table in tables):
+        name = draft.item.schema.name_of("category") or ""
+        columns |= {block[name] for block in draft.columns if name in block}
+        columns |= {
+            place for added in draft.added for place, one in added.columns.items() if one.name == name
+        }
+    # Income and expense side by side have one each.
+    letters = map(column_name, sorted(columns, reverse=True))
+    return dict(zip(letters, ("pinned", "pinned second"), strict=False))

@@ -1,0 +1,151 @@
+"""What the desk says of a table's figures: proved or not, its sums, and the figure that it asks for."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass, replace
+
+from generator._internal.desk.web.import_cache import FIGURE_DIFFERS, ImportedUpload
+from generator._internal.desk.web.uploads import Upload
+from generator._internal.formats.cells.grid import BLANK, Grid
+from generator._internal.importer.import_results import HELD, ImportedTable
+from generator._internal.importer.prove.given_figures import names_of
+from generator._internal.importer.prove.verdict import TableSums, Witness, money
+from generator._internal.importer.recognise.last_balances import series_columns
+from generator._internal.importer.recognise.rows.row_records import Record
+from generator._internal.importer.write.import_target import SAME
+from generator._internal.messages import N_, _
+
+_WITNESSES = {
+    Witness.TOTALS: N_("表上的合计"),
+    Witness.BALANCE: N_("表上的结余"),
+    Witness.GIVEN: N_("存折或付款单上的数"),
+}
+
+
+@dataclass(frozen=True, slots=True)
+class SumsView:
+    """One account or list; ``key`` names it in a form. While it ``is_asked``, its sums are not shown."""
+
+    key: str
+    sums: TableSums
+    is_asked: bool
+
+    @property
+    def is_proved(self) -> bool:
+        """Return whether something proves these sums, and nothing contradicts them."""
+        return bool(self.sums.witnesses) and not self.sums.differs
+
+    @property
+    def difference(self) -> str:
+        """Return how far the clerk's figure is from the table's; "" where it is not."""
+        given = self.sums.given
+        return money(abs(given.amount - self.sums.result)) if given and self.sums.differs else ""
+
+    @property
+    def is_unexplained(self) -> bool:
+        """Return whether a difference holds the table back."""
+        return self.sums.differs and not self.sums.outstanding()
+
+
+@dataclass(frozen=True, slots=True)
+class ProofView:
+    """Whether a table is proved, and its accounts; none while an error in the sheet makes them unsure."""
+
+    is_proved: bool
+    status: str
+    accounts: tuple[SumsView, ...]
+    categories: str = ""
+
+
+def proof_of(table: ImportedTable, upload: Upload) -> ProofView:
+    """Return what is proved of a table."""
+    errors = {remark.finding.code for remark in table.remarks if remark.finding.is_error}
+    if table.state == HELD and errors != {FIGURE_DIFFERS}:
+        return ProofView(False, _("未核对：先答问题、改错误"), ())
+    accounts = tuple(
+        SumsView(figure_key(names_of(table, sums)), sums, _is_asked(table, sums, upload))
+        for sums in table.verdict.tallies
+    )
+    categories = "" if any(account.is_asked for account in accounts) else table.verdict.categories_note()
+    return ProofView(table.is_proved, status_of(table, upload), accounts, categories)
+
+
+def status_of(table: ImportedTable, upload: Upload) -> str:
+    """Return 已核对 and by what, or 未核对 and why, in words that suit the clerk and the reviewer."""
+    if table.is_proved:
+        by = _("、").join(_(_WITNESSES[witness]) for witness in table.verdict.witnesses)
+        return _("已核对：与{witnesses}相符").format(witnesses=by)
+    if any(sums.differs for sums in table.verdict.tallies):
+        return _("未核对：与存折或付款单上的数不同")
+    if upload.is_taken_up and table.verdict.tallies:
+        return _("未核对：是从交过的记录里拿出来的，这一次没有和原表对")
+    return table.verdict.status()
+
+
+def figure_key(names: Iterable[str]) -> str:
+    """Return how a form names an account."""
+    return " ".join(names)
+
+
+def _is_asked(table: ImportedTable, sums: TableSums, upload: Upload) -> bool:
+    is_to_hand_in = table.target.state != SAME and table.target.shown not in upload.given_up
+    is_open = not sums.witnesses and names_of(table, sums) not in upload.figures
+    return table.verdict.wants_figure and is_to_hand_in and is_open
+
+
+def headline(imported: ImportedUpload) -> str:
+    """Return what the clerk must do next; 都对上了 only where every table to hand in is proved."""
+    if imported.questions:
+        text = _("有 {count} 个问题要答").format(count=imported.questions)
+        if len(imported.report.placed) > 1 and not imported.row_questions:
+            text += _("，答一次，几张表都算")
+        return text + (_("；另有 {count} 处要改").format(count=imported.slips) if imported.slips else "")
+    proofs = [proof_of(table, imported.upload) for table in imported.report.placed]
+    accounts = [account for proof in proofs for account in proof.accounts]
+    differences = [account.difference for account in accounts if account.is_unexplained]
+    if imported.errors == len(differences) == 1:
+        return _("差 {difference} 元，还不能交").format(difference=differences[0])
+    if imported.errors:
+        return _("有 {count} 处要改").format(count=imported.errors)
+    if not imported.tables:
+        return _("没有要提交的") if imported.report.placed else _("还没有读出表来")
+    if any(account.is_asked for account in accounts):
+        return _("还未核对：请先对一下存折或付款单")
+    if unproved := sum(not table.is_proved for table in imported.tables):
+        return _("可以往下走，有 {count} 张表未核对").format(count=unproved)
+    return _("都对上了，可以往下走")
+
+
+def withheld_balances(imported: ImportedUpload, file: str, sheet: str) -> set[tuple[int, int]]:
+    """Return those of our balances that she could copy instead of reading the passbook."""
+    upload = imported.upload
+    places = set()
+    for table, record, place in _reckoned(imported, file, sheet):
+        series = tuple(record.cells[name] for name in series_columns(table.draft.item))
+        sums = next((sums for sums in table.verdict.tallies if sums.names == series), None)
+        # A table with errors has no sums yet, and may be asked about once it is mended.
+        if _is_asked(table, sums, upload) if sums else table.state == HELD:
+            places.add(place)
+    return places
+
+
+def _reckoned(
+    imported: ImportedUpload, file: str, sheet: str
+) -> Iterator[tuple[ImportedTable, Record, tuple[int, int]]]:
+    for table in imported.report.placed:
+        balance = table.draft.item.schema.name_of("balance")
+        for record in table.draft.records:
+            if (record.file, record.sheet) == (file, sheet) and not record.has_balance:
+                for column, name in record.added.items():
+                    if name == balance and record.cells[name]:
+                        yield table, record, (record.row, column)
+
+
+def without_cells(grid: Grid, places: Iterable[tuple[int, int]]) -> Grid:
+    """Return ``grid`` with these cells empty."""
+    rows = list(grid.rows)
+    for row, column in places:
+        if row < len(rows) and column < len(rows[row]):
+            rows[row] = [*rows[row][:column], BLANK, *rows[row][column + 1 :]]
+    return replace(grid, rows=rows)

@@ -1,0 +1,72 @@
+"""The answers that the desk offers about a row, and those that the clerk has given."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
+
+from generator._internal.desk.web.uploads import Upload
+from generator._internal.formats.cells.grid import cell_name, column_name, parse_cell_name
+from generator._internal.importer.import_results import ImportedTable
+from generator._internal.importer.recognise.rows.row_words import ANSWERS, Role
+from generator._internal.messages import N_, _
+
+_TITLES = {
+    Role.ENTRY: N_("是一笔记录"),
+    Role.TOTAL: N_("合计"),
+    Role.OPENING: N_("上期结余"),
+    Role.CLOSING: N_("本期结余"),
+    Role.PART: N_("上面一笔的一部分"),
+    Role.OTHER: N_("不收"),
+}
+
+
+@dataclass(frozen=True, slots=True)
+class RowChoice:
+    """An answer that the clerk has given about a cell (C5) or a whole row (5)."""
+
+    cell: str
+    row: int
+    title: str
+
+
+def answer_titles(tables: Sequence[ImportedTable] = ()) -> dict[str, str]:
+    """Return the title of each answer by its word; no balances where none of ``tables`` keeps one."""
+    has_balance = not tables or any("running_balance" in table.draft.item.laws for table in tables)
+    unfit = () if has_balance else (Role.OPENING, Role.CLOSING)
+    return {word: _(_TITLES[role]) for word, role in ANSWERS.items() if role not in unfit}
+
+
+def row_of(cell: str) -> int:
+    """Return the number of the row that a cell (C5) or a row (5) names; 0 for anything else."""
+    place = parse_cell_name(f"A{cell}" if cell.isdigit() else cell)
+    return place[0] + 1 if place else 0
+
+
+def choices_made(upload: Upload, file: str, sheet: str) -> list[RowChoice]:
+    """Return the answers about the rows of one sheet, from the top down."""
+    titles = answer_titles()
+    made = [
+        RowChoice(place[2], row_of(place[2]), titles[word])
+        for place, word in upload.rows.items()
+        if place[:2] == (file, sheet)
+    ]
+    return sorted(made, key=lambda choice: (choice.row, choice.cell))
+
+
+def row_parts(tables: Iterable[ImportedTable], row: int) -> list[tuple[str, str]]:
+    """Return title and cell of each part of a row that can be answered: two lists may stand side by side."""
+    parts: set[tuple[int, int]] = set()
+    for draft in (table.draft for table in tables):
+        added = {column for lacking in draft.added for column in lacking.columns}
+        own = [set(block.values()) - added for block in draft.columns]
+        # A column of dates may serve both blocks, and an answer in it would hold for both.
+        apart = [columns.difference(*(other for other in own if other is not columns)) for columns in own]
+        parts |= {(min(columns), max(columns)) for columns in apart if columns and len(own) > 1}
+    if len(parts) < 2:
+        return [(_("第 {row} 行是：").format(row=row), str(row))]
+    text = _("第 {row} 行的 {first} 至 {last} 列是：")
+    return [
+        (text.format(row=row, first=column_name(first), last=column_name(last)), cell_name(row - 1, last))
+        for first, last in sorted(parts)
+    ]

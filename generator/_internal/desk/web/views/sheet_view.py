@@ -1,0 +1,261 @@
+"""A clerk's sheet as the page shows it: rows, column letters, findings and edits."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass
+from functools import lru_cache
+
+from generator._internal.checks.receipt_checks import receipts_in
+from generator._internal.formats.cells.grid import Cell, Grid, Kind, cell_name, column_name, parse_cell_name
+from generator._internal.importer.cell_findings import HIDDEN, CellFinding
+from generator._internal.importer.import_results import ImportedTable
+from generator._internal.messages import N_, _
+from generator._internal.model.item import Field
+from generator._internal.privacy.detectors.detect_personal_data import detect
+
+PAGE_ROWS = 200
+PAGE_COLUMNS = 40
+_AROUND_LIMIT = 100
+_HEAD_ROWS = 6
+_PERSONAL_DIGITS = 15
+_UNSHOWN = {
+    Kind.UNCOUNTED: N_("（公式没有算出结果）"),
+    Kind.LOST: N_("（数字太长，后几位丢了）"),
+}
+
+
+@dataclass(frozen=True, slots=True)
+class CellView:
+    """One cell: ``state`` is error, warning or ""; ``typed`` is the initial value of its input.
+
+    ``was`` is the text before the clerk's edit, None without an edit. ``choices`` are its
+    column's enum values. ``followed`` is the former text of a formula that has followed an edit.
+    """
+
+    name: str
+    text: str
+    typed: str
+    state: str
+    messages: tuple[str, ...]
+    was: str | None
+    is_open: bool
+    is_personal: bool
+    is_number: bool
+    choices: tuple[str, ...] = ()
+    followed: str | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class RowView:
+    """One row; ``left_out`` says why it is no record, ``before`` how many rows above it are not listed.
+
+    ``is_lone`` is set for a row with a single filled cell, such as a title.
+    """
+
+    number: int
+    cells: tuple[CellView, ...]
+    is_hidden: bool
+    state: str
+    left_out: str
+    before: int
+    is_lone: bool
+
+
+@dataclass(frozen=True, slots=True)
+class SheetView:
+    """One of the ``pages`` of a sheet, from row ``first`` on (0: the rows around the findings).
+
+    ``words`` are the values of its enum columns, by column letter.
+    """
+
+    columns: tuple[tuple[str, bool], ...]
+    rows: tuple[RowView, ...]
+    pages: tuple[tuple[int, int], ...]
+    first: int
+    after: int
+    height: int
+    findings_left: int
+    wider: tuple[int, ...]
+    left: int
+    words: tuple[tuple[str, tuple[str, ...]], ...] = ()
+
+
+@dataclass(frozen=True, slots=True)
+class Viewport:
+    """The requested part of a sheet: first row (0: around the findings) and column, open cell or row."""
+
+    first: int = 0
+    left: int = 0
+    cell: str = ""
+    row: int = 0
+
+
+def view_sheet(
+    grid: Grid,
+    edits: Mapping[str, str],
+    remarks: Sequence[CellFinding],
+    placed: Sequence[ImportedTable],
+    left_out: Mapping[int, str],
+    wanted: Viewport,
+    hides: Callable[[str], bool],
+    recalculated: Grid | None = None,
+) -> SheetView:
+    """Return the view of the uploaded ``grid`` with the clerk's edits, and its formulas ``recalculated``."""
+    uploaded, grid = grid, recalculated or grid
+    height, width = _extent(grid)
+    by_cell, by_row = _by_place(remarks)
+    personal = _personal_columns(remarks)
+    choices = _choices(placed)
+    records = {record.row for table in placed for record in table.draft.records}
+    opened = parse_cell_name(wanted.cell)
+    open_row = wanted.row or (opened[0] + 1 if opened else 0)
+    chosen, first, missing = _chosen_rows(height, sorted(by_row), wanted, open_row)
+    shown = range(wanted.left, min(width, wanted.left + PAGE_COLUMNS))
+
+    def cell_view(row: int, column: int) -> CellView:
+        name = cell_name(row, column)
+        cell_findings = by_cell.get(name, ())
+        cell = grid.rows[row][column]
+        is_personal = column in personal or any(r.finding.code.startswith("private-") for r in cell_findings)
+        raw = _text(cell)
+        is_hidden = is_personal or hides(raw)
+        before = HIDDEN if is_hidden else raw
+        text, typed = before, "" if is_hidden else _typed(cell)
+        was = None
+        if name in edits:
+            is_hidden = is_personal or hides(edits[name])
+            text = HIDDEN if is_hidden and edits[name] else edits[name]
+            typed, was = "" if is_hidden else edits[name], before
+        state = _worst(cell_findings)
+        saved = uploaded.rows[row][column]
+        return CellView(
+            name=name,
+            text=text,
+            typed=typed,
+            state=state,
+            messages=tuple(dict.fromkeys(r.finding.message for r in cell_findings)),
+            was=was,
+            is_open=state == "error" or name == wanted.cell or row + 1 == wanted.row,
+            is_personal=text == HIDDEN,
+            is_number=cell.kind is Kind.NUMBER,
+            choices=choices.get(column, ()) if row in records else (),
+            followed=None if saved is cell or is_hidden or hides(saved.text) else _text(saved),
+        )
+
+    rows, last = [], -1
+    for row in chosen:
+        cells = tuple(cell_view(row, column) for column in shown)
+        rows.append(
+            RowView(
+                number=row + 1,
+                cells=cells,
+                is_hidden=row in grid.hidden_rows,
+                state=_worst(by_row.get(row, ())),
+                left_out=left_out.get(row + 1, ""),
+                before=row - last - 1,
+                is_lone=sum(bool(cell.text) for cell in cells) == 1,
+            )
+        )
+        last = row
+    return SheetView(
+        columns=tuple((column_name(column), column in grid.hidden_columns) for column in shown),
+        rows=tuple(rows),
+        pages=tuple((start + 1, min(height, start + PAGE_ROWS)) for start in range(0, height, PAGE_ROWS)),
+        first=first,
+        after=height - last - 1,
+        height=height,
+        findings_left=missing,
+        wider=tuple(range(0, width, PAGE_COLUMNS)),
+        left=wanted.left,
+        words=tuple((column_name(column), choices[column]) for column in shown if column in choices),
+    )
+
+
+def personal_text_filter(offices: frozenset[str]) -> Callable[[str], bool]:
+    """Return a function that says whether a text is personal; telephones of ``offices`` are not."""
+
+    @lru_cache(maxsize=20_000)
+    def hides(text: str) -> bool:
+        digits = sum(map(str.isdigit, text))
+        return bool(text) and (digits >= _PERSONAL_DIGITS or bool(detect(text, offices=offices)))
+
+    return hides
+
+
+def _text(cell: Cell) -> str:
+    # A digest means nothing to a reader, and its digits look like a personal number.
+    captions = "；".join(receipt.caption for receipt in receipts_in(cell.text))
+    return captions or _(_UNSHOWN.get(cell.kind, cell.text))
+
+
+def _typed(cell: Cell) -> str:
+    return "" if cell.kind in (Kind.UNCOUNTED, Kind.LOST, Kind.ERROR) else cell.text
+
+
+def _extent(grid: Grid) -> tuple[int, int]:
+    """Return the number of rows and columns to show: the filled ones, and one more of each."""
+    height = width = 0
+    for number, row in enumerate(grid.rows, start=1):
+        filled = [index for index, cell in enumerate(row) if not cell.is_blank]
+        if filled:
+            height, width = number, max(width, filled[-1] + 1)
+    return min(len(grid.rows), height + 1), min(grid.width, width + 1)
+
+
+def _by_place(
+    remarks: Sequence[CellFinding],
+) -> tuple[dict[str, list[CellFinding]], dict[int, list[CellFinding]]]:
+    by_cell: dict[str, list[CellFinding]] = {}
+    by_row: dict[int, list[CellFinding]] = {}
+    for remark in remarks:
+        place = parse_cell_name(remark.cell)
+        if place is not None:
+            by_cell.setdefault(remark.cell, []).append(remark)
+            by_row.setdefault(place[0], []).append(remark)
+        elif remark.cell.isdigit():
+            by_row.setdefault(int(remark.cell) - 1, []).append(remark)
+    return by_cell, by_row
+
+
+def _personal_columns(remarks: Sequence[CellFinding]) -> set[int]:
+    letters = [remark.cell for remark in remarks if remark.finding.code == "sheet-personal-column"]
+    places = (parse_cell_name(f"{name}1") for name in letters)
+    return {place[1] for place in places if place is not None}
+
+
+def _choices(tables: Sequence[ImportedTable]) -> dict[int, tuple[str, ...]]:
+    """Return the values of each enum column, by its index in the sheet."""
+    choices: dict[int, tuple[str, ...]] = {}
+    for table in tables:
+        for column in table.draft.item.schema.fields:
+            for block in table.draft.columns:
+                if column.name in block and (words := allowed_words(column)):
+                    choices[block[column.name]] = words
+    return choices
+
+
+def allowed_words(column: Field) -> tuple[str, ...]:
+    """Return the values of an enum column, or () for any other."""
+    return tuple(str(word) for word in column.constraints.get("enum", ()))
+
+
+def _worst(remarks: Sequence[CellFinding]) -> str:
+    if not remarks:
+        return ""
+    return "error" if any(remark.finding.is_error for remark in remarks) else "warning"
+
+
+def _chosen_rows(
+    height: int, finding_rows: Sequence[int], viewport: Viewport, open_row: int
+) -> tuple[list[int], int, int]:
+    """Return the rows to show, their page's first row (0: an excerpt), and how many finding rows remain."""
+    if height <= PAGE_ROWS:
+        return list(range(height)), 1, 0
+    if not viewport.first and not open_row and finding_rows:
+        listed = list(finding_rows)[:_AROUND_LIMIT]
+        near = {row + step for row in listed for step in (-1, 0, 1)}
+        rows = sorted({*range(_HEAD_ROWS), *near} & set(range(height)))
+        return rows, 0, len(finding_rows) - len(listed)
+    start = (max(viewport.first or open_row, 1) - 1) // PAGE_ROWS * PAGE_ROWS
+    return list(range(min(start, height), min(height, start + PAGE_ROWS))), start + 1, 0

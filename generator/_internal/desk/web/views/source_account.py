@@ -1,0 +1,33 @@
+"""Reads the text that a document is filled from, and accounts for its lines."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from generator._internal.desk.web.uploads import Upload, UploadStore
+from generator._internal.importer.documents.fields.document_account import settled_lines
+from generator._internal.importer.documents.fields.recognise_document import (
+    RecognisedDocument,
+    recognise_document,
+)
+from generator._internal.importer.documents.reading.text_source import Block, SourceError, read_source
+from generator._internal.model.item import DisclosureItem
+
+
+def source_blocks(uploads: UploadStore, upload: Upload) -> tuple[str, tuple[Block, ...]]:
+    """Return name and blocks of a document's source; ("", ()) where nothing can be read."""
+    for name, content in uploads.contents(upload):
+        # Of a workbook with several statements, each document has one sheet.
+        sheet = next((sheet for file, sheet in upload.sheets if file == name), "")
+        try:
+            return name, read_source(name, content, sheet)
+        except SourceError:
+            return "", ()
+    return "", ()
+
+
+def account_of(uploads: UploadStore, upload: Upload, item: DisclosureItem) -> RecognisedDocument:
+    """Return the reading of a document's source, with the fates of its lines after the clerk's edits."""
+    recognised = recognise_document(item, source_blocks(uploads, upload)[1])
+    lines = settled_lines(item, recognised.lines, upload.document or {}, upload.left_out)
+    return replace(recognised, lines=lines)

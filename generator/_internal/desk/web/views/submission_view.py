@@ -1,0 +1,105 @@
+"""Describes and previews the submissions that wait for a reviewer."""
+
+from __future__ import annotations
+
+import hashlib
+
+from generator._internal.config.people import folders_without_permission
+from generator._internal.desk.submissions.submission_message import csv_cells
+from generator._internal.desk.submissions.submission_service import Conflict, Reviewer, Submission
+from generator._internal.desk.web.app_context import AppContext
+from generator._internal.desk.web.build_submission import open_line
+from generator._internal.desk.web.preview_site import DraftChange
+from generator._internal.desk.web.table_location import parse_table_path
+from generator._internal.desk.web.uploads import UploadNotFoundError
+from generator._internal.desk.web.views.diff_view import TableChanges, describe_diff, table_changes
+from generator._internal.desk.web.views.receipt_views import ReceiptRow, new_receipts
+from generator._internal.importer.prove.preview_checks import StagedTable
+from generator._internal.messages import _
+from generator._internal.model.resource import Publication
+from generator._internal.model.village import Village
+
+
+def submission_slug(name: str) -> str:
+    """Return a submission's short name for URLs: branch names contain slashes."""
+    return hashlib.sha256(name.encode()).hexdigest()[:16]
+
+
+def submission_named(desk: AppContext, short: str) -> Submission:
+    """Return a submission by its short name; raises UploadNotFoundError."""
+    for submission in desk.office.submissions():
+        if submission_slug(submission.name) == short:
+            return submission
+    raise UploadNotFoundError(short)
+
+
+def reviewers_for(desk: AppContext, submission: Submission) -> list[Reviewer]:
+    """Return who may sign for a submission."""
+    folders = folders_of(desk, submission)
+    return [
+        reviewer
+        for reviewer in desk.office.reviewers()
+        if not folders_without_permission(reviewer.places, folders)
+    ]
+
+
+def folders_of(desk: AppContext, submission: Submission) -> set[str]:
+    """Return the folders of the villages that a submission changes."""
+    locations = [parse_table_path(path, desk.snapshot()) for path in submission.paths]
+    return {location.village.folder for location in locations if location is not None}
+
+
+def changes_in(desk: AppContext, submission: Submission) -> list[TableChanges]:
+    """Return what a submission changes, table by table."""
+    snapshot = desk.snapshot()
+    found = []
+    for shown, before, after in desk.office.tables_of(submission.name):
+        location = parse_table_path(shown, snapshot)
+        if location is None:
+            found.append(TableChanges(shown, shown, _("另外的文件"), (), 0, False))
+        else:
+            found.append(table_changes(location, before, after))
+    return found
+
+
+def new_receipts_of(desk: AppContext, submission: Submission) -> list[ReceiptRow]:
+    """Return the new receipts of a submission, row by row: the reviewer looks at each."""
+    snapshot = desk.snapshot()
+    found: list[ReceiptRow] = []
+    for shown, before, after in desk.office.tables_of(submission.name):
+        location = parse_table_path(shown, snapshot)
+        if location is not None:
+            found += new_receipts(snapshot.config, location, before, after)
+    return found
+
+
+def changes_of_submission(desk: AppContext, submission: Submission) -> tuple[DraftChange, ...]:
+    """Return the tables and register lines to preview for a submission."""
+    snapshot = desk.snapshot()
+    registers = desk.office.registers_of(submission.name)
+    schema = snapshot.config.catalogue.register.schema
+    columns = [column.name for column in schema.columns_of(())]
+    grouped: dict[str, tuple[Village, list[StagedTable], list[Publication]]] = {}
+    for shown, _before, after in desk.office.tables_of(submission.name):
+        location = parse_table_path(shown, snapshot)
+        if location is None:
+            continue
+        _village, tables, lines = grouped.setdefault(location.village.slug, (location.village, [], []))
+        if after:
+            tables.append(StagedTable(location.item, location.period, location.slug, shown, after))
+        if shown in registers:
+            cells = dict(zip(columns, csv_cells(registers[shown]), strict=False))
+            lines.append(open_line(location.item.name, location.stem, cells))
+    return tuple(
+        DraftChange(village, tuple(tables), tuple(lines)) for village, tables, lines in grouped.values()
+    )
+
+
+def clash_view(desk: AppContext, clash: Conflict) -> tuple[Conflict, TableChanges]:
+    """Return a conflict with its changes described, from theirs to ours."""
+    location = parse_table_path(clash.path, desk.snapshot())
+    if location is None:
+        return clash, TableChanges(clash.title, clash.path, _("内容不同"), (), 0, False)
+    if location.item.is_document:
+        return clash, table_changes(location, clash.theirs, clash.ours)
+    return clash, describe_diff(location.title, clash.path, location.item, clash.difference)

@@ -1,0 +1,316 @@
+"""The parts of an upload's page around the sheet: tabs, tables, findings and mapping forms."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass, replace
+
+from generator._internal.config.county_config import mask_digits
+from generator._internal.desk.web.import_cache import (
+    HEADING_QUESTIONS,
+    ROW_QUESTIONS,
+    SIDES_QUESTION,
+    ImportedUpload,
+)
+from generator._internal.desk.web.uploads import TableHints, Upload
+from generator._internal.desk.web.views.diff_view import change_counts
+from generator._internal.desk.web.views.hints import hint_of
+from generator._internal.desk.web.views.proof_view import ProofView, proof_of
+from generator._internal.desk.web.views.sheet_view import allowed_words
+from generator._internal.formats.cells.grid import Grid, parse_cell_name
+from generator._internal.formats.cells.normalise_label import normalise_label
+from generator._internal.importer.cell_findings import HIDDEN, TO_CORRECT, CellFinding
+from generator._internal.importer.import_results import HELD, REPLACED, ImportedTable
+from generator._internal.importer.recognise.rows.row_words import Role, answer_word
+from generator._internal.importer.write.import_target import NEW, SAME
+from generator._internal.messages import N_, _
+
+PAGE_FINDINGS = 40
+UNSURE_CATEGORY = "sheet-category-unsure"
+_STATES = {
+    NEW: (N_("新的一期"), "new"),
+    SAME: (N_("与已公开的相同，不用再交"), "same"),
+    REPLACED: (N_("要换掉已有的内容"), "replaced"),
+    HELD: (N_("改好错误才能提交"), "held"),
+}
+# Further findings that mean a sheet's identity must be asked for.
+_PLACING = frozenset({"period-kind", "item-not-applicable", "schema-not-valid", "sheet-twice"})
+_ONLY_ANSWERS = {
+    "sheet-households": (Role.OTHER,),
+    "sheet-month-differs": (Role.ENTRY,),
+    "sheet-opening-earlier": (Role.OPENING,),
+    "sheet-note-meaning": (Role.OTHER,),
+    "sheet-total-name": (Role.TOTAL,),
+    "sheet-row-ended": (Role.ENTRY,),
+    "sheet-remark-meaning": (Role.ENTRY,),
+    "sheet-party-is-village": (Role.ENTRY,),
+    "sheet-debt-side": (Role.ENTRY, Role.OTHER),
+}
+
+
+@dataclass(frozen=True, slots=True)
+class Tab:
+    """One sheet of one file; a file that cannot be opened has one tab without a grid."""
+
+    file: str
+    number: int
+    sheet: str
+    title: str
+    grid: Grid | None
+    remarks: tuple[CellFinding, ...]
+    is_hidden: bool = False
+    read_back: tuple[CellFinding, ...] = ()
+
+    @property
+    def errors(self) -> int:
+        """Return how many errors this sheet has."""
+        return sum(remark.finding.is_error for remark in self.remarks)
+
+    @property
+    def warnings(self) -> int:
+        """Return how many warnings this sheet has."""
+        return len(self.remarks) - self.errors
+
+
+def tabs_of(imported: ImportedUpload) -> list[Tab]:
+    """Return the sheets of all files, in their order."""
+    tabs = []
+    several = len(imported.upload.files) > 1
+    read_back = imported.report.read_back()
+    for number, file in enumerate(imported.upload.files):
+        remarks = [remark for name, remark in imported.remarks if name == file]
+        book = imported.report.books.get(file)
+        grids = [grid for grid in book.grids if grid.name != TO_CORRECT] if book else []
+        of_file = tuple(remark for remark in remarks if not remark.sheet)
+        if not grids:
+            tabs.append(Tab(file, number, "", file, None, of_file))
+        for place, grid in enumerate(grids):
+            of_sheet = tuple(remark for remark in remarks if remark.sheet == grid.name)
+            name = mask_digits(grid.name)
+            title = f"{file} · {name}" if several else name
+            findings = (*of_file, *of_sheet) if place == 0 else of_sheet
+            by_rule = tuple(r for source, r in read_back if source == file and r.sheet in ("", grid.name))
+            tabs.append(Tab(file, number, grid.name, title, grid, findings, grid.is_hidden, by_rule))
+    return tabs
+
+
+def filled_by_rule(tab: Tab) -> list[str]:
+    """Return what was filled in by rule, each once; the categories that are unsure are marked instead."""
+    findings = (remark.finding for remark in tab.read_back)
+    return list(dict.fromkeys(finding.message for finding in findings if finding.code != UNSURE_CATEGORY))
+
+
+@dataclass(frozen=True, slots=True)
+class TableView:
+    """One recognised table: its title, its source and its state."""
+
+    title: str
+    file: str
+    sheet: str
+    rows: int
+    state: str
+    kind: str
+    detail: str
+    is_private: bool
+    proof: ProofView | None = None
+
+
+def recognised_tables(imported: ImportedUpload) -> list[TableView]:
+    """Return a view of each recognised table."""
+    return [_table(table, imported.upload) for table in imported.report.placed]
+
+
+def _table(table: ImportedTable, upload: Upload) -> TableView:
+    draft = table.draft
+    title, kind = _STATES[table.state]
+    state = _(title)
+    if table.target.shown in upload.given_up:
+        state, kind = _("已经交了，或不交了"), "same"
+    detail = "，".join(change_counts(table.target.difference)) if table.state == REPLACED else ""
+    title = " ".join(
+        (draft.village.name, draft.period.title, draft.item.schemes.get(draft.slug, draft.item.title))
+    )
+    proof = None if draft.item.is_document else proof_of(table, upload)
+    rows = len(draft.records)
+    return TableView(title, table.file, draft.sheet, rows, state, kind, detail, draft.item.is_private, proof)
+
+
+@dataclass(frozen=True, slots=True)
+class FindingView:
+    """One finding with its cell; ``hint`` is "" when the previous finding has the same hint.
+
+    ``is_in_picture`` is set when the cell came from a picture, whose crop can be shown. A question
+    ``asks_row``, or asks the sense of the two headings in ``sides``: 借, then 贷. Where only some roles
+    can answer it, they are its ``answers``.
+    """
+
+    cell: str
+    column: str
+    message: str
+    hint: str
+    is_error: bool
+    is_in_picture: bool = False
+    asks_row: bool = False
+    sides: tuple[str, ...] = ()
+    answers: tuple[str, ...] = ()
+
+
+@dataclass(frozen=True, slots=True)
+class FindingsView:
+    """A page of findings, errors first; ``before`` and ``after`` are where the neighbouring pages begin."""
+
+    listed: tuple[FindingView, ...]
+    first: int
+    total: int
+    before: int | None
+    after: int | None
+
+
+def findings_of(imported: ImportedUpload, tab: Tab | None, first: int) -> FindingsView:
+    """Return the findings of a sheet from the ``first`` on."""
+    remarks = sorted(tab.remarks, key=_order) if tab else []
+    # Both headings are marked in the grid, but they are one question.
+    asked = {_sides(remark): remark for remark in reversed(remarks)}
+    remarks = [remark for remark in remarks if not _sides(remark) or asked[_sides(remark)] is remark]
+    first = first if first < len(remarks) else 0
+    listed, last_hint = [], ""
+    for remark in remarks[first : first + PAGE_FINDINGS]:
+        finding, hint = remark.finding, hint_of(remark.finding)
+        # Consecutive findings with the same hint show it once.
+        shown = "" if hint == last_hint else hint
+        last_hint = hint
+        column = finding.place.column or ""
+        seen = tab.grid.seen if tab is not None and tab.grid is not None else {}
+        is_in_picture = finding.is_error and parse_cell_name(remark.cell) in seen
+        view = FindingView(remark.cell, column, finding.message, shown, finding.is_error, is_in_picture)
+        view = replace(view, answers=tuple(map(answer_word, _ONLY_ANSWERS.get(finding.code, ()))))
+        listed.append(replace(view, asks_row=finding.code in ROW_QUESTIONS, sides=_sides(remark)))
+    after = first + PAGE_FINDINGS
+    return FindingsView(
+        tuple(listed),
+        first,
+        len(remarks),
+        max(0, first - PAGE_FINDINGS) if first else None,
+        after if after < len(remarks) else None,
+    )
+
+
+def _sides(remark: CellFinding) -> tuple[str, ...]:
+    if remark.finding.code != SIDES_QUESTION:
+        return ()
+    # The facts are quoted for a shell.
+    return tuple(str(remark.finding.facts[side]).strip('"') for side in ("debit", "credit"))
+
+
+def _order(remark: CellFinding) -> tuple[bool, str, int, str]:
+    place = parse_cell_name(remark.cell)
+    row = place[0] + 1 if place else int(remark.cell) if remark.cell.isdigit() else 0
+    return (not remark.finding.is_error, remark.finding.code, row, remark.cell)
+
+
+@dataclass(frozen=True, slots=True)
+class PlaceView:
+    """The village, item and period given for a sheet; ``is_asked`` when the clerk must supply them."""
+
+    says: TableHints
+    is_asked: bool
+
+
+def place_view(imported: ImportedUpload, tab: Tab) -> PlaceView:
+    """Return the form for a sheet's village, item and period."""
+    codes = {remark.finding.code for remark in tab.remarks}
+    asked = any(code.startswith(("sheet-item-", "sheet-village-", "sheet-period-")) for code in codes)
+    return PlaceView(imported.upload.said_of(tab.file, tab.sheet), asked or bool(codes & _PLACING))
+
+
+@dataclass(frozen=True, slots=True)
+class MappingView:
+    """The form in which a clerk maps headings, missing columns and spellings.
+
+    ``headings`` are (heading, mapped column), ``missing`` (column, constant, enum values, description),
+    ``spellings`` (column, spelling, mapped value, enum values).
+    """
+
+    headings: tuple[tuple[str, str | None], ...]
+    columns: tuple[str, ...]
+    missing: tuple[tuple[str, str, tuple[str, ...], str], ...]
+    spellings: tuple[tuple[str, str, str, tuple[str, ...]], ...]
+    is_asked: bool
+
+
+def mapping_view(
+    imported: ImportedUpload, tab: Tab, placed: Sequence[ImportedTable], hides: Callable[[str], bool]
+) -> MappingView | None:
+    """Return the form that maps a sheet's headings and words; None where there is nothing to map."""
+    if tab.grid is None:
+        return None
+    upload = imported.upload
+    questions = [remark for remark in tab.remarks if remark.finding.code in HEADING_QUESTIONS]
+    states = [remark for remark in tab.remarks if remark.finding.code == "sheet-state"]
+    missing = [r.finding.place.column or "" for r in tab.remarks if r.finding.code == "sheet-column-missing"]
+    # A column that was left out may be the one that is missing.
+    left = [remark for remark in tab.remarks if missing and remark.finding.code == "sheet-heading-left"]
+    texts = (_heading_in(imported, tab, remark) for remark in (*questions, *states, *left))
+    headings = {text: upload.columns.get(text) for text in texts if text}
+    headings |= {text: name for text, name in upload.columns.items() if _has_heading(tab.grid, text)}
+    names = [*missing, *(name for name in upload.constants if name not in missing)]
+    fields = {column.name: column for table in placed for column in table.draft.item.schema.fields}
+    spellings: dict[tuple[str, str], str] = {}
+    for remark in tab.remarks:
+        if remark.finding.code == "cell-enum" and (text := _text_at(imported, tab, remark.cell)):
+            spellings.setdefault((remark.finding.place.column or "", text), "")
+    unsure = {r.finding.place.line for r in tab.read_back if r.finding.code == UNSURE_CATEGORY}
+    for draft in (table.draft for table in placed):
+        kind, lead = (draft.item.schema.name_of(role) or "" for role in ("category", "lead"))
+        asked = (r for r in draft.records if r.row + 1 in unsure and r.sheet == tab.sheet)
+        spellings |= {(kind, record.cells[lead]): "" for record in asked if lead}
+    spellings |= upload.values
+    if not (headings or names or spellings):
+        return None
+    return MappingView(
+        headings=tuple((text, name) for text, name in headings.items() if not hides(text)),
+        columns=tuple(fields) or _all_columns(imported, tab),
+        missing=tuple(
+            (
+                name,
+                upload.constants.get(name, ""),
+                allowed_words(fields[name]) if name in fields else (),
+                fields[name].description if name in fields else "",
+            )
+            for name in names
+        ),
+        spellings=tuple(
+            (name, text, word, allowed_words(fields[name]))
+            for (name, text), word in spellings.items()
+            if name in fields and not hides(text)
+        ),
+        is_asked=bool(questions or missing),
+    )
+
+
+def _all_columns(imported: ImportedUpload, tab: Tab) -> tuple[str, ...]:
+    item = imported.upload.said_of(tab.file, tab.sheet).item
+    versions = imported.snapshot.config.catalogue.versions.get(item, ())
+    return tuple(column.name for column in versions[-1].schema.fields) if versions else ()
+
+
+def _heading_in(imported: ImportedUpload, tab: Tab, remark: CellFinding) -> str:
+    """Return the heading that a finding asks about; one of several rows is more than its cell's text."""
+    text = _text_at(imported, tab, remark.cell)
+    heading = str(remark.finding.facts.get("heading", HIDDEN))
+    return text if heading in (HIDDEN, normalise_label(text)) else heading
+
+
+def _text_at(imported: ImportedUpload, tab: Tab, cell: str) -> str:
+    place = parse_cell_name(cell)
+    if place is None or tab.grid is None or place[0] >= len(tab.grid.rows) or place[1] >= tab.grid.width:
+        return ""
+    return imported.upload.mends.get(
+        (tab.file, tab.sheet, cell), tab.grid.rows[place[0]][place[1]].text
+    ).strip()
+
+
+def _has_heading(grid: Grid, text: str) -> bool:
+    cells = (cell for row in grid.rows[:20] for cell in row if not cell.is_blank)
+    # The text of a heading of several rows ends with that of its lowest cell.
+    return any(normalise_label(text).endswith(normalise_label(cell.text)) for cell in cells)

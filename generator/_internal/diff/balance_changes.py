@@ -1,0 +1,173 @@
+"""Computes a money table's opening and closing balances, and finds the cells that are derived."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from decimal import Decimal
+from typing import Any
+
+from generator._internal.diff.text_table import ZERO, TextTable, cell_number
+from generator._internal.model.item import DisclosureItem
+
+Series = tuple[str, ...]
+
+
+@dataclass(frozen=True, slots=True)
+class BalanceChange:
+    """By how much the opening and the closing balance of one series moved, in ``unit``.
+
+    ``series`` is its label, or "" if there is only one series or the label would name a person. One that
+    ``is_new`` or ``is_gone`` stands in only one of the two versions. ``cell`` is the column and line in which
+    the later version states the opening. That ``is_typed`` where no earlier period is known to explain it.
+    """
+
+    series: str
+    unit: str
+    opening: Decimal
+    closing: Decimal
+    is_new: bool = field(default=False, compare=False)
+    is_gone: bool = field(default=False, compare=False)
+    cell: tuple[str, int] | None = field(default=None, compare=False)
+    is_typed: bool = field(default=False, compare=False)
+
+
+@dataclass(frozen=True, slots=True)
+class BalanceSummary:
+    """One version of a money table: ``opening`` and ``closing`` per series, in order of appearance.
+
+    If the file leaves an opening empty, it is absent here and the closing counts from zero. ``following``
+    holds the (column, line) of each balance that follows from other cells, ``stated`` that of each opening.
+    """
+
+    opening: Mapping[Series, Decimal]
+    closing: Mapping[Series, Decimal]
+    following: frozenset[tuple[str, int]]
+    unit: str = ""
+    shown: tuple[bool, ...] = field(default=())
+    stated: Mapping[Series, tuple[str, int]] = field(default_factory=dict)
+
+    def explains(self, column: str, line: int) -> bool:
+        """Return whether the balance in this cell follows from other cells."""
+        return (column, line) in self.following
+
+
+def summarise_balances(table: TextTable, names: Sequence[str], item: DisclosureItem) -> BalanceSummary | None:
+    """Return the balances of each series in ``table``, whose columns are called ``names``.
+
+    Returns None if the item has no balance check, or this version lacks a needed column or its totals.
+    """
+    if "running_balance" in item.laws:
+        return _ledger(table, names, item)
+    if "period_balance" in item.laws:
+        options = item.laws["period_balance"]
+        return _summary(table, names, item) if "kind" in options else _statement(table, names, item)
+    return None
+
+
+def effects_of(old: BalanceSummary, new: BalanceSummary) -> tuple[BalanceChange, ...]:
+    """Return the change of each series whose opening or closing balance differs."""
+    effects = []
+    for series in dict.fromkeys((*old.closing, *new.closing)):
+        opening = new.opening.get(series, ZERO) - old.opening.get(series, ZERO)
+        closing = new.closing.get(series, ZERO) - old.closing.get(series, ZERO)
+        if any(series in version.closing and series not in version.opening for version in (old, new)):
+            # If a version states no opening, only the net flows can be compared.
+            opening, closing = ZERO, closing - opening
+        if opening or closing:
+            label = [part for part, is_shown in zip(series, new.shown, strict=True) if is_shown]
+            is_new, is_gone = series not in old.closing, series not in new.closing
+            cell = new.stated.get(series)
+            effects.append(BalanceChange(" ".join(label), new.unit, opening, closing, is_new, is_gone, cell))
+    return tuple(effects)
+
+
+def _ledger(table: TextTable, names: Sequence[str], item: DisclosureItem) -> BalanceSummary | None:
+    by = _series_columns(item, "running_balance")
+    roles = [item.schema.name_of(role) for role in ("income", "expense", "balance")]
+    places = _places(names, (*by, *roles))
+    if places is None:
+        return None
+    income, expense, balance = places[len(by) :]
+    opening: dict[Series, Decimal] = {}
+    last: dict[Series, Decimal] = {}
+    flows: dict[Series, Decimal] = {}
+    following, cells = set(), {}
+    column = str(roles[2])
+    for row, line in zip(table.rows(), table.lines, strict=True):
+        series = tuple(row[place] for place in places[: len(by)])
+        moved = cell_number(row[income]) - cell_number(row[expense])
+        flows[series] = flows.get(series, ZERO) + moved
+        stated = cell_number(row[balance]) if row[balance] else last.get(series, ZERO) + moved
+        if series not in last or stated == last[series] + moved:
+            following.add((column, line))
+        if row[balance] and series not in opening:
+            opening[series] = stated - flows[series]
+            cells[series] = column, line
+        last[series] = stated
+    return replace(_balance_summary(item, by, column, opening, last, following), stated=cells)
+
+
+def _statement(table: TextTable, names: Sequence[str], item: DisclosureItem) -> BalanceSummary | None:
+    by = _series_columns(item, "period_balance")
+    roles = [item.schema.name_of(role) for role in ("opening", "income", "expense", "closing")]
+    places = _places(names, (*by, *roles))
+    if places is None:
+        return None
+    opening: dict[Series, Decimal] = {}
+    closing: dict[Series, Decimal] = {}
+    following, cells = set(), {}
+    for row, line in zip(table.rows(), table.lines, strict=True):
+        series = tuple(row[place] for place in places[: len(by)])
+        start, income, expense, end = (cell_number(row[place]) for place in places[len(by) :])
+        if row[places[len(by)]]:
+            opening[series] = opening.get(series, ZERO) + start
+            cells[series] = str(roles[0]), line
+        end = end if row[places[-1]] else start + income - expense
+        closing[series] = closing.get(series, ZERO) + end
+        following.add((str(roles[0]), line))
+        if start + income - expense == end:
+            following.add((str(roles[3]), line))
+    return replace(_balance_summary(item, by, str(roles[3]), opening, closing, following), stated=cells)
+
+
+def _summary(table: TextTable, names: Sequence[str], item: DisclosureItem) -> BalanceSummary | None:
+    options = item.laws["period_balance"]
+    by = _series_columns(item, "period_balance")
+    places = _places(names, (*by, options["kind"], options["label"], options["amount"]))
+    if places is None:
+        return None
+    sums: dict[str, dict[Series, Decimal]] = {options["opening"]: {}, options["closing"]: {}}
+    for row in table.rows():
+        kind, label, amount = (row[place] for place in places[len(by) :])
+        if label == options["total"] and kind in sums:
+            if not amount:
+                return None  # the total is left to be derived
+            sums[kind][tuple(row[place] for place in places[: len(by)])] = cell_number(amount)
+    opening, closing = sums[options["opening"]], sums[options["closing"]]
+    return _balance_summary(item, by, options["amount"], opening, closing, set())
+
+
+def _balance_summary(
+    item: DisclosureItem,
+    by: Series,
+    column: str,
+    opening: Mapping[Series, Decimal],
+    closing: Mapping[Series, Decimal],
+    following: set[tuple[str, int]],
+) -> BalanceSummary:
+    shown = tuple(not item.schema.field_named(name).privacy for name in by)
+    unit = item.schema.field_named(column).unit
+    return BalanceSummary(opening, closing, frozenset(following), unit, shown)
+
+
+def _series_columns(item: DisclosureItem, check: str) -> Series:
+    options: Mapping[str, Any] = item.laws[check]
+    return tuple(options.get("by", ()))
+
+
+def _places(names: Sequence[str], wanted: Sequence[str | None]) -> list[int] | None:
+    """Return the positions of the ``wanted`` columns, or None if one is missing."""
+    positions = {name: place for place, name in enumerate(names)}
+    places = [positions[name] for name in wanted if name in positions]
+    return places if len(places) == len(wanted) else None

@@ -1,0 +1,137 @@
+"""Compares two periods of an item within one snapshot: row by row, or by sums for a ledger."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
+from decimal import Decimal
+
+from generator._internal.config.county_config import CountyConfig
+from generator._internal.diff.balance_changes import BalanceChange, effects_of, summarise_balances
+from generator._internal.diff.compare_snapshots import FileDiff, SnapshotDiff, is_within, redacted
+from generator._internal.diff.file_diff import FileChanges, TableChange, tables_by_part
+from generator._internal.diff.manual_changes import entered_of
+from generator._internal.diff.snapshots import Snapshot
+from generator._internal.diff.table_diff import compare_tables
+from generator._internal.diff.text_table import EMPTY, ZERO, CompareProblem, Row, TextTable, cell_number
+from generator._internal.model.item import DisclosureItem, TableSchema
+from generator._internal.model.period import read_stem
+from generator._internal.records.record_path import RecordPath, parse_record_path
+
+_SUMMED_BY = ("entity", "category")
+
+
+def compare_periods(
+    state: Snapshot,
+    config: CountyConfig,
+    names: Mapping[str, str],
+    periods: tuple[str, str],
+    below: tuple[str, ...] = (),
+) -> SnapshotDiff:
+    """Return how the second of ``periods`` differs from the first, for each item that has both.
+
+    A ledger has different entries in every period, so its sums by entity and category are compared. Rows of
+    other tables are matched by their subject. ``below`` restricts the folders or files.
+    """
+    files, looked_at = [], 0
+    for path in sorted(state.marks):
+        subject = parse_record_path(path, config)
+        if subject.item is None or subject.item.is_document:
+            continue
+        period, slug = read_stem(subject.stem)
+        if period.text != periods[0] or (below and not is_within(path, below)):
+            continue
+        stem = f"{periods[1]}--{slug}" if slug else periods[1]
+        folder, _slash, name = path.rpartition("/")
+        later = f"{folder}/{name.replace(subject.stem, stem, 1)}"
+        if later not in state.marks:
+            continue
+        looked_at += 1
+        other = parse_record_path(later, config)
+        changes = _changes(state.read(path), state.read(later), subject, other)
+        if changes:
+            title = f"{names.get(subject.village, '')} {subject.title} → {other.title}".strip()
+            files.append(FileDiff(other, title, "changed", redacted(changes)))
+    return SnapshotDiff(periods[0], periods[1], tuple(files), looked_at=looked_at)
+
+
+def _changes(
+    before: bytes | None, after: bytes | None, subject: RecordPath, later: RecordPath
+) -> FileChanges:
+    old, new = tables_by_part(before, subject), tables_by_part(after, later)
+    if isinstance(old, CompareProblem):
+        return FileChanges(refusal=old, unread="before")
+    if isinstance(new, CompareProblem):
+        return FileChanges(refusal=new, unread="after")
+    item = later.item
+    assert item is not None
+    earlier, now = old.get("", EMPTY), new.get("", EMPTY)
+    effects: tuple[BalanceChange, ...] = ()
+    schemas = [item.schema]
+    if item.is_private:
+        schemas = [TableSchema((), earlier.columns[:1])]
+    elif "running_balance" in item.laws:
+        effects = _effects(earlier, now, item)
+        schema = _sum_schema(item.schema)
+        earlier, now, schemas = _sums(earlier, schema), _sums(now, schema), [schema]
+    elif key := _lasting_key(item):
+        schemas.insert(0, TableSchema(item.schema.fields, key))
+        # Row numbers are irrelevant once rows are matched by their subject.
+        numbers = [name for name in item.schema.primary_key if name not in key]
+        earlier, now = _without(earlier, numbers), _without(now, numbers)
+    for schema in schemas:
+        difference = compare_tables(earlier, now, schema)
+        if not isinstance(difference, CompareProblem):
+            entered = replace(entered_of(difference, earlier, now, schema, None), effects=effects)
+            is_same = not difference and not effects
+            return FileChanges(() if is_same else (TableChange("", schema, difference, entered, now),))
+    assert isinstance(difference, CompareProblem)
+    return FileChanges(refusal=difference)
+
+
+def _lasting_key(item: DisclosureItem) -> tuple[str, ...]:
+    """Return the columns that identify a row across periods, taken from the item's "total" check."""
+    check = item.laws.get("total", {})
+    return (*check.get("by", ()), str(check["label"])) if "label" in check else ()
+
+
+def _without(table: TextTable, names: Sequence[str]) -> TextTable:
+    """Return a table without some of its columns."""
+    remaining = [place for place, name in enumerate(table.columns) if name not in names]
+    rows = [tuple(row[place] for place in remaining) for row in table.rows()]
+    return TextTable(tuple(table.columns[place] for place in remaining), rows, table.lines)
+
+
+def _effects(before: TextTable, after: TextTable, item: DisclosureItem) -> tuple[BalanceChange, ...]:
+    old, new = (
+        summarise_balances(before, before.columns, item),
+        summarise_balances(after, after.columns, item),
+    )
+    return effects_of(old, new) if old is not None and new is not None else ()
+
+
+def _sum_schema(schema: TableSchema) -> TableSchema:
+    """Return the schema of a ledger's sums: entity, category, income and expense."""
+    key_fields = [field for field in schema.fields if field.role in _SUMMED_BY and not field.privacy]
+    money = [field for field in schema.fields if field.role in ("income", "expense")]
+    return TableSchema((*key_fields, *money), tuple(field.name for field in key_fields))
+
+
+def _sums(table: TextTable, schema: TableSchema) -> TextTable:
+    """Return a ledger's sums by entity and category, without rows that are all zero."""
+    places = {name: place for place, name in enumerate(table.columns)}
+    money = [field.name for field in schema.fields if field.name not in schema.primary_key]
+    sums: dict[tuple[str, ...], list[Decimal]] = {}
+    for row in table.rows():
+        key = tuple(row[places[name]] if name in places else "" for name in schema.primary_key)
+        totals = sums.setdefault(key, [ZERO] * len(money))
+        for index, name in enumerate(money):
+            if name in places:
+                totals[index] += cell_number(row[places[name]])
+    rows: list[Row] = [
+        (*key, *(str(value) if value else "" for value in totals))
+        for key, totals in sums.items()
+        if any(totals)
+    ]
+    # Sums have no line number.
+    return TextTable(tuple(field.name for field in schema.fields), rows, [0] * len(rows))

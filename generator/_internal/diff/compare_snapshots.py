@@ -1,0 +1,209 @@
+"""Compares two snapshots of a county's records file by file, and summarises the result."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping
+from dataclasses import dataclass, field, replace
+from decimal import Decimal
+
+from generator._internal.config.county_config import CountyConfig
+from generator._internal.diff.file_diff import (
+    MISSING,
+    FileChanges,
+    TableChange,
+    compare_versions,
+    count_followers,
+)
+from generator._internal.diff.manual_changes import AmountChange, largest_of, weight_of
+from generator._internal.diff.redaction import redact_difference, redact_manual_changes, redact_table
+from generator._internal.diff.snapshots import Snapshot
+from generator._internal.diff.table_diff import RowAt
+from generator._internal.diff.text_table import ZERO
+from generator._internal.model.period import read_stem
+from generator._internal.records.record_path import RecordPath, parse_record_path
+
+_LARGEST = 5
+
+
+@dataclass(frozen=True, slots=True)
+class FileDiff:
+    """The diff of one file; ``former`` is its old path if it was renamed.
+
+    ``kind`` is added, removed or changed. ``followed_by`` counts the later periods whose only change is to
+    carry this one's new closing balance.
+    """
+
+    subject: RecordPath
+    title: str
+    kind: str
+    changes: FileChanges
+    former: str = ""
+    followed_by: int = 0
+
+    @property
+    def moves(self) -> Iterator[AmountChange]:
+        """Yield the change of each money column."""
+        for table in self.changes.tables:
+            yield from table.entered.moves
+
+
+@dataclass(frozen=True, slots=True)
+class LargestChange:
+    """One of the rows that moved most money, and the file that it is in."""
+
+    compared: FileDiff
+    table: TableChange
+    row: RowAt
+    weight: Decimal
+
+
+@dataclass(frozen=True, slots=True)
+class SnapshotDiff:
+    """The files that differ between two snapshots, sorted by path.
+
+    ``alike`` counts files with different bytes but the same records. ``is_shallow`` is true
+    in a shallow clone.
+    """
+
+    before: str
+    after: str
+    files: tuple[FileDiff, ...]
+    alike: int = 0
+    is_shallow: bool = False
+    looked_at: int = 0
+    notes: tuple[str, ...] = field(default=())
+
+    @property
+    def refused(self) -> int:
+        """Return how many files could not be compared."""
+        return sum(1 for file in self.files if file.changes.refusal is not None)
+
+    @property
+    def rows(self) -> tuple[int, int, int]:
+        """Return how many rows were added, removed and changed by hand."""
+        tables = [table.entered for file in self.files for table in file.changes.tables]
+        return (
+            sum(len(entered.added) for entered in tables),
+            sum(len(entered.removed) for entered in tables),
+            sum(len(entered.changed) for entered in tables),
+        )
+
+    @property
+    def money(self) -> dict[tuple[str, str], tuple[Decimal, Decimal]]:
+        """Return the net and the gross change, by column and unit."""
+        sums: dict[tuple[str, str], tuple[Decimal, Decimal]] = {}
+        for file in self.files:
+            for move in file.moves:
+                net, moved = sums.get((move.column, move.unit), (ZERO, ZERO))
+                sums[move.column, move.unit] = (net + move.net, moved + move.moved)
+        return sums
+
+    @property
+    def largest(self) -> list[LargestChange]:
+        """Return the rows that moved most money in all files, at most five, the largest first."""
+        changes = []
+        for file in self.files:
+            for table in file.changes.tables:
+                for index, row in enumerate(largest_of(table.entered, table.difference, table.schema)):
+                    weight = weight_of(row, table.difference, table.schema)
+                    if not weight or index >= _LARGEST:
+                        break
+                    place = row if isinstance(row, RowAt) else row.after
+                    changes.append(LargestChange(file, table, place, weight))
+        return sorted(changes, key=lambda change: -change.weight)[:_LARGEST]
+
+
+def compare_states(
+    before: Snapshot,
+    after: Snapshot,
+    config: CountyConfig,
+    names: Mapping[str, str],
+    *,
+    below: tuple[str, ...] = (),
+    renamed: Mapping[str, str] | None = None,
+) -> SnapshotDiff:
+    """Return the diff of two snapshots, restricted to the paths ``below`` if any are given.
+
+    ``names`` maps folders to village names, and ``renamed`` new paths to old ones.
+    """
+    moved = dict(renamed or {})
+    old_paths = set(moved.values())
+    paths = sorted({*after.marks, *(path for path in before.marks if path not in old_paths)})
+    files, alike, looked_at = [], 0, 0
+    for path in paths:
+        former = moved.get(path, path)
+        if below and not (is_within(path, below) or is_within(former, below)):
+            continue
+        looked_at += 1
+        if before.marks.get(former) == after.marks.get(path) and former == path:
+            continue
+        old = before.read(former) if former in before.marks else None
+        new = after.read(path) if path in after.marks else None
+        if old == new and former == path:
+            continue
+        is_lost = (old is None and former in before.marks) or (new is None and path in after.marks)
+        subject = parse_record_path(path, config)
+        file_diff = _compared(old, new, former, subject, names, MISSING if is_lost else None)
+        if file_diff is None:
+            alike += 1
+        else:
+            files.append(file_diff)
+    return SnapshotDiff(before.title, after.title, tuple(_with_followers(files)), alike, looked_at=looked_at)
+
+
+def is_within(path: str, folders: tuple[str, ...]) -> bool:
+    """Return whether ``path`` is one of ``folders`` or lies below one."""
+    return any(path == folder or path.startswith(f"{folder}/") for folder in folders)
+
+
+def _compared(
+    old: bytes | None,
+    new: bytes | None,
+    former: str,
+    subject: RecordPath,
+    names: Mapping[str, str],
+    lost: FileChanges | None,
+) -> FileDiff | None:
+    """Return a file's diff, or None if only its bytes differ; ``lost`` stands in for missing content."""
+    kind = (
+        "changed" if lost is not None else "added" if old is None else "removed" if new is None else "changed"
+    )
+    changes = lost or compare_versions(old, new, subject)
+    is_moved = former != subject.path and kind == "changed"
+    if not changes and kind == "changed" and not is_moved:
+        return None
+    title = f"{names.get(subject.village, '')} {subject.title}".strip()
+    return FileDiff(subject, title, kind, redacted(changes), former if is_moved else "")
+
+
+def redacted(changes: FileChanges) -> FileChanges:
+    """Return a file's changes with apparent personal data redacted, as every report requires."""
+    tables = []
+    for table in changes.tables:
+        difference = redact_difference(table.difference)
+        entered = redact_manual_changes(table.entered, difference.columns.names)
+        # Reports read the whole table only when a column was added.
+        after = redact_table(table.after) if difference.columns.added else table.after
+        tables.append(replace(table, difference=difference, entered=entered, after=after))
+    return replace(changes, tables=tuple(tables))
+
+
+def _with_followers(files: Iterable[FileDiff]) -> Iterator[FileDiff]:
+    """Yield the files with ``followed_by`` filled in."""
+    diffs = list(files)
+    groups: dict[tuple[str, str, str], list[FileDiff]] = {}
+    for file in diffs:
+        groups.setdefault(_series_of(file), []).append(file)
+    counts: dict[str, int] = {}
+    for group in groups.values():
+        group.sort(key=lambda file: file.subject.stem)
+        followers = count_followers([file.changes for file in group])
+        counts |= {file.subject.path: count for file, count in zip(group, followers, strict=True)}
+    for file in diffs:
+        yield replace(file, followed_by=counts[file.subject.path])
+
+
+def _series_of(file: FileDiff) -> tuple[str, str, str]:
+    subject = file.subject
+    slug = read_stem(subject.stem)[1] if subject.item is not None else subject.path
+    return subject.village, subject.name, slug

@@ -1,0 +1,74 @@
+"""Renders a diff as a Markdown comment for a merge request."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from generator._internal.diff.compare_snapshots import FileDiff, SnapshotDiff
+from generator._internal.diff.diff_phrases import column_lines, filled_cells, refusal_text, row_label
+from generator._internal.diff.diff_text import file_status, summary_lines, table_summary
+from generator._internal.diff.file_diff import TableChange
+from generator._internal.messages import _
+from generator._internal.reports.report_formats import quoted
+
+# A bot finds its earlier comment by this line.
+MARKER = "<!-- cunwu-diff -->"
+# Code hosts limit comments to 65,536 characters.
+_LENGTH_LIMIT = 60_000
+
+
+def markdown_comparison(comparison: SnapshotDiff) -> str:
+    """Return a diff as Markdown; files beyond the length limit are only counted."""
+    lines = [MARKER, f"## {quoted(_('记录的变动'))}", ""]
+    lines += [f"{quoted(line)}  " for line in summary_lines(comparison)]
+    length = sum(len(line) + 1 for line in lines)
+    for shown, file in enumerate(comparison.files):
+        section = ["", *_file(file)]
+        length += sum(len(line) + 1 for line in section)
+        if length > _LENGTH_LIMIT:
+            rest = len(comparison.files) - shown
+            lines += ["", _("还有 {count} 个文件没有列出，请运行 cunwu diff 查看").format(count=rest)]
+            break
+        lines += section
+    return "\n".join(lines).rstrip() + "\n"
+
+
+def _file(file: FileDiff) -> Iterator[str]:
+    yield f"### {quoted(file.title)}"
+    yield ""
+    yield " ".join(filter(None, (quoted(file.subject.path), quoted(file_status(file)))))
+    if file.changes.refusal is not None:
+        yield ""
+        reason = refusal_text(file.changes.refusal, file.changes.unread)
+        yield f"⚠️ {quoted(_('没有比较：{reason}').format(reason=reason))}"
+    for table in file.changes.tables:
+        yield ""
+        if table.part:
+            yield f"**{quoted(table.part)}**  "
+        for line in table_summary(table, file.followed_by):
+            yield f"{quoted(line)}  "
+        if file.kind == "changed":
+            yield from _rows(table)
+
+
+def _rows(table: TableChange) -> Iterator[str]:
+    difference, entered = table.difference, table.entered
+    for line in column_lines(difference.columns):
+        yield f"- {quoted(line)}"
+    if not entered:
+        return
+    yield ""
+    head = (_("行"), _("列"), _("原来"), _("现在"))
+    yield f"| {' | '.join(map(quoted, head))} |"
+    yield "|---|---|---|---|"
+    for row in entered.removed:
+        label = row_label(row, difference, table.schema)
+        yield f"| ➖ {quoted(label)} | {quoted(_('整行'))} | {quoted(filled_cells(row, difference))} | |"
+    for change in entered.changed:
+        label = row_label(change.after, difference, table.schema)
+        for cell in change.cells:
+            cells = (label, cell.column, cell.before, cell.after)
+            yield f"| {' | '.join(map(quoted, cells))} |"
+    for row in entered.added:
+        label = row_label(row, difference, table.schema)
+        yield f"| ➕ {quoted(label)} | {quoted(_('整行'))} | | {quoted(filled_cells(row, difference))} |"

@@ -1,0 +1,108 @@
+"""One-line descriptions of changed rows, cells and sums, shared by all diff formats."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from decimal import Decimal
+
+from generator._internal.diff.balance_changes import BalanceChange
+from generator._internal.diff.manual_changes import AmountChange
+from generator._internal.diff.match_columns import ColumnMatch
+from generator._internal.diff.table_diff import CellChange, RowAt, TableDiff
+from generator._internal.diff.text_table import CompareProblem
+from generator._internal.messages import _, ngettext, translate_again, translate_term
+from generator._internal.model.item import TableSchema
+
+_MONEY = "元"
+
+
+def signed(value: Decimal, unit: str) -> str:
+    """Return a change with its sign and unit: +72.00 元."""
+    number = f"{value:+,.2f}" if unit == _MONEY else f"{value:+,f}"
+    return f"{number} {translate_term(unit)}".strip()
+
+
+def row_label(row: RowAt, difference: TableDiff, schema: TableSchema) -> str:
+    """Return a row's label: its line, its key and its lead text."""
+    parts = [_("第 {line} 行").format(line=row.line)] if row.line else []
+    parts += [
+        f"{translate_term(name)} {cell}"
+        for name, cell in zip(difference.key, difference.key_of(row), strict=True)
+    ]
+    lead = schema.name_of("lead")
+    if lead is not None and lead not in difference.key and lead in difference.columns.names:
+        about = row.cells[difference.columns.names.index(lead)]
+        parts += [_("「{about}」").format(about=about)] if about else []
+    return " ".join(parts)
+
+
+def cell_text(cell: CellChange) -> str:
+    """Return one cell as old → new, with a placeholder for an empty value."""
+    nothing = _("（空）")
+    return _("{column} {before} → {after}").format(
+        column=translate_term(cell.column), before=cell.before or nothing, after=cell.after or nothing
+    )
+
+
+def filled_cells(row: RowAt, difference: TableDiff) -> str:
+    """Return a row's cells as text, without its key and its empty cells."""
+    cells = zip(difference.columns.names, row.cells, strict=True)
+    parts = [f"{translate_term(name)} {cell}" for name, cell in cells if cell and name not in difference.key]
+    return _("，").join(parts)
+
+
+def column_lines(columns: ColumnMatch) -> Iterator[str]:
+    """Yield one line for each added, removed or renamed column."""
+    for name in columns.added:
+        yield _("多了一列「{column}」").format(column=name)
+    for name in columns.removed:
+        yield _("少了一列「{column}」").format(column=name)
+    for old, new in columns.renamed:
+        yield _("列「{old}」改名为「{new}」").format(old=old, new=new)
+
+
+def counts_text(added: int, removed: int, changed: int) -> str:
+    """Return how many rows were added, removed and changed, in few words."""
+    parts = []
+    if added:
+        parts.append(ngettext("新增 {count} 行", added).format(count=added))
+    if removed:
+        parts.append(ngettext("删去 {count} 行", removed).format(count=removed))
+    if changed:
+        parts.append(ngettext("改动 {count} 行", changed).format(count=changed))
+    return _("，").join(parts)
+
+
+def moves_text(moves: Iterable[AmountChange]) -> str:
+    """Return the net change of each money column, and the gross change if that differs."""
+    parts = []
+    for move in moves:
+        part = f"{translate_term(move.column)} {signed(move.net, move.unit)}"
+        if abs(move.net) != move.moved:
+            moved = f"{move.moved:,.2f}" if move.unit == _MONEY else f"{move.moved:,f}"
+            part += _("（增减合计 {moved}）").format(moved=f"{moved} {translate_term(move.unit)}".strip())
+        parts.append(part)
+    return _("，").join(parts)
+
+
+def effect_text(effect: BalanceChange, later: int = 0) -> str:
+    """Return what a change did to one balance: 影响本期结余 +72.00 元，及此后 2 期."""
+    closing = signed(effect.closing, effect.unit)
+    text = _("影响{series}本期结余 {closing}").format(
+        series=f"{translate_term(effect.series)} " if effect.series else "", closing=closing
+    )
+    if effect.opening and not effect.is_typed:
+        opening = signed(effect.opening, effect.unit)
+        text = _("{series}上期结余带来 {opening}，本期结余 {closing}").format(
+            series=f"{translate_term(effect.series)} " if effect.series else "",
+            opening=opening,
+            closing=closing,
+        )
+    return text + (ngettext("，及此后 {count} 期", later).format(count=later) if later else "")
+
+
+def refusal_text(refusal: CompareProblem, unread: str = "") -> str:
+    """Return why tables were not compared, and where."""
+    version = {"before": _("前一版"), "after": _("后一版")}.get(unread, "")
+    where = _("第 {line} 行：").format(line=refusal.line) if refusal.line and unread else ""
+    return f"{version}{where}{translate_again(refusal.reason)}"

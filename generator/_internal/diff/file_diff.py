@@ -1,0 +1,256 @@
+"""Compares two versions of one record file, table by table and row by row."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, field
+from decimal import Decimal
+from typing import Any
+
+from generator._internal.config.yaml_document import read_yaml
+from generator._internal.diff.balance_changes import BalanceChange
+from generator._internal.diff.manual_changes import ManualChanges, entered_of
+from generator._internal.diff.table_diff import TableDiff, compare_tables
+from generator._internal.diff.text_table import (
+    EMPTY,
+    ZERO,
+    CompareProblem,
+    Row,
+    TextTable,
+    cell_number,
+    parse_text_table,
+    table_of,
+)
+from generator._internal.formats.cells.text_file import TextProblem, detect_and_decode
+from generator._internal.messages import N_, WORDING, _
+from generator._internal.model.finding import Finding
+from generator._internal.model.item import TableSchema
+from generator._internal.model.list_commitment import COUNTED_UNITS
+from generator._internal.records.commitment_file import read_commitment
+from generator._internal.records.record_path import RecordPath
+from generator._internal.records.source_file import SEAL_SUFFIX
+
+# The tables of one version by part.
+Tables = Mapping[str, TextTable]
+_DIGEST_DIGITS = 12
+
+
+@dataclass(frozen=True, slots=True)
+class TableChange:
+    """The changes of one table; ``part`` is "" for a CSV file, else the name of a document's list.
+
+    ``after`` is the later version, whole.
+    """
+
+    part: str
+    schema: TableSchema
+    difference: TableDiff
+    entered: ManualChanges
+    after: TextTable = field(default=EMPTY, repr=False)
+
+
+@dataclass(frozen=True, slots=True)
+class FileChanges:
+    """A file's changed tables, or the reason why it could not be compared.
+
+    ``unread`` names the unreadable version ("before", "after" or ""); the other may be valid.
+    """
+
+    tables: tuple[TableChange, ...] = ()
+    refusal: CompareProblem | None = None
+    unread: str = ""
+
+    def __bool__(self) -> bool:
+        return bool(self.tables or self.refusal)
+
+
+# The result for a version whose content the clone lacks.
+MISSING = FileChanges(refusal=CompareProblem(N_("这份克隆里没有这一版的内容")), unread="after")
+
+
+def compare_versions(before: bytes | None, after: bytes | None, subject: RecordPath) -> FileChanges:
+    """Return the changes of a file; None means that it does not exist in that version.
+
+    Its encoding, line ends, quoting and the order of its rows and columns make no difference. Of a list of
+    persons only its length and its sums are compared.
+    """
+    old = tables_by_part(before, subject)
+    return compare_read(old, tables_by_part(after, subject, old), subject)
+
+
+def compare_read(
+    old: Tables | CompareProblem, new: Tables | CompareProblem, subject: RecordPath
+) -> FileChanges:
+    """Do what ``compare_versions`` does, for versions that are already parsed."""
+    if isinstance(old, CompareProblem):
+        return FileChanges(refusal=old, unread="before")
+    if isinstance(new, CompareProblem):
+        return FileChanges(refusal=new, unread="after")
+    changes = []
+    for part, schema in _schemas(old, new, subject).items():
+        earlier, later = old.get(part, EMPTY), new.get(part, EMPTY)
+        difference = compare_tables(earlier, later, schema)
+        if isinstance(difference, CompareProblem):
+            return FileChanges(refusal=difference)
+        if difference:
+            item = subject.item if not part else None
+            entered = entered_of(difference, earlier, later, schema, item)
+            changes.append(TableChange(part, schema, difference, entered, later))
+    return FileChanges(tuple(changes))
+
+
+def _schemas(
+    old: Mapping[str, TextTable], new: Mapping[str, TextTable], subject: RecordPath
+) -> dict[str, TableSchema]:
+    """Return the tables to compare, in the order of the form, each with its schema."""
+    present = dict.fromkeys((*new, *old))
+    if _is_of_facts(subject):
+        head, _content = _fact_columns()
+        parts = subject.item.parts if subject.item is not None else {}
+        schemas = {"": TableSchema((), (head,)), **parts}
+        return {part: schemas.get(part, TableSchema(())) for part in (*schemas, *present) if part in present}
+    return dict.fromkeys(present, subject.schema)
+
+
+def _is_of_facts(subject: RecordPath) -> bool:
+    is_list = subject.item is not None and subject.item.is_private
+    return is_list or not subject.path.endswith(".csv")
+
+
+def tables_by_part(
+    content: bytes | None, subject: RecordPath, near: Tables | CompareProblem | None = None
+) -> Tables | CompareProblem:
+    """Return the tables of one version by part; empty if the file does not exist.
+
+    A document's head, and the public totals of a list of persons, each become a table of names and values.
+    ``near`` is another parsed version, which speeds up parsing this one.
+    """
+    if content is None:
+        return {}
+    if subject.path.endswith(SEAL_SUFFIX):
+        commitment = read_commitment(content, subject.path)
+        if isinstance(commitment, Finding):
+            return CompareProblem(commitment.message, commitment.place.line)
+        return {"": _facts_table(_list_facts(commitment.rows, commitment.totals, commitment.root))}
+    try:
+        text = detect_and_decode(content)[1]
+    except TextProblem as problem:
+        return CompareProblem(_(WORDING[problem.code].message).format_map(problem.facts), problem.line)
+    is_list = subject.item is not None and subject.item.is_private
+    if not subject.path.endswith(".csv"):
+        return {} if is_list else _document(text)
+    near_table = EMPTY if near is None or isinstance(near, CompareProblem) else near.get("", EMPTY)
+    table = parse_text_table(text, near_table)
+    if isinstance(table, CompareProblem):
+        return table
+    if is_list:
+        return {"": _facts_table(_list_facts(len(table), _sums(table, subject.schema)))}
+    return {"": table}
+
+
+def _fact_columns() -> tuple[str, str]:
+    return _("字段"), _("内容")
+
+
+def _facts_table(rows: list[Row]) -> TextTable:
+    # Facts have no line number.
+    return TextTable(_fact_columns(), rows, [0] * len(rows))
+
+
+def list_total_title(name: str) -> str:
+    """Return what the sum of a column is called among the facts about a list of persons."""
+    return _("{name}合计").format(name=name)
+
+
+def _list_facts(count: int, totals: Mapping[str, Decimal], root: str = "") -> list[Row]:
+    """Return the public facts about a list of persons."""
+    facts: list[Row] = [(_("户数（人数）"), str(count))]
+    facts += [(list_total_title(name), str(total)) for name, total in totals.items()]
+    return [*facts, (_("名单校验值"), root[:_DIGEST_DIGITS])] if root else facts
+
+
+def _sums(table: TextTable, schema: TableSchema) -> dict[str, Decimal]:
+    sums = {}
+    for column in schema.fields:
+        is_summed = column.is_numeric and (column.role == "amount" or column.unit in COUNTED_UNITS)
+        if is_summed and column.name in table.columns:
+            place = table.columns.index(column.name)
+            sums[column.name] = sum((cell_number(row[place]) for row in table.rows()), ZERO)
+    return sums
+
+
+def _document(text: str) -> dict[str, TextTable] | CompareProblem:
+    """Return a document's head as a table of facts, and each of its lists as a table."""
+    document = read_yaml(text)
+    if document.problems:
+        problem = document.problems[0]
+        return CompareProblem(_(WORDING[problem.code].message).format_map(problem.facts), problem.line)
+    value: Any = document.value
+    if not isinstance(value, dict):
+        return CompareProblem(_("这份文件不是一份填好的记录"), 1)
+    facts: list[Row] = []
+    tables: dict[str, TextTable] = {}
+    for name, content in value.items():
+        if isinstance(content, list) and content and all(isinstance(row, dict) for row in content):
+            columns = tuple(dict.fromkeys(key for row in content for key in row))
+            tables[name] = table_of(
+                columns, [[_text(row.get(column, "")) for column in columns] for row in content]
+            )
+        elif content not in ("", [], {}):
+            facts.append((name, _text(content)))
+    return {"": _facts_table(facts), **tables}
+
+
+def _text(value: Any) -> str:
+    """Return a document's value as one text, with nested values flattened in order."""
+    return "；".join(_leaves(value))
+
+
+def _leaves(value: Any) -> Iterator[str]:
+    if isinstance(value, dict):
+        for key, content in value.items():
+            yield f"{key}：{_text(content)}"
+    elif isinstance(value, list):
+        for content in value:
+            yield _text(content)
+    else:
+        yield str(value)
+
+
+def is_entered(changes: FileChanges) -> bool:
+    """Return whether anything was changed by hand, and not only carried over from another period."""
+    return changes.refusal is not None or any(
+        table.entered or table.difference.columns.is_changed for table in changes.tables
+    )
+
+
+def count_followers(periods: Sequence[FileChanges]) -> list[int]:
+    """Return, for each changed period of an item (oldest first), how many later ones follow from it.
+
+    A period follows if it has no manual change and its opening moved by as much as the previous closing.
+    """
+    counts = []
+    for position, changes in enumerate(periods):
+        count = 0
+        if is_entered(changes):
+            moved = {effect.series: effect.closing for effect in effects_in(changes) if effect.closing}
+            for later in periods[position + 1 :]:
+                if not _follows(later, moved):
+                    break
+                count += 1
+        counts.append(count)
+    return counts
+
+
+def _follows(changes: FileChanges, moved: Mapping[str, Decimal]) -> bool:
+    effects = effects_in(changes)
+    return (
+        bool(effects)
+        and not is_entered(changes)
+        and all(effect.opening == effect.closing == moved.get(effect.series, ZERO) for effect in effects)
+    )
+
+
+def effects_in(changes: FileChanges) -> list[BalanceChange]:
+    """Return what the changes of a file did to its balances."""
+    return [effect for table in changes.tables for effect in table.entered.effects]

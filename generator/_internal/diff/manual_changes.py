@@ -1,0 +1,167 @@
+"""Separates what a person changed from the balances and totals that follow from it."""
+
+from __future__ import annotations
+
+from collections.abc import Container, Iterator, Mapping
+from dataclasses import dataclass, replace
+from decimal import Decimal
+
+from generator._internal.diff.balance_changes import (
+    BalanceChange,
+    BalanceSummary,
+    effects_of,
+    summarise_balances,
+)
+from generator._internal.diff.table_diff import CellChange, RowAt, RowChange, TableDiff
+from generator._internal.diff.text_table import ZERO, TextTable, cell_number
+from generator._internal.formats.cells.units import money_factor
+from generator._internal.model.item import DisclosureItem, TableSchema
+
+MONEY_ROLES = ("income", "expense", "amount")
+
+
+@dataclass(frozen=True, slots=True)
+class AmountChange:
+    """The change of a money column: ``net`` is the change of its sum, ``moved`` the gross change."""
+
+    column: str
+    unit: str
+    net: Decimal
+    moved: Decimal
+
+
+@dataclass(frozen=True, slots=True)
+class ManualChanges:
+    """The rows and cells that a person changed, and their effect on amounts and balances.
+
+    ``followed`` counts the derived cells that are left out; ``effects`` summarises them by series.
+    """
+
+    added: tuple[RowAt, ...]
+    removed: tuple[RowAt, ...]
+    changed: tuple[RowChange, ...]
+    moves: tuple[AmountChange, ...] = ()
+    effects: tuple[BalanceChange, ...] = ()
+    followed: int = 0
+
+    def __bool__(self) -> bool:
+        return bool(self.added or self.removed or self.changed)
+
+
+def entered_of(
+    difference: TableDiff,
+    before: TextTable,
+    after: TextTable,
+    schema: TableSchema,
+    item: DisclosureItem | None,
+) -> ManualChanges:
+    """Return the manual part of ``difference``; the checks of ``item`` say which cells are derived."""
+    manual = ManualChanges(difference.added, difference.removed, difference.changed)
+    if item is not None and item.laws and schema is item.schema:
+        old = summarise_balances(before, difference.columns.before, item)
+        new = summarise_balances(after, difference.columns.after, item)
+        if old is not None and new is not None:
+            manual = _without_balances(manual, new)
+            manual = replace(manual, effects=effects_of(old, new))
+        manual = _without_totals(manual, difference, item.laws.get("total", {}))
+    return replace(manual, moves=tuple(_moves(manual, difference, schema)))
+
+
+def with_typed_openings(
+    manual: ManualChanges, difference: TableDiff, series: Container[str]
+) -> ManualChanges:
+    """Return ``manual`` with the openings of ``series`` as changed by hand, not carried over."""
+    effects = tuple(
+        replace(one, is_typed=True) if one.series in series and one.cell else one for one in manual.effects
+    )
+    typed = {one.cell for one in effects if one.is_typed}
+    if not typed:
+        return manual
+    wanted = typed | {(cell.column, row.after.line) for row in manual.changed for cell in row.cells}
+    rows = (
+        replace(row, cells=tuple(cell for cell in row.cells if (cell.column, row.after.line) in wanted))
+        for row in difference.changed
+    )
+    return replace(manual, changed=tuple(row for row in rows if row.cells), effects=effects)
+
+
+def weight_of(row: RowAt | RowChange, difference: TableDiff, schema: TableSchema) -> Decimal:
+    """Return how much money, in 元, a row moved: the largest change of one of its cells."""
+    factors = {field.name: money_factor(field.unit) or ZERO for field in schema.fields}
+    cells = _money_cells(row, difference, schema)
+    return max((abs(now - was) * factors[name] for name, was, now in cells), default=ZERO)
+
+
+def largest_of(found: ManualChanges, difference: TableDiff, schema: TableSchema) -> list[RowAt | RowChange]:
+    """Return the manually changed rows, largest amount first, ties in order of line."""
+    rows: list[RowAt | RowChange] = [*found.changed, *found.added, *found.removed]
+    return sorted(rows, key=lambda row: (-weight_of(row, difference, schema), _line(row)))
+
+
+def _line(row: RowAt | RowChange) -> int:
+    return row.line if isinstance(row, RowAt) else row.after.line
+
+
+def _without_balances(manual: ManualChanges, new: BalanceSummary) -> ManualChanges:
+    """Leave out balances that the rows above them, or the former period, explain."""
+    changed, followed = [], 0
+    for row in manual.changed:
+        cells = [cell for cell in row.cells if not new.explains(cell.column, row.after.line)]
+        followed += len(row.cells) - len(cells)
+        if cells:
+            changed.append(replace(row, cells=tuple(cells)))
+    return replace(manual, changed=tuple(changed), followed=manual.followed + followed)
+
+
+def _without_totals(
+    manual: ManualChanges, difference: TableDiff, check: Mapping[str, object]
+) -> ManualChanges:
+    """Leave out changed totals, provided that some other row changed too."""
+    label, word, summed = check.get("label"), check.get("total"), check.get("of", ())
+    names = difference.columns.names
+    if label not in names or not isinstance(summed, list | tuple):
+        return manual
+    position = names.index(str(label))
+    totals = [row for row in manual.changed if row.after.cells[position] == word]
+    others = [row for row in manual.changed if row.after.cells[position] != word]
+    if not totals or not (others or manual.added or manual.removed):
+        return manual
+    changed, followed = list(others), 0
+    for row in totals:
+        cells: list[CellChange] = [cell for cell in row.cells if cell.column not in summed]
+        followed += len(row.cells) - len(cells)
+        if cells:
+            changed.append(replace(row, cells=tuple(cells)))
+    changed.sort(key=lambda row: row.after.line)
+    return replace(manual, changed=tuple(changed), followed=manual.followed + followed)
+
+
+def _moves(manual: ManualChanges, difference: TableDiff, schema: TableSchema) -> Iterator[AmountChange]:
+    sums: dict[str, list[Decimal]] = {}
+    present: list[RowAt | RowChange] = [*manual.added, *manual.changed]
+    rows = [(row, 1) for row in present]
+    rows += [(row, -1) for row in manual.removed]
+    for row, sign in rows:
+        for name, was, now in _money_cells(row, difference, schema):
+            total = sums.setdefault(name, [ZERO, ZERO])
+            total[0] += sign * (now - was)
+            total[1] += abs(now - was)
+    for field in schema.fields:
+        if field.name in sums and sums[field.name][1]:
+            net, moved = sums[field.name]
+            yield AmountChange(field.name, field.unit, net, moved)
+
+
+def _money_cells(
+    row: RowAt | RowChange, difference: TableDiff, schema: TableSchema
+) -> Iterator[tuple[str, Decimal, Decimal]]:
+    """Yield each money cell's column, old and new value; a whole row counts from zero."""
+    money = [f.name for f in schema.fields if f.is_numeric and f.role in MONEY_ROLES]
+    if isinstance(row, RowChange):
+        for cell in row.cells:
+            if cell.column in money:
+                yield cell.column, cell_number(cell.before), cell_number(cell.after)
+        return
+    for name, text in zip(difference.columns.names, row.cells, strict=True):
+        if name in money and text:
+            yield name, ZERO, cell_number(text)

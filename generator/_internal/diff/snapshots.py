@@ -1,0 +1,137 @@
+"""Takes snapshots of all record files: at a commit, at the end of a day, or in a folder."""
+
+from __future__ import annotations
+
+import hashlib
+import os
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from datetime import date
+from pathlib import Path
+
+from generator._internal.git.cat_file import BlobReader
+from generator._internal.git.git_log import list_commits
+from generator._internal.git.run_git import git_output, run_git
+from generator._internal.model.publication_log import LogEntry, days_of, state_after
+
+_SUFFIXES = (".csv", ".yaml")
+
+
+@dataclass(frozen=True, slots=True)
+class Snapshot:
+    """All record files at one time; ``marks`` holds a content id for each path.
+
+    Within one kind of snapshot, equal ids mean equal bytes. ``read`` returns a file's bytes, or None.
+    """
+
+    title: str
+    marks: Mapping[str, str]
+    read: Callable[[str], bytes | None] = field(repr=False)
+    commit: str = ""
+
+
+def state_at_commit(content: Path, shown: str, commit: str, title: str, reader: BlobReader) -> Snapshot:
+    """Return the files below ``content`` at ``commit``; ``shown`` is that folder's display path."""
+    output = run_git(content, "ls-tree", "-r", "-z", commit).decode("utf-8", "surrogateescape")
+    blob_ids: dict[str, str] = {}
+    for entry in output.split("\0"):
+        head, _tab, path = entry.partition("\t")
+        if path.endswith(_SUFFIXES) and not head.startswith("120000"):
+            blob_ids[f"{shown}/{path}"] = head.split()[2]
+    return Snapshot(title, blob_ids, lambda path: reader.read(blob_ids[path]), commit)
+
+
+def state_of_folder(content: Path, shown: str, title: str) -> Snapshot:
+    """Return the files now on disk below ``content``; symlinks are not followed."""
+    files: dict[str, Path] = {}
+    for folder, folders, names in os.walk(content):
+        folders[:] = sorted(name for name in folders if not name.startswith("."))
+        for name in sorted(names):
+            path = Path(folder, name)
+            if name.endswith(_SUFFIXES) and not name.startswith(".") and not path.is_symlink():
+                files[f"{shown}/{path.relative_to(content).as_posix()}"] = path
+
+    def read(path: str) -> bytes | None:
+        try:
+            return files[path].read_bytes()
+        except OSError:
+            return None
+
+    return Snapshot(title, {path: f"file:{file}" for path, file in files.items()}, read)
+
+
+def commit_on(folder: Path, day: date) -> str | None:
+    """Return the last first-parent commit at the end of ``day``, or None if there was none yet.
+
+    A commit never counts as older than its ancestors, whatever its date says.
+    """
+    by_id = {commit.id: commit for commit in list_commits(folder)}
+    line = []
+    step = next(iter(by_id.values()), None)
+    while step is not None:
+        line.append(step)
+        step = by_id.get(step.parents[0]) if step.parents else None
+    last_id, latest = None, date.min
+    for commit in reversed(line):
+        latest = max(latest, commit.day)
+        if latest > day:
+            break
+        last_id = commit.id
+    return last_id
+
+
+def renamed_between(content: Path, shown: str, before: str, after: str) -> dict[str, str]:
+    """Return the old path of each file renamed between two commits, by its new path."""
+    output = run_git(
+        content,
+        "diff-tree",
+        "-r",
+        "-M",
+        "-z",
+        "--name-status",
+        "--diff-filter=R",
+        "--relative",
+        before,
+        after,
+    )
+    fields = output.decode("utf-8", "surrogateescape").split("\0")
+    pairs = zip(fields[1::3], fields[2::3], strict=False)
+    return {
+        f"{shown}/{new}": f"{shown}/{old}"
+        for old, new in pairs
+        if old.rpartition("/")[2] == new.rpartition("/")[2]
+    }
+
+
+def as_published(
+    state: Snapshot, content: Path, shown: str, entries: Sequence[LogEntry], day: date, reader: BlobReader
+) -> Snapshot:
+    """Return the files that were public on ``day``, or ``state`` itself if the log begins later.
+
+    The log decides, since a commit may claim a false date. A published version that is not in the history
+    gets an id, but cannot be read.
+    """
+    until = sum(written <= day for written in days_of(entries))
+    if not until:
+        return state
+    blobs: dict[str, dict[str, None]] = {}
+    prefix = git_output(content, "rev-parse", "--show-prefix") or ""
+    for commit in list_commits(content):
+        for change in commit.changes:
+            if change.blob and change.path.startswith(prefix):
+                path = f"{shown}/{change.path.removeprefix(prefix)}"
+                blobs.setdefault(path, {})[change.blob] = None
+    blob_ids: dict[str, str] = {}
+    for path, digest in state_after(entries[:until]).items():
+        versions = list(blobs.get(path, ()))
+        if path in state.marks and len(versions) < 2:
+            blob_ids[path] = state.marks[path]
+        elif path.endswith((".csv", ".yaml")):
+            blob_ids[path] = next(
+                (blob for blob in versions if _has_digest(reader.read(blob), digest)), digest
+            )
+    return replace(state, marks=blob_ids, read=lambda path: reader.read(blob_ids[path]))
+
+
+def _has_digest(content: bytes | None, digest: str) -> bool:
+    return content is not None and hashlib.sha256(content).hexdigest() == digest

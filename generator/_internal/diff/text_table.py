@@ -1,0 +1,181 @@
+"""An untyped table that keeps its rows as raw lines where possible."""
+
+from __future__ import annotations
+
+import csv
+import io
+import re
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from decimal import Decimal
+from itertools import compress, repeat
+from operator import ne
+
+from generator._internal.messages import _
+
+Row = tuple[str, ...]
+# The only characters in a line of empty cells.
+_EMPTY_CELLS = ',"'
+# A stored row: its raw line, or its cells if any cell of the table spans several lines.
+RawRow = str | Row
+_PLAIN = re.compile(r"[+-]?(?:[0-9]+(?:\.[0-9]*)?|\.[0-9]+)")
+ZERO = Decimal(0)
+
+
+@dataclass(frozen=True, slots=True)
+class CompareProblem:
+    """Why tables could not be compared, with the line (as a spreadsheet counts) and the column.
+
+    No cell is repeated: the table may list persons.
+    """
+
+    reason: str
+    line: int | None = None
+    column: str = ""
+
+
+@dataclass(frozen=True, slots=True)
+class TextTable:
+    """A table of text: ``atoms[i]`` is the row on line ``lines[i]``; blank rows are left out."""
+
+    columns: Row
+    atoms: Sequence[RawRow]
+    lines: Sequence[int]
+    has_quotes: bool = False
+
+    def cells(self, index: int) -> Row:
+        """Return the cells of one row."""
+        return cells_of(self.atoms[index])
+
+    def rows(self) -> Iterator[Sequence[str]]:
+        """Yield the cells of every row; parsed on each call, since storing them costs ten times more."""
+        return parse_rows(self.atoms, has_quotes=self.has_quotes)
+
+    def __len__(self) -> int:
+        return len(self.atoms)
+
+
+EMPTY = TextTable((), (), ())
+
+
+def cells_of(atom: RawRow) -> Row:
+    """Return the cells of a stored row."""
+    if isinstance(atom, tuple):
+        return atom
+    return tuple(next(csv.reader([atom], strict=True))) if '"' in atom else tuple(atom.split(","))
+
+
+def parse_rows(atoms: Sequence[RawRow], *, has_quotes: bool) -> Iterator[Sequence[str]]:
+    """Yield the cells of stored rows, which must be all lines or all tuples."""
+    if not atoms or isinstance(atoms[0], tuple):
+        return iter(atoms)
+    if has_quotes:
+        return csv.reader(atoms, strict=True)  # type: ignore[arg-type]
+    return (raw.split(",") for raw in atoms)  # type: ignore[union-attr]
+
+
+def parse_text_table(text: str, near: TextTable = EMPTY) -> TextTable | CompareProblem:
+    """Return the table that a CSV text holds; a text without a header is an empty table.
+
+    ``near`` is another parsed version; identical rows at the same position are not validated again. Returns a
+    CompareProblem for an unclosed quote or a row of the wrong length.
+    """
+    text = text.removeprefix("\ufeff")
+    if "\r" in text:
+        text = text.replace("\r\n", "\n").replace("\r", "\n")
+    lines = text.split("\n")
+    has_quotes = '"' in text
+    if has_quotes and not _has_one_row_per_line(lines):
+        return _read_across_lines(text)
+    if len(lines) == 1 and not lines[0]:
+        return EMPTY
+    columns = cells_of(lines.pop(0))
+    raw_rows: list[RawRow] = list(lines)
+    while raw_rows and not raw_rows[-1]:
+        raw_rows.pop()
+    numbers: Sequence[int] = range(2, len(raw_rows) + 2)
+    if has_quotes or "" in raw_rows or "," * (len(columns) - 1) in raw_rows:
+        bare = {raw for raw in raw_rows if isinstance(raw, str) and not raw.strip(_EMPTY_CELLS)}
+        blank = {raw for raw in bare if not any(cells_of(raw))}
+        filled = [(raw, line) for raw, line in zip(raw_rows, numbers, strict=True) if raw not in blank]
+        raw_rows, numbers = [raw for raw, _line in filled], [line for _raw, line in filled]
+    table = TextTable(columns, raw_rows, numbers, has_quotes)
+    if not _new_rows_fit_header(table, near):
+        return _ragged(table) or table
+    return table
+
+
+def table_of(columns: Sequence[str], rows: Sequence[Sequence[str]]) -> TextTable:
+    """Return a table of parsed rows, numbered from line 2."""
+    return TextTable(tuple(columns), [tuple(row) for row in rows], range(2, len(rows) + 2))
+
+
+def _has_one_row_per_line(lines: Sequence[str]) -> bool:
+    """Return whether no quoted cell spans several lines."""
+    quoted = [line for line in lines if '"' in line]
+    try:
+        # A row takes one line at least: as many rows as lines means that each takes just one.
+        return sum(1 for _row in csv.reader(quoted, strict=True)) == len(quoted)
+    except csv.Error:
+        return False
+
+
+def _read_across_lines(text: str) -> TextTable | CompareProblem:
+    rows: list[Row] = []
+    try:
+        rows.extend(map(tuple, csv.reader(io.StringIO(text, newline=""), strict=True)))
+    except csv.Error:
+        return CompareProblem(_("这一行的引号不成对，后面的内容读不出来"), len(rows) + 1)
+    if not rows:
+        return EMPTY
+    filled = [(row, line) for line, row in enumerate(rows[1:], start=2) if any(row)]
+    table = TextTable(rows[0], [row for row, _line in filled], [line for _row, line in filled])
+    return _ragged(table) or table
+
+
+def _new_rows_fit_header(table: TextTable, near: TextTable) -> bool:
+    """Return whether all rows that differ from ``near`` have as many cells as the header."""
+    is_near = table.columns == near.columns and not table.has_quotes and not near.has_quotes
+    if not is_near or not isinstance(near.atoms[0] if len(near) else None, str):
+        return False
+    new = list(compress(table.atoms, map(ne, table.atoms, near.atoms)))
+    new += table.atoms[len(near) :]
+    return set(map(str.count, new, repeat(","))) <= {len(table.columns) - 1}  # type: ignore[arg-type]
+
+
+def _ragged(table: TextTable) -> CompareProblem | None:
+    width = len(table.columns)
+    if table.has_quotes or any(isinstance(raw, tuple) for raw in table.atoms[:1]):
+        widths = [len(row) for row in table.rows()]
+    else:
+        # map keeps the loop over 100,000 rows out of the interpreter.
+        widths = list(map(str.count, table.atoms, repeat(",")))  # type: ignore[arg-type]
+        width -= 1
+    if set(widths) <= {width}:
+        return None
+    index, cells = next((i, count) for i, count in enumerate(widths) if count != width)
+    reason = _("这一行有 {cells} 格，表头有 {width} 列，分不清哪一格是哪一列")
+    columns = len(table.columns)
+    return CompareProblem(reason.format(cells=cells + columns - width, width=columns), table.lines[index])
+
+
+def normalise_number(text: str) -> str:
+    """Return the canonical spelling of a plain decimal number; other text is returned unchanged."""
+    if _PLAIN.fullmatch(text) is None:
+        return text
+    sign = "-" if text[0] == "-" else ""
+    whole, _point, part = text.lstrip("+-").partition(".")
+    whole, part = whole.lstrip("0"), part.rstrip("0")
+    if not whole and not part:
+        return "0"
+    return f"{sign}{whole or '0'}.{part}" if part else f"{sign}{whole}"
+
+
+def is_number(text: str) -> bool:
+    """Return whether a cell is a plain number."""
+    return _PLAIN.fullmatch(text) is not None
+
+
+def cell_number(text: str) -> Decimal:
+    """Return a cell's number, or zero if it is empty or not a plain number."""
+    return Decimal(text) if _PLAIN.fullmatch(text) else ZERO

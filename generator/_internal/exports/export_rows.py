@@ -1,0 +1,182 @@
+"""Produces one village's rows for each table of an export; lists of persons are never included."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping
+from datetime import date
+from decimal import Decimal
+from typing import Any
+
+from generator._internal.diff.redaction import redact_text
+from generator._internal.exports.export_tables import (
+    CORRECTIONS,
+    LOG,
+    LOG_CHANGES,
+    NUMBER,
+    PERIODS,
+    PUBLICATIONS,
+    STRING,
+    VILLAGES,
+    ExportTable,
+    columns_by_field,
+)
+from generator._internal.history.corrections.record_corrections import Correction, kind_titles
+from generator._internal.messages import N_, _
+from generator._internal.model.period import read_stem
+from generator._internal.model.publication_log import LogEntry
+from generator._internal.model.resource import Resource
+from generator._internal.model.table import Table
+from generator._internal.model.village import Village
+from generator._internal.privacy.detectors.detect_personal_data import office_lines
+from generator._internal.site.village_data import VillageData
+
+Cell = str | int | Decimal | date | None
+Row = tuple[Cell, ...]
+_KINDS = {"village": N_("村"), "community": N_("社区"), "township": N_("乡镇"), "county": N_("县")}
+_Tables = Mapping[tuple[str, str], ExportTable]
+
+
+def village_rows(village: Village) -> Iterator[tuple[str, Row]]:
+    """Yield the line of the village itself, with the name of its table."""
+    yield (
+        VILLAGES,
+        (
+            *(village.slug, village.code, village.name, _KINDS[village.kind], village.township),
+            *(" ".join(village.former_codes), village.valid_from, village.valid_to),
+            " ".join(village.successors),
+        ),
+    )
+
+
+def judged_rows(book: VillageData, tables: _Tables) -> Iterator[tuple[str, Row]]:
+    """Yield every row of a checked village, each with the name of its table.
+
+    A held-back table appears among the periods but has no rows; lists of persons appear in neither.
+    """
+    owner = _owner(book.village)
+    for resource in book.checked_village.package.resources:
+        if (resource.item.name, "") not in tables:
+            continue
+        yield PERIODS, (*owner, *_period(book, resource))
+        if resource.is_held_back:
+            continue
+        parts = {"": resource.table, **resource.parts}
+        for part, rows in parts.items():
+            table = tables[resource.item.name, part]
+            before = (*owner, resource.period.text, resource.slug)
+            for row in _record_rows(rows, table, numbered=resource.item.is_document):
+                yield table.name, (*before, *row)
+    for line in book.checked_village.package.publications:
+        yield (
+            PUBLICATIONS,
+            (
+                *(*owner, line.item, *_split(line.stem), line.line, line.attempt, line.kind),
+                *(line.prepared_by, line.reviewed_by, line.reviewed_on, line.posted_from, line.posted_to),
+                *(line.location, line.note),
+            ),
+        )
+    yield from _correction_rows(book, tables, owner)
+
+
+def log_rows(entries: Iterable[LogEntry]) -> Iterator[tuple[str, Row]]:
+    """Yield the lines of the publication log and what each registered."""
+    for entry in entries:
+        moment = entry.moment.strftime("%Y-%m-%dT%H:%M:%SZ")
+        facts = (entry.engine, entry.site, entry.before, entry.digest, entry.record)
+        yield LOG, (entry.number, entry.kind, moment, entry.as_of, *facts)
+        for path, digest in sorted(entry.changes.items()):
+            # A cell must be UTF-8 but a file name need not be: escape other bytes as the log does.
+            yield LOG_CHANGES, (entry.number, path.encode("utf-8", "backslashreplace").decode(), digest)
+
+
+def _owner(village: Village) -> tuple[str, str, str]:
+    return village.slug, village.code, village.name
+
+
+def _split(stem: str) -> tuple[str, str]:
+    try:
+        period, slug = read_stem(stem)
+    except ValueError:
+        return stem, ""
+    return period.text, slug
+
+
+def _period(village_data: VillageData, resource: Resource) -> Row:
+    period, is_held = resource.period, resource.is_held_back
+    return (
+        *(resource.item.name, period.text, resource.slug, resource.title, period.start, period.end),
+        _("待更正") if is_held else _("已公开"),
+        None if is_held else len(resource.table),
+        *(resource.path, resource.sha256, village_data.resource_url(resource)),
+    )
+
+
+def _record_rows(rows: Table, table: ExportTable, *, numbered: bool) -> Iterator[Row]:
+    """Yield line and cells of each row, in the order of the table's columns; ``numbered`` from 1."""
+    columns = columns_by_field(table)
+    names = [(name, column.kind) for name, column in columns.items()]
+    cells = [rows.values.get(name) or [None] * len(rows) for name, _kind in names]
+    for index in range(len(rows)):
+        line = index + 1 if numbered else rows.lines[index]
+        yield (
+            line,
+            *(_cell(column[index], kind) for column, (_name, kind) in zip(cells, names, strict=True)),
+        )
+
+
+def _cell(value: Any, kind: str) -> Cell:
+    if value is None:
+        return None
+    if kind == NUMBER:
+        return Decimal(value)
+    if kind != STRING:
+        cell: Cell = value
+        return cell
+    if isinstance(value, Decimal):
+        return format(value, "f")
+    return value.isoformat() if isinstance(value, date) else str(value)
+
+
+def _correction_rows(village_data: VillageData, tables: _Tables, owner: Row) -> Iterator[tuple[str, Row]]:
+    offices = office_lines([contact.phone for contact in village_data.village.contacts])
+    words = kind_titles()
+    shown = {r.path for r in village_data.checked_village.package.resources if not r.is_held_back}
+    number = 0
+    for correction in village_data.corrections.entries:
+        subject = correction.subject
+        if (subject.name, "") not in tables:
+            continue
+        trailers = (correction.role, correction.reviewed, correction.reason)
+        redacted = (redact_text(text, "", offices) for text in trailers)
+        facts: Row = (correction.since, words[correction.kind], *redacted)
+        # If the table may not be shown today, list the correction without its cells.
+        cells = list(_cells_of(correction)) if correction.path in shown else []
+        for part, line, kind, column, old, new in cells or [("", None, "", "", "", "")]:
+            number += 1
+            before, after = (redact_text(text, column, offices) for text in (old, new))
+            yield (
+                CORRECTIONS,
+                (
+                    *(*owner, subject.name, *_split(subject.stem), number, *facts),
+                    *(correction.commit, correction.path, part, line, kind, column, before, after),
+                    int(not correction.is_waiting),
+                ),
+            )
+
+
+_Change = tuple[str, int | None, str, str, str, str]
+
+
+def _cells_of(correction: Correction) -> Iterator[_Change]:
+    """Yield part, line, kind of change, column, old and new text of every cell that was entered."""
+    for table in correction.changes.tables:
+        entered, names = table.entered, table.difference.columns.names
+        for removed in entered.removed:
+            for name, text in zip(names, removed.cells, strict=True):
+                yield table.part, removed.line, _("删去"), name, text, ""
+        for change in entered.changed:
+            for cell in change.cells:
+                yield table.part, change.after.line, _("改动"), cell.column, cell.before, cell.after
+        for new in entered.added:
+            for name, text in zip(names, new.cells, strict=True):
+                yield table.part, new.line, _("新增"), name, "", text

@@ -1,0 +1,200 @@
+"""Defines the tables of an export, with their columns, keys and references."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass, replace
+
+from generator._internal.config.catalogue.schemas import Catalogue
+from generator._internal.messages import N_, _
+from generator._internal.model.item import DisclosureItem, Field, TableSchema
+
+STRING, INTEGER, NUMBER, DATE = "string", "integer", "number", "date"
+_KINDS = (INTEGER, NUMBER, DATE)
+VILLAGES, TABLES, PERIODS, PUBLICATIONS = "villages", "tables", "periods", "publications"
+CORRECTIONS, LOG, LOG_CHANGES = "corrections", "log", "log_changes"
+_SLUG = "村标识"
+# The suffix for a record's column that has the same name as a column that the export adds.
+_CLASH_SUFFIX = "（表内）"
+
+
+@dataclass(frozen=True, slots=True)
+class ExportColumn:
+    """One column: its type (string, integer, number, date); ``places`` are a number's decimals."""
+
+    name: str
+    kind: str = STRING
+    unit: str = ""
+    places: int | None = None
+    note: str = ""
+
+
+@dataclass(frozen=True, slots=True)
+class ExportTable:
+    """One table; ``key`` is never empty, ``refers`` holds foreign keys as (column, table, its column)."""
+
+    name: str
+    title: str
+    columns: tuple[ExportColumn, ...]
+    key: tuple[str, ...]
+    refers: tuple[tuple[str, str, str], ...] = ()
+    item: str = ""
+    part: str = ""
+
+
+_OF_VILLAGE = (
+    ExportColumn(_SLUG, note=N_("村在网站上的固定地址，永不改变")),
+    ExportColumn("村代码", note=N_("行政区划代码，12 位；合并后的新村可能沿用旧村的代码，所以不作主键")),
+    ExportColumn("村名"),
+)
+_TO_VILLAGE = ((_SLUG, VILLAGES, "标识"),)
+_OF_RECORD = (
+    *_OF_VILLAGE,
+    ExportColumn("期间"),
+    ExportColumn("分表", note=N_("同一期间有几张表时，文件名里 -- 后面的代号")),
+    ExportColumn("行号", INTEGER, note=N_("在文件里的第几行；文档写第几条")),
+)
+
+
+def own_tables() -> tuple[ExportTable, ...]:
+    """Return the tables that every export has, whatever a county discloses."""
+    of_period = (*_OF_VILLAGE, ExportColumn("项目"), ExportColumn("期间"), ExportColumn("分表"))
+    return (
+        ExportTable(
+            VILLAGES,
+            _("村"),
+            (
+                *(ExportColumn(name) for name in ("标识", "代码", "村名", "类别", "乡镇", "曾用代码")),
+                *(ExportColumn(name, DATE) for name in ("起", "止")),
+                ExportColumn("后继"),
+            ),
+            ("标识",),
+        ),
+        ExportTable(
+            TABLES, _("各表说明"), tuple(map(ExportColumn, ("表", "名称", "项目", "部分", "说明"))), ("表",)
+        ),
+        ExportTable(
+            PERIODS,
+            _("各期"),
+            (
+                *of_period,
+                ExportColumn("名称"),
+                *(ExportColumn(name, DATE) for name in ("起", "止")),
+                ExportColumn("状态", note=_("待更正的表，内容不导出")),
+                ExportColumn("行数", INTEGER),
+                *(ExportColumn(name) for name in ("文件", "校验值", "网页")),
+            ),
+            (_SLUG, "项目", "期间", "分表"),
+            _TO_VILLAGE,
+        ),
+        ExportTable(
+            PUBLICATIONS,
+            _("公开登记簿"),
+            (
+                *of_period,
+                ExportColumn("行号", INTEGER),
+                ExportColumn("次", INTEGER),
+                *(ExportColumn(name) for name in ("类型", "编制", "审核")),
+                *(ExportColumn(name, DATE) for name in ("审核日", "张贴起", "张贴止")),
+                *(ExportColumn(name) for name in ("地点", "备注")),
+            ),
+            (_SLUG, "行号"),
+            _TO_VILLAGE,
+        ),
+        ExportTable(
+            CORRECTIONS,
+            _("更正记录"),
+            (
+                *of_period,
+                ExportColumn("序号", INTEGER),
+                ExportColumn("更正日", DATE),
+                *(ExportColumn(name) for name in ("种类", "角色", "审核", "原因", "版本", "文件", "部分")),
+                ExportColumn("行号", INTEGER),
+                *(ExportColumn(name) for name in ("变化", "列", "原来", "现在")),
+                ExportColumn("已发布", INTEGER),
+            ),
+            (_SLUG, "序号"),
+            _TO_VILLAGE,
+        ),
+        ExportTable(
+            LOG,
+            _("公开日志"),
+            (
+                ExportColumn("序号", INTEGER),
+                *(ExportColumn(name) for name in ("类别", "时间")),
+                ExportColumn("判断日", DATE),
+                *(ExportColumn(name) for name in ("程序版本", "网站", "上一条", "校验值", "清除记录")),
+            ),
+            ("序号",),
+        ),
+        ExportTable(
+            LOG_CHANGES,
+            _("公开日志登记的改动"),
+            (ExportColumn("序号", INTEGER), ExportColumn("文件"), ExportColumn("校验值")),
+            ("序号", "文件"),
+            (("序号", LOG, "序号"),),
+        ),
+    )
+
+
+def item_tables(catalogue: Catalogue) -> dict[tuple[str, str], ExportTable]:
+    """Return by item and part ("" for the file's own rows) one table for all versions of the item.
+
+    Items that list persons have none.
+    """
+    taken = {table.name for table in own_tables()}
+    tables: dict[tuple[str, str], ExportTable] = {}
+    for name, versions in catalogue.versions.items():
+        if any(item.is_private for item in versions):
+            continue
+        table_name = f"{name}_item" if name in taken else name
+        newest_first = versions[::-1]
+        for number, part in enumerate(("", *_parts_of(newest_first))):
+            schemas = [item.parts.get(part) if part else item.schema for item in newest_first]
+            table = _table(newest_first[0], part, [schema for schema in schemas if schema is not None])
+            tables[name, part] = replace(table, name=f"{table_name}_{number}" if part else table_name)
+    return tables
+
+
+def _parts_of(versions: Sequence[DisclosureItem]) -> Iterable[str]:
+    return dict.fromkeys(part for item in versions for part in item.parts)
+
+
+def _table(item: DisclosureItem, part: str, schemas: Sequence[TableSchema]) -> ExportTable:
+    columns: dict[str, ExportColumn] = {}
+    for schema in schemas:
+        for field in schema.fields:
+            column = _column(field)
+            newest = columns.setdefault(field.name, column)
+            if (newest.kind, newest.unit) != (column.kind, column.unit):
+                # The type or unit differs between versions: export text, so that it is not summed.
+                columns[field.name] = replace(newest, kind=STRING, unit="", places=None)
+            elif newest.places != column.places:
+                columns[field.name] = replace(newest, places=None)
+    return ExportTable(
+        item.name,
+        f"{item.title} {schemas[0].title or part}".strip() if part else item.title,
+        (*_OF_RECORD, *columns.values()),
+        (_SLUG, "期间", "分表", "行号"),
+        _TO_VILLAGE,
+        item=item.name,
+        part=part,
+    )
+
+
+def _column(field: Field) -> ExportColumn:
+    kind = field.type if field.type in _KINDS else STRING
+    places = None
+    if kind == NUMBER and field.step is not None:
+        places = max(0, -int(field.step.as_tuple().exponent))
+    return ExportColumn(export_column_name(field.name), kind, field.unit, places, field.description)
+
+
+def export_column_name(name: str) -> str:
+    """Return a record column's name in the export, with a suffix if the name is taken."""
+    return f"{name}{_CLASH_SUFFIX}" if name in {column.name for column in _OF_RECORD} else name
+
+
+def columns_by_field(table: ExportTable) -> Mapping[str, ExportColumn]:
+    """Return the columns of a record's table that come from its schema, by their name there."""
+    return {column.name.removesuffix(_CLASH_SUFFIX): column for column in table.columns[len(_OF_RECORD) :]}

@@ -1,0 +1,1 @@
+"""Reads the files that people make, whatever they hold: sheets, documents, pictures."""

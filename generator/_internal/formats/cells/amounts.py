@@ -1,0 +1,98 @@
+"""Parses amounts such as 1,234.50, ￥1,234, 1.2万元 and （123.45） into exact decimals."""
+
+from __future__ import annotations
+
+import re
+from dataclasses import dataclass
+from decimal import Decimal
+
+from generator._internal.formats.cells.normalise_label import normalise_label
+from generator._internal.model.item import Field
+
+NOTHING = ("-", "--", "---", "—", "——", "–", "/", "\\", "无", "〇", "没有")
+_AMOUNT = re.compile(
+    r"(?P<open>\()?(?P<minus>[-−+])?(?:¥|RMB|人民币)?(?P<minus2>[-−+])?"
+    r"(?P<whole>[0-9]{1,3}(?:,[0-9]{3})+|[0-9]+)(?P<fraction>\.[0-9]+)?"
+    r"(?P<unit>[十百千万亿]{0,2})(?:元|块)?整?(?P<close>\))?"
+)
+_PLAIN = re.compile(r"-?(?:0|[1-9][0-9]*)(?:\.[0-9]+)?")
+_UNITS = {"": 1, "百": 100, "千": 1_000, "万": 10_000, "十万": 100_000, "百万": 1_000_000, "亿": 10**8}
+_SPACED = re.compile(r"[0-9]\s+[0-9]")
+EXPONENT = re.compile(r"[0-9](?:\.[0-9]+)?[Ee]\+?[0-9]+")
+_WHOLE_EXPONENT = re.compile(r"[-+]?[0-9](?:\.[0-9]+)?[Ee][-+]?[0-9]{1,2}")
+# From here on a spreadsheet shows any number with an exponent, and cuts its digits to fit the cell.
+_SHOWN_CUT = 10**11
+
+
+@dataclass(frozen=True, slots=True)
+class Amount:
+    """A parsed number; with a ``unit`` of its own (元, 万元) it is in 元, whatever the sheet's unit."""
+
+    number: Decimal
+    unit: str = ""
+
+    @property
+    def has_unit(self) -> bool:
+        """Return whether the unit stands beside the number."""
+        return bool(self.unit)
+
+
+def read_amount(text: str) -> Amount | None:
+    """Return the amount that ``text`` states, or None when it states none."""
+    if _SPACED.search(text):
+        return None
+    words = normalise_label(text)
+    if _WHOLE_EXPONENT.fullmatch(words):
+        return _with_exponent(words)
+    match = _AMOUNT.fullmatch(words)
+    if match is None or bool(match["open"]) != bool(match["close"]) or match["unit"] not in _UNITS:
+        return None
+    signs = [match[name] for name in ("open", "minus", "minus2") if match[name]]
+    if len(signs) > 1:
+        return None
+    number = Decimal(match["whole"].replace(",", "") + (match["fraction"] or ""))
+    number *= _UNITS[match["unit"]]
+    has_unit = match["unit"] or "元" in match[0] or "块" in match[0]
+    return Amount(-number if signs and signs != ["+"] else number, f"{match['unit']}元" if has_unit else "")
+
+
+def _with_exponent(words: str) -> Amount | None:
+    """Return the amount 4.362781E+04, which has all its digits down to the fen; 4.36E+04 has lost some."""
+    number = Decimal(words)
+    is_whole = int(number.as_tuple().exponent) <= -2 and abs(number) < _SHOWN_CUT
+    return Amount(number) if is_whole or not number else None
+
+
+def is_cut_short(text: str) -> bool:
+    """Return whether a text is an amount such as 4.36E+04, whose last digits may be lost."""
+    words = normalise_label(text)
+    is_amount = _WHOLE_EXPONENT.fullmatch(words) and abs(Decimal(words)) < _SHOWN_CUT
+    return bool(is_amount) and _with_exponent(words) is None
+
+
+def is_nothing(text: str) -> bool:
+    """Return whether a text stands for no amount at all."""
+    return normalise_label(text) in NOTHING
+
+
+def is_plain_decimal(text: str) -> bool:
+    """Return whether a text is already the plain decimal that a table holds."""
+    return _PLAIN.fullmatch(text) is not None
+
+
+def is_money(field: Field) -> bool:
+    """Return whether a column counts in 元."""
+    return field.unit == "元"
+
+
+def written(number: Decimal, field: Field) -> str | None:
+    """Return ``number`` as a canonical cell of ``field``, or None when it is finer than the column."""
+    if field.type == "integer":
+        return str(int(number)) if number == number.to_integral_value() else None
+    step = field.step
+    if step is not None and number % step:
+        return None
+    if step is not None and is_money(field):
+        return f"{number.quantize(step):f}" if number else f"{Decimal(0).quantize(step):f}"
+    number = number.normalize()
+    return f"{number:f}" if number else "0"

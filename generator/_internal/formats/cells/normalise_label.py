@@ -1,0 +1,36 @@
+"""Normalises the width, spaces and brackets of labels, so that they can be compared."""
+
+from __future__ import annotations
+
+import re
+import unicodedata
+from functools import lru_cache
+
+from generator._internal.formats.cells.damaged_text import without_unseen
+
+_SPACES = re.compile(r"\s+")
+_BRACKET = re.compile(r"\(([^()]*)\)")
+_ROUND = str.maketrans("[]【】〔〕〈〉<>", "()()()()()")
+# What forms put before or behind a heading: a star where something must be filled in, a colon.
+_MARKS = "*★☆※●▲△#:、。.·_-"
+
+
+@lru_cache(maxsize=8192)
+def normalise_label(text: str) -> str:
+    """Return ``text`` in half width, without spaces and invisible characters."""
+    return _SPACES.sub("", unicodedata.normalize("NFKC", without_unseen(text)))
+
+
+@lru_cache(maxsize=8192)
+def plain_heading(text: str) -> str:
+    """Return a heading as it is compared: with round brackets, without stars and colons at its ends."""
+    words = normalise_label(text).translate(_ROUND).strip(_MARKS)
+    whole = _BRACKET.fullmatch(words)
+    return whole[1] if whole else words
+
+
+@lru_cache(maxsize=8192)
+def without_brackets(text: str) -> tuple[str, tuple[str, ...]]:
+    """Return a normalised heading without its bracketed remarks, and the remarks."""
+    text = plain_heading(text)
+    return _BRACKET.sub("", text), tuple(_BRACKET.findall(text))

@@ -1,0 +1,156 @@
+"""Reads a clerk's .csv or .txt file into a grid; undecodable bytes are an error, never replaced."""
+
+from __future__ import annotations
+
+import csv
+import io
+from collections import Counter
+from collections.abc import Sequence
+from dataclasses import dataclass, field
+from typing import TYPE_CHECKING
+
+if TYPE_CHECKING:
+    from generator._internal.formats.cells.grid import Grid
+
+ROW_LIMIT = 100_000
+DELIMITERS = (",", "\t", ";")
+_LOOK_ALIKES = "，；、|"
+_UTF8_BOM, _UTF16_LE, _UTF16_BE = b"\xef\xbb\xbf", b"\xff\xfe", b"\xfe\xff"
+_DOS_END = b"\x1a"
+_SAMPLE_LINES = 200
+_COMMON_SHARE = 0.8
+# In UTF-16 at least one byte in this many is null: each comma, digit and line break has one.
+_NULL_SHARE = 50
+
+
+@dataclass(frozen=True, slots=True)
+class TextProblem(Exception):
+    """A text that cannot be read: the wording's ``code``, the ``line`` (from 1) and the ``facts``."""
+
+    code: str
+    line: int | None = None
+    facts: dict[str, object] = field(default_factory=dict)
+
+
+def read_text_grid(content: bytes, name: str) -> tuple[str, Grid]:
+    """Return the encoding and the one grid of a file of text; raises TextProblem."""
+    # A build only decodes texts, and need not load number formats.
+    from generator._internal.formats.cells.grid import AREA_LIMIT, BLANK, Grid, text_cell
+
+    # DOS programs end a text with this mark; what follows it was never meant to be read.
+    encoding, text = detect_and_decode(content.removesuffix(_DOS_END))
+    delimiter = delimiter_of(text)
+    if _has_wrong_delimiter(text):
+        raise TextProblem("sheet-separator", 1)
+    reader = csv.reader(io.StringIO(text, newline=""), delimiter=delimiter, strict=True)
+    rows: list[list[str]] = []
+    width = 0
+    try:
+        for row in reader:
+            rows.append(row)
+            width = max(width, len(row))
+            if len(rows) > ROW_LIMIT:
+                raise TextProblem("rows-too-many", ROW_LIMIT, {"limit": ROW_LIMIT})
+            # Every row becomes as long as the longest.
+            if width * len(rows) > AREA_LIMIT:
+                raise TextProblem("sheet-too-large", len(rows), {"sheet": name, "limit": AREA_LIMIT})
+    except csv.Error:
+        raise TextProblem("csv-syntax", len(rows) + 1) from None
+    grid = [[text_cell(cell) for cell in row] + [BLANK] * (width - len(row)) for row in rows]
+    return encoding, Grid(name, grid, widths=tuple(map(len, rows)))
+
+
+def detect_and_decode(content: bytes) -> tuple[str, str]:
+    """Return the encoding and the text of ``content``; raises TextProblem.
+
+    A byte-order mark decides, then many null bytes mean UTF-16; then UTF-8 is tried, then GB18030.
+    """
+    for bom, encoding in ((_UTF8_BOM, "utf-8"), (_UTF16_LE, "utf-16-le"), (_UTF16_BE, "utf-16-be")):
+        if content.startswith(bom):
+            return encoding, _strictly(content.removeprefix(bom), encoding)
+    if content.count(0) * _NULL_SHARE >= len(content):
+        evens, odds = content[::2].count(0), content[1::2].count(0)
+        encoding = "utf-16-le" if odds > evens else "utf-16-be"
+        return encoding, _strictly(content, encoding)
+    if 0 in content:
+        raise TextProblem("file-nul", content[: content.index(0)].count(b"\n") + 1)
+    try:
+        return "utf-8", content.decode("utf-8")
+    except UnicodeDecodeError:
+        pass
+    _refuse_mixture(content)
+    text = _strictly(content, "gb18030")
+    if not is_plausible(text):
+        raise TextProblem("sheet-encoding", 1)
+    return "gb18030", text
+
+
+def _strictly(content: bytes, encoding: str) -> str:
+    try:
+        return content.decode(encoding)
+    except UnicodeDecodeError as error:
+        line = content[: error.start].decode(encoding, "ignore").count("\n") + 1
+        raise TextProblem("sheet-encoding", line) from None
+
+
+def _refuse_mixture(content: bytes) -> None:
+    """Raise TextProblem at the first line whose encoding differs from that of the lines before it."""
+    first = ""
+    for number, line in enumerate(content.split(b"\n"), start=1):
+        encoding = _encoding_of(line)
+        if not encoding:
+            continue
+        if first and encoding != first:
+            raise TextProblem("sheet-encoding-mixed", number, {"first": first, "other": encoding})
+        first = encoding
+
+
+def _encoding_of(line: bytes) -> str:
+    """Return the encoding of one line, "" when it could be either."""
+    if line.isascii():
+        return ""
+    try:
+        text = line.decode("utf-8")
+    except UnicodeDecodeError:
+        return "GB18030"
+    # Two GB18030 bytes may be valid UTF-8, but three rarely form a Chinese character by chance.
+    return "UTF-8" if any("\u3000" <= character <= "\uffee" for character in text) else ""
+
+
+def is_plausible(text: str) -> bool:
+    """Return whether most characters are common ones, which is false of Big5 decoded as GB18030."""
+    written = [character for character in text if not character.isascii()][:10_000]
+    if not written:
+        return True
+    common = sum(1 for character in written if _is_common(character))
+    return common >= _COMMON_SHARE * len(written)
+
+
+def _is_common(character: str) -> bool:
+    try:
+        character.encode("gb2312")
+    except UnicodeEncodeError:
+        return False
+    return True
+
+
+def delimiter_of(text: str) -> str:
+    """Return the delimiter that splits the most lines into the most cells at equal width."""
+    lines = [line for line in text.splitlines()[:_SAMPLE_LINES] if line.strip()]
+    return max(DELIMITERS, key=lambda delimiter: _evenness(lines, delimiter))
+
+
+def _has_wrong_delimiter(text: str) -> bool:
+    """Return whether the text has no delimiter while most lines have a look-alike such as ，."""
+    lines = [line for line in text.splitlines()[:_SAMPLE_LINES] if line.strip()]
+    if any(delimiter in line for line in lines for delimiter in DELIMITERS):
+        return False
+    return 2 * sum(any(delimiter in line for delimiter in _LOOK_ALIKES) for line in lines) > len(lines)
+
+
+def _evenness(lines: Sequence[str], delimiter: str) -> int:
+    try:
+        widths = Counter(len(row) for row in csv.reader(lines, delimiter=delimiter) if len(row) > 1)
+    except csv.Error:
+        return 0
+    return max((width * count for width, count in widths.items()), default=0)

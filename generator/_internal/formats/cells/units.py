@@ -1,0 +1,96 @@
+"""Recognises the units, such as 元 and 万元, that a heading or a title states."""
+
+from __future__ import annotations
+
+import re
+from decimal import Decimal
+from functools import lru_cache
+
+from generator._internal.formats.cells.normalise_label import normalise_label, without_brackets
+
+_FACTORS = {
+    "元": 1,
+    "十元": 10,
+    "百元": 100,
+    "千元": 1_000,
+    "万元": 10_000,
+    "百万元": 1_000_000,
+    "亿元": 10**8,
+}
+# Units that clerks write beside a number: none of them changes what the number is.
+MEASURES = (
+    *("亩", "公顷", "平方米", "平方公里", "人", "户", "小时", "分", "吨", "公斤", "株", "头", "工日"),
+    *("月", "次", "袋", "个", "台", "件", "间", "处", "座", "口", "栋", "套", "辆"),
+)
+# Other ways to write a unit.
+_SAME = {"m2": "平方米", "平米": "平方米", "平方": "平方米", "hm2": "公顷", "km2": "平方公里"}
+_MONEY = re.compile(r"(?:人民币)?([十百千万亿]{0,2}元)")
+_UNIT = (
+    "(?<![0-9零一二两三四五六七八九十百千万亿几数余多])"
+    "([十百千万亿]{0,2}元|万(?![\u4e00-\u9fff]))(?![/每]|以[上下内])"
+)
+_UNITS = re.compile(_UNIT)
+# 万元 is a unit wherever no number stands before it; 元 also ends words, so it needs 单位 or brackets.
+_PLAIN = re.compile(r"(?<![制报填工算])单位[^。;]{0,24}|\((?:人民币)?[元万]\)|^万$")
+_ENDS_IN_UNIT = re.compile("(?<![0-9])([十百千万亿]{1,2}元)$")
+_AMOUNT = re.compile(
+    r"[0-9零一二两三四五六七八九十百千壹贰叁肆伍陆柒捌玖拾佰仟][0-9,.零一二两三四五六七八九十百千壹贰叁肆伍陆柒捌玖拾佰仟]*"
+    r"[多余]?(?:[万亿]元?|[元圆块角])|[¥￥][0-9,.]+|[0-9]+\.[0-9]{2}(?![0-9.])"
+)
+
+
+def measure_in(text: str) -> str:
+    """Return the non-monetary unit after a number: 亩 of 5.20亩; "" for none."""
+    text = normalise_label(text)
+    written = (unit for unit in (*_SAME, *MEASURES) if text.endswith(unit))
+    found = next((unit for unit in written if text.removesuffix(unit)[-1:].isdigit()), "")
+    return _SAME.get(found, found)
+
+
+@lru_cache(maxsize=256)  # asked for every column of every record
+def money_factor(unit: str) -> Decimal | None:
+    """Return how many 元 a money unit is, or None for what is no money unit."""
+    words = normalise_label(unit)
+    match = _MONEY.fullmatch("万元" if words == "万" else words)
+    factor = _FACTORS.get(match[1]) if match else None
+    return None if factor is None else Decimal(factor)
+
+
+def amounts_in_words(text: str) -> list[str]:
+    """Return what reads as a sum of money in a free text: 每户 200 元."""
+    return _AMOUNT.findall(normalise_label(text))
+
+
+def unit_called(factor: Decimal) -> str:
+    """Return the money unit that is so many 元."""
+    return next((unit for unit, worth in _FACTORS.items() if worth == factor), "")
+
+
+def stated_factors(text: str) -> list[Decimal]:
+    """Return the factor of each unit of money that a text states: 单位：亩、万元."""
+    words = normalise_label(text)
+    plain = {unit for match in _PLAIN.finditer(words) for unit in _UNITS.findall(match[0])}
+    units = (unit for unit in _UNITS.findall(words) if len(unit) > 1 or unit in plain)
+    return list(dict.fromkeys(filter(None, map(money_factor, units))))
+
+
+def stated_factor(text: str) -> Decimal | None:
+    """Return the factor of the first unit of money that a text states, or None."""
+    return next(iter(stated_factors(text)), None)
+
+
+def unit_counted(heading: str) -> str:
+    """Return the unit that the word of a heading counts in: 月 of 发放月数; "" for none."""
+    words = {"面积": "亩", "亩数": "亩", "月数": "月", "人数": "人", "户数": "户", "次数": "次"}
+    return next((unit for word, unit in words.items() if without_brackets(heading)[0].endswith(word)), "")
+
+
+def unit_of_heading(heading: str) -> str:
+    """Return the unit in a heading's brackets, or the unit of money at its end; "" for none."""
+    brackets = without_brackets(heading)[1]
+    if not brackets:
+        ending = _ENDS_IN_UNIT.search(normalise_label(heading))
+        return ending[1] if ending else ""
+    money = [unit for bracket in brackets for unit in _UNITS.findall(bracket) if money_factor(unit) != 1]
+    unit = money[0] if money else brackets[-1].removeprefix("单位").lstrip(":")
+    return _SAME.get(unit, unit)

@@ -1,0 +1,321 @@
+"""Streams what an .xlsx holds besides values (hidden rows, merges, formats), within the cell limit."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping
+from dataclasses import dataclass, field, replace
+from decimal import Decimal
+
+from generator._internal.formats.cells.grid import Merge, SheetDetails, parse_cell_name
+from generator._internal.formats.cells.number_format import is_red_colour, plain_places, shows_red
+from generator._internal.formats.office.xlsx_parts import MAIN, read_notes, read_sheet_list
+from generator._internal.formats.office.xml_parts import parse_xml
+from generator._internal.formats.office.zip_reader import UnpackError
+from generator._internal.formats.sheets.shared_formulas import SheetFormulas
+from generator._internal.formats.text_piece import DAMAGED
+from generator._internal.system.lazy_regex import lazy_regex
+
+# Built-in formats, which a workbook names by number alone. Calamine knows the date formats, so only those
+# without a year are listed: Chinese versions show them as 3月5日.
+_BUILT_IN = {
+    "1": "0",
+    "2": "0.00",
+    "3": "#,##0",
+    "4": "#,##0.00",
+    "9": "0%",
+    "10": "0.00%",
+    "12": "# ?/?",
+    "13": "# ??/??",
+    "37": "#,##0_);(#,##0)",
+    "38": "#,##0_);[Red](#,##0)",
+    "39": "#,##0.00_);(#,##0.00)",
+    "40": "#,##0.00_);[Red](#,##0.00)",
+} | dict.fromkeys(("16", "28", "29", "51", "54", "58"), "m月d日")
+_WHITE = lazy_regex(r"(?:FF)?FFFFFF", re.IGNORECASE)
+
+
+@dataclass(slots=True)
+class SheetStructure(SheetDetails):
+    """The details of a sheet that calamine does not report; rows and columns count from 0.
+
+    ``formats`` has the number formats that change what a cell shows: by a unit, a scale, rounding or hiding.
+    """
+
+    uncounted: set[tuple[int, int]] = field(default_factory=set)
+    errors: dict[tuple[int, int], str] = field(default_factory=dict)
+    long_numbers: set[tuple[int, int]] = field(default_factory=set)
+    formats: dict[tuple[int, int], str] = field(default_factory=dict)
+    hides_zeros: bool = False
+    formulas: SheetFormulas = field(default_factory=SheetFormulas)
+    red: set[tuple[int, int]] = field(default_factory=set)
+    indented: set[tuple[int, int]] = field(default_factory=set)
+
+
+@dataclass(frozen=True, slots=True)
+class WorkbookStructure:
+    """The details of a workbook that calamine does not report."""
+
+    sheets: tuple[SheetStructure, ...]
+    counts_from_1904: bool
+    noted_rows: frozenset[int]
+    awaits_computing: bool = False
+
+
+def read_structure(parts: Mapping[str, bytes]) -> WorkbookStructure:
+    """Return the structure of the .xlsx with these ``parts``; raises UnpackError or WorkbookTooLargeError."""
+    styles, struck_texts = read_styles(parts)
+    sheets = []
+    for listed in read_sheet_list(parts, parts[MAIN]):
+        sheet = SheetStructure(listed.name, is_hidden=listed.state in _HIDDEN_STATES)
+        if listed.part in parts and "/worksheets/" in f"/{listed.part}":
+            _SheetReader(sheet, styles, struck_texts).read(parts[listed.part])
+        sheets.append(sheet)
+    notes = (note for name in parts if _NOTES.search(name) for note in read_notes(parts[name]))
+    noted = frozenset(place[0] for cell, _text in notes if (place := parse_cell_name(cell)))
+    is_1904, is_waiting = (bool(mark.search(parts[MAIN])) for mark in (_COUNTS_FROM_1904, _AWAITS_COMPUTING))
+    return WorkbookStructure(tuple(sheets), is_1904, noted, is_waiting)
+
+
+class _SheetReader:
+    """Streams one sheet and records only its unusual cells."""
+
+    def __init__(self, sheet: SheetStructure, styles: Styles, struck_texts: frozenset[str]) -> None:
+        self._sheet = sheet
+        self._styles = dict(enumerate(styles.cells))
+        self._struck_rules = styles.struck_rules
+        self._struck_texts = struck_texts
+        self._style = _PLAIN
+        self._is_struck = False
+        self._range = ""
+        self._row = self._column = -1
+        self._last_row = self._last_column = 0
+        self._type = self._value = ""
+        self._has_formula = self._has_value = self._in_value = self._in_formula = False
+        self._formula = ""
+        self._group: str | None = None
+
+    def read(self, content: bytes) -> None:
+        """Stream the sheet in ``content``."""
+        parse_xml(content, self._start, self._end, self._text)
+
+    def _start(self, name: str, attributes: dict[str, str]) -> None:
+        if name == "c":
+            self._start_cell(attributes)
+        elif name in ("v", "t"):
+            self._has_value = self._in_value = True
+        elif name == "f":
+            self._has_formula = self._in_formula = True
+            self._formula, self._group = "", attributes.get("si")
+        elif name == "row":
+            self._row = int(attributes["r"]) - 1 if "r" in attributes else self._row + 1
+            self._column = -1
+            if attributes.get("hidden") in ("1", "true") or attributes.get("ht") == "0":
+                self._sheet.hidden_rows.add(self._row)
+        elif name == "col":
+            if attributes.get("hidden") in ("1", "true") or attributes.get("width") == "0":
+                first, last = max(int(attributes["min"]) - 1, 0), min(int(attributes["max"]), 16_384)
+                self._sheet.hidden_columns.update(range(first, last))
+        elif name == "mergeCell":
+            self._sheet.merges.append(_merge(attributes["ref"]))
+        elif name == "filterColumn":
+            self._sheet.is_filtered = True
+        elif name == "strike":
+            self._is_struck |= is_on(attributes)
+        elif name == "sheetView":
+            self._sheet.hides_zeros = attributes.get("showZeros") in ("0", "false")
+        elif name == "conditionalFormatting":
+            self._range = attributes.get("sqref", "")
+        elif name == "cfRule" and attributes.get("dxfId") in self._struck_rules:
+            self._sheet.struck_by_rule.append(self._range)
+
+    def _start_cell(self, attributes: dict[str, str]) -> None:
+        place = parse_cell_name(attributes.get("r", ""))
+        self._row, self._column = place or (self._row, self._column + 1)
+        self._type = attributes.get("t", "n")
+        self._style = self._styles.get(int(attributes.get("s", "0")), _PLAIN)
+        self._is_struck = self._style.is_struck
+        self._value = ""
+        self._has_formula = self._has_value = False
+
+    def _text(self, text: str) -> None:
+        if self._in_value:
+            self._value += text
+        elif self._in_formula:
+            self._formula += text
+
+    def _end(self, name: str) -> None:
+        if name in ("v", "t"):
+            self._in_value = False
+        elif name == "f":
+            self._in_formula = False
+        elif name == "c" and (self._has_value or self._has_formula):
+            self._end_cell()
+
+    def _end_cell(self) -> None:
+        sheet, position = self._sheet, (self._row, self._column)
+        self._last_row = max(self._last_row, self._row)
+        self._last_column = max(self._last_column, self._column)
+        sheet.count_cells(1, self._last_row + 1, self._last_column + 1)
+        if self._has_formula:
+            sheet.formulas.add(position, self._formula, self._group)
+        if self._has_formula and self._value == "" and self._type != "str":
+            sheet.uncounted.add(position)
+        elif self._type == "e":
+            sheet.errors[position] = self._value
+        elif self._type == "n" and len(self._value.strip("-").split(".")[0]) > 15 and "E" not in self._value:
+            sheet.long_numbers.add(position)
+        elif self._type != "b" and not self._shows_full_value():
+            sheet.formats[position] = self._style.code
+        if self._is_struck or (self._type == "s" and self._value in self._struck_texts):
+            sheet.struck.add(position)
+        if self._style.is_white or (self._type in _TEXTS and self._style.code.endswith(";;;")):
+            sheet.unseen.add(position)
+        if self._style.is_red or ("[" in self._style.code and self._is_red_by_format()):
+            sheet.red.add(position)
+        if self._style.is_indented:
+            sheet.indented.add(position)
+
+    def _is_red_by_format(self) -> bool:
+        is_number = self._type == "n" and _NUMBER.fullmatch(self._value)
+        return bool(is_number) and shows_red(Decimal(self._value), self._style.code)
+
+    def _shows_full_value(self) -> bool:
+        """Return whether the cell shows all that it holds."""
+        code = self._style.code
+        if self._type != "n":
+            return "@" not in code or code == "@"
+        places = plain_places(code)
+        # A format of several parts may have one for zero.
+        is_zero = ";" in code and not self._value.strip("-0.")
+        decimals = len(self._value.partition(".")[2])
+        # 2024.10 is a month and 3.10 the number of a plot: the zero that the format adds is part of them.
+        adds_zero = decimals == 1 and places == 2
+        return places is not None and not is_zero and not adds_zero and decimals <= places
+
+
+def _merge(reference: str) -> Merge:
+    first, _separator, last = reference.partition(":")
+    start, end = parse_cell_name(first), parse_cell_name(last or first)
+    if start is None or end is None:
+        raise UnpackError(DAMAGED)
+    return Merge(*start, *end)
+
+
+@dataclass(frozen=True, slots=True)
+class CellStyle:
+    """The number format and font effects of one cell style."""
+
+    code: str = "General"
+    is_struck: bool = False
+    is_white: bool = False
+    is_red: bool = False
+    is_indented: bool = False
+
+
+class Styles:
+    """Gathers the styles of cells, and which conditional formats strike out."""
+
+    def __init__(self) -> None:
+        self._codes = dict(_BUILT_IN)
+        self._struck: list[bool] = []
+        self._white: list[bool] = []
+        self._red: list[bool] = []
+        self._filled: list[bool] = []
+        self._path: list[str] = []
+        self.cells: list[CellStyle] = []
+        self.struck_rules: set[str] = set()
+        self._rules = 0
+
+    def start(self, name: str, attributes: dict[str, str]) -> None:
+        """Handle an opening tag."""
+        path = self._path
+        path.append(name)
+        if name == "numFmt":
+            self._codes[attributes.get("numFmtId", "")] = attributes.get("formatCode", "General")
+        elif name == "xf" and path[-2:-1] == ["cellXfs"]:
+            self.cells.append(self._style(attributes))
+        elif path[-3:] == ["cellXfs", "xf", "alignment"] and attributes.get("indent", "0") != "0":
+            self.cells[-1] = replace(self.cells[-1], is_indented=True)
+        elif name == "dxf":
+            self._rules += 1
+        elif path[-2:] == ["fonts", "font"]:
+            self._struck.append(False)
+            self._white.append(False)
+            self._red.append(False)
+        elif path[-2:] == ["fills", "fill"]:
+            self._filled.append(False)
+        elif name == "strike" and is_on(attributes) and "dxf" in path:
+            self.struck_rules.add(str(self._rules - 1))
+        elif path[-3:-1] == ["fonts", "font"]:
+            self._struck[-1] |= name == "strike" and is_on(attributes)
+            self._white[-1] |= name == "color" and _is_white(attributes)
+            self._red[-1] |= name == "color" and _is_red(attributes)
+        elif name == "fgColor" and path[-4:-2] == ["fills", "fill"]:
+            self._filled[-1] = not _is_white(attributes)
+
+    def end(self, _name: str) -> None:
+        """Handle a closing tag."""
+        self._path.pop()
+
+    def _style(self, attributes: dict[str, str]) -> CellStyle:
+        font, fill = attributes.get("fontId", "0"), attributes.get("fillId", "0")
+        return CellStyle(
+            self._codes.get(attributes.get("numFmtId", "0"), "General"),
+            _flag_at(self._struck, font),
+            _flag_at(self._white, font) and not _flag_at(self._filled, fill),
+            _flag_at(self._red, font),
+        )
+
+
+class RichTexts:
+    """Gathers which of the shared texts have a part that is struck out."""
+
+    def __init__(self) -> None:
+        self.struck: set[str] = set()
+        self._number = -1
+
+    def start(self, name: str, attributes: dict[str, str]) -> None:
+        """Handle an opening tag."""
+        if name == "si":
+            self._number += 1
+        elif name == "strike" and is_on(attributes):
+            self.struck.add(str(self._number))
+
+
+def read_styles(parts: Mapping[str, bytes]) -> tuple[Styles, frozenset[str]]:
+    """Return the styles of a workbook, and the numbers of its shared texts that are struck out in part."""
+    styles, texts = Styles(), RichTexts()
+    if "xl/styles.xml" in parts:
+        parse_xml(parts["xl/styles.xml"], styles.start, styles.end)
+    if "xl/sharedStrings.xml" in parts:
+        parse_xml(parts["xl/sharedStrings.xml"], texts.start)
+    return styles, frozenset(texts.struck)
+
+
+def is_on(attributes: dict[str, str]) -> bool:
+    """Return whether a boolean element is true, which it is by default."""
+    return attributes.get("val", "1") not in ("0", "false")
+
+
+def _is_white(color: dict[str, str]) -> bool:
+    if _WHITE.fullmatch(color.get("rgb", "")) or color.get("indexed") in ("1", "9"):
+        return True
+    return color.get("theme") == "0" and not float(color.get("tint", "0"))
+
+
+def _is_red(color: dict[str, str]) -> bool:
+    return is_red_colour(color.get("rgb", "")) or color.get("indexed") in ("2", "10")
+
+
+def _flag_at(flags: list[bool], number: str) -> bool:
+    return number.isdecimal() and int(number) < len(flags) and flags[int(number)]
+
+
+_HIDDEN_STATES = ("hidden", "veryHidden")
+_PLAIN = CellStyle()
+_TEXTS = ("s", "str", "inlineStr")
+_NUMBER = lazy_regex(r"-?[0-9]+(?:\.[0-9]+)?")
+_NOTES = lazy_regex(r"comments?[0-9]*\.xml$", re.IGNORECASE)
+_COUNTS_FROM_1904 = re.compile(rb"""\sdate1904\s*=\s*["'](?:1|true)["']""")
+_AWAITS_COMPUTING = re.compile(rb"""\s(?:fullCalcOnLoad|calcMode)\s*=\s*["'](?:1|true|manual)["']""")

@@ -1,0 +1,1 @@
+"""Runs git: commits, trees, remotes and hooks."""

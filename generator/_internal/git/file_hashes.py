@@ -1,0 +1,64 @@
+"""Computes the SHA-256 of every committed version of each file below a folder."""
+
+from __future__ import annotations
+
+import hashlib
+from collections.abc import Container, Iterable, Iterator
+from pathlib import Path
+
+from generator._internal.git.cat_file import BlobReader
+from generator._internal.git.git_log import FileChange, has_commits, stream_commits
+from generator._internal.git.run_git import git_output
+
+
+def contents_by_path(
+    folder: Path, shown: str, only: Container[str] | None = None
+) -> dict[str, frozenset[str]]:
+    """Return by path the hashes of all versions that the history of HEAD holds; {} where there is none.
+
+    ``shown`` is the display path of ``folder``; ``only`` restricts the paths that are read. Blobs that the
+    clone lacks, or that exceed 32 MB, are left out.
+    """
+    digests: dict[str, set[str]] = {}
+    for path, digest in _versions(folder, shown, only):
+        digests.setdefault(path, set()).add(digest)
+    return {path: frozenset(own) for path, own in digests.items()}
+
+
+class CommittedVersions:
+    """Every version in the history of ``content``, and of ``logged`` paths in a former folder of ``root``.
+
+    False where there is none. A city has hundreds of thousands, so each is kept as a digest of 128 bits.
+    """
+
+    def __init__(self, root: Path, content: Path, logged: Iterable[str]) -> None:
+        shown = content.relative_to(root).as_posix()
+        moved = {f"/{path}" for path in logged if not path.startswith(f"{shown}/")}
+        self._keys = {_key(path, digest) for path, digest in _versions(content, shown, None)}
+        if moved:
+            self._keys.update(_key(path[1:], digest) for path, digest in _versions(root, "", moved))
+
+    def __bool__(self) -> bool:
+        return bool(self._keys)
+
+    def holds(self, path: str, digest: str) -> bool:
+        """Return whether the file ``path`` was ever committed with this SHA-256."""
+        return _key(path, digest) in self._keys
+
+
+def _key(path: str, digest: str) -> int:
+    return int.from_bytes(hashlib.sha256(f"{digest}{path}".encode("utf-8", "surrogatepass")).digest()[:16])
+
+
+def _versions(folder: Path, shown: str, only: Container[str] | None) -> Iterator[tuple[str, str]]:
+    """Yield path and SHA-256 of each version that ``contents_by_path`` returns, some of them repeatedly."""
+    if not has_commits(folder):
+        return
+    prefix = git_output(folder, "rev-parse", "--show-prefix") or ""
+    with BlobReader(folder) as reader:
+        for change in stream_commits(folder):
+            if not isinstance(change, FileChange) or not change.blob or not change.path.startswith(prefix):
+                continue
+            path = f"{shown}/{change.path.removeprefix(prefix)}"
+            if (only is None or path in only) and (content := reader.read(change.blob)) is not None:
+                yield path, hashlib.sha256(content).hexdigest()

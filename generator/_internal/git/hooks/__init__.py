@@ -1,0 +1,1 @@
+"""The hooks and the diff driver that are installed in a repository."""

@@ -1,0 +1,61 @@
+"""Configures a clone so that ``git diff`` shows changes of tables by row instead of by line."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+from generator._internal.git.run_git import git_output, lines_of_git, outside_git, run_git
+
+_LINE = "*.csv diff=cunwu"
+_COMMAND, _TEXTCONV = "diff.cunwu.command", "diff.cunwu.textconv"
+
+
+def install_driver(folder: Path, command: str, textconv: str) -> bool:
+    """Set the driver in the clone around ``folder``; return whether anything had to be written.
+
+    The driver goes into the clone's local settings, which are never pushed. Raises SetupError
+    outside a repository.
+    """
+    attributes = _attributes(folder)
+    lines = _lines(attributes)
+    wanted = {_COMMAND: command, _TEXTCONV: textconv}
+    is_set = all(
+        git_output(folder, "config", "--local", "--get", key) == value for key, value in wanted.items()
+    )
+    if is_set and _LINE in lines:
+        return False
+    for key, value in wanted.items():
+        run_git(folder, "config", "--local", key, value)
+    if _LINE not in lines:
+        _write(attributes, [*lines, _LINE])
+    return True
+
+
+def remove_driver(folder: Path) -> bool:
+    """Take the driver out of the clone around ``folder``; return whether it was there."""
+    attributes = _attributes(folder)
+    lines = _lines(attributes)
+    was_set = bool(lines_of_git(folder, "config", "--local", "--get-regexp", r"^diff\.cunwu\."))
+    if was_set:
+        run_git(folder, "config", "--local", "--remove-section", "diff.cunwu")
+    if _LINE in lines:
+        _write(attributes, [line for line in lines if line != _LINE])
+    return was_set or _LINE in lines
+
+
+def _attributes(folder: Path) -> Path:
+    """Return the path of the clone's local attributes file."""
+    path = git_output(folder, "rev-parse", "--path-format=absolute", "--git-path", "info/attributes")
+    if path is None:
+        raise outside_git(folder)
+    return Path(path)
+
+
+def _lines(path: Path) -> list[str]:
+    return path.read_text(encoding="utf-8", errors="surrogateescape").splitlines() if path.is_file() else []
+
+
+def _write(path: Path, lines: list[str]) -> None:
+    path.parent.mkdir(parents=True, exist_ok=True)
+    text = "".join(f"{line}\n" for line in lines)
+    path.write_text(text, encoding="utf-8", errors="surrogateescape")

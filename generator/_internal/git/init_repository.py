@@ -1,0 +1,55 @@
+"""Creates a repository, and commits the files with which a county or a village begins."""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Sequence
+from pathlib import Path
+
+from generator._internal.git.run_git import git_output, must_git, run_git
+from generator._internal.messages import _
+
+_BRANCH = "main"
+
+
+def init_repository(root: Path, names: Sequence[str] = (), message: str = "") -> str:
+    """Make a repository at ``root``; with ``names``, commit those files and return the commit's id.
+
+    The author is git's configured user, or else a role. Raises SetupError if git or a hook refuses.
+    """
+    if not (root / ".git").exists():
+        run_git(root, "init", "--quiet", f"--initial-branch={_BRANCH}")
+    if not names:
+        return ""
+    pathspecs = "".join(f"{name}\0" for name in names).encode()
+    run_git(root, "add", "--pathspec-from-file=-", "--pathspec-file-nul", content=pathspecs)
+    # Windows file systems have no executable bit, so set it in the index.
+    scripts = [name for name in names if name.endswith(".sh")]
+    if scripts:
+        run_git(root, "update-index", "--chmod=+x", "--", *scripts)
+    run_git(root, *author_options(root), "commit", "--quiet", "--file=-", content=message.encode())
+    return must_git(root, "rev-parse", "HEAD")
+
+
+def commit_new_files(root: Path, paths: Sequence[Path], message: str) -> str:
+    """Commit these files alone and return the commit's id; "" where the county is in no repository.
+
+    Raises SetupError if git or a hook refuses.
+    """
+    if not (root / ".git").exists():
+        return ""
+    pathspecs = b"".join(os.fsencode(path) + b"\0" for path in paths)
+    listed = ("--pathspec-from-file=-", "--pathspec-file-nul")
+    run_git(root, "add", *listed, content=pathspecs)
+    run_git(
+        root, *author_options(root), "commit", "--quiet", f"--message={message}", *listed, content=pathspecs
+    )
+    return must_git(root, "rev-parse", "HEAD")
+
+
+def author_options(root: Path) -> tuple[str, ...]:
+    """Return git's options that name a role as the author, where no user is configured."""
+    if git_output(root, "config", "user.email"):
+        return ()
+    name = os.environ.get("GIT_AUTHOR_NAME") or _("县管理员")
+    return ("-c", f"user.name={name}", "-c", "user.email=role@desk.invalid")

@@ -1,0 +1,143 @@
+"""Recognises what a purge took out of a history: in a push, and among a repository's refs and objects."""
+
+from __future__ import annotations
+
+import tempfile
+from collections.abc import Iterator, Sequence
+from pathlib import Path
+
+from generator._internal.git.cat_file import BlobReader
+from generator._internal.git.purge.purge_record import (
+    ALLOWED,
+    FOLDER,
+    PurgeRecord,
+    line_digests,
+    read_purge_record,
+    verify_record,
+)
+from generator._internal.git.queries import list_changes, reaches
+from generator._internal.git.remote.remote_sync import refs_below
+from generator._internal.git.run_git import git_output, lines_of_git, must_git
+from generator._internal.model.finding import Finding, Place, SetupError
+from generator._internal.model.manifest import NAME as MANIFEST
+
+# Git's drafts and bookmarks: they quote messages and hold on to commits that are to go.
+_DRAFTS = ("COMMIT_EDITMSG", "MERGE_MSG", "SQUASH_MSG", "TAG_EDITMSG", "NOTES_EDITMSG", "EDIT_DESCRIPTION")
+_BOOKMARKS = ("ORIG_HEAD", "FETCH_HEAD", "AUTO_MERGE", "description.old")
+_SHORT = 7
+
+
+def proved_records(top: Path, commit: str, trusted: str) -> list[PurgeRecord]:
+    """Return the purge records in ``commit`` that a key which is allowed in ``trusted`` has signed."""
+    paths = lines_of_git(top, "ls-tree", "--name-only", commit, "--", f"{FOLDER}/")
+    if not paths:
+        return []
+    records = []
+    with tempfile.TemporaryDirectory(prefix="cunwu-") as folder, BlobReader(top, most=None) as reader:
+        allowed = Path(folder) / "allowed"
+        allowed.write_bytes(reader.read(f"{trusted}:{ALLOWED}") or b"")
+        copies = [Path(folder) / Path(path).name for path in paths if path.endswith((".json", ".json.sig"))]
+        for copy in copies:
+            copy.write_bytes(reader.read(f"{commit}:{FOLDER}/{copy.name}") or b"")
+        for copy in (copy for copy in copies if copy.suffix == ".json"):
+            try:
+                record = read_purge_record(copy)
+            except SetupError:
+                continue
+            verdict = verify_record(copy, allowed)
+            # What was erased stays erased when the key runs out.
+            if verdict.holds or (verdict.is_expired and commit == trusted):
+                records.append(record)
+    return records
+
+
+def judge_push(top: Path, pushed: str) -> tuple[str, list[Finding]]:
+    """Return the part of the range ``pushed`` that is new, and where it brings back what was erased.
+
+    The commits that a purge rewrote are not new: another leak in them must not keep the purge out.
+    """
+    old, _dots, new = pushed.rpartition("..")
+    new = new or "HEAD"
+    # A server's hook names its repository in the environment.
+    top = Path(git_output(top, "rev-parse", "--absolute-git-dir", in_hook=True) or top)
+    if not new.strip("0") or new.startswith("-") or old.startswith("-"):
+        return pushed, []
+    has_base = bool(old.strip("0.")) and _is_stored(top, old)
+    if has_base and not reaches(top, new, old):
+        for record in proved_records(top, new, old):
+            after = record.commits.get(old, "")
+            if after and reaches(top, new, after):
+                old, pushed = after, f"{after}..{new}"
+                break
+    records = proved_records(top, "HEAD", "HEAD")
+    if not records or not _is_stored(top, new):
+        return pushed, []
+    return pushed, list(_brought_back(top, records, [new, f"^{old if has_base else 'HEAD'}"]))
+
+
+def _brought_back(top: Path, records: Sequence[PurgeRecord], revisions: list[str]) -> Iterator[Finding]:
+    commits = lines_of_git(top, "rev-list", *revisions, "--")
+    for record in records:
+        if stale := next((commit for commit in commits if commit in record.commits), None):
+            yield Finding.of("push-erased", Place(FOLDER), commit=stale[:_SHORT], day=record.day.isoformat())
+            return
+    with BlobReader(top) as reader:
+        for change in list_changes(top, revisions):
+            for record in (record for record in records if record.names(change.path)):
+                digests = line_digests(reader.read(change.blob) or b"")
+                line = next((n for n, digest in enumerate(digests, 1) if digest in record.lines), None)
+                if line is not None or change.blob in record.objects:
+                    facts = {"commit": change.commit[:_SHORT], "day": record.day.isoformat()}
+                    yield Finding.of("push-erased", Place(change.path, line), **facts)
+                    break
+
+
+def site_refs(top: Path) -> list[str]:
+    """Return the branches that hold a built site and no records; they are replaced, never rewritten."""
+    refs = refs_below(top, "refs/heads/", "refs/remotes/")
+    with BlobReader(top) as reader:
+        return [
+            ref
+            for ref, commit in refs.items()
+            if reader.read(f"{commit}:.nojekyll") is not None
+            and reader.read(f"{commit}:{MANIFEST}") is not None
+            and reader.read(f"{commit}:site_config/county.yaml") is None
+        ]
+
+
+def stored_remains(top: Path, records: Sequence[PurgeRecord]) -> set[str]:
+    """Return the ids of the erased commits, files and tags that the repository at ``top`` still stores."""
+    ids = {name for record in records for name in (*record.commits, *record.objects)}
+    queries = "".join(f"{name}\n" for name in sorted(ids) if name.isalnum()).encode()
+    answers = must_git(top, "cat-file", "--batch-check=%(objectname)", content=queries).split("\n")
+    return ids.intersection(answers)
+
+
+def stale_refs(top: Path, remains: set[str]) -> list[str]:
+    """Return the refs that still lead to one of the objects ``remains``."""
+    return [
+        ref
+        for ref, name in refs_below(top).items()
+        if name in remains or not remains.isdisjoint(lines_of_git(top, "rev-list", name, "--"))
+    ]
+
+
+def prune(top: Path) -> None:
+    """Delete the remains of an old history: reflogs, message drafts and unreachable objects.
+
+    Where git fails they stay, so the caller looks again.
+    """
+    folder = git_folder(top)
+    for name in (*_DRAFTS, *_BOOKMARKS):
+        (folder / name).unlink(missing_ok=True)
+    git_output(top, "reflog", "expire", "--expire=now", "--expire-unreachable=now", "--all")
+    git_output(top, "-c", "gc.bigPackThreshold=0", "gc", "--quiet", "--prune=now")
+
+
+def git_folder(top: Path) -> Path:
+    """Return the folder in which git keeps the repository around ``top``."""
+    return Path(git_output(top, "rev-parse", "--absolute-git-dir") or top)
+
+
+def _is_stored(top: Path, commit: str) -> bool:
+    return git_output(top, "rev-parse", "--verify", "--quiet", f"{commit}^{{commit}}") is not None

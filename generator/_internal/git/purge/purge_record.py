@@ -1,0 +1,158 @@
+"""Purge records state who rewrote a history and why, but never the removed value.
+
+A record keeps the old commit ids, which distinguish an authorised rewrite from an unexplained one, and the
+digests of the old files and lines. A person who knows the rest of a line can test guesses against its
+digest, as against the log's, so a leaked value stays leaked.
+"""
+
+from __future__ import annotations
+
+import hashlib
+import json
+import re
+from collections.abc import Iterator, Mapping
+from dataclasses import asdict, dataclass, field, fields
+from datetime import date, datetime
+from pathlib import Path
+from typing import Any
+
+from generator._internal.git.purge.value_patterns import REMOVED
+from generator._internal.git.ssh_signatures import PURGE, Signer, Verdict, verify_signature
+from generator._internal.messages import _
+from generator._internal.model.finding import SetupError
+
+FOLDER = "purges"
+ALLOWED = "site_config/allowed_signers"
+_FORMAT = "cunwu-purge/1"
+_SIGNATURE = ".sig"
+# Earlier releases wrote records without these.
+_OPTIONAL = ("versions", "lines", "objects")
+
+
+@dataclass(frozen=True, slots=True)
+class PurgeRecord:
+    """One purge: the kind of what was removed, on which day, by which role, why, and what changed.
+
+    ``paths`` are the files in which a value was replaced, ``removed`` those that were dropped whole,
+    ``unread`` those that no program could look into. ``is_clean`` says that the rescan found nothing left.
+    ``commits`` maps every rewritten commit's old id to its new one. ``signer`` is "" if unsigned.
+    ``versions`` maps the SHA-256 of each rewritten file to its new one. ``lines`` are the digests of the
+    lines that held a value, ``objects`` git's ids of the files and tags that are gone: by these a server
+    refuses to take them again.
+    """
+
+    day: date
+    kind: str
+    role: str
+    reason: str
+    paths: tuple[str, ...]
+    removed: tuple[str, ...]
+    unread: tuple[str, ...]
+    messages: int
+    is_clean: bool
+    head_before: str
+    head_after: str
+    commits: Mapping[str, str]
+    signer: str
+    versions: Mapping[str, str] = field(default_factory=dict)
+    lines: tuple[str, ...] = ()
+    objects: tuple[str, ...] = ()
+
+    def names(self, path: str) -> bool:
+        """Return whether the purge changed or dropped ``path``, which may itself have held the value."""
+        return any(is_named(path, name) for name in (*self.paths, *self.removed))
+
+
+def is_named(path: str, name: str) -> bool:
+    """Return whether ``path`` is, or lies below, what a record calls ``name``."""
+    pattern = ".+".join(map(re.escape, name.rstrip("/").split(REMOVED)))
+    return re.fullmatch(f"{pattern}(/.+)?", path) is not None
+
+
+def line_digests(content: bytes) -> list[str]:
+    """Return a short digest of each line, whatever its line break."""
+    lines = content.removeprefix(b"\xef\xbb\xbf").split(b"\n")
+    return [hashlib.sha256(line.strip()).hexdigest()[:16] for line in lines]
+
+
+def record_digests(root: Path) -> dict[str, Path]:
+    """Return the records below ``root`` in order, by the SHA-256 under which the log names them."""
+    return {hashlib.sha256(path.read_bytes()).hexdigest(): path for path in list_records(root)}
+
+
+def write_record(root: Path, record: PurgeRecord, signer: Signer | None) -> list[Path]:
+    """Write the record, and its signature beside it, below ``root`` and return the paths."""
+    folder = root / FOLDER
+    folder.mkdir(exist_ok=True)
+    number = 1
+    while (folder / f"{record.day.isoformat()}-{number}.json").exists():
+        number += 1
+    path = folder / f"{record.day.isoformat()}-{number}.json"
+    facts = {"format": _FORMAT} | asdict(record) | {"day": record.day.isoformat()}
+    facts = {name: value for name, value in facts.items() if value or name not in _OPTIONAL}
+    content = (json.dumps(facts, ensure_ascii=False, indent=1) + "\n").encode()
+    path.write_bytes(content)
+    if signer is None:
+        return [path]
+    signature = _signature_of(path)
+    signature.write_bytes(signer.sign(content))
+    return [path, signature]
+
+
+def read_purge_record(path: Path) -> PurgeRecord:
+    """Return the record at ``path``; raises SetupError where it is none."""
+    try:
+        facts = json.loads(path.read_bytes())
+        if facts.pop("format") != _FORMAT:
+            raise ValueError
+        return _record(facts)
+    except (ValueError, TypeError, KeyError, AttributeError):
+        raise SetupError(_("不是清除记录，或缺少内容"), file=f"{FOLDER}/{path.name}") from None
+
+
+def list_records(root: Path) -> Iterator[Path]:
+    """Yield the paths of the records below ``root``, in order of day and number."""
+    paths = (root / FOLDER).glob("*.json")
+    yield from sorted(paths, key=lambda path: (path.stem[:10], len(path.stem), path.stem))
+
+
+def verify_record(path: Path, allowed: Path, moment: datetime | None = None) -> Verdict:
+    """Return whether the record at ``path`` is signed by the signer that it names.
+
+    Take ``allowed``, the list of allowed signers, from a trusted revision. Keys must be valid at ``moment``,
+    by default now. A record without a signer fails, since anyone could have written it.
+    """
+    signer = read_purge_record(path).signer
+    if not signer:
+        return Verdict(False, _("这份清除记录没有签名"))
+    signature = _signature_of(path)
+    if not signature.is_file():
+        return Verdict(False, _("这份清除记录写明有签名，签名文件却不在"))
+    return verify_signature(path.read_bytes(), signature.read_bytes(), signer, allowed, PURGE, moment)
+
+
+def _signature_of(path: Path) -> Path:
+    return path.with_name(path.name + _SIGNATURE)
+
+
+def _record(facts: dict[str, Any]) -> PurgeRecord:
+    if {*facts, *_OPTIONAL} != {member.name for member in fields(PurgeRecord)}:
+        raise ValueError
+    return PurgeRecord(
+        day=date.fromisoformat(facts["day"]),
+        kind=str(facts["kind"]),
+        role=str(facts["role"]),
+        reason=str(facts["reason"]),
+        paths=tuple(map(str, facts["paths"])),
+        removed=tuple(map(str, facts["removed"])),
+        unread=tuple(map(str, facts["unread"])),
+        messages=int(facts["messages"]),
+        is_clean=facts["is_clean"] is True,
+        head_before=str(facts["head_before"]),
+        head_after=str(facts["head_after"]),
+        commits={str(old): str(new) for old, new in facts["commits"].items()},
+        signer=str(facts["signer"]),
+        versions={str(old): str(new) for old, new in facts.get("versions", {}).items()},
+        lines=tuple(map(str, facts.get("lines", ()))),
+        objects=tuple(map(str, facts.get("objects", ()))),
+    )

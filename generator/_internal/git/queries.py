@@ -1,0 +1,268 @@
+"""Questions to git: HEAD, uncommitted files, and the blobs that commits added."""
+
+from __future__ import annotations
+
+from collections.abc import Container, Iterable, Iterator, Mapping
+from dataclasses import dataclass
+from datetime import date
+from functools import partial
+from pathlib import Path
+
+from generator._internal.git.commit_text import text_of, unspoilt
+from generator._internal.git.parse_raw_log import FILES, LINK, MARK, RawChange, parse_raw_log, read_changes
+from generator._internal.git.repository_health import head_commit, require_git, require_readable_head
+from generator._internal.git.run_git import corruption_message, git_output, run_git
+from generator._internal.model.finding import SetupError
+
+
+@dataclass(frozen=True, slots=True)
+class LastCommit:
+    """The commit that last changed a file: its short id and the day it was made."""
+
+    commit: str
+    day: date
+
+
+@dataclass(frozen=True, slots=True)
+class LastCommits:
+    """The last version of every committed file; ``head`` is "" where there is no history."""
+
+    head: str
+    by_path: Mapping[str, LastCommit]
+    changed: frozenset[str]
+
+    def of(self, path: str) -> LastCommit | None:
+        """Return the version that ``path`` stands at, or None when its bytes are not committed."""
+        return None if path in self.changed else self.by_path.get(path)
+
+    def parted(self, folders: Iterable[str], shown: str) -> dict[str, LastCommits]:
+        """Return the part of each of ``folders``, which lie below what findings name as ``shown``."""
+        known = set(folders)
+        parts: dict[str, dict[str, LastCommit]] = {folder: {} for folder in known}
+        changed: dict[str, set[str]] = {folder: set() for folder in known}
+        for path, version in self.by_path.items():
+            folder = known_folder_of(path, shown, known)
+            if folder is not None:
+                parts[folder][path] = version
+        for path in self.changed:
+            folder = known_folder_of(path, shown, known)
+            if folder is not None:
+                changed[folder].add(path)
+        return {f: LastCommits(self.head, found, frozenset(changed[f])) for f, found in parts.items()}
+
+
+NO_VERSIONS = LastCommits("", {}, frozenset())
+
+
+def known_folder_of(path: str, shown: str, known: Container[str]) -> str | None:
+    """Return the folder among ``known`` ("dong/xi", "_county") that holds ``path``, named below ``shown``."""
+    names = (path.removeprefix(f"{shown}/") if shown else path).split("/")
+    return next((f for f in ("/".join(names[:2]), names[0]) if f in known), None)
+
+
+def short_length(folder: Path) -> int:
+    """Return to how many digits git abbreviates ids in the repository around ``folder``."""
+    return len(run_git(folder, "rev-parse", "--short", "HEAD").strip())
+
+
+def uncommitted_paths(folder: Path, shown: str) -> list[str]:
+    """Return the files below ``folder``, named as findings do, that are not as they were committed.
+
+    Where nothing was ever committed there are none. Raises SetupError where the history cannot be read.
+    """
+    require_readable_head(folder)
+    if not head_commit(folder):
+        return []
+    prefix = git_output(folder, "rev-parse", "--show-prefix") or ""
+    return sorted(list_uncommitted(folder, shown, prefix, ["."]))
+
+
+@dataclass(frozen=True, slots=True)
+class HeadState:
+    """Where a repository stands: ``head`` is the commit checked out, ``prefix`` where the folder lies in it.
+
+    ``index`` changes whenever the staging area or the repository's settings do.
+    """
+
+    head: str
+    prefix: str
+    index: str
+    is_shallow: bool
+
+
+def read_head_state(folder: Path) -> HeadState | None:
+    """Return where the repository around ``folder`` stands, or None where nothing was ever committed.
+
+    Raises SetupError where it cannot be read.
+    """
+    arguments = ("--is-shallow-repository", "--git-path", "index", "--git-path", "config", "--show-prefix")
+    # The commit itself is read, not only its name.
+    found = git_output(folder, "rev-parse", *arguments, "HEAD^{commit}")
+    if found is None:
+        if head := head_commit(folder):
+            require_readable_head(folder)
+            # The object is readable, but its content does not match its id.
+            raise SetupError(corruption_message(head))
+        return None
+    shallow, index, config, rest = found.split("\n", 3)
+    prefix, _break, head = rest.rpartition("\n")
+    stats = []
+    for name in (index, config):
+        path = folder / name
+        stat = path.stat() if path.is_file() else None
+        stats.append(
+            (stat.st_size, stat.st_mtime_ns, stat.st_ctime_ns, stat.st_ino) if stat is not None else None
+        )
+    return HeadState(head, prefix, repr(stats), shallow == "true")
+
+
+def list_uncommitted(folder: Path, shown: str, prefix: str, below: Iterable[str]) -> frozenset[str]:
+    """Return the files at ``below`` ("dong/xi"), as findings name them, whose bytes are not committed."""
+    arguments = ("status", "--porcelain", "-z", "--no-renames", "--untracked-files=all", "--", *below)
+    # Where git cannot tell, nothing may pass for committed.
+    status = run_git(folder, "--literal-pathspecs", *arguments).decode("utf-8", "surrogateescape")
+    return frozenset(
+        f"{shown}/{entry[3:].removeprefix(prefix)}" for entry in status.split("\0") if len(entry) > 3
+    )
+
+
+# A hook sees what is about to be committed or taken in. Where git fails nothing was looked at, which must not
+# pass for clean.
+_run, _ask = partial(run_git, in_hook=True), partial(git_output, in_hook=True)
+
+
+@dataclass(frozen=True, slots=True)
+class AddedBlob:
+    """A file that a commit added or changed: its bytes are the blob ``blob``; "" is the staging area."""
+
+    commit: str
+    blob: str
+    path: str
+    is_link: bool
+
+
+@dataclass(frozen=True, slots=True)
+class MakerMessage:
+    """The message of a commit or a tag."""
+
+    commit: str
+    text: str
+
+
+def find_top(folder: Path) -> Path | None:
+    """Return the top folder of the repository around ``folder``, or None where there is none.
+
+    A repository without files of its own, as servers keep them, is its own top.
+    """
+    top = _ask(folder, "rev-parse", "--show-toplevel") or _ask(folder, "rev-parse", "--absolute-git-dir")
+    return Path(top.removesuffix("\n")) if top else None
+
+
+def resolve_commit(root: Path, name: str) -> str | None:
+    """Return the full id of a commit, or None when this repository does not have it; raises SetupError."""
+    # Not quietly: what cannot be read would be told as what is not there.
+    found = _ask(root, "rev-parse", "--verify", "--end-of-options", f"{name}^{{commit}}")
+    if found is None:
+        require_git(root)
+        require_readable_head(root)
+    return found
+
+
+def blob_at(root: Path, commit: str, path: str) -> str | None:
+    """Return the blob that stands at ``path`` in ``commit``, or None."""
+    return _ask(root, "rev-parse", "--verify", "--quiet", "--end-of-options", f"{commit}:{path}")
+
+
+def blobs_before(root: Path, added: AddedBlob) -> list[str]:
+    """Return what stood at a file's path before its commit, and the files that the commit took away."""
+    compared: list[tuple[str, ...]]
+    if added.commit:
+        parents = (_ask(root, "rev-parse", f"{added.commit}^@") or "").split()
+        compared = [("diff-tree", "-r", parent, added.commit) for parent in parents]
+    else:
+        heads = (_ask(root, "rev-parse", "--verify", "--quiet", name) for name in ("HEAD", "MERGE_HEAD"))
+        parents = [head for head in heads if head]
+        compared = [("diff-index", "--cached", parent) for parent in parents]
+    blobs = [blob for parent in parents if (blob := blob_at(root, parent, added.path))]
+    for command in compared:
+        # A line is ":mode mode blob blob D", a tab and the path.
+        gone = _run(root, *command, "--raw", "--no-abbrev", "--no-renames", "--diff-filter=D", "--")
+        blobs += [line.split()[2].decode() for line in gone.splitlines()]
+    return blobs
+
+
+def list_commits(root: Path, revisions: Iterable[str]) -> frozenset[str]:
+    """Return the ids of the commits in ``revisions``."""
+    return frozenset(_run(root, "rev-list", *revisions, "--").decode().split())
+
+
+def refs_without(root: Path, commit: str) -> tuple[str, ...]:
+    """Return the commits at which refs stand whose history does not hold ``commit``."""
+    listed = _ask(root, "for-each-ref", f"--no-contains={commit}", "--format=%(objectname)") or ""
+    return tuple(sorted(set(listed.split())))
+
+
+def list_changes(root: Path, revisions: Iterable[str]) -> list[AddedBlob]:
+    """Return what the commits in ``revisions`` added or changed, oldest first; renames count as added.
+
+    Of a merge, what it holds and none of its parents.
+    """
+    log = _run(
+        root,
+        *("log", "--reverse", "--topo-order", "-c", "--root", "--raw", "--no-abbrev", "--no-renames"),
+        *("-z", f"--format={MARK}%H", *revisions, "--"),
+    )
+    return [change for commit in parse_raw_log(log) for change in _written(commit.head[0], commit.changes)]
+
+
+def list_staged(root: Path) -> list[AddedBlob]:
+    """Return what the next commit would add or change."""
+    listed = _run(root, "diff", "--cached", "--raw", "--no-abbrev", "--no-renames", "-z")
+    return list(_written("", read_changes(listed)))
+
+
+def list_messages(root: Path, revisions: Iterable[str]) -> Iterator[MakerMessage]:
+    """Yield the messages of the commits in ``revisions``, oldest first."""
+    log = _run(root, "log", "--reverse", "--encoding=UTF-8", "-z", "--format=%H %e%n%B", *revisions, "--")
+    for entry in log.split(b"\0"):
+        head, _break, text = entry.partition(b"\n")
+        commit, _space, encoding = head.decode("ascii", "replace").partition(" ")
+        if commit:
+            yield MakerMessage(commit, unspoilt(text_of(text), encoding))
+
+
+def list_refs(root: Path) -> Iterator[MakerMessage]:
+    """Yield the name of every branch and tag, and below it what an annotated tag says."""
+    form = "%(objectname)%00%(refname:short)%0a%(if:equals=tag)%(objecttype)%(then)%(contents)%(end)%00"
+    fields = _run(root, "for-each-ref", f"--format={form}").split(b"\0")
+    for name, text in zip(fields[::2], fields[1::2], strict=False):
+        yield MakerMessage(name.decode().strip(), text_of(text))
+
+
+def list_all_blobs(root: Path) -> Iterator[tuple[str, str]]:
+    """Yield every blob that a ref reaches, however it reaches it, with one path ("" where it has none)."""
+    listed = _run(root, "rev-list", "--objects", "--all", "--filter=object:type=blob")
+    for line in listed.split(b"\n"):
+        blob, _space, path = line.decode("utf-8", "surrogateescape").partition(" ")
+        if blob:
+            yield blob, path
+
+
+def list_named_files(root: Path, commit: str, names: Container[str]) -> Iterator[tuple[str, str]]:
+    """Yield path and blob of the files with these names at ``commit``; "" is the staging area."""
+    arguments = ("ls-tree", "-r", "--full-tree", commit) if commit else ("ls-files", "--stage")
+    for entry in _run(root, *arguments, "-z").decode("utf-8", "surrogateescape").split("\0"):
+        head, _tab, path = entry.partition("\t")
+        if path.rpartition("/")[2] in names:
+            yield path, head.split()[2 if commit else 1]
+
+
+def _written(commit: str, listed: Iterable[RawChange]) -> Iterator[AddedBlob]:
+    for change in listed:
+        if not change.is_gone and change.mode in (*FILES, LINK):
+            yield AddedBlob(commit, change.blob, change.path, change.mode == LINK)
+
+
+def reaches(top: Path, tip: str, commit: str) -> bool:
+    """Return whether ``commit`` is in the history of ``tip``."""
+    return git_output(top, "merge-base", "--is-ancestor", commit, tip) is not None

@@ -1,0 +1,1 @@
+"""Exchanges commits and receipts with a remote."""

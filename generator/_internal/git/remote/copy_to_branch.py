@@ -1,0 +1,177 @@
+"""Commits a published folder to a branch of its own, using git's plumbing."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Container, Iterable, Mapping
+from dataclasses import dataclass
+from itertools import groupby
+from pathlib import Path
+
+from generator._internal.git.run_git import feed_git, git_output, must_git
+from generator._internal.messages import _
+from generator._internal.model.finding import SetupError
+from generator._internal.model.publication_log import ERASURES
+from generator._internal.model.publication_log import NAME as LOG
+
+_BRANCH = re.compile(r"[A-Za-z0-9][A-Za-z0-9._/-]{0,99}")
+# This file stops hosts from running Jekyll over the site.
+_NO_JEKYLL = ".nojekyll"
+
+
+@dataclass(frozen=True, slots=True)
+class BranchCopy:
+    """The new commit on the branch, and the number of files that it changes.
+
+    ``folders`` holds the tree id of each folder, by path.
+    """
+
+    commit: str
+    changed: int
+    folders: Mapping[str, str]
+
+
+def copy_to_branch(
+    root: Path,
+    folder: Path,
+    files: Callable[[Container[str]], Iterable[str]],
+    branch: str,
+    remote: str,
+    message: str,
+    *,
+    known: Mapping[str, str] | None = None,
+    forgets: bool,
+) -> BranchCopy:
+    """Put the files of ``folder`` on ``branch`` of ``remote`` ("" for this repository) in one commit.
+
+    ``known`` holds the tree ids of unchanged folders, by path. If the branch has the same tree
+    there, and it is complete, the folder is not read; ``files`` lists the files outside such
+    folders. Each publication adds a commit. With ``forgets`` the new commit replaces the branch's
+    history, provided that the remote has not moved meanwhile; so does the first commit after a purge.
+    The working tree and the index are not touched.
+    Raises SetupError if git or the remote refuses.
+    """
+    ref = f"refs/heads/{branch}"
+    if not _BRANCH.fullmatch(branch) or git_output(root, "check-ref-format", ref) is None:
+        raise SetupError(_("分支名「{branch}」不能用").format(branch=branch))
+    if git_output(root, "symbolic-ref", "--quiet", "HEAD") == ref:
+        raise SetupError(_("「{branch}」是记录的分支，网站要放在另一个分支上").format(branch=branch))
+    before = _branch_head(root, ref, remote)
+    if before and git_output(root, "cat-file", "-e", f"{before}:site_config/county.yaml") is not None:
+        raise SetupError(_("「{branch}」上是记录，不是网站").format(branch=branch))
+    forgets = forgets or (bool(before) and _is_purged_since(root, before, folder))
+    same = complete_trees(root, before, known) if before and known else {}
+    blobs = hash_files(root, folder, files(same))
+    blobs[_NO_JEKYLL] = must_git(root, "hash-object", "-w", "--stdin")
+    folders = write_trees(root, blobs, same)
+    tree = folders[""]
+    output = git_output(root, "diff-tree", "-r", "--name-only", before, tree) if before else None
+    changed = len(output.split("\n")) if output else 0
+    if not before:
+        changed = len((git_output(root, "ls-tree", "-r", "--name-only", tree) or "").split("\n"))
+    parents = ("-p", before) if before and not forgets else ()
+    commit = must_git(
+        root, *_author_options(root), "commit-tree", tree, *parents, "-F", "-", content=message.encode()
+    )
+    if remote:
+        lease = (f"--force-with-lease={ref}:{before}",) if forgets else ()
+        must_git(root, "push", "--quiet", *lease, "--", remote, f"{commit}:{ref}")
+    else:
+        # An empty old value means that the branch must not exist yet.
+        must_git(root, "update-ref", ref, commit, before)
+    return BranchCopy(commit, changed, folders)
+
+
+def _is_purged_since(root: Path, commit: str, folder: Path) -> bool:
+    """Return whether the log of the site in ``folder`` tells of an erasure that that of ``commit`` lacks."""
+    count = _count_erasures((folder / LOG).read_bytes()) if (folder / LOG).is_file() else 0
+    return count > 0 and count > _count_erasures(feed_git(root, "cat-file", "blob", f"{commit}:{LOG}").stdout)
+
+
+def _count_erasures(log: bytes) -> int:
+    return sum(log.count(f'"kind":"{kind}"'.encode()) for kind in ERASURES)
+
+
+def _branch_head(root: Path, ref: str, remote: str) -> str:
+    """Fetch the branch and return its tip, or "" if it does not exist."""
+    if not remote:
+        return git_output(root, "rev-parse", "--verify", "--quiet", ref) or ""
+    output = git_output(root, "ls-remote", "--", remote, ref)
+    if output is None:
+        raise SetupError(_("连不上远端「{remote}」，或没有权限").format(remote=remote))
+    tip = output.split("\t")[0] if output else ""
+    if tip:
+        must_git(root, "fetch", "--quiet", "--no-write-fetch-head", "--", remote, tip)
+    return tip
+
+
+def _author_options(root: Path) -> tuple[str, ...]:
+    if git_output(root, "config", "user.email"):
+        return ()
+    return ("-c", f"user.name={_('发布')}", "-c", "user.email=role@desk.invalid")
+
+
+def hash_files(root: Path, folder: Path, paths: Iterable[str]) -> dict[str, str]:
+    """Store files of ``folder`` in the repository at ``root``, and return their blob ids by path.
+
+    Files are stored byte for byte, ignoring the repository's attributes. Raises SetupError.
+    """
+    relative_paths = list(paths)
+    places = "".join(f"{folder.resolve() / path}\n" for path in relative_paths).encode()
+    object_ids = must_git(root, "hash-object", "-w", "--no-filters", "--stdin-paths", content=places).split()
+    return dict(zip(relative_paths, object_ids, strict=True))
+
+
+def write_trees(root: Path, files: Mapping[str, str], folders: Mapping[str, str]) -> dict[str, str]:
+    """Write the trees above ``files`` and ``folders`` (object ids by path) into the repository.
+
+    Returns the tree id of each folder by path, with "" for the top. Raises SetupError.
+    """
+    entries: dict[str, list[str]] = {"": []}
+    for path in (*files, *folders):
+        while path := path.rpartition("/")[0]:
+            entries.setdefault(path, [])
+    for path, object_id in files.items():
+        entries[_parent(path)].append(_tree_entry("100644 blob", object_id, path))
+    for path, object_id in folders.items():
+        entries[_parent(path)].append(_tree_entry("040000 tree", object_id, path))
+    tree_ids = dict(folders)
+    # A tree's id depends on its entries, so the deepest trees come first.
+    for _depth, level in groupby(sorted(entries, key=_depth_of, reverse=True), key=_depth_of):
+        paths = list(level)
+        content = "".join(f"{''.join(entries[path])}\0" for path in paths).encode()
+        new_ids = must_git(root, "mktree", "-z", "--batch", content=content).split()
+        for path, object_id in zip(paths, new_ids, strict=True):
+            tree_ids[path] = object_id
+            if path:
+                entries[_parent(path)].append(_tree_entry("040000 tree", object_id, path))
+    return tree_ids
+
+
+def complete_trees(root: Path, commit: str, expected: Mapping[str, str]) -> dict[str, str]:
+    """Return the entries of ``expected`` (tree ids by path) that ``commit`` has at the same path.
+
+    The result is empty if the repository lacks any object below one of them.
+    """
+    queries = "".join(f"{commit}:{path}\n" for path in expected).encode()
+    answers = feed_git(root, "cat-file", "--batch-check", content=queries).stdout.decode().splitlines()
+    matching = {
+        path: object_id
+        for (path, object_id), line in zip(expected.items(), answers, strict=False)
+        if line.startswith(f"{object_id} tree ")
+    }
+    object_ids = "".join(f"{object_id}\n" for object_id in matching.values()).encode()
+    walked = feed_git(root, "rev-list", "--objects", "--quiet", "--stdin", content=object_ids)
+    return matching if matching and not walked.returncode else {}
+
+
+def _parent(path: str) -> str:
+    return path.rpartition("/")[0]
+
+
+def _depth_of(path: str) -> int:
+    return path.count("/") + bool(path)
+
+
+def _tree_entry(kind: str, object_id: str, path: str) -> str:
+    return f"{kind} {object_id}\t{path.rpartition('/')[2]}\0"

@@ -1,0 +1,127 @@
+"""Carries receipts through a git remote, each as a ref to a blob: they have no history, so one can go."""
+
+from __future__ import annotations
+
+import os
+import re
+import shlex
+import shutil
+import subprocess
+import tempfile
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import contextmanager
+from dataclasses import dataclass, field
+from pathlib import Path
+
+from generator._internal.git.remote.remotes import host_of
+from generator._internal.git.run_git import feed_git, git_output, last_line, must_git, run_git
+from generator._internal.messages import _
+from generator._internal.model.finding import HaltError
+from generator._internal.model.receipt import KINDS
+from generator._internal.programs.server_user import owner_of, would_leave_root_files
+
+RECEIPTS = "refs/receipts/"
+# A push option, by which a server publishes although its main branch has not moved.
+PUBLISH = "publish"
+# In any language, git and the shell name this hook only where they could not run it.
+PUBLISHING_HOOK = "hooks/post-receive"
+_LISTED = re.compile(rf"^(\w+)\t{RECEIPTS}(([0-9a-f]{{2}})/\3[0-9a-f]{{62}}\.(?:{'|'.join(KINDS)}))$", re.M)
+_NAMED = re.compile(r" sha256:([0-9a-f]{64})")
+# A command line on Windows holds 32,000 characters.
+_AT_ONCE = 200
+
+
+@dataclass(frozen=True, slots=True)
+class Carrier:
+    """The lists' repository: ``remote`` of the clone at ``top``, given git's ``options`` and ``extra``."""
+
+    top: Path
+    remote: str
+    options: tuple[str, ...] = ()
+    extra: Mapping[str, str] = field(default_factory=dict)
+
+    def git(
+        self, *words: str, objects: Mapping[str, str] | None = None
+    ) -> subprocess.CompletedProcess[bytes]:
+        """Return how a git that talks to the remote ended."""
+        return feed_git(self.top, *self.options, *words, extra={**self.extra, **(objects or {})})
+
+    def push(
+        self, refspecs: Sequence[str], *, publishes: bool, objects: Mapping[str, str] | None = None
+    ) -> list[str]:
+        """Push and return what the remote said; raises HaltError where it refuses."""
+        words = ("--quiet", "--no-verify", "--", self.remote, *refspecs)
+        done = self.git("push", *([f"--push-option={PUBLISH}"] * publishes), *words, objects=objects)
+        if b"does not support push options" in done.stderr:
+            done = self.git("push", *words, objects=objects)
+        lines = done.stderr.decode("utf-8", "replace").splitlines()
+        told = (line for line in lines if line.startswith("remote:") or PUBLISHING_HOOK in line)
+        said = [line.removeprefix("remote:").strip() for line in told]
+        if done.returncode:
+            problem = " ".join(said) or last_line(done.stderr)
+            raise HaltError(_("名单的仓库没有收下：{problem}").format(problem=problem))
+        return said
+
+    def receipts(self) -> dict[str, str] | None:
+        """Return the blob of each receipt there, by its name in a store; None if there is no answer."""
+        done = self.git("ls-remote", "--", self.remote, f"{RECEIPTS}*")
+        listed = _LISTED.findall(done.stdout.decode("utf-8", "replace"))
+        return None if done.returncode else {name: blob for blob, name, _folder in listed}
+
+    def send(self, files: Mapping[str, bytes], *, publishes: bool) -> list[str]:
+        """Send receipts, given by name, and return what the remote said."""
+        with self._passing_objects() as objects:
+            blobs = {
+                name: must_git(self.top, "hash-object", "-w", "--stdin", content=content, extra=objects)
+                for name, content in files.items()
+            }
+            refspecs = [f"+{blob}:{RECEIPTS}{name}" for name, blob in blobs.items()]
+            return self.push(refspecs, publishes=publishes, objects=objects)
+
+    def fetch(self, blobs: Mapping[str, str]) -> Iterator[tuple[str, bytes]]:
+        """Yield the name and the bytes of each receipt of ``blobs`` that arrives."""
+        quiet = ("--quiet", "--no-tags", "--no-write-fetch-head", "--no-auto-gc", "--refmap=")
+        for names in in_batches(sorted(blobs)):
+            with self._passing_objects() as objects:
+                refs = (RECEIPTS + name for name in names)
+                if self.git("fetch", *quiet, "--", self.remote, *refs, objects=objects).returncode == 0:
+                    for name in names:
+                        yield name, run_git(self.top, "cat-file", "blob", blobs[name], extra=objects)
+
+    @contextmanager
+    def _passing_objects(self) -> Iterator[dict[str, str]]:
+        """Yield variables with which git writes objects elsewhere, so that no receipt stays in a clone."""
+        own = must_git(self.top, "rev-parse", "--path-format=absolute", "--git-path", "objects")
+        with tempfile.TemporaryDirectory(prefix="cunwu-") as folder:
+            (Path(folder) / "info").mkdir()
+            (Path(folder) / "info/alternates").write_bytes(os.fsencode(own) + b"\n")
+            yield {"GIT_OBJECT_DIRECTORY": folder}
+
+
+def in_batches(names: Sequence[str]) -> Iterator[Sequence[str]]:
+    """Yield as many names at a time as one git is given."""
+    return (names[start : start + _AT_ONCE] for start in range(0, len(names), _AT_ONCE))
+
+
+def named_digests(content: Path, *, with_proposals: bool) -> set[str]:
+    """Return the receipts that the committed records in ``content`` name, and those of other branches."""
+    text = git_output(content, "grep", "-h", "-o", "-E", _NAMED.pattern, "HEAD", "--", ".") or ""
+    if with_proposals:
+        plain = ("--format=", "--patch", "--text", "--unified=0", "--no-ext-diff", "--no-textconv")
+        patches = git_output(content, "log", *plain, "--branches", "--not", "HEAD", "--", ".") or ""
+        text += "".join(line for line in patches.split("\n") if line.startswith("+"))
+    return set(_NAMED.findall(text))
+
+
+def remote_settings(name: str, address: str) -> dict[str, str]:
+    """Return git's settings for the remote ``name`` at ``address``.
+
+    Root reaches another user's repository on this machine as that user, so that it leaves no file there.
+    """
+    settings = {"url": address, "fetch": f"+refs/heads/*:refs/remotes/{name}/*"}
+    folder = Path(address)
+    is_local = host_of(address) == "" and os.path.isdir(folder)  # noqa: PTH112 (it may be unreadable)
+    if is_local and would_leave_root_files(folder) and (owner := owner_of(folder)):
+        git = shlex.join([shutil.which("runuser") or "/usr/sbin/runuser", "-u", owner.name, "--", "git"])
+        settings |= {"uploadpack": f"{git} -C / upload-pack", "receivepack": f"{git} -C / receive-pack"}
+    return {f"remote.{name}.{key}": value for key, value in settings.items()}

@@ -1,0 +1,174 @@
+"""Fetches, pushes, and creates and verifies bundles."""
+
+from __future__ import annotations
+
+import os
+import re
+import tempfile
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
+from pathlib import Path
+
+from generator._internal.git.remote.remotes import list_remotes
+from generator._internal.git.run_git import feed_git, git_output, lines_of_git
+
+# Tells the hook before a push that lists and receipts have been sent.
+CARRIED = {"CUNWU_CARRIED": "1"}
+MAIN = "refs/heads/main"
+_TIMEOUT_SECONDS = 120.0
+_HEADER_LIMIT = 4_000_000
+_SIGNATURES = (b"# v2 git bundle\n", b"# v3 git bundle\n")
+
+
+@dataclass(frozen=True, slots=True)
+class PushResult:
+    """The result of a push: the refs that the remote refused, and its output lines (``said``).
+
+    ``is_behind`` is true if the remote has commits that we lack.
+    """
+
+    has_arrived: bool
+    is_behind: bool = False
+    refused: tuple[str, ...] = ()
+    said: tuple[str, ...] = ()
+
+
+@dataclass(frozen=True, slots=True)
+class Bundle:
+    """A bundle's header: its refs, and the commits that it requires."""
+
+    heads: dict[str, str]
+    needs: tuple[str, ...]
+
+
+def remote_of(top: Path, branch: str) -> str | None:
+    """Return the remote to which ``branch`` (its full name) belongs, or the only one there is, or None."""
+    name = branch.removeprefix("refs/heads/")
+    chosen = git_output(top, "config", "--get", f"branch.{name}.remote")
+    configured = tuple(dict.fromkeys(remote.name for remote in list_remotes(top)))
+    remotes = [remote for remote in lines_of_git(top, "remote") if remote in configured]
+    if chosen in remotes:
+        return chosen
+    return remotes[0] if len(remotes) == 1 else None
+
+
+def upstream_branch(top: Path, branch: str) -> str:
+    """Return the full name that ``branch`` has on its remote."""
+    name = branch.removeprefix("refs/heads/")
+    return git_output(top, "config", "--get", f"branch.{name}.merge") or branch
+
+
+def main_branch(listing: bytes) -> str:
+    """Return the full name of the branch that a remote publishes, from its ``ls-remote --symref``."""
+    named = re.search(r"^ref: (\S+)\tHEAD$", listing.decode("utf-8", "replace"), re.MULTILINE)
+    return named[1] if named else MAIN
+
+
+def fetch(top: Path, source: str, refspecs: Sequence[str], *, is_trusted: bool) -> bool:
+    """Return whether the refs could be fetched; from a source that is not trusted every object is checked."""
+    strict = () if is_trusted else ("-c", "fetch.fsckObjects=true", "-c", "transfer.fsckObjects=true")
+    prune = ("--prune",) if is_trusted else ()
+    options = ("--quiet", "--no-tags", "--no-write-fetch-head", "--no-recurse-submodules", *prune)
+    try:
+        result = feed_git(
+            top,
+            *(*strict, "-c", "gc.auto=0", "fetch", *options, "--", source, *refspecs),
+            extra=no_prompts(),
+            seconds=_TIMEOUT_SECONDS,
+        )
+    except TimeoutError:
+        return False
+    return result.returncode == 0
+
+
+def push(top: Path, remote: str, refspecs: Sequence[str]) -> PushResult:
+    """Push the refs and return the result."""
+    try:
+        result = feed_git(
+            top,
+            *("push", "--porcelain", "--no-follow-tags", "--", remote, *refspecs),
+            extra=no_prompts() | CARRIED,
+            seconds=_TIMEOUT_SECONDS,
+        )
+    except TimeoutError:
+        return PushResult(False)
+    lines = result.stdout.decode("utf-8", "replace").split("\n")
+    statuses = [line.split("\t") for line in lines if "\t" in line]
+    rejected = [fields for fields in statuses if fields[0].startswith("!")]
+    refused = tuple(fields[1].rpartition(":")[2] for fields in rejected)
+    is_behind = any("[rejected]" in field for fields in rejected for field in fields[2:])
+    errors = result.stderr.decode("utf-8", "replace").split("\n")
+    remote_lines = [line.removeprefix("remote:").strip() for line in errors if line.startswith("remote:")]
+    messages = tuple(line for line in remote_lines if line)
+    return PushResult(result.returncode == 0 or bool(statuses), is_behind, refused, messages)
+
+
+def refs_below(top: Path, *prefixes: str) -> dict[str, str]:
+    """Return the commit of each ref below ``prefixes``, by full ref name."""
+    output = lines_of_git(top, "for-each-ref", "--format=%(objectname) %(refname)", "--", *prefixes)
+    return {ref: commit for commit, _space, ref in (line.partition(" ") for line in output)}
+
+
+def refs_holding(top: Path, commit: str, prefix: str) -> set[str]:
+    """Return the refs below ``prefix`` that are merged into ``commit``."""
+    output = lines_of_git(top, "for-each-ref", f"--merged={commit}", "--format=%(refname)", prefix)
+    return set(output)
+
+
+def merge_base(top: Path, ours: str, theirs: str) -> str | None:
+    """Return the last commit that both histories hold, or None where they have nothing in common."""
+    return git_output(top, "merge-base", ours, theirs)
+
+
+def create_bundle(top: Path, path: Path, refs: Iterable[str], known: Iterable[str]) -> bool:
+    """Bundle ``refs`` without the history of the commits ``known``; return False if nothing is left."""
+    lines = [*refs, *(f"^{commit}" for commit in known)]
+    content = "".join(f"{line}\n" for line in lines).encode()
+    result = feed_git(top, "bundle", "create", "--quiet", str(path), "--stdin", content=content)
+    return result.returncode == 0
+
+
+def read_bundle(path: Path) -> Bundle | None:
+    """Return a bundle's header, or None if the file is not a bundle."""
+    with path.open("rb") as file:
+        if file.readline(64) not in _SIGNATURES:
+            return None
+        heads: dict[str, str] = {}
+        needs: list[str] = []
+        size = 0
+        while (line := file.readline(4096)) not in (b"\n", b""):
+            size += len(line)
+            text = line.decode("utf-8", "replace").rstrip("\n")
+            oid, _space, name = text.lstrip("-@").partition(" ")
+            if size > _HEADER_LIMIT:
+                return None
+            if text.startswith("-"):
+                needs.append(oid)
+            elif not text.startswith("@"):
+                heads[name] = oid
+    return Bundle(heads, tuple(needs))
+
+
+def holds_bundle(top: Path, path: Path, bundle: Bundle, *, quarantine: Path) -> bool:
+    """Return whether the repository at ``top`` has the commits that a bundle builds on.
+
+    A bundle without prerequisites is unpacked in ``quarantine`` first, to keep foreign objects out.
+    """
+    if bundle.needs:
+        return feed_git(top, "bundle", "verify", "--quiet", str(path)).returncode == 0
+    form = git_output(top, "rev-parse", "--show-object-format")
+    with tempfile.TemporaryDirectory(dir=quarantine) as folder:
+        if feed_git(Path(folder), "init", "--quiet", "--bare", f"--object-format={form}").returncode:
+            return False
+        if not fetch(Path(folder), str(path), ("+refs/*:refs/carried/*",), is_trusted=False):
+            return False
+        first = lines_of_git(Path(folder), "rev-list", "--max-parents=0", "--all")
+    return any(git_output(top, "cat-file", "-e", f"{commit}^{{commit}}") is not None for commit in first)
+
+
+def no_prompts() -> dict[str, str]:
+    """Return the variables that stop git and ssh from prompting."""
+    variables = {"SSH_ASKPASS_REQUIRE": "never"}
+    if "GIT_SSH_COMMAND" not in os.environ:
+        variables["GIT_SSH_COMMAND"] = "ssh -o BatchMode=yes -o ConnectTimeout=15"
+    return variables

@@ -1,0 +1,279 @@
+"""Creates commits with git's plumbing, so that uncommitted work in the working tree is never touched."""
+
+from __future__ import annotations
+
+import tempfile
+import time
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass
+from datetime import datetime
+from pathlib import Path
+
+from generator._internal.git.cat_file import BlobReader
+from generator._internal.git.parse_raw_log import read_changes
+from generator._internal.git.run_git import (
+    feed_git,
+    git_error_message,
+    git_output,
+    has_git,
+    must_git,
+    run_git,
+)
+from generator._internal.messages import _
+from generator._internal.model.finding import SetupError
+from generator._internal.programs.locked_keys import UnlockedKey, WrongPassphraseError
+
+_BUSY = ("MERGE_HEAD", "CHERRY_PICK_HEAD", "REVERT_HEAD", "rebase-merge", "rebase-apply", "sequencer")
+_PLAIN = "100644"
+# Another git process holds its locks only briefly.
+_TRIES, _PAUSE = 15, 0.1
+_UTF8 = ("-c", "i18n.commitEncoding=UTF-8")
+_UNFIT_KEYS = (b"Load key", b"No private key found", b"doesn't match private", b"Couldn't load public key")
+_GOOD = 'Good "git" signature for '
+
+
+class GitRefusedError(Exception):
+    """An operation was refused; the message is meant for the user."""
+
+
+@dataclass(frozen=True, slots=True)
+class Blob:
+    """A file as a tree holds it: its id and its mode."""
+
+    oid: str
+    mode: str = _PLAIN
+
+    @property
+    def is_plain(self) -> bool:
+        """Return whether it is an ordinary file, neither a link nor a program."""
+        return self.mode == _PLAIN
+
+
+@dataclass(frozen=True, slots=True)
+class CommitAuthor:
+    """Who makes a commit (a role, never a person) and when."""
+
+    role: str
+    moment: datetime
+
+    def environment(self) -> dict[str, str]:
+        """Return the variables that set git's author and committer."""
+        moment = self.moment if self.moment.tzinfo else self.moment.astimezone()
+        when = f"{int(moment.timestamp())} {moment:%z}"
+        variables: dict[str, str] = {}
+        for part in ("AUTHOR", "COMMITTER"):
+            variables |= {
+                f"GIT_{part}_NAME": self.role,
+                f"GIT_{part}_EMAIL": "role@desk.invalid",
+                f"GIT_{part}_DATE": when,
+            }
+        return variables
+
+
+Files = Mapping[str, bytes | Blob | None]
+"""Files by repository path: new content, an existing blob, or None to delete."""
+
+
+class Repository:
+    """A repository with a working tree: ``top`` is its folder, ``store`` where git keeps its own files."""
+
+    def __init__(self, top: Path) -> None:
+        if not has_git():
+            raise GitRefusedError(_("没有安装 git，不能提交。请安装 git 后再试。"))
+        self.top = top
+        self.store = Path(must_git(top, "rev-parse", "--absolute-git-dir"))
+
+    def branch(self) -> str:
+        """Return the ref of the checked-out branch; raises GitRefusedError if it cannot take commits."""
+        busy = [name for name in _BUSY if (self.store / name).exists()]
+        if busy:
+            raise GitRefusedError(
+                _("{folder} 里有没做完的 git 操作（合并或变基），请管理员先完成或取消，再来提交。").format(
+                    folder=self.top.name
+                )
+            )
+        branch = git_output(self.top, "symbolic-ref", "--quiet", "HEAD")
+        if branch is None:
+            raise GitRefusedError(
+                _("{folder} 现在不在任何分支上（游离的 HEAD），请管理员先用 git switch 回到主分支。").format(
+                    folder=self.top.name
+                )
+            )
+        if self.find(branch) is None:
+            raise GitRefusedError(
+                _(
+                    "{folder} 还没有一次提交。请管理员先把现有内容提交一次"
+                    "（git add . 和 git commit），再来用。"
+                ).format(folder=self.top.name)
+            )
+        return branch
+
+    def find(self, name: str) -> str | None:
+        """Return the full id of the commit called ``name``, or None."""
+        return git_output(
+            self.top, "rev-parse", "--verify", "--quiet", "--end-of-options", f"{name}^{{commit}}"
+        )
+
+    def tip(self, name: str) -> str:
+        """Return the full id of the commit called ``name``; SetupError where there is none."""
+        commit = self.find(name)
+        if commit is None:
+            raise SetupError(_("这个仓库里没有提交「{name}」").format(name=name))
+        return commit
+
+    def read(self, names: Sequence[str]) -> list[bytes | None]:
+        """Return the bytes of blobs, each named by id or as commit:path; None for what is not there."""
+        with BlobReader(self.top, most=None) as reader:
+            return list(reader.read_all(names))
+
+    def blobs(self, names: Sequence[str]) -> list[str]:
+        """Return the ids of blobs named as commit:path, "" for what is not there."""
+        if not names:
+            return []
+        answer = feed_git(
+            self.top, "cat-file", "--batch-check", content="".join(f"{n}\n" for n in names).encode()
+        )
+        lines = answer.stdout.decode("utf-8", "replace").split("\n")
+        return [line.split()[0] if line.endswith(tuple("0123456789")) else "" for line in lines[: len(names)]]
+
+    def changes(self, old: str, new: str) -> dict[str, Blob | None]:
+        """Return the files in which the commit ``new`` differs from ``old``; None for those that are gone."""
+        output = run_git(self.top, "diff-tree", "-r", "-z", "--no-renames", "--no-abbrev", old, new)
+        return {c.path: None if c.is_gone else Blob(c.blob, c.mode) for c in read_changes(output)}
+
+    def commit(
+        self,
+        base: str,
+        files: Files,
+        message: str,
+        maker: CommitAuthor,
+        *,
+        parents: Sequence[str],
+        key: UnlockedKey | None = None,
+    ) -> str:
+        """Return a new commit of ``base`` with ``files`` applied; no ref and no file is touched.
+
+        Raises WrongPassphraseError if the signing ``key`` cannot be unlocked.
+        """
+        with tempfile.TemporaryDirectory(prefix="cunwu-") as folder:
+            extra = {"GIT_INDEX_FILE": str(Path(folder) / "index")}
+            base_tree = must_git(self.top, "rev-parse", "--verify", f"{base}^{{tree}}")
+            must_git(self.top, "read-tree", base_tree, extra=extra)
+            lines = []
+            for path, content in files.items():
+                blob = Blob(self._store(content)) if isinstance(content, bytes) else content
+                # Mode 0 deletes a path. Git ignores the id then, but it must have this repository's length.
+                lines.append(f"{blob.mode} {blob.oid}\t{path}" if blob else f"0 {base_tree}\t{path}")
+            index_info = "".join(f"{line}\0" for line in lines).encode("utf-8", "surrogateescape")
+            must_git(self.top, "update-index", "-z", "--index-info", content=index_info, extra=extra)
+            tree = must_git(self.top, "write-tree", extra=extra)
+        commits = [word for parent in parents for word in ("-p", parent)]
+        options = [*_UTF8]
+        extra = maker.environment()
+        if key is not None:
+            options += ["-c", "gpg.format=ssh", "-c", f"user.signingkey={key.path}"]
+            options += ["-c", "gpg.ssh.program=ssh-keygen"]
+            extra |= key.variables
+        result = feed_git(
+            self.top,
+            *(*options, "commit-tree", tree, *commits, *(["-S"] if key else []), "-F", "-"),
+            content=message.encode(),
+            extra=extra,
+        )
+        if result.returncode and key is not None and b"incorrect passphrase" in result.stderr:
+            raise WrongPassphraseError
+        if result.returncode and key is not None and any(words in result.stderr for words in _UNFIT_KEYS):
+            raise GitRefusedError(_("这把签名的钥匙用不了（文件坏了，或两半不配套），请审核人重新登记"))
+        if result.returncode:
+            raise SetupError(git_error_message(result.stderr))
+        return result.stdout.decode().strip()
+
+    def move(self, refs: Iterable[tuple[str, str, str]], why: str) -> bool:
+        """Move refs atomically, each given as (name, new id, old id or ""); False if an old id is wrong."""
+        lines = ["start"]
+        for ref, new, old in refs:
+            if not new:
+                lines.append(f"delete {ref} {old}")
+            elif old:
+                lines.append(f"update {ref} {new} {old}")
+            else:
+                lines.append(f"create {ref} {new}")
+        content = "\n".join([*lines, "prepare", "commit", ""]).encode()
+        # The reflog needs a committer, and this machine may have none configured.
+        extra = {"GIT_COMMITTER_NAME": "desk", "GIT_COMMITTER_EMAIL": "role@desk.invalid"}
+        result = feed_git(self.top, "update-ref", "-m", why, "--stdin", content=content, extra=extra)
+        return result.returncode == 0
+
+    def dirty_paths(self, paths: Sequence[str]) -> list[str]:
+        """Return those of ``paths`` that have uncommitted changes, staged or not.
+
+        Line ends that git itself converted, as it does on Windows, do not count.
+        """
+        if not paths:
+            return []
+        output = run_git(
+            self.top,
+            *("--literal-pathspecs", "-c", "core.autocrlf=input"),
+            *("status", "--porcelain", "-z", "--no-renames", "--untracked-files=all", "--ignored=matching"),
+            *("--", *paths),
+        )
+        entries = output.decode("utf-8", "surrogateescape").split("\0")
+        return sorted(entry[3:] for entry in entries if len(entry) > 3)
+
+    def follow(self, paths: Sequence[str], old: str) -> None:
+        """Update ``paths`` in the working tree and the index to HEAD.
+
+        Files that exist in the previous commit ``old`` but not in HEAD are deleted.
+        """
+        head = self.tip("HEAD")
+        after = dict(zip(paths, self.blobs([f"{head}:{path}" for path in paths]), strict=True))
+        before = dict(zip(paths, self.blobs([f"{old}:{path}" for path in paths]), strict=True))
+        present = [path for path in paths if after[path]]
+        deleted = [path for path in paths if not after[path] and before[path]]
+        for command, names in (
+            (("checkout", "--quiet", head), present),
+            (("rm", "--quiet", "--force"), deleted),
+        ):
+            if not names:
+                continue
+            pathspecs = "".join(f"{name}\0" for name in names).encode("utf-8", "surrogateescape")
+            options = ("--pathspec-from-file=-", "--pathspec-file-nul")
+            for _try in range(_TRIES):
+                result = feed_git(self.top, "--literal-pathspecs", *command, *options, content=pathspecs)
+                if result.returncode == 0:
+                    break
+                time.sleep(_PAUSE)
+            if result.returncode and self.dirty_paths(paths):
+                raise GitRefusedError(
+                    _(
+                        "已经记进历史，但文件夹里的文件没有跟着更新（可能正被别的程序占用）。"
+                        "请关掉打开这些文件的程序，再请管理员运行 "
+                        "git restore --staged --worktree 更新：{files}"
+                    ).format(files="、".join(names))
+                )
+
+    def is_locked(self) -> bool:
+        """Return whether another git process still locks the index after a short wait."""
+        lock = self.store / "index.lock"
+        for _try in range(_TRIES):
+            if not lock.exists():
+                return False
+            time.sleep(_PAUSE)
+        return True
+
+    def signer_of(self, commit: str, allowed: bytes) -> str:
+        """Return the name in ``allowed`` (an allowed_signers file) that signed ``commit``, or ""."""
+        with tempfile.TemporaryDirectory(prefix="cunwu-") as folder:
+            path = Path(folder) / "allowed_signers"
+            path.write_bytes(allowed)
+            options = ("-c", f"gpg.ssh.allowedSignersFile={path}", "-c", "gpg.ssh.program=ssh-keygen")
+            result = feed_git(self.top, *options, "verify-commit", "--raw", commit)
+        output = (result.stderr + result.stdout).decode("utf-8", "replace")
+        verdict = next((line for line in output.split("\n") if line.startswith(_GOOD)), "")
+        if result.returncode or not verdict:
+            return ""
+        return verdict.removeprefix(_GOOD).rpartition(" with ")[0]
+
+    def _store(self, content: bytes) -> str:
+        # Store the exact bytes: a Windows clone must not convert line ends here.
+        return must_git(self.top, "hash-object", "-w", "--stdin", "--no-filters", content=content)

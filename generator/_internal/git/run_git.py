@@ -1,0 +1,240 @@
+"""Runs git in a folder, independent of the user's settings, and puts its errors into words."""
+
+from __future__ import annotations
+
+import os
+import re
+import shutil
+import subprocess
+from collections.abc import Callable, Iterator, Mapping
+from contextlib import contextmanager
+from pathlib import Path
+from typing import IO
+
+from generator._internal.messages import _
+from generator._internal.model.finding import SetupError
+from generator._internal.programs.run_program import environment, not_installed, run_program
+
+# These override the user's settings, so that git answers alike on every machine.
+_SETTINGS = (
+    # How names, texts and ids are written.
+    *("core.quotePath=false", "core.precomposeUnicode=true", "core.abbrev=auto", "log.abbrevCommit=false"),
+    *("i18n.commitEncoding=UTF-8", "i18n.logOutputEncoding=UTF-8", "log.date=default", "log.mailmap=false"),
+    *(f"color.{part}=false" for part in ("ui", "diff", "push", "remote", "status", "transport")),
+    # Which commits and files are listed, in which order, and what was renamed.
+    *("log.showRoot=true", "log.diffMerges=separate", "log.follow=false", "log.showSignature=false"),
+    *("diff.relative=false", "diff.orderFile=/dev/null", "diff.ignoreSubmodules=untracked"),
+    *("diff.renames=true", "diff.renameLimit=1000", "diff.noprefix=false", "diff.mnemonicPrefix=false"),
+    *("status.relativePaths=false", "status.short=false", "status.branch=false", "status.showStash=false"),
+    # Whether a file holds the very bytes that were committed.
+    *("core.autocrlf=false", "core.eol=lf", "core.safecrlf=false", "core.attributesFile=/dev/null"),
+    *(
+        "core.excludesFile=/dev/null",
+        "core.fsmonitor=false",
+        "core.checkStat=default",
+        "core.trustctime=true",
+    ),
+    # What else is checked out or sent, and which signatures hold.
+    *("submodule.recurse=false", "push.followTags=false", "gpg.minTrustLevel=undefined"),
+)
+_PLAIN = ("--no-optional-locks", *(word for setting in _SETTINGS for word in ("-c", setting)))
+_PIECE = 65_536
+# Git's errors about a damaged index, damaged lookup files and damaged objects.
+_STAGED = re.compile(r"index file (corrupt|smaller)|unknown index entry|\.git/index\b")
+_LOOKUP_FILES = re.compile("multi-pack-index|commit-graph")
+_UNREADABLE = re.compile("corrupt|inflate|unable to (read|unpack)|bad tree|could not parse|missing blob")
+_DAMAGE = re.compile(f"{_STAGED.pattern}|{_LOOKUP_FILES.pattern}|{_UNREADABLE.pattern}|bad object")
+_GONE = re.compile("not a git repository: (.+)")
+_BAD_CONFIG = re.compile("bad (boolean |numeric )?config")
+# Its errors about a partial clone, and about a repository of another user.
+_PROMISED = re.compile("promisor remote")
+_FOREIGN = re.compile(r"dubious ownership in repository at '(.+)'|unsafe repository \('(.+)' is owned")
+_CANNOT_READ = re.compile(
+    "|".join(one.pattern for one in (_UNREADABLE, _BAD_CONFIG, _GONE, _PROMISED, _FOREIGN))
+)
+
+
+def command(folder: Path, *arguments: str) -> list[str]:
+    """Return the command line that runs git in ``folder`` with our fixed settings."""
+    # Git 3 opens a bare repository only when told to. --git-dir would also skip its check of the owner.
+    is_bare = os.path.isfile(f"{folder}/HEAD")  # noqa: PTH113 (no error in a folder that cannot be read)
+    bare = ("-c", "safe.bareRepository=all") if is_bare else ()
+    return ["git", "-C", str(folder), *bare, *_PLAIN, *arguments]
+
+
+def has_git() -> bool:
+    """Return whether git is installed."""
+    return shutil.which("git") is not None
+
+
+def outside_git(folder: Path) -> SetupError:
+    """Return the error that ``folder`` is in no repository, or that nobody can tell without git."""
+    if not has_git():
+        return not_installed("git")
+    return SetupError(_("{folder} 不在 git 仓库里").format(folder=folder))
+
+
+def run_git(
+    folder: Path,
+    *arguments: str,
+    content: bytes = b"",
+    extra: Mapping[str, str] | None = None,
+    in_hook: bool = False,
+) -> bytes:
+    """Return what git prints in ``folder``, given ``content``; raises SetupError with its complaint."""
+    done = run_program(command(folder, *arguments), content=content, extra=extra, in_hook=in_hook)
+    if done.returncode:
+        raise SetupError(git_error_message(done.stderr))
+    return done.stdout
+
+
+def start_git(
+    folder: Path, *arguments: str, complaint: IO[bytes] | int | None = None, in_hook: bool = False
+) -> subprocess.Popen[bytes]:
+    """Start git in ``folder`` with pipes for input and output; its errors go to ``complaint``."""
+    try:
+        return subprocess.Popen(
+            command(folder, *arguments),
+            stdin=subprocess.PIPE,
+            stdout=subprocess.PIPE,
+            stderr=complaint,
+            env=environment(in_hook=in_hook),
+        )
+    except FileNotFoundError:
+        raise not_installed("git") from None
+
+
+@contextmanager
+def git_in_background(folder: Path, *arguments: str) -> Iterator[Callable[[], bytes]]:
+    """Start a git that only reads, and yield a function that waits for its output or raises SetupError."""
+
+    def wait() -> bytes:
+        output, error = process.communicate()
+        if process.returncode:
+            raise SetupError(git_error_message(error))
+        return output
+
+    with start_git(folder, *arguments, complaint=subprocess.PIPE) as process:
+        try:
+            yield wait
+        finally:
+            process.kill()
+
+
+def stream_git(folder: Path, *arguments: str) -> Iterator[bytes]:
+    """Yield what git prints in ``folder`` piece by piece; raises SetupError where it fails."""
+    import tempfile
+
+    with tempfile.TemporaryFile() as complaint:
+        with start_git(folder, *arguments, complaint=complaint) as process:
+            assert process.stdout is not None
+            while piece := process.stdout.read(_PIECE):
+                yield piece
+        if process.returncode:
+            complaint.seek(0)
+            raise SetupError(git_error_message(complaint.read()))
+
+
+def corruption_message(problem: str) -> str:
+    """Return what to do where git cannot read its own files, as ``problem`` says."""
+    if _STAGED.search(problem):
+        return _(
+            "git 的暂存区坏了（{problem}）。提交过的都还在，没有改动任何东西："
+            "请删去 .git/index，运行 git reset，再运行一次"
+        ).format(problem=problem)
+    if _LOOKUP_FILES.search(problem):
+        return _(
+            "git 为了快而记的索引坏了（{problem}）。提交过的都还在，没有改动任何东西："
+            "请删去 .git/objects/pack/multi-pack-index 和 .git/objects/info/commit-graph，再运行一次"
+        ).format(problem=problem)
+    return _(
+        "版本历史有损坏的文件（{problem}）。没有改动任何东西：请从别处的克隆或备份取回仓库"
+        "（git fsck 列出坏了哪些，git clone 取一份好的），再运行一次"
+    ).format(problem=problem)
+
+
+def unreached() -> str:
+    """Return what to do where a partial clone lacks what only its origin has, which does not answer."""
+    return _(
+        "这是部分克隆，旧版本要从远端（origin）取，现在连不上。没有改动任何东西：请接通后再运行一次；"
+        "要以后不再依赖远端，运行 git fetch --refetch --no-filter 取回全部"
+    )
+
+
+def last_line(error: bytes) -> str:
+    """Return the line with which git gave up, from all that it complained."""
+    lines = error.decode("utf-8", "replace").strip().splitlines() or [""]
+    return next((line for line in reversed(lines) if line.startswith("fatal:")), lines[-1])
+
+
+def git_error_message(error: bytes) -> str:
+    """Return in words why git failed, from what it complained."""
+    problem = error.decode("utf-8", "replace").strip()
+    if foreign := _FOREIGN.search(problem):
+        return _(
+            "仓库 {folder} 属于另一个用户，git 不肯读。请用那个用户运行；"
+            "确实可信的，先运行 git config --global --add safe.directory {folder}"
+        ).format(folder=foreign[1] or foreign[2])
+    if gone := _GONE.search(problem):
+        return _(
+            "这里是另一个仓库的工作文件夹或子模块，版本历史在 {folder}，那里没有了。没有改动任何东西："
+            "请把那个仓库放回原处（移动过的，在那里运行 git worktree repair），或重新克隆"
+        ).format(folder=gone[1])
+    if _PROMISED.search(problem):
+        return unreached()
+    if _BAD_CONFIG.search(problem):
+        return _("git 的设置有读不懂的地方（{problem}）。没有改动任何东西：请改好，再运行一次").format(
+            problem=last_line(error)
+        )
+    if _DAMAGE.search(problem):
+        return corruption_message(last_line(error))
+    return _("git 出错：{problem}").format(problem=problem)
+
+
+def require_readable(error: bytes) -> None:
+    """Raise SetupError where git complained, in ``error``, that it cannot or will not read what is there."""
+    if _CANNOT_READ.search(error.decode("utf-8", "replace")):
+        raise SetupError(git_error_message(error))
+
+
+def git_output(folder: Path, *arguments: str, in_hook: bool = False) -> str | None:
+    """Return what git prints in ``folder``, less its last line break; None where git says no or is missing.
+
+    Raises SetupError where git cannot read its own files.
+    """
+    if not has_git():
+        return None
+    done = run_program(command(folder, *arguments), in_hook=in_hook)
+    if done.returncode:
+        require_readable(done.stderr)
+        return None
+    return done.stdout.decode("utf-8", "surrogateescape").removesuffix("\n")
+
+
+def lines_of_git(folder: Path, *arguments: str) -> tuple[str, ...]:
+    """Return the lines that git prints in ``folder``, none where it says no."""
+    return tuple(line for line in (git_output(folder, *arguments) or "").split("\n") if line)
+
+
+def feed_git(
+    folder: Path,
+    *arguments: str,
+    content: bytes = b"",
+    extra: Mapping[str, str] | None = None,
+    seconds: float | None = None,
+) -> subprocess.CompletedProcess[bytes]:
+    """Return how git ended in ``folder``, given ``content`` to read and ``extra`` variables.
+
+    Raises SetupError where git is missing, TimeoutError where it took longer than ``seconds``.
+    """
+    return run_program(command(folder, *arguments), content=content, extra=extra, seconds=seconds)
+
+
+def must_git(
+    folder: Path, *arguments: str, content: bytes = b"", extra: Mapping[str, str] | None = None
+) -> str:
+    """Return what git prints in ``folder``, given ``content`` to read, less the white space around it.
+
+    Raises SetupError, with its complaint, where it fails.
+    """
+    return run_git(folder, *arguments, content=content, extra=extra).decode().strip()

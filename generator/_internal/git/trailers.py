@@ -1,0 +1,51 @@
+"""Parses the commit trailers that say who prepared a change, who reviewed it, and why it was made."""
+
+from __future__ import annotations
+
+import re
+from dataclasses import dataclass
+
+from generator._internal.config.county_config import mask_digits
+
+REASON, REVIEWED, PREPARED, WITHDRAWN = "更正原因", "审核", "编制", "撤回原因"
+_FIELDS = {REASON: "reason", REVIEWED: "reviewed", PREPARED: "prepared", WITHDRAWN: "withdrawn"}
+_LINE = re.compile(rf"\s*({'|'.join(_FIELDS)})\s*[:：]\s*(.*\S)\s*")
+_ADDRESS = re.compile(r"<?[^\s<>@，。；、]+@[^\s<>@，。；、]+>?")
+
+
+@dataclass(frozen=True, slots=True)
+class Trailers:
+    """What the lines 更正原因:, 审核:, 编制: and 撤回原因: of a message say; "" where there is none.
+
+    E-mail addresses and long numbers, which may be personal, are removed.
+    """
+
+    reason: str = ""
+    reviewed: str = ""
+    prepared: str = ""
+    withdrawn: str = ""
+
+
+NO_TRAILERS = Trailers()
+
+
+def read_trailers(message: str) -> Trailers:
+    """Return the trailers of a commit message; an indented line continues the previous one."""
+    values: dict[str, list[str]] = {}
+    current: list[str] | None = None
+    for line in message.splitlines():
+        match = _LINE.fullmatch(line)
+        if match is not None:
+            current = values.setdefault(_FIELDS[match[1]], [])
+            current.append(presentable(match[2]))
+        elif current and line[:1].isspace() and line.strip():
+            current[-1] += presentable(line.strip())
+        else:
+            current = None
+    return Trailers(**{name: "；".join(filter(None, texts)) for name, texts in values.items()})
+
+
+def presentable(text: str) -> str:
+    """Return a text of a commit without e-mail addresses, long numbers or control characters."""
+    printed = "".join(character for character in text if character.isprintable())
+    return mask_digits(_ADDRESS.sub("", printed)).strip()

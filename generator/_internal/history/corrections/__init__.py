@@ -1,0 +1,1 @@
+"""Finds what changed after it was published, and puts it into words."""

@@ -1,0 +1,108 @@
+"""Compares two states of a record's page by their aspects: which changed, and by how much money."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from decimal import Decimal
+
+from generator._internal.history.corrections.correction_kinds import (
+    CHANGED,
+    LOOK,
+    REGISTER,
+    REMOVED,
+    RESTORED,
+    RULES,
+)
+from generator._internal.model.shown_records import CLOSED, CUT, HELD, MISSING, UNSEALED
+from generator._internal.model.table import ZERO
+
+Aspects = Mapping[str, str]
+OF_REGISTER = frozenset(("register", "posted", "until", "declared"))
+_UNSEEN = (None, HELD, CUT, MISSING)
+
+
+def has_other_rules(before: Aspects, after: Aspects) -> bool:
+    """Return whether a village's own aspects say that its set-up changed."""
+    return any(before.get(name) != after.get(name) for name in ("setup", "village"))
+
+
+def is_away(aspects: Aspects) -> bool:
+    """Return whether a record is held back or gone; its aspects then say nothing of its content."""
+    return _state(aspects) in (None, HELD)
+
+
+def content_of(aspects: Aspects) -> Aspects:
+    """Return the aspects that the log lacks while a record is held back."""
+    return {name: value for name, value in aspects.items() if name != "state" and name not in OF_REGISTER}
+
+
+def changed_aspects(before: Aspects, after: Aspects, *, has_new_rules: bool) -> Iterator[str]:
+    """Yield the aspects of a record whose change is a correction."""
+    was, now = _state(before), _state(after)
+    # A list opens and closes with the days of its display.
+    is_by_days = CLOSED in (was, now) and not {was, now} & {HELD, None}
+    if was != now and not is_by_days and {was, now} != {HELD, None}:
+        yield "state"
+    if not {was, now} & {HELD, None}:
+        yield from (name for name in ("money", "receipts") if before.get(name) != after.get(name))
+        # These also follow from the program and from other records; neither of them corrects this record.
+        for name in ("rules", "look") if has_new_rules else ():
+            if before.get(name) != after.get(name):
+                yield name
+        # The cells of a list are known only until it has a commitment, which then takes over.
+        is_comparable = (UNSEALED in before) == (UNSEALED in after)
+        if UNSEALED in after and not is_comparable:
+            yield UNSEALED
+        is_changed = is_comparable and before.get("cells") != after.get("cells")
+        if is_changed and (has_new_rules or UNSEALED in after):
+            yield "cells"
+        elif before.get("order") != after.get("order") and "order" in before and "order" in after:
+            yield "order"
+    if before and after:
+        if before.get("register") != after.get("register"):
+            yield "register"
+        # A line that declares a correction is told as that correction; its loss would hide one.
+        if set(before.get("declared", "").split("+")) - {"", *after.get("declared", "").split("+")}:
+            yield "declared"
+
+
+def _state(aspects: Aspects) -> str | None:
+    return aspects.get("state", "") if aspects else None
+
+
+def kind_of(names: Sequence[str], before: Aspects, after: Aspects) -> str:
+    """Return the kind of the correction in which the aspects ``names`` changed."""
+    was, now = _state(before), _state(after)
+    if "state" in names and CUT not in (was, now):
+        return REMOVED if now in (None, HELD, MISSING) else RESTORED
+    if "state" in names or "look" in names:
+        return REMOVED if now in (None, HELD) else LOOK
+    if "rules" in names or ("cells" in names and UNSEALED not in after):
+        return RULES
+    return REGISTER if OF_REGISTER.issuperset(names) else CHANGED
+
+
+def moved_totals(before: Aspects, after: Aspects, names: Sequence[str]) -> Decimal:
+    """Return by how many 元 the totals moved; of rows that went, all that stood in them."""
+    if "state" in names and is_taken_off(before, after):
+        return totals_difference(before, {})
+    return totals_difference(before, after) if "money" in names else ZERO
+
+
+def totals_difference(before: Aspects, after: Aspects) -> Decimal:
+    """Return by how many 元 the totals differ."""
+    return sum((abs(old - new) for old, new in zip(totals_in(before), totals_in(after), strict=True)), ZERO)
+
+
+def is_taken_off(before: Aspects, after: Aspects) -> bool:
+    """Return whether the rows of a record were shown and are not any more."""
+    return _state(before) not in _UNSEEN and _state(after) in _UNSEEN
+
+
+def totals_in(aspects: Aspects) -> tuple[Decimal, Decimal, Decimal]:
+    """Return the totals of income, expense and other amounts that ``aspects`` state."""
+    try:
+        income, expense, other = map(Decimal, aspects.get("money", "").split("/"))
+    except (ValueError, ArithmeticError):
+        return ZERO, ZERO, ZERO
+    return income, expense, other

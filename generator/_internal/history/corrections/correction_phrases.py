@@ -1,0 +1,112 @@
+"""Words for who made a correction, and for what it changed on a page beside the record's file."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from generator._internal.history.corrections.aspect_changes import is_taken_off, totals_in
+from generator._internal.history.corrections.correction_kinds import CHANGED, Correction, ShownChange
+from generator._internal.messages import _
+from generator._internal.model.shown_records import CUT, HELD, MISSING, NIL, UNSEALED
+
+
+def author_text(correction: Correction) -> str:
+    """Return who pushed or signed a correction; "" where the publication log does not say."""
+    phrases = {"account": _("账号 {name} 推送"), "key": _("钥匙 {name} 签名")}
+    authors = (author.partition(":") for author in correction.author.split(",") if author)
+    return _("、").join(
+        phrases[kind].format(name=name) if kind in phrases else _("另有来源不明的提交")
+        for kind, _colon, name in authors
+    )
+
+
+def no_reason_text(correction: Correction) -> str:
+    """Return what stands in the place of a reason; commits are read only for the files of records."""
+    if len(correction.commits) > 1:
+        return _("几次提交一起发布，其中有的未说明原因")
+    if correction.kind == CHANGED and not (correction.commit or correction.shown or correction.is_waiting):
+        return _("对不上是哪一次提交，原因请查版本历史")
+    return _("未说明原因") if correction.shown is None else _("公开日志不记原因，请查版本历史")
+
+
+def record_title(correction: Correction) -> str:
+    """Return what was corrected: a record, or something on all the pages of a village."""
+    change = correction.shown
+    if change is None or not change.is_of_village:
+        return correction.subject.title
+    titles = {"village": _("村的基本情况"), "settings": _("网站的设置")}
+    return titles.get(change.names[0], _("网站的外观"))
+
+
+def shown_lines(change: ShownChange | None) -> Iterator[str]:
+    """Yield a sentence for each aspect that changed; none repeats a cell."""
+    if change is None:
+        return
+    for name in change.names:
+        if name == "state":
+            yield _state_text(change)
+        elif name == "money":
+            yield from _money_lines(change)
+        elif name == "register":
+            yield from _register_lines(change)
+        elif name == "receipts":
+            old, new = (one.get(name, "0").partition("/")[0] for one in (change.before, change.after))
+            yield _("显示不出的票据：{old} 张 → {new} 张").format(old=old, new=new)
+        else:
+            yield _plain_text(name, change)
+    if change.money and "state" in change.names and is_taken_off(change.before, change.after):
+        yield _("这一份里的金额共 {amount} 元").format(amount=f"{change.money:,.2f}")
+
+
+def _plain_text(name: str, change: ShownChange) -> str:
+    if name == "look" and change.is_of_village:
+        return _("本县的模板、样式、脚本或用词改了；网页看起来有什么不同，程序说不出，请打开网页核对")
+    if name == "cells" and UNSEALED in change.after:
+        return _("名单里姓名以外的内容改了；这份名单没有写承诺")
+    if name == UNSEALED:
+        if name in change.after:
+            return _("名单的承诺去掉了：从这时起只能比数，换了姓名看不出")
+        return _("名单又写了承诺，和去掉以前的不同；其间换没换姓名，程序看不出")
+    return {
+        "village": _("村名、代码、网址、电话、户数或存续的情况改了"),
+        "settings": _("网站的名称、电话、菜单或语言改了"),
+        "look": _("本县给这一份用的模板改了"),
+        "rules": _("规则改了：这一份的名称、列、单位、算法或依据和原来不同"),
+        "cells": _("规则改了：格子里显示的字、需要说明的地方或是否按时和原来不同"),
+        NIL: _("这一期原来登记的是「本期无」，现在有了内容"),
+        "order": _("各行的先后变了"),
+        "declared": _("登记簿里原有的「更正」一行改了或删了"),
+    }[name]
+
+
+def _state_text(change: ShownChange) -> str:
+    if not change.after:
+        return _("原来登记的「本期无」撤下了") if NIL in change.before else _("网站上不再有这一份")
+    was_cut = change.before.get("state") == CUT
+    return {
+        HELD: _("这一份查出错误，内容不再显示"),
+        CUT: _("本县的模板没有照原样显示这一份的内容"),
+        MISSING: _("名单还在公示期，发布的机器上却没有，姓名不再显示"),
+    }.get(change.after.get("state", ""), _("内容又照原样显示了") if was_cut else _("内容又显示了"))
+
+
+def _money_lines(change: ShownChange) -> Iterator[str]:
+    titles = (_("收入合计"), _("支出合计"), _("金额合计"))
+    for title, old, new in zip(titles, totals_in(change.before), totals_in(change.after), strict=True):
+        if old != new:
+            yield _("{title}：{old} 元 → {new} 元").format(title=title, old=f"{old:,.2f}", new=f"{new:,.2f}")
+
+
+def _register_lines(change: ShownChange) -> Iterator[str]:
+    if "register" not in change.before:
+        yield _("登记簿里补上了审核和张贴")
+    elif "register" not in change.after:
+        yield _("登记簿里删去了审核和张贴")
+    else:
+        yield _("登记簿里的编制、审核、张贴或票据改了")
+    old, new = (one.get("posted", _("没有")) for one in (change.before, change.after))
+    if old != new:
+        yield _("张贴日：{old} → {new}").format(old=old, new=new)
+    old, new = (one.get("until", _("没有")) for one in (change.before, change.after))
+    if old != new and "register" in change.before and "register" in change.after:
+        yield _("张贴止：{old} → {new}").format(old=old, new=new)

@@ -1,0 +1,243 @@
+"""Formats a county's corrections in a span of days as text, HTML, CSV and JSON."""
+
+from __future__ import annotations
+
+import csv
+import io
+import json
+from collections.abc import Iterator, Sequence
+from xml.etree.ElementTree import Element, SubElement
+
+from generator._internal.formats.cells.damaged_text import spreadsheet_text
+from generator._internal.history.corrections.county_corrections import CountyCorrections
+from generator._internal.history.corrections.worded_corrections import (
+    WordedCorrection,
+    is_money_unknown,
+    joined_entries,
+    worded_entries,
+)
+from generator._internal.messages import _
+from generator._internal.reports.report_html import begin_page, page_text, say
+
+_STYLE = """
+:root { color-scheme: light; }
+* { box-sizing: border-box; }
+body { margin: 0 auto; padding: 1rem; max-width: 72rem; color: #1c1c1c; background: #fff;
+  font: 16px/1.6 "Microsoft YaHei", "PingFang SC", "Noto Sans CJK SC", sans-serif; overflow-wrap: anywhere; }
+h1 { font-size: 1.4rem; line-height: 1.35; margin: 0 0 .4rem; }
+h2 { font-size: 1.1rem; margin: 1.6rem 0 .3rem; }
+p { margin: .2rem 0; }
+.wide { overflow-x: auto; }
+table { border-collapse: collapse; width: 100%; margin: .6rem 0; }
+th, td { border: 1px solid #999; padding: .3rem .5rem; text-align: left; vertical-align: top; }
+th { background: #f2f2f2; white-space: nowrap; }
+td.money { text-align: right; white-space: nowrap; }
+td.told { min-width: 16rem; }
+.signed { display: flex; flex-wrap: wrap; gap: 1rem 3rem; margin-top: 2.5rem; }
+.signed span { min-width: 12rem; border-bottom: 1px solid #1c1c1c; padding-bottom: .2rem; }
+@media print {
+  @page { size: A4 landscape; margin: 12mm; }
+  body { font-size: 10pt; max-width: none; padding: 0; }
+  thead { display: table-header-group; }
+  tr, .signed { break-inside: avoid; }
+}
+"""
+
+
+def corrections_text(found: CountyCorrections) -> str:
+    """Return the report for a screen."""
+    lines = [_title(found), *_summary(found)]
+    for number, entry in enumerate(joined_entries(found), start=1):
+        lines += ["", f"{number}. {_amount(entry)}  {entry.village} {entry.title}（{entry.kind}）"]
+        lines += [f"   {line}" for line in (_made(entry), _reason(entry), *_new(entry), *entry.rows)]
+    if found.new:
+        lines += ["", _new_heading(found)]
+        lines += [f"   {one.day}  {one.village.name} {one.title}" for one in found.new]
+    return "".join(f"{line}\n" for line in lines)
+
+
+def corrections_csv(found: CountyCorrections) -> str:
+    """Return the report for a spreadsheet: a line for each correction, then one for each new record."""
+    buffer = io.StringIO()
+    writer = csv.writer(buffer, lineterminator="\r\n")
+    writer.writerow(
+        [
+            *(_("类别"), _("金额（元）"), _("村"), _("内容"), _("改动日"), _("种类"), _("角色"), _("审核")),
+            *(
+                _("原因"),
+                _("提交"),
+                _("首次公开"),
+                _("本期公布又改"),
+                _("改了什么"),
+                _("文件"),
+                _("推送或签名"),
+            ),
+        ]
+    )
+    for entry in worded_entries(found):
+        cells = (entry.village, entry.title, entry.day, entry.kind, entry.role, entry.reviewed, entry.reason)
+        more = (
+            entry.commit,
+            entry.published,
+            _("是") if entry.is_new else "",
+            "\n".join(entry.rows),
+            entry.path,
+            entry.author,
+        )
+        writer.writerow(
+            [
+                _("还没有发布") if entry.is_waiting else _("更正"),
+                "" if entry.is_unknown else f"{entry.money:.2f}",
+                *map(spreadsheet_text, (*cells, *more)),
+            ]
+        )
+    for one in found.new:
+        new_record = (
+            one.village.name,
+            one.title,
+            "",
+            "",
+            "",
+            "",
+            "",
+            "",
+            one.day.isoformat(),
+            "",
+            "",
+            one.path,
+            "",
+        )
+        writer.writerow([_("新公布"), "", *map(spreadsheet_text, new_record)])
+    # Spreadsheets take a CSV without a byte order mark for GBK.
+    return "\ufeff" + buffer.getvalue()
+
+
+def corrections_json(found: CountyCorrections) -> str:
+    """Return the report for a program."""
+    corrections = [
+        {
+            **{"village": entry.village, "title": entry.title, "file": entry.path, "kind": entry.kind},
+            **{"money": f"{entry.money:.2f}", "day": entry.day, "role": entry.role},
+            **{"reviewed": entry.reviewed, "reason": entry.reason, "commit": entry.commit},
+            **{"published": entry.published, "new": entry.is_new, "changes": list(entry.rows)},
+            **{"author": entry.author, "claimed_day": entry.claimed, "is_money_known": not entry.is_unknown},
+            "is_published": not entry.is_waiting,
+            "has_uncounted_figures": entry.has_more,
+        }
+        for entry in worded_entries(found)
+    ]
+    new = [
+        {"village": one.village.name, "title": one.title, "file": one.path, "published": one.day.isoformat()}
+        for one in found.new
+    ]
+    span = {"first": found.first.isoformat(), "last": found.last.isoformat()}
+    report = {**span, "money": f"{found.money:.2f}", "corrections": corrections, "new": new}
+    return json.dumps(report, ensure_ascii=False, indent=1) + "\n"
+
+
+def corrections_html(found: CountyCorrections) -> str:
+    """Return the report for paper, with room for signatures; it loads nothing."""
+    page, body = begin_page(_title(found), _summary(found), _STYLE)
+    entries = list(joined_entries(found))
+    if entries:
+        titles = (_("序号"), _("金额"), _("村和内容"), _("改了什么"), _("何时、谁、提交"), _("原因"))
+        rows = _table(body, titles)
+        for number, entry in enumerate(entries, start=1):
+            row = SubElement(rows, "tr")
+            say(row, str(number), "td")
+            SubElement(row, "td", {"class": "money"}).text = _amount(entry)
+            _cell(row, (f"{entry.village} {entry.title}", entry.kind, *_new(entry)))
+            _cell(row, entry.rows, "told")
+            _cell(row, (_made(entry),))
+            _cell(row, (entry.reason or entry.no_reason,))
+    if found.new:
+        say(body, _new_heading(found), "h2")
+        rows = _table(body, (_("公布日"), _("村"), _("内容")))
+        for one in found.new:
+            row = SubElement(rows, "tr")
+            for text in (one.day.isoformat(), one.village.name, one.title):
+                _cell(row, (text,))
+    signed = SubElement(body, "div", {"class": "signed"})
+    for who in (_("编制："), _("审核："), _("日期：")):
+        say(signed, who, "span")
+    return page_text(page)
+
+
+def _table(body: Element, titles: Sequence[str]) -> Element:
+    table = SubElement(SubElement(body, "div", {"class": "wide"}), "table")
+    row = SubElement(SubElement(table, "thead"), "tr")
+    for title in titles:
+        say(row, title, "th")
+    return SubElement(table, "tbody")
+
+
+def _cell(row: Element, lines: Sequence[str], kind: str = "") -> None:
+    cell = SubElement(row, "td", {"class": kind} if kind else {})
+    for line in lines:
+        say(cell, line)
+
+
+def _title(found: CountyCorrections) -> str:
+    return _("{county}公开后更正报告：{first} 至 {last}").format(
+        county=found.county, first=found.first, last=found.last
+    )
+
+
+def _summary(found: CountyCorrections) -> Iterator[str]:
+    published = found.published
+    if published:
+        yield _("更正 {count} 处，牵动 {amount} 元，按金额从大到小排列").format(
+            count=len(published), amount=f"{found.money:,.2f}"
+        )
+        both = sum(map(found.is_new, published))
+        if both:
+            yield _("其中 {count} 处，公布和更正都在这段时间里").format(count=both)
+        unknown = sum(map(is_money_unknown, published))
+        if unknown:
+            yield _("其中 {count} 处金额不明，没有算在里面").format(count=unknown)
+        silent = sum(not (one.correction.reason or one.correction.shown) for one in published)
+        if silent:
+            yield _("其中 {count} 处没有说明原因").format(count=silent)
+    else:
+        yield _("这段时间没有公开以后又改过的内容")
+    if waiting := len(found.corrections) - len(published):
+        yield _("另有 {count} 处改动还没有发布，没有算在里面").format(count=waiting)
+    if found.new:
+        yield _("另有新公布 {count} 份，不是更正，列在最后").format(count=len(found.new))
+    if found.is_shallow:
+        yield _("注意：这份克隆只有最近一段历史（浅克隆），更早的版本看不到")
+
+
+def _new_heading(found: CountyCorrections) -> str:
+    return _("新公布 {count} 份").format(count=len(found.new))
+
+
+def _amount(entry: WordedCorrection) -> str:
+    """Return how much money a correction moved, or "unknown" where a version is missing."""
+    if entry.is_unknown:
+        return _("金额不明")
+    if entry.has_more:
+        return _("{amount} 元，另有不明").format(amount=f"{entry.money:,.2f}")
+    return _("{amount} 元").format(amount=f"{entry.money:,.2f}") if entry.money else _("不涉及金额")
+
+
+def _made(entry: WordedCorrection) -> str:
+    """Return when, by whom and in which commit a correction was made."""
+    commit = _("提交 {commit}").format(commit=entry.commit) if entry.commit else ""
+    reviewed = _("{role}审核").format(role=entry.reviewed) if entry.reviewed else ""
+    claimed = entry.claimed if entry.claimed != entry.day else ""
+    claims = " · ".join(part for part in (claimed, entry.role, reviewed) if part)
+    if claims and entry.commit:
+        claims = _("提交里自称：{claims}").format(claims=claims)
+    return " · ".join(part for part in (entry.day, entry.author, claims, commit) if part)
+
+
+def _reason(entry: WordedCorrection) -> str:
+    return _("原因：{reason}").format(reason=entry.reason or entry.no_reason)
+
+
+def _new(entry: WordedCorrection) -> Iterator[str]:
+    if entry.is_waiting:
+        yield _("还没有发布")
+    elif entry.is_new:
+        yield _("{day} 公布，同一段时间里又改").format(day=entry.published)

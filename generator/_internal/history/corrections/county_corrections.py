@@ -1,0 +1,203 @@
+"""Collects the corrections and the new records of all villages in a span of days."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator, Sequence
+from contextlib import suppress
+from dataclasses import dataclass, replace
+from datetime import date
+from decimal import Decimal
+
+from generator._internal.checks.calendar.obligations import PUBLISHED
+from generator._internal.checks.check_village import CheckedVillage
+from generator._internal.config.county_config import CountyConfig
+from generator._internal.diff.text_table import ZERO
+from generator._internal.history.corrections.correction_kinds import CorrectionHistory
+from generator._internal.history.corrections.moved_money import moved_money
+from generator._internal.history.corrections.published_corrections import has_log, read_corrections, with_log
+from generator._internal.history.corrections.record_corrections import Correction
+from generator._internal.history.corrections.register_corrections import corrected_lines, with_register
+from generator._internal.history.corrections.shown_corrections import with_shown
+from generator._internal.history.logged_lines import is_held, logged_lines, served_versions
+from generator._internal.history.public_versions import public_versions, record_of
+from generator._internal.history.timeline import Timeline, read_timeline
+from generator._internal.model.publication_log import SET_UP
+from generator._internal.model.resource import Package
+from generator._internal.model.shown_records import NIL, read_aspects
+from generator._internal.model.village import Village
+from generator._internal.records.find_files import walk_county
+from generator._internal.records.package_reader import PackageReader
+
+
+@dataclass(frozen=True, slots=True)
+class CountyCorrection:
+    """One correction of ``village``: ``money`` is how much it moved, in 元, rows added up.
+
+    ``published`` is the day on which the record was first public, None where nobody noted it.
+    """
+
+    village: Village
+    correction: Correction
+    money: Decimal
+    published: date | None
+
+
+@dataclass(frozen=True, slots=True)
+class NewRecord:
+    """A record that ``village`` published for the first time."""
+
+    village: Village
+    title: str
+    path: str
+    day: date
+
+
+@dataclass(frozen=True, slots=True)
+class CountyCorrections:
+    """What was corrected from ``first`` to ``last``, most money first, and what was new, in order of day.
+
+    ``is_shallow`` tells that the history was cut off, and older corrections cannot be seen.
+    """
+
+    county: str
+    first: date
+    last: date
+    corrections: tuple[CountyCorrection, ...]
+    new: tuple[NewRecord, ...]
+    is_shallow: bool = False
+
+    @property
+    def money(self) -> Decimal:
+        """Return how much money all corrections moved that were published."""
+        return sum((one.money for one in self.published), ZERO)
+
+    @property
+    def published(self) -> list[CountyCorrection]:
+        """Return the corrections without the changes that no publication has shown yet."""
+        return [one for one in self.corrections if not one.correction.is_waiting]
+
+    def is_new(self, one: CountyCorrection) -> bool:
+        """Return whether a record was published and corrected within the same span."""
+        return one.published is not None and self.first <= one.published <= self.last
+
+
+def read_county_corrections(
+    config: CountyConfig, span: tuple[date, date], as_of: date, below: Collection[str] = ()
+) -> CountyCorrections:
+    """Return what was corrected and what was new in a span of days, both included.
+
+    ``below`` are the paths to look at, all where none is named. What is not committed yet is dated ``as_of``.
+    """
+    first, last = span
+    content = config.settings.content
+    shown = config.shown(content)
+    villages = walk_county(config).villages
+    timeline = read_timeline(content, shown)
+    parts = with_log(timeline.parted([village.folder for village in villages], shown), config)
+    reader = PackageReader(config, reads_tables=False)
+    corrections: list[CountyCorrection] = []
+    new: list[NewRecord] = []
+    for village in villages:
+        package, own = reader.read_package(village), _with_gone(parts[village.folder], timeline)
+        unchecked = CheckedVillage(package, (), as_of, None)
+        found = with_shown(read_corrections(unchecked, own, config), own.logged, unchecked, config)
+        published = _first_days(package, own, found, as_of, is_logged=has_log(config))
+        entries = with_register(found, corrected_lines(package, config)).entries
+        for one in _without_taken_back(entries):
+            if first <= one.since <= last and _is_below(_place_of(one, village, shown), below):
+                day = published.get(_key(one.path, village))
+                corrections.append(CountyCorrection(village, one, money_of(one), day))
+        # What was published and has gone since was new all the same.
+        titles = {_key(one.path, village): (one.subject.title, one.path) for one in entries}
+        titles |= {_key(one.path, village): (one.title, one.path) for one in package.resources}
+        new += [
+            NewRecord(village, title, path, published[key])
+            for key, (title, path) in titles.items()
+            if key in published and first <= published[key] <= last and _is_below(path, below)
+        ]
+    corrections.sort(key=lambda one: (-one.money, one.correction.since, one.correction.path))
+    new.sort(key=lambda one: (one.day, one.path))
+    title = config.settings.county_name
+    return CountyCorrections(title, first, last, tuple(corrections), tuple(new), timeline.is_shallow)
+
+
+def _with_gone(timeline: Timeline, whole: Timeline) -> Timeline:
+    """Return a village's timeline, extended by every file that the publication log assigns to it.
+
+    A township's office inherits the files of deleted villages.
+    """
+    logged_paths = {
+        shown.path for versions in public_versions(timeline.logged).values() for shown in versions
+    }
+    inherited = {path: whole.of(path) for path in logged_paths if path not in timeline.by_path}
+    return replace(timeline, by_path={**timeline.by_path, **inherited})
+
+
+def _place_of(correction: Correction, village: Village, shown: str) -> str:
+    """Return the path under which a correction is asked for; one of the set-up counts for each village."""
+    return f"{shown}/{village.folder}" if correction.path == SET_UP else correction.path
+
+
+def _is_below(path: str, folders: Collection[str]) -> bool:
+    return not folders or any(path == folder or path.startswith(f"{folder}/") for folder in folders)
+
+
+def _without_taken_back(entries: Sequence[Correction]) -> Iterator[Correction]:
+    """Yield ``entries`` without what differs from the site only because a rollback took it back."""
+    undone = {
+        (one.path, one.before.digest)
+        for one in entries
+        if one.before is not None and one.after is not None and one.after.is_back
+    }
+    for one in entries:
+        is_back = one.is_waiting and one.before is not None and one.before.is_back
+        if not (is_back and one.after is not None and (one.path, one.after.digest) in undone):
+            yield one
+
+
+def _key(path: str, village: Village) -> str:
+    """Return what a record, its commitment and its lines in the register have in common: "finance/2026-03".
+
+    A township's office knows the record of a deleted village with that village's name before it.
+    """
+    owner = path.split("/")[-3:-2]
+    others = [] if owner == [village.folder.rpartition("/")[2]] else owner
+    return "/".join((*others, record_of(path))).partition(".")[0]
+
+
+def _first_days(
+    package: Package, timeline: Timeline, history: CorrectionHistory, as_of: date, *, is_logged: bool
+) -> dict[str, date]:
+    """Return by record when it was first public: by the log, or by the register where it was posted before.
+
+    Where the county ``is_logged``, a record that no publication has shown has no such day.
+    """
+    shown: dict[str, date] = {}
+    posted: dict[str, date] = {}
+    for logged in logged_lines(timeline.logged):
+        for record, aspects in logged.shown.items():
+            if NIL in read_aspects(aspects) or not aspects or is_held(aspects):
+                continue
+            shown.setdefault(record.partition(".")[0], logged.day)
+            # The log remembers the day of posting when the register's line has gone with its record.
+            with suppress(ValueError):
+                posted[record.partition(".")[0]] = date.fromisoformat(read_aspects(aspects).get("posted", ""))
+    days = [(name.partition(".")[0], one[0].day) for name, one in served_versions(timeline.logged).items()]
+    # A record that was renamed is as old as it was under its first name.
+    days += [(_key(path, package.village), day) for path, day in history.logged.items()]
+    registered: dict[str, date] = {}
+    for line in package.publications:
+        key, day = f"{line.item}/{line.stem}", line.posted_from
+        if line.kind == PUBLISHED and day is not None:
+            registered[key] = min(registered.get(key, day), day)
+    for key, day in days:
+        shown[key] = min(shown.get(key, day), day)
+    for key, day in (posted | registered).items():
+        if day <= as_of and (key in shown or not is_logged):
+            shown[key] = min(shown.get(key, day), day)
+    return shown
+
+
+def money_of(correction: Correction) -> Decimal:
+    """Return how much money, in 元, a correction moved: of a file taken away, all that stood in it."""
+    return moved_money(correction)

@@ -1,0 +1,110 @@
+"""What the county's purges erased from published records: the fact stays on record, the value does not."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+from datetime import date
+from functools import lru_cache
+from math import inf
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+from generator._internal.diff.file_diff import FileChanges
+from generator._internal.history.corrections.correction_kinds import ERASED, GONE_UNREAD, REMOVED, Correction
+from generator._internal.history.public_versions import PublicVersion
+from generator._internal.model.finding import SetupError
+from generator._internal.model.publication_log import NAME as LOG
+from generator._internal.model.publication_log import PURGE, days_of, read_log
+from generator._internal.records.record_path import RecordPath
+
+if TYPE_CHECKING:
+    from generator._internal.git.purge.purge_record import PurgeRecord
+
+
+@dataclass(frozen=True, slots=True)
+class Erasure:
+    """A purge with its ``line`` in the log and that line's ``day``; 0 and None until it is published."""
+
+    record: PurgeRecord
+    line: int
+    day: date | None
+
+    @property
+    def author(self) -> str:
+        """Return the signer as the log names an author, "" where nobody signed."""
+        return f"key:{self.record.signer.partition('@')[0]}" if self.record.signer else ""
+
+
+def read_erasures(root: Path) -> tuple[Erasure, ...]:
+    """Return the purges of the county at ``root``, oldest first, except those that no allowed key signed."""
+    paths = [*sorted((root / "purges").glob("*")), root / LOG] if (root / "purges").is_dir() else []
+    stats = tuple((stat.st_size, stat.st_mtime_ns) for stat in (p.stat() for p in paths if p.is_file()))
+    return _erasures(root, stats) if stats else ()
+
+
+@lru_cache(maxsize=1)  # every village asks
+def _erasures(root: Path, _stats: tuple[tuple[int, int], ...]) -> tuple[Erasure, ...]:
+    from generator._internal.git.purge.purge_record import (
+        ALLOWED,
+        read_purge_record,
+        record_digests,
+        verify_record,
+    )
+
+    entries = read_log((root / LOG).read_bytes())[0] if (root / LOG).is_file() else []
+    dated = zip(entries, days_of(entries), strict=True)
+    lines = {entry.record: (entry.number, day) for entry, day in dated if entry.kind == PURGE}
+    erasures = []
+    for digest, path in record_digests(root).items():
+        try:
+            record, verdict = read_purge_record(path), verify_record(path, root / ALLOWED)
+        except SetupError:
+            continue
+        if verdict.holds or verdict.is_expired or not (record.signer or (root / ALLOWED).is_file()):
+            line, day = lines.get(digest, (0, None))
+            erasures.append(Erasure(record, line, day))
+    return tuple(erasures)
+
+
+def erased_versions(erasures: Sequence[Erasure]) -> Mapping[str, str]:
+    """Return the SHA-256 that each rewritten version of a file has after the last of ``erasures``."""
+    versions: dict[str, str] = {}
+    for erasure in erasures:
+        later = erasure.record.versions
+        versions = {**later, **{old: later.get(new, new) for old, new in versions.items()}}
+    return versions
+
+
+def erasure_corrections(
+    erasures: Sequence[Erasure], path: str, subject: RecordPath, public: Sequence[PublicVersion], as_of: date
+) -> Iterator[Correction]:
+    """Yield a correction for each purge that reached one of the ``public`` versions of a record."""
+    for number, erasure in enumerate(erasures):
+        record, renamed = erasure.record, erased_versions(erasures[:number])
+        earlier = [one for one in public if one.digest and 0 < one.line < (erasure.line or one.line + 1)]
+        # Of a dropped file, and in a record of an earlier release, only the path is known.
+        if any(
+            renamed.get(one.digest, one.digest) in record.versions
+            or (record.names(one.path) and (one.path in record.removed or not record.versions))
+            for one in earlier
+        ):
+            day = erasure.day or max(as_of, public[-1].day)
+            yield Correction(
+                *(path, subject, day, record.role, record.reason, "", "", ERASED, FileChanges(), day),
+                after=PublicVersion(erasure.line, day, day, "", path),
+                gone=GONE_UNREAD if any(one.path in record.removed for one in earlier) else FileChanges(),
+                author=erasure.author,
+            )
+
+
+def with_erasure(correction: Correction, erasures: Sequence[Erasure]) -> Correction:
+    """Return the withdrawal of a file that a purge dropped with that purge's role, reason and signer."""
+    before, after = correction.before, correction.after
+    if correction.kind != REMOVED or correction.commit or before is None or after is None:
+        return correction
+    for erasure in erasures:
+        record = erasure.record
+        if before.path in record.removed and before.line < (erasure.line or inf) <= (after.line or inf):
+            return replace(correction, role=record.role, reason=record.reason, author=erasure.author)
+    return correction

@@ -1,0 +1,185 @@
+"""Computes how much money a correction moved, and says where that cannot be known."""
+
+from __future__ import annotations
+
+import unicodedata
+from collections.abc import Container, Iterator, Mapping
+from decimal import Decimal
+
+from generator._internal.diff.file_diff import TableChange, list_total_title
+from generator._internal.diff.manual_changes import MONEY_ROLES
+from generator._internal.diff.table_diff import CellChange, RowAt, RowChange
+from generator._internal.diff.text_table import ZERO, cell_number, is_number
+from generator._internal.formats.cells.header_names import SERIAL
+from generator._internal.formats.cells.numerals import ANY_FIGURE
+from generator._internal.formats.cells.units import amounts_in_words, money_factor
+from generator._internal.history.corrections.correction_kinds import (
+    CHANGED,
+    LOOK,
+    REGISTERED,
+    RESTORED,
+    Correction,
+)
+from generator._internal.model.item import DisclosureItem, Field
+
+# The aspects of a page whose change leaves every figure as it was.
+_WITHOUT_FIGURES = frozenset(("register", "posted", "declared", "receipts", "order", "village", "settings"))
+
+
+def moved_money(correction: Correction) -> Decimal:
+    """Return how much money, in 元, a correction moved: of a file taken away, all that stood in it.
+
+    Each row counts once, by its largest change. Balances count only where no entry explains them.
+    """
+    if correction.shown is not None:
+        return correction.shown.money
+    tables = (*correction.changes.tables, *correction.gone.tables)
+    # The head of a document sums up its lists.
+    head = max((_facts(correction, table) for table in tables), default=ZERO)
+    rows = sum((_entered(table) for table in tables), correction.opened)
+    return correction.list_money or max(head, rows) or sum(map(_followed, tables), ZERO)
+
+
+def may_hide_money(correction: Correction) -> bool:
+    """Return whether a correction in which no amount can be counted may have changed one all the same."""
+    item, shown = correction.subject.item, correction.shown
+    if shown is not None:
+        # Of a record that comes back the other aspects name all that differs from what was last shown.
+        names = set(shown.names) - ({"state"} if correction.kind == RESTORED else set())
+        return correction.kind == LOOK or not _WITHOUT_FIGURES.issuperset(names)
+    if item is None or correction.kind == REGISTERED or correction.gone.refusal is not None:
+        return True
+    tables = (*correction.changes.tables, *correction.gone.tables)
+    # Amounts may have moved between the rows of a list.
+    if item.is_private and (tables or correction.kind == CHANGED):
+        return True
+    money = _factors(item.all_fields)
+    if correction.kind == RESTORED:
+        return bool(money)
+    return has_uncounted(correction)
+
+
+def has_uncounted(correction: Correction) -> bool:
+    """Return whether a correction changed figures that ``moved_money`` does not count, as in a text."""
+    item = correction.subject.item
+    if item is None or item.is_private:
+        return False
+    money, labels = _factors(item.all_fields), _labels(item)
+    tables = (*correction.changes.tables, *correction.gone.tables)
+    return any(_is_uncounted(table, money, labels) for table in tables)
+
+
+def _labels(item: DisclosureItem) -> set[str]:
+    """Return the columns whose digits are known to be no amount: days, vouchers, receipts, row numbers."""
+    return {
+        field.name
+        for field in item.all_fields
+        if field.type == "date" or field.role in ("voucher", "receipts") or field.name in SERIAL
+    }
+
+
+def _figures(text: str) -> tuple[list[str], list[str]]:
+    plain = unicodedata.normalize("NFKC", text)
+    return [figure.replace(" ", "") for figure in ANY_FIGURE.findall(plain)], amounts_in_words(text)
+
+
+def _factors(fields: tuple[Field, ...]) -> dict[str, Decimal]:
+    """Return how many 元 a figure is worth in each column of money."""
+    return {field.name: factor for field in fields if (factor := money_factor(field.unit))}
+
+
+def _cells(row: RowAt | RowChange, table: TableChange) -> list[CellChange]:
+    """Return the changed cells of a row; one that came or went counts from nothing."""
+    if isinstance(row, RowChange):
+        return list(row.cells)
+    return [
+        CellChange(name, "", text)
+        for name, text in zip(table.difference.columns.names, row.cells, strict=True)
+    ]
+
+
+def _largest(cells: list[CellChange], money: Mapping[str, Decimal]) -> Decimal:
+    moved = (
+        money.get(cell.column, ZERO) * (cell_number(cell.after) - cell_number(cell.before)) for cell in cells
+    )
+    return max(map(abs, moved), default=ZERO)
+
+
+def _entered(table: TableChange) -> Decimal:
+    entered, fields = table.entered, table.schema.fields
+    money = _factors(fields)
+    # A new row of a ledger moves its amount, not the balance beside it.
+    amounts = _factors(tuple(field for field in fields if field.role in MONEY_ROLES)) or money
+    whole = (_largest(_cells(row, table), amounts) for row in (*entered.added, *entered.removed))
+    # Typed openings are counted in ``Correction.opened``.
+    typed = {effect.cell for effect in entered.effects if effect.is_typed}
+    changed = (
+        [one for one in row.cells if (one.column, row.after.line) not in typed] for row in entered.changed
+    )
+    of_rows = zip(changed, entered.changed, strict=True)
+    return sum(
+        (max(_largest(cells, money), _rebooked(row, table)) for cells, row in of_rows), sum(whole, ZERO)
+    )
+
+
+def _rebooked(row: RowChange, table: TableChange) -> Decimal:
+    """Return the amount of a ledger's row that went to another entity, account or category."""
+    roles = {field.name: field.role for field in table.schema.fields}
+    moved = {roles.get(cell.column) for cell in row.cells} & {"entity", "account", "category"}
+    if not moved or "balance" not in roles.values():
+        return ZERO
+    names, effects = table.difference.columns.names, table.entered.effects
+    after = dict(zip(names, row.after.cells, strict=True))
+    before = after | {cell.column: cell.before for cell in row.cells}
+    old, new = (
+        " ".join(one[n] for n in names if roles.get(n) in ("entity", "account")) for one in (before, after)
+    )
+    is_renamed = any(e.is_gone and e.series == old for e in effects) and any(
+        e.is_new and e.series == new for e in effects
+    )
+    if is_renamed and "category" not in moved:
+        return ZERO
+    amounts = _factors(tuple(field for field in table.schema.fields if field.role in MONEY_ROLES))
+    return _largest(
+        [CellChange(name, "", text) for one in (before, after) for name, text in one.items()], amounts
+    )
+
+
+def _followed(table: TableChange) -> Decimal:
+    """Return the largest change of a balance, as where a row went to another account."""
+    money, entered = _factors(table.schema.fields), table.entered
+    whole = (_largest(_cells(row, table), money) for row in (*entered.added, *entered.removed))
+    closings = ((money_factor(one.unit) or ZERO) * abs(one.closing - one.opening) for one in entered.effects)
+    return max((*whole, *closings), default=ZERO)
+
+
+def _fact_cells(table: TableChange) -> Iterator[CellChange]:
+    """Yield the changed facts of a document's head, or of a list's commitment, as cells of their names."""
+    if table.part or table.schema.fields:
+        return
+    difference = table.difference
+    yield from (
+        CellChange(row.cells[0], "", row.cells[-1]) for row in (*difference.added, *difference.removed)
+    )
+    for row in difference.changed:
+        yield CellChange(row.after.cells[0], row.before.cells[-1], row.after.cells[-1])
+
+
+def _facts(correction: Correction, table: TableChange) -> Decimal:
+    item = correction.subject.item
+    money = _factors(item.schema.fields) if item is not None else {}
+    money |= {list_total_title(name): factor for name, factor in money.items()}
+    return _largest(list(_fact_cells(table)), money)
+
+
+def _is_uncounted(table: TableChange, money: Mapping[str, Decimal], labels: Container[str]) -> bool:
+    """Return whether a figure changed in a text, or money that is no plain number or has lost its column."""
+    entered, columns = table.entered, table.difference.columns
+    rows: list[RowAt | RowChange] = [*entered.added, *entered.removed, *entered.changed]
+    for cell in [*_fact_cells(table)] or [cell for row in rows for cell in _cells(row, table)]:
+        if cell.column in money:
+            if not all(is_number(text) for text in (cell.before, cell.after) if text):
+                return True
+        elif cell.column not in labels and _figures(cell.before) != _figures(cell.after):
+            return True
+    return bool(columns.common and money.keys() & {*columns.added, *columns.removed})

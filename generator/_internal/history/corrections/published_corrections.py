@@ -1,0 +1,360 @@
+"""Reads a village's history and corrections from git and the publication log."""
+
+from __future__ import annotations
+
+import hashlib
+import re
+from collections.abc import Collection, Container, Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+from datetime import date, timedelta
+from difflib import SequenceMatcher
+from functools import cache
+
+from generator._internal.checks.calendar.obligations import CORRECTED, PUBLISHED
+from generator._internal.checks.check_village import CheckedVillage
+from generator._internal.config.county_config import CountyConfig
+from generator._internal.diff.file_diff import FileChanges
+from generator._internal.diff.redaction import without_words
+from generator._internal.git.cat_file import BlobReader
+from generator._internal.git.queries import (
+    NO_VERSIONS,
+    LastCommits,
+    list_uncommitted,
+    read_head_state,
+    short_length,
+)
+from generator._internal.history.corrections.correction_kinds import Correction
+from generator._internal.history.corrections.erasures import (
+    erased_versions,
+    erasure_corrections,
+    read_erasures,
+    with_erasure,
+)
+from generator._internal.history.corrections.record_corrections import (
+    CorrectionHistory,
+    PublishedFile,
+    corrections_of,
+)
+from generator._internal.history.corrections.register_versions import RegisterVersions
+from generator._internal.history.corrections.shown_amounts import ShownAmounts
+from generator._internal.history.corrections.shown_corrections import record_name
+from generator._internal.history.first_line import expected_first_line
+from generator._internal.history.log_cache import with_vanished_folders
+from generator._internal.history.logged_lines import first_day_of_log, is_held, logged_lines, served_versions
+from generator._internal.history.public_versions import (
+    REGISTER_FILE,
+    PublicVersion,
+    is_record,
+    log_by_folder,
+    public_versions,
+    record_of,
+    with_renamed,
+)
+from generator._internal.history.timeline import NO_TIMELINE, FileVersion, Timeline, VillageHistory
+from generator._internal.model.publication_log import NAME as LOG
+from generator._internal.model.publication_log import read_log
+from generator._internal.model.resource import Resource
+from generator._internal.model.shown_records import ShownVillage
+from generator._internal.records.record_path import parse_record_path, shown_subject
+from generator._internal.records.source_file import SEAL_SUFFIX
+
+# By record ("finance/2026-03.csv") the versions that publications showed.
+_Public = dict[str, tuple[PublicVersion, ...]]
+_MASK = re.compile("(?:[某*＊×Xx○〇□■]|不公开)+")
+_WORDS = re.compile("[\u3400-\u9fff·]+")
+
+
+def read_histories(config: CountyConfig, folders: Sequence[str]) -> dict[str, VillageHistory]:
+    """Return the history of each of the villages' ``folders``, from git and the log; raises SetupError."""
+    # A build takes histories from its cache, and need not load their reader.
+    from generator._internal.git.git_log import stream_commits
+    from generator._internal.history.history_index import HistoryIndex
+
+    content = config.settings.content
+    timelines = with_log(dict.fromkeys(folders, NO_TIMELINE), config)
+    state = read_head_state(content)
+    if state is None:
+        return {folder: (NO_VERSIONS, timeline) for folder, timeline in timelines.items()}
+    shown, length = config.shown(content), short_length(content)
+    index = HistoryIndex(
+        stream_commits(content, state.head), folders, prefix=state.prefix, shown=shown, length=length
+    )
+    changed = list_uncommitted(content, shown, state.prefix, ["."])
+    histories = {}
+    for folder, last in LastCommits(state.head, {}, changed).parted(folders, shown).items():
+        commits, chains = index.of(folder)
+        timeline = Timeline(state.head, state.is_shallow, chains, timelines[folder].logged)
+        histories[folder] = replace(last, by_path=commits), timeline
+    return histories
+
+
+def with_log(parts: Mapping[str, Timeline], config: CountyConfig) -> dict[str, Timeline]:
+    """Return the villages' timelines, by folder, each with its part of the publication log.
+
+    Broken lines of the log are skipped. A deleted village's part goes to its township's office.
+    """
+    try:
+        content = (config.root / LOG).read_bytes()
+    except OSError:
+        return dict(parts)
+    base = config.shown(config.settings.content)
+    places = {f"{base}/{folder}": folder for folder in parts}
+    by_folder = with_vanished_folders(log_by_folder(read_log(content)[0]), places, config)
+    return {
+        folder: replace(parts[folder], logged=by_folder.get(place, "")) for place, folder in places.items()
+    }
+
+
+@dataclass(frozen=True, slots=True)
+class _Present:
+    """A record that is there now: ``path`` is where the public root keeps it, ``digest`` its SHA-256."""
+
+    resource: Resource
+    path: str
+    digest: str
+    content: bytes | None
+
+
+def read_corrections(
+    checked_village: CheckedVillage, timeline: Timeline, config: CountyConfig
+) -> CorrectionHistory:
+    """Return what was changed after it was published; blobs are read only of what was."""
+    logged = served_versions(timeline.logged)
+    if not timeline.head and not logged and not is_held(timeline.logged):
+        return CorrectionHistory()
+    present = {record_of(current.path): current for current in _present(checked_village, config, logged)}
+    digests = {record: current.digest for record, current in present.items()}
+    public = with_renamed(logged, digests, _former_names(logged, present, timeline))
+    published = [
+        *_there(checked_village, timeline, config, public, present),
+        *_gone(checked_village, timeline, config, public, present),
+    ]
+    erasures = read_erasures(config.root)
+    erased, package = erased_versions(erasures), checked_village.package
+    path = f"{config.shown(config.settings.content)}/{package.village.folder}/{REGISTER_FILE}"
+    with BlobReader(config.settings.content) as reader:
+        purges = [erasure.line for erasure in erasures]
+        amounts = ShownAmounts(package, timeline, config, reader.read, erased)
+        files = (replace(file, amounts=amounts) for file in published)
+        entries = without_masked(corrections_of(files, reader.read, erased, purges))
+        entries = tuple(with_erasure(one, erasures) for one in entries)
+        register = RegisterVersions(
+            package.register, path, timeline, checked_village.as_of, reader.read, erased
+        )
+        arrivals, purged = (
+            dict(register.arrivals(package.publications)),
+            dict(register.changed_beside_purge()),
+        )
+    for record, shown in public.items() if erasures else ():
+        path = present[record].resource.path if record in present else shown[-1].path
+        subject = shown_subject(shown[-1].path, config)
+        if subject.item is not None:
+            entries = (*erasure_corrections(erasures, path, subject, shown, checked_village.as_of), *entries)
+    return CorrectionHistory(
+        entries,
+        has_history=bool(timeline.head),
+        is_shallow=timeline.is_shallow,
+        logged={file.path: file.public[0].day for file in published if file.public},
+        # ``verify`` expects every version that the log names, also one that was held back.
+        replaced=tuple(
+            _replaced(public_versions(timeline.logged) if is_held(timeline.logged) else logged, present)
+        ),
+        arrivals=arrivals,
+        purged=purged,
+    )
+
+
+def harmless_first_line(
+    checked_village: CheckedVillage, timeline: Timeline, config: CountyConfig, shown: ShownVillage | None
+) -> str:
+    """Return the digest of a first line of the log that would change nothing in ``read_corrections``.
+
+    That is the line which logs just what is ``shown`` now. There is none ("") where the log has a say: for
+    a record with several versions, a correction in the register, or an erasure.
+    """
+    package = checked_village.package
+    folder = f"{config.shown(config.settings.content)}/{package.village.folder}"
+    changed = (path for path, versions in timeline.by_path.items() if len(versions) > 1)
+    if (
+        shown is None
+        or timeline.logged
+        or any(path.rpartition("/")[0] != folder for path in changed)
+        or any(line.kind == CORRECTED for line in package.publications)
+        or read_erasures(config.root)
+    ):
+        return ""
+    present = _present(checked_village, config, {record_name(one) for one in package.resources})
+    records = {record_of(one.path): one.digest for one in present if one.digest and is_record(one.path)}
+    return expected_first_line(folder, records, shown.records)
+
+
+def _present(
+    checked_village: CheckedVillage, config: CountyConfig, logged: Container[str]
+) -> Iterator[_Present]:
+    """Yield the records that are there; of a list of persons the public root keeps only the seal."""
+    content = config.settings.content
+    shown = config.shown(content)
+    for resource in checked_village.package.resources:
+        if not resource.item.is_private or resource.is_forgotten:
+            yield _Present(resource, resource.path, resource.sha256, resource.committed)
+            continue
+        below = f"{resource.village.folder}/{resource.item.name}/{resource.stem}{SEAL_SUFFIX}"
+        path = f"{shown}/{below}"
+        seal = content / below
+        # Only a published list commitment needs to be compared.
+        found = seal.read_bytes() if record_of(path) in logged and seal.is_file() else None
+        digest = hashlib.sha256(found).hexdigest() if found is not None else ""
+        yield _Present(resource, path, digest, found)
+
+
+def _former_names(logged: _Public, present: Container[str], timeline: Timeline) -> Iterator[tuple[str, str]]:
+    """Yield records that were published and are gone, each with what git says that it is called now."""
+    gone = {record for record in logged if record not in present}
+    for path, versions in timeline.by_path.items() if gone else ():
+        for version in versions:
+            former = record_of(version.path)
+            if former in gone and record_of(path) in present:
+                yield former, record_of(path)
+
+
+def _there(
+    checked_village: CheckedVillage,
+    timeline: Timeline,
+    config: CountyConfig,
+    public: _Public,
+    present: Mapping[str, _Present],
+) -> Iterator[PublishedFile]:
+    """Yield the records that are there now and have more than one version."""
+    posted = _posted(checked_village)
+    last = _last_day(checked_village, timeline, config)
+    for record, current in present.items():
+        resource = current.resource
+        day = posted.get((resource.item.name, resource.stem))
+        shown, versions = public.get(record, ()), timeline.of(current.path)
+        if shown:
+            # A list whose seal is missing is still the one that was sealed; what is held back is not shown.
+            digest = current.digest if current.digest and not resource.is_held_back else shown[-1].digest
+            if len(versions) > 1 or len(shown) > 1 or shown[-1].digest != digest:
+                now = PublicVersion(0, date.max, checked_village.as_of, digest, current.path)
+                subject = parse_record_path(current.path, config)
+                yield PublishedFile(
+                    *(resource.path, subject, versions, day, last),
+                    *((*shown, now), current.content, timeline.is_shallow),
+                )
+        elif day is not None and len(versions) > 1:
+            yield PublishedFile(resource.path, parse_record_path(current.path, config), versions, day, last)
+
+
+def _gone(
+    checked_village: CheckedVillage,
+    timeline: Timeline,
+    config: CountyConfig,
+    public: _Public,
+    present: Container[str],
+) -> Iterator[PublishedFile]:
+    """Yield the records that were published and have been deleted."""
+    posted = _posted(checked_village)
+    last = _last_day(checked_village, timeline, config)
+    folder = f"{config.shown(config.settings.content)}/{checked_village.package.village.folder}"
+    had_pages = cache(lambda: {record for line in logged_lines(timeline.logged) for record in line.shown})
+    for record, shown in public.items():
+        # A township's office lists a deleted village's record under its former path.
+        path = f"{folder}/{record}" if record == record_of(record) else shown[-1].path
+        if record in present:
+            continue
+        subject = shown_subject(path, config) if record in had_pages() else parse_record_path(path, config)
+        if subject.item is not None or record in had_pages():
+            day = posted.get((subject.name, subject.stem))
+            # A file that the rules no longer admit was not deleted: the log says whether its page went.
+            is_unread = record in had_pages() and (config.root / path).is_file()
+            now = PublicVersion(
+                0, date.max, checked_village.as_of, shown[-1].digest if is_unread else "", path
+            )
+            versions = timeline.of(path) or _before_renaming(timeline, record)
+            is_shallow = timeline.is_shallow
+            yield PublishedFile(path, subject, versions, day, last, (*shown, now), is_shallow=is_shallow)
+    for path, versions in timeline.by_path.items():
+        record = record_of(path)
+        if record in present or record in public or len(versions) < 2 or versions[-1].blob:
+            continue
+        if path.endswith(SEAL_SUFFIX) or versions[-1].since > last or not path.startswith(f"{folder}/"):
+            continue
+        subject = parse_record_path(path, config)
+        day = posted.get((subject.name, subject.stem))
+        if day is not None and subject.item is not None:
+            yield PublishedFile(path, subject, versions, day)
+
+
+def _before_renaming(timeline: Timeline, record: str) -> tuple[FileVersion, ...]:
+    """Return the versions that a record had until its file got a name which is no record's."""
+    for versions in timeline.by_path.values():
+        own = [place for place, version in enumerate(versions) if record_of(version.path) == record]
+        if own:
+            return versions[: own[-1] + 1]
+    return ()
+
+
+def _last_day(checked_village: CheckedVillage, timeline: Timeline, config: CountyConfig) -> date:
+    """Return the last day on which a commit counts by itself; from its first day on the log decides."""
+    # A demonstration is judged on a fixed day: what was committed later has not happened yet.
+    last = checked_village.as_of if config.settings.as_of is not None else date.max
+    if (begun := first_day_of_log(timeline.logged)) is not None:
+        return min(last, begun - timedelta(days=1))
+    return date.min if has_log(config) else last
+
+
+def has_log(config: CountyConfig) -> bool:
+    """Return whether the county has published anything with a log."""
+    log = config.root / LOG
+    return log.is_file() and log.stat().st_size > 0
+
+
+def _replaced(logged: _Public, present: Mapping[str, _Present]) -> Iterator[PublicVersion]:
+    """Yield each version that was public and has been replaced, once."""
+    for record, versions in logged.items():
+        current = present.get(record)
+        seen = {(current.path, current.digest)} if current is not None else set()
+        for version in versions:
+            if version.digest and (version.path, version.digest) not in seen:
+                seen.add((version.path, version.digest))
+                yield version
+
+
+def _posted(checked_village: CheckedVillage) -> dict[tuple[str, str], date]:
+    """Return, by item and stem, the first day of posting in the register."""
+    posted: dict[tuple[str, str], date] = {}
+    for line in checked_village.package.publications:
+        day = line.posted_from
+        if line.kind == PUBLISHED and day is not None and day <= checked_village.as_of:
+            first = posted.get((line.item, line.stem), day)
+            posted[line.item, line.stem] = min(first, day)
+    return posted
+
+
+def without_masked(corrections: Sequence[Correction]) -> tuple[Correction, ...]:
+    """Return ``corrections`` without the cells that hold what one of them replaced by a mask (张某, 张**)."""
+    words = {word for one in corrections for word in _masked_words(one.changes)}
+    return tuple(_without(one, words) for one in corrections) if words else tuple(corrections)
+
+
+def _masked_words(changes: FileChanges) -> Iterator[str]:
+    """Yield each piece of Chinese text that gave way to a mask; a single character with its surname."""
+    for table in changes.tables:
+        for cell in (cell for row in table.difference.changed for cell in row.cells):
+            if not _MASK.search(cell.after):
+                continue
+            matcher = SequenceMatcher(None, cell.before, cell.after, autojunk=False)
+            for kind, start, end, new_start, new_end in matcher.get_opcodes():
+                is_masked = kind == "replace" and _MASK.search(cell.after, new_start, new_end)
+                if is_masked and _WORDS.search(cell.before, start, end):
+                    yield cell.before[max(0, min(start, end - 2)) : end]
+
+
+def _without(correction: Correction, words: Collection[str]) -> Correction:
+    changes, gone = (without_words(one, words) for one in (correction.changes, correction.gone))
+    reason = re.sub(
+        "|".join(map(re.escape, sorted(words, key=lambda word: (-len(word), word)))),
+        "某某",
+        correction.reason,
+    )
+    return replace(correction, changes=changes, gone=gone, reason=reason)

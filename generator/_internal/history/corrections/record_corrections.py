@@ -1,0 +1,352 @@
+"""Finds the changes to a record after its first publication, version by version."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+from datetime import date
+from decimal import Decimal
+from itertools import pairwise
+from math import inf
+
+from generator._internal.diff.file_diff import (
+    MISSING,
+    FileChanges,
+    Tables,
+    compare_read,
+    count_followers,
+    effects_in,
+    is_entered,
+    tables_by_part,
+)
+from generator._internal.diff.manual_changes import with_typed_openings
+from generator._internal.diff.text_table import ZERO, CompareProblem
+from generator._internal.formats.cells.units import money_factor
+from generator._internal.history.corrections.correction_kinds import (
+    CHANGED,
+    ERASED_CHANGE,
+    GONE_UNREAD,
+    LOST,
+    MOVED,
+    NO_CORRECTIONS,
+    PUT_BACK,
+    REGISTERED,
+    REMOVED,
+    RESTORED,
+    Correction,
+    CorrectionHistory,
+    kind_titles,
+)
+from generator._internal.history.corrections.shown_amounts import ShownAmounts
+from generator._internal.history.public_versions import PublicContents, PublicVersion, record_of
+from generator._internal.history.timeline import FileVersion, unmerged
+from generator._internal.messages import _
+from generator._internal.model.period import read_stem
+from generator._internal.records.record_path import RecordPath
+
+__all__ = [
+    "CHANGED",
+    "LOST",
+    "MOVED",
+    "NO_CORRECTIONS",
+    "PUT_BACK",
+    "REGISTERED",
+    "REMOVED",
+    "RESTORED",
+    "Correction",
+    "CorrectionHistory",
+    "PublishedFile",
+    "corrections_of",
+    "kind_titles",
+]
+
+Read = Callable[[str], bytes | None]
+# The tables of a version, or why they cannot be read; None where its bytes are lost.
+_Seen = Tables | CompareProblem | None
+
+
+@dataclass(frozen=True, slots=True)
+class PublishedFile:
+    """A published file: the path of its record, its versions, and the day of its posting.
+
+    ``public`` are the versions that publications showed, followed by the one that the next will show. It is
+    empty where the log does not know the file. Until ``last``, before the log, the days of commits decide.
+    ``content`` is what the file holds now. ``is_shallow`` says that the clone lacks older commits.
+    ``amounts`` knows what its empty derived cells showed.
+    """
+
+    path: str
+    subject: RecordPath
+    versions: Sequence[FileVersion]
+    posted: date | None
+    last: date = date.max
+    public: Sequence[PublicVersion] = ()
+    content: bytes | None = None
+    is_shallow: bool = False
+    amounts: ShownAmounts | None = None
+
+
+def corrections_of(
+    published: Iterable[PublishedFile],
+    read: Read,
+    erased: Mapping[str, str] | None = None,
+    purges: Sequence[int] = (),
+) -> tuple[Correction, ...]:
+    """Return the corrections of one village's files, newest first.
+
+    A difference between two publications is a correction, whatever day its commit claims. Before the log
+    began, commits up to the day of posting are drafts; where the history begins later, the first version
+    counts as published. Periods that only carry on a corrected balance are left out.
+    ``erased`` is what ``PublicContents`` takes; ``purges`` are their lines in the log, 0 for one to come.
+    """
+    found = [
+        correction
+        for file in published
+        for correction in reversed(list(_of_file(file, read, erased, purges)))
+    ]
+    groups: dict[tuple[str, str, str], list[Correction]] = {}
+    for correction in found:
+        groups.setdefault(_group(correction), []).append(correction)
+    kept = [correction for group in groups.values() for correction in _told(group)]
+    kept.sort(key=lambda correction: correction.path)
+    # The sort is stable: of one file the newest stays first, even where a clock was wrong.
+    return tuple(sorted(kept, key=lambda correction: correction.since, reverse=True))
+
+
+def _group(correction: Correction) -> tuple[str, str, str]:
+    """Return a key shared by files of which one may carry on another's balance."""
+    subject = correction.subject
+    slug = read_stem(subject.stem)[1] if subject.item is not None else correction.path
+    # What one publication changed belongs together, in however many commits it was made.
+    made = str(correction.after.line) if correction.after is not None else correction.commit
+    return made, subject.name, slug
+
+
+def _told(group: list[Correction]) -> Iterator[Correction]:
+    group.sort(key=lambda correction: correction.subject.stem)
+    group = list(_with_opened(group))
+    counts = count_followers([correction.changes for correction in group])
+    told_until = -1
+    for position, (correction, count) in enumerate(zip(group, counts, strict=True)):
+        effects = effects_in(correction.changes)
+        is_carried = (
+            position and effects and not correction.opened and all(e.opening == e.closing for e in effects)
+        )
+        follows = position <= told_until or (is_carried and correction.kind in (CHANGED, PUT_BACK))
+        if is_entered(correction.changes) or not follows:
+            yield replace(correction, followed_by=count)
+        told_until = max(told_until, position + count)
+
+
+def _with_opened(periods: Iterable[Correction]) -> Iterator[Correction]:
+    """Yield each period's correction with how far its openings moved beyond what the earlier ones explain."""
+    carried: dict[str, Decimal] = {}
+    for correction in periods:
+        opened = came = went = ZERO
+        typed = set()
+        for effect in effects_in(correction.changes):
+            earlier = carried.get(effect.series, ZERO)
+            if effect.opening:
+                moved = (money_factor(effect.unit) or ZERO) * abs(effect.opening - earlier)
+                opened += moved
+                typed |= set() if earlier or effect.is_new else {effect.series}
+                came += moved if effect.is_new else ZERO
+                went += moved if effect.is_gone else ZERO
+            carried[effect.series] = effect.closing + (ZERO if effect.opening else earlier)
+        tables = tuple(
+            replace(table, entered=with_typed_openings(table.entered, table.difference, typed))
+            for table in correction.changes.tables
+        )
+        changes = replace(correction.changes, tables=tables)
+        # What left one series for a new one, as where an account is renamed, moved once.
+        yield replace(correction, changes=changes, opened=opened - min(came, went))
+
+
+def _of_file(
+    file: PublishedFile, read: Read, erased: Mapping[str, str] | None, purges: Sequence[int]
+) -> Iterator[Correction]:
+    """Yield the corrections of one file, oldest first."""
+    if not file.public:
+        yield from _by_days(file, file.versions, read)
+        return
+    file = replace(file, versions=tuple(unmerged(file.versions)))
+    contents = PublicContents(file.versions, file.content, read, erased)
+    if file.posted is not None and any(file.posted < version.since <= file.last for version in file.versions):
+        # The file was posted before the log began: its corrections until then still count.
+        yield from _by_days(file, file.versions[: contents.first_place_of(file.public[0].digest) + 1], read)
+    yield from _by_log(file, contents, erased or {}, purges)
+
+
+def _by_days(file: PublishedFile, versions: Sequence[FileVersion], read: Read) -> Iterator[Correction]:
+    """Yield what the commits after the day of posting changed."""
+    versions = [version for version in versions if version.since <= file.last]
+    first = 0
+    for position, version in enumerate(versions):
+        if file.posted is not None and version.since <= file.posted:
+            first = position
+    later = versions[first + 1 :]
+    if not later:
+        return
+    baseline = versions[first]
+    before, was_there = _tables(baseline, file.subject, read), bool(baseline.blob)
+    for version in later:
+        if not version.blob:
+            if was_there:
+                taken = _correction(file, version, REMOVED, FileChanges())
+                yield replace(taken, gone=_gone(before, file.subject))
+            was_there = False
+            continue
+        after = _tables(version, file.subject, read, before)
+        changes = MISSING if after is None or before is None else compare_read(before, after, file.subject)
+        if changes or not was_there:
+            yield _correction(file, version, CHANGED if was_there else RESTORED, changes)
+        was_there = True
+        # A version that cannot be read is skipped: the next is compared with the last readable one.
+        if after is not None and (before is None or changes.unread != "after"):
+            before = after
+
+
+def _by_log(
+    file: PublishedFile, contents: PublicContents, erased: Mapping[str, str], purges: Sequence[int]
+) -> Iterator[Correction]:
+    """Yield the differences between successive publications, explained by the commits between them.
+
+    The day is that of the log line that first showed the change, since a commit can claim any. Until there is
+    such a line it is the day of the build.
+    """
+    if len({(shown.digest, record_of(shown.path)) for shown in file.public}) == 1:
+        return
+    first = file.public[0]
+    places = contents.places_of(file.public)
+    place, since = next((own for own in places[:1] if own is not None), -1), first.day
+    sound, last = _public_tables(first, file, contents), first
+    for (before, after), own in zip(pairwise(file.public), places[1:], strict=True):
+        made = place if own is None else own
+        if (before.digest, record_of(before.path)) == (after.digest, record_of(after.path)):
+            place = made
+            continue
+        found = _public_tables(after, file, contents, sound)
+        kind = CHANGED if record_of(before.path) == record_of(after.path) else MOVED
+        if not after.digest:
+            kind, changes = REMOVED, FileChanges()
+        elif found is None or sound is None:
+            unread = "before" if sound is None else "after"
+            changes = MISSING if file.is_shallow else FileChanges(refusal=LOST, unread=unread)
+        else:
+            if file.amounts is None or isinstance(sound, CompareProblem) or isinstance(found, CompareProblem):
+                changes = compare_read(sound, found, file.subject)
+            else:
+                changes = file.amounts.compare((sound, last), (found, after), file.subject)
+            if not changes and _is_erased_change(before, after, erased, purges):
+                changes = ERASED_CHANGE
+        if not before.digest:
+            kind = RESTORED
+        if changes or kind != CHANGED:
+            versions: Sequence[FileVersion] = () if after.is_back else file.versions[place + 1 : made + 1]
+            if kind == MOVED and not versions:
+                name = record_of(after.path)
+                versions = [version for version in file.versions if record_of(version.path) == name][:1]
+            day = max(after.day if after.line else after.as_of, before.day)
+            bare = Correction(file.path, file.subject, day, "", "", "", "", kind, changes, max(day, since))
+            correction = with_commits(replace(bare, before=before, after=after), versions, contents)
+            since = correction.since
+            is_back = after.is_back and kind == CHANGED
+            gone = _gone(sound, file.subject) if kind == REMOVED else FileChanges()
+            yield replace(correction, kind=PUT_BACK if is_back else kind, gone=gone)
+        place = made
+        # A version that cannot be read is skipped; a lost one cannot be compared with the next.
+        if after.digest and (found is None or changes.unread != "after"):
+            sound, last = found, after
+
+
+def _is_erased_change(
+    before: PublicVersion, after: PublicVersion, erased: Mapping[str, str], purges: Sequence[int]
+) -> bool:
+    """Return whether a later purge made two versions the same; one between them is itself the change."""
+    old, new = (erased.get(one.digest, one.digest) for one in (before, after))
+    is_purge = any(before.line < (line or inf) <= (after.line or inf) for line in purges)
+    return before.digest != after.digest and old == new and not is_purge
+
+
+def _gone(last: Tables | CompareProblem | None, subject: RecordPath) -> FileChanges:
+    """Return what stood in the ``last`` sound version of a file that was taken away."""
+    return GONE_UNREAD if last is None else compare_read(last, {}, subject)
+
+
+def _public_tables(
+    shown: PublicVersion, file: PublishedFile, contents: PublicContents, near: _Seen = None
+) -> _Seen:
+    """Return the tables of a version that was public."""
+    content = contents.of(shown.digest) if shown.digest else None
+    if content is None:
+        return None if shown.digest else {}
+    return tables_by_part(content, file.subject, near)
+
+
+def _tables(version: FileVersion, subject: RecordPath, read: Read, near: _Seen = None) -> _Seen:
+    """Return the tables of one version, none where it takes the file away."""
+    if not version.blob:
+        return {}
+    content = read(version.blob)
+    return None if content is None else tables_by_part(content, subject, near)
+
+
+def _correction(file: PublishedFile, version: FileVersion, kind: str, changes: FileChanges) -> Correction:
+    trailers = version.trailers
+    return Correction(
+        path=file.path,
+        subject=file.subject,
+        day=version.commit.day,
+        role=version.role,
+        reason=trailers.reason or trailers.withdrawn,
+        reviewed=trailers.reviewed,
+        commit=version.commit.short,
+        kind=kind,
+        changes=changes,
+        since=version.since,
+        commits=(version.commit.id,),
+    )
+
+
+def with_commits(
+    correction: Correction, versions: Sequence[FileVersion], contents: PublicContents
+) -> Correction:
+    """Return a correction with the role, reason and review that the ``versions`` which made it state.
+
+    Readers see only the sum of several commits: it has a reason, or a review, if each of them has one.
+    """
+    start = correction.before.digest if correction.before is not None else ""
+    versions = _lasting(versions, start, contents) or versions
+    if not versions:
+        return correction
+    commits, stated = [], []
+    for version in versions:
+        # A merge that brings several changes of the file names the commit of only the last.
+        is_whole = not version.passed or (len(versions) == 1 and contents.holds(version.passed[0], start))
+        stated.append(version.trailers if is_whole else version.commit.trailers)
+        commits += [version.commit.id, *([] if is_whole or version.source is None else [version.source.id])]
+    reasons = dict.fromkeys(trailers.reason or trailers.withdrawn for trailers in stated)
+    reviewers = dict.fromkeys(trailers.reviewed for trailers in stated)
+    return replace(
+        correction,
+        role=versions[-1].role,
+        reason=_("；").join(reasons) if all(reasons) else "",
+        reviewed=_("、").join(reviewers) if all(reviewers) else "",
+        commit=versions[-1].commit.short,
+        claimed=versions[-1].commit.day,
+        commits=tuple(commits),
+    )
+
+
+def _lasting(versions: Sequence[FileVersion], start: str, contents: PublicContents) -> list[FileVersion]:
+    """Return ``versions`` without those that a later one undid; ``start`` is the SHA-256 before the first."""
+    kept: list[FileVersion] = []
+    for version in versions:
+        blobs = [one.blob for one in kept]
+        if version.blob in blobs:
+            del kept[blobs.index(version.blob) + 1 :]
+        elif kept and version.blob and contents.holds(version.blob, start):
+            kept.clear()
+        else:
+            kept.append(version)
+    return kept

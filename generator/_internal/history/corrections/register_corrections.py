@@ -1,0 +1,113 @@
+"""Joins the corrections in a village's register to those that git or the log proves."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass, replace
+from datetime import date
+
+from generator._internal.checks.calendar.obligations import CORRECTED
+from generator._internal.config.county_config import CountyConfig
+from generator._internal.diff.file_diff import FileChanges
+from generator._internal.history.corrections.correction_kinds import (
+    CHANGED,
+    MOVED,
+    REGISTERED,
+    REMOVED,
+    RESTORED,
+    Arrival,
+    Correction,
+    CorrectionHistory,
+)
+from generator._internal.messages import _
+from generator._internal.model.resource import Package, Publication
+from generator._internal.records.record_path import RecordPath, parse_record_path
+
+
+@dataclass(frozen=True, slots=True)
+class RegisterLine:
+    """A line of the register that declares a correction of the record at ``path``."""
+
+    path: str
+    subject: RecordPath
+    line: Publication
+
+    @property
+    def day(self) -> date:
+        """Return when the corrected sheet was posted, or else reviewed."""
+        return self.line.posted_from or self.line.reviewed_on or date.min
+
+    def correction(self) -> Correction:
+        """Return a correction for which this line is the only evidence."""
+        return Correction(
+            path=self.path,
+            subject=self.subject,
+            day=self.day,
+            role=self.line.prepared_by,
+            reason=self.line.note,
+            reviewed=self.line.reviewed_by,
+            commit="",
+            kind=REGISTERED,
+            changes=FileChanges(),
+            since=self.day,
+        )
+
+
+def corrected_lines(package: Package, config: CountyConfig) -> Iterator[RegisterLine]:
+    """Yield the lines of a village's register that declare a correction."""
+    paths = {(resource.item.name, resource.stem): resource.path for resource in package.resources}
+    folder = f"{config.shown(config.settings.content)}/{package.village.folder}"
+    for line in package.publications:
+        if line.kind == CORRECTED:
+            path = paths.get((line.item, line.stem), f"{folder}/{line.item}/{line.stem}.csv")
+            yield RegisterLine(path, parse_record_path(path, config), line)
+
+
+def with_register(corrected: CorrectionHistory, lines: Iterable[RegisterLine]) -> CorrectionHistory:
+    """Return the corrections with the register's explanations added.
+
+    A line explains the change of its record that arrived with it, in one commit or one publication. Where
+    that leaves a choice, or nothing, it explains none and is a correction of its own.
+    """
+    entries = list(corrected.entries)
+    lines = sorted(lines, key=lambda one: (one.path, one.line.attempt))
+    arrivals = [corrected.arrivals.get(declared.line.line, Arrival()) for declared in lines]
+    places = [_proved(entries, one.path, arrival) for one, arrival in zip(lines, arrivals, strict=True)]
+    for declared, arrival, place in zip(lines, arrivals, places, strict=True):
+        if place is not None and places.count(place) == 1:
+            entries[place] = _explained(entries[place], declared.line)
+        elif (shown := arrival.shown) is not None:
+            # The register can state any day.
+            entries.append(replace(declared.correction(), day=shown.day, since=shown.day, after=shown))
+        else:
+            entries.append(declared.correction())
+    entries.sort(key=lambda correction: correction.since, reverse=True)
+    return replace(corrected, entries=tuple(entries))
+
+
+def _proved(entries: Sequence[Correction], path: str, arrival: Arrival) -> int | None:
+    """Return the place of the one change of the record at ``path`` that came with a line of the register."""
+    line = arrival.shown.line if arrival.shown is not None and arrival.is_proved else None
+    together = [
+        place
+        for place, one in enumerate(entries)
+        if one.path == path
+        and one.kind in (CHANGED, MOVED, REMOVED, RESTORED)
+        and ((one.after is not None and one.after.line == line) or arrival.commit in one.commits)
+    ]
+    # What the page shows otherwise because its file changed is no second change.
+    together = [place for place in together if entries[place].shown is None] or together
+    if line is not None:
+        # After a rollback the same commit is published a second time.
+        together = [n for n in together if (after := entries[n].after) and after.line == line] or together
+    # Of several commits that were published at once, a line may speak of any one.
+    return together[0] if len(together) == 1 and len(entries[together[0]].commits) < 2 else None
+
+
+def _explained(correction: Correction, line: Publication) -> Correction:
+    reasons = dict.fromkeys(reason for reason in (correction.reason, line.note) if reason)
+    return replace(
+        correction,
+        reason=_("；").join(reasons),
+        reviewed=correction.reviewed or line.reviewed_by,
+    )

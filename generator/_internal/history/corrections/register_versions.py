@@ -1,0 +1,127 @@
+"""Reads the earlier versions of a village's register: with what each of its corrections arrived."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from datetime import date
+from functools import cached_property
+from hashlib import sha256
+from itertools import pairwise
+
+from generator._internal.checks.calendar.obligations import CORRECTED
+from generator._internal.diff.text_table import CompareProblem, parse_text_table
+from generator._internal.formats.cells.text_file import TextProblem, detect_and_decode
+from generator._internal.history.corrections.correction_kinds import Arrival
+from generator._internal.history.logged_lines import logged_lines
+from generator._internal.history.public_versions import PublicContents, PublicVersion
+from generator._internal.history.timeline import Timeline
+from generator._internal.model.resource import Publication
+from generator._internal.records.publications_file import IDENTITY, KIND, NOTE, PERIOD
+
+_Row = Mapping[str, str]
+# The rows of one version by line; None where that version is lost or unreadable.
+_Rows = Mapping[int, _Row] | None
+
+
+class RegisterVersions:
+    """The register at ``path``, now ``content``, as commits and publications had it; read when asked for."""
+
+    def __init__(
+        self,
+        content: bytes,
+        path: str,
+        timeline: Timeline,
+        as_of: date,
+        read: Callable[[str], bytes | None],
+        erased: Mapping[str, str],
+    ) -> None:
+        self._content, self._path, self._timeline, self._as_of = content, path, timeline, as_of
+        self._read, self._erased = read, erased
+        self._parsed: dict[bytes, _Rows] = {}
+
+    def arrivals(self, lines: Sequence[Publication]) -> Iterator[tuple[int, Arrival]]:
+        """Yield, by its line in the file, when each correction among ``lines`` entered the register."""
+        for line in lines:
+            row = (self._rows(self._content) or {}).get(line.line) if line.kind == CORRECTED else None
+            if row is None:
+                continue
+            versions = self._timeline.of(self._path)
+            committed, is_made = _first([self._rows(self._committed[one.blob]) for one in versions], row)
+            shown, is_shown = _first([self._public_rows(one) for one in self._public], row)
+            commit = versions[committed].commit.id if committed is not None and is_made else ""
+            # What a village's first publication held was declared at some time before.
+            yield line.line, Arrival(commit, self._public[shown] if shown else None, is_shown)
+
+    def changed_beside_purge(self) -> Iterator[tuple[int, frozenset[str]]]:
+        """Yield each line of the log after a purge of the register, with the periods changed besides."""
+        for before, after in pairwise(self._public) if self._erased else ():
+            if before.digest not in self._erased:
+                continue
+            # A purged version is read as the purge left it.
+            old, new = self._public_rows(before), self._public_rows(after)
+            if old is not None and new is not None:
+                lost = [row for row in old.values() if row not in new.values()]
+                added = [
+                    row for row in new.values() if row not in old.values() and row.get(KIND) != CORRECTED
+                ]
+                yield after.line, frozenset(row.get(PERIOD, "") for row in (*lost, *added))
+
+    @cached_property
+    def _committed(self) -> dict[str, bytes | None]:
+        return {one.blob: self._read(one.blob) if one.blob else b"" for one in self._timeline.of(self._path)}
+
+    @cached_property
+    def _contents(self) -> PublicContents:
+        def read(blob: str) -> bytes | None:
+            return self._committed.get(blob) or self._read(blob)
+
+        return PublicContents(self._timeline.of(self._path), self._content, read, self._erased)
+
+    @cached_property
+    def _public(self) -> list[PublicVersion]:
+        """Return the versions that publications showed, and the one that the next will show."""
+        lines = logged_lines(self._timeline.logged)
+        public = [
+            PublicVersion(line.number, line.day, line.as_of, line.register, self._path, line.is_back)
+            for line in lines
+            if line.register is not None
+        ]
+        digest = sha256(self._content).hexdigest()
+        if public and public[-1].digest != digest:
+            day = max(self._as_of, lines[-1].day)
+            public.append(PublicVersion(0, day, self._as_of, digest, self._path))
+        return public
+
+    def _public_rows(self, version: PublicVersion) -> _Rows:
+        return self._rows(self._contents.of(version.digest) if version.digest else b"")
+
+    def _rows(self, content: bytes | None) -> _Rows:
+        if content is not None and content not in self._parsed:
+            self._parsed[content] = _parse(content)
+        return None if content is None else self._parsed[content]
+
+
+def _parse(content: bytes) -> _Rows:
+    try:
+        table = parse_text_table(detect_and_decode(content)[1])
+    except TextProblem:
+        return None
+    if isinstance(table, CompareProblem):
+        return None
+    rows = (dict(zip(table.columns, cells, strict=True)) for cells in table.rows())
+    return dict(zip(table.lines, rows, strict=True))
+
+
+def _first(versions: Sequence[_Rows], wanted: _Row) -> tuple[int | None, bool]:
+    """Return the first version with the line ``wanted``, and whether the line is proved to be new in it.
+
+    It is not where the version before is lost, or where its reason was another one at first.
+    """
+    is_new = True
+    identity = [wanted.get(name) for name in IDENTITY]
+    for place, rows in enumerate(versions):
+        same = [row for row in (rows or {}).values() if list(map(row.get, IDENTITY)) == identity]
+        if any(row.get(NOTE) == wanted.get(NOTE) for row in same):
+            return place, is_new and (not place or versions[place - 1] is not None)
+        is_new = is_new and not same
+    return None, False

@@ -1,0 +1,156 @@
+"""Computes what the empty derived cells of a table showed at the time of a publication."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Mapping
+from dataclasses import replace
+from functools import cached_property
+from math import inf
+
+from generator._internal.checks.arithmetic.derived_cells import complete_without_gaps
+from generator._internal.config.county_config import CountyConfig
+from generator._internal.diff.file_diff import FileChanges, Tables, compare_read
+from generator._internal.diff.text_table import CompareProblem, TextTable
+from generator._internal.history.logged_lines import is_held, logged_lines
+from generator._internal.history.public_versions import (
+    PublicContents,
+    PublicVersion,
+    public_versions,
+    record_of,
+)
+from generator._internal.history.timeline import Timeline
+from generator._internal.messages import N_
+from generator._internal.model.item import DisclosureItem
+from generator._internal.model.resource import Package, Resource
+from generator._internal.model.table import Table
+from generator._internal.records.csv_file import read_csv
+from generator._internal.records.record_path import RecordPath, shown_subject
+from generator._internal.records.table_reader import TableReader
+
+_UNKNOWN = CompareProblem(N_("表里空着、由别的表算出的数，现在算不出来了，不能和填上的数比较"))
+# The tables of one version, and that version.
+Version = tuple[Tables, PublicVersion]
+
+
+class ShownAmounts:
+    """A village's tables as each publication had them; read only where a derived cell was typed or emptied.
+
+    An empty opening follows from the period before. Typing one in as that period goes, or emptying one as
+    it comes, changes the page although the two files seem to say the same.
+    """
+
+    def __init__(
+        self,
+        package: Package,
+        timeline: Timeline,
+        config: CountyConfig,
+        read: Callable[[str], bytes | None],
+        erased: Mapping[str, str],
+    ) -> None:
+        self._package, self._timeline, self._config = package, timeline, config
+        self._read, self._erased = read, erased
+        self._completed: dict[tuple[str, int], dict[str, Table]] = {}
+        self._contents: dict[str, PublicContents] = {}
+
+    def compare(self, before: Version, after: Version, subject: RecordPath) -> FileChanges:
+        """Return the changes between two versions, with their derived cells as they were shown."""
+        (old, earlier), (new, later), item = before, after, subject.item
+        derived = {field.name for field in subject.schema.fields if field.is_derived}
+        if item is None or not derived or "" not in old or "" not in new:
+            return compare_read(old, new, subject)
+        (was_typed, was_open), (is_typed, is_open) = (_typed(one[""], derived) for one in (old, new))
+        if was_typed == is_typed or not (was_open or is_open):
+            return compare_read(old, new, subject)
+        first = self._filled(old[""], item, earlier, self._last_line(earlier, later)) if was_open else old[""]
+        second = self._filled(new[""], item, later, later.line) if is_open else new[""]
+        changes = compare_read({"": first}, {"": second}, subject)
+        if _typed(first, derived)[1] != _typed(second, derived)[1]:
+            return replace(changes, refusal=changes.refusal or _UNKNOWN)
+        return changes
+
+    def _last_line(self, version: PublicVersion, following: PublicVersion) -> int:
+        """Return the last line of the log that showed ``version`` before the ``following`` one."""
+        last, record = version.line, self._name(version)
+        is_shown = True
+        for line in logged_lines(self._timeline.logged):
+            if version.line < line.number < (following.line or inf):
+                aspects = line.shown.get(record)
+                is_shown = is_shown if aspects is None else bool(aspects) and not is_held(aspects)
+                is_same = _at(self._logged.get(record, ()), line.number) == version.digest
+                last = line.number if is_shown and is_same else last
+        return last
+
+    def _filled(self, table: TextTable, item: DisclosureItem, version: PublicVersion, line: int) -> TextTable:
+        """Return ``table`` with the derived cells that the publication ``line`` computed for it."""
+        record = self._name(version)
+        key = record.rpartition("/")[0], line
+        if key not in self._completed:
+            owner = record.removesuffix(record_of(record))
+            sources = {rule["item"] for rule in item.laws.get("cross_total", {}).get("rules", ())}
+            resources = self._resources({f"{owner}{name}" for name in (item.name, *sources)}, line)
+            ordered = sorted(resources, key=lambda one: (one.item.name, one.period, one.slug))
+            self._completed[key] = {one.path: one.table for one in complete_without_gaps(ordered)}
+        completed = self._completed[key].get(record)
+        if completed is None or len(completed) != len(table):
+            return table
+        derived = {field.name for field in item.schema.fields if field.is_derived}
+        rows = [
+            tuple(
+                text or (completed.texts[name][place] if name in derived else "")
+                for name, text in zip(table.columns, row, strict=True)
+            )
+            for place, row in enumerate(table.rows())
+        ]
+        return TextTable(table.columns, rows, table.lines)
+
+    def _name(self, version: PublicVersion) -> str:
+        """Return the name of a version's record; a township's office has a deleted village's before it."""
+        longer = "/".join(version.path.split("/")[-3:])
+        return longer if longer in self._logged else record_of(version.path)
+
+    def _resources(self, items: set[str], line: int) -> Iterator[Resource]:
+        """Yield the tables of ``items`` that went into a publication, those that it held back too."""
+        readers: dict[int, TableReader] = {}
+        for record, content in self._files(items, line):
+            subject = shown_subject(f"{self._package.village.folder}/{record}", self._config)
+            if subject.item is not None and record.endswith(".csv"):
+                if id(subject.item) not in readers:
+                    readers[id(subject.item)] = TableReader(subject.item.schema)
+                # A lost version is unreadable, and so leaves the periods after it unknown.
+                table, findings = read_csv(content or b"", record, readers[id(subject.item)])
+                where = (self._package.village, subject.item, subject.period, subject.slug, record)
+                yield Resource(*where, "", table, findings=tuple(findings))
+
+    def _files(self, items: set[str], line: int) -> Iterator[tuple[str, bytes | None]]:
+        present = {record_of(one.path): one.committed for one in self._package.resources}
+        for record in self._logged if line else present:
+            if record.rpartition("/")[0] not in items:
+                continue
+            if not line:
+                yield record, present[record]
+            elif digest := _at(self._logged[record], line):
+                yield record, self._contents_of(record, present.get(record)).of(digest)
+
+    def _contents_of(self, record: str, content: bytes | None) -> PublicContents:
+        if record not in self._contents:
+            chains = self._timeline.by_path.values()
+            own = [one for chain in chains for one in chain if record_of(one.path) == record_of(record)]
+            self._contents[record] = PublicContents(own, content, self._read, self._erased)
+        return self._contents[record]
+
+    @cached_property
+    def _logged(self) -> dict[str, tuple[PublicVersion, ...]]:
+        return public_versions(self._timeline.logged)
+
+
+def _at(versions: tuple[PublicVersion, ...], line: int) -> str:
+    """Return the SHA-256 that a record had in the publication ``line``, "" if it was not there."""
+    return next((version.digest for version in reversed(versions) if version.line <= line), "")
+
+
+def _typed(table: TextTable, derived: set[str]) -> tuple[list[tuple[int, int, str]], bool]:
+    """Return row, column and text of each derived cell that is filled in, and whether any is empty."""
+    places = [place for place, name in enumerate(table.columns) if name in derived]
+    cells = [(number, place, row[place]) for number, row in enumerate(table.rows()) for place in places]
+    typed = [cell for cell in cells if cell[2]]
+    return typed, len(typed) < len(cells)

@@ -1,0 +1,255 @@
+"""Finds what changed on the pages of published records although their files did not."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import replace
+from datetime import date
+from math import inf
+
+from generator._internal.checks.check_village import CheckedVillage
+from generator._internal.config.county_config import CountyConfig
+from generator._internal.diff.file_diff import FileChanges
+from generator._internal.git.proved_authors import UNKNOWN, joint_authors
+from generator._internal.history.corrections.aspect_changes import (
+    OF_REGISTER,
+    Aspects,
+    changed_aspects,
+    content_of,
+    has_other_rules,
+    is_away,
+    kind_of,
+    moved_totals,
+    totals_difference,
+)
+from generator._internal.history.corrections.correction_kinds import (
+    CHANGED,
+    LOOK,
+    MOVED,
+    PUT_BACK,
+    REMOVED,
+    RESTORED,
+    RULES,
+    Correction,
+    CorrectionHistory,
+    ShownChange,
+)
+from generator._internal.history.logged_lines import LoggedLine, is_held, logged_lines
+from generator._internal.history.public_versions import REGISTER_FILE, VILLAGE_FILE, PublicVersion, record_of
+from generator._internal.model.item import TableSchema
+from generator._internal.model.publication_log import SET_UP
+from generator._internal.model.resource import Package, Resource
+from generator._internal.model.shown_records import (
+    CUT,
+    MISSING,
+    NIL,
+    UNSEALED,
+    VILLAGE,
+    ShownVillage,
+    read_aspects,
+)
+from generator._internal.records.record_path import RecordPath, shown_subject
+from generator._internal.records.source_file import SEAL_SUFFIX
+
+
+def record_name(resource: Resource) -> str:
+    """Return what the log calls a record within its village; it knows a list of persons by its commitment."""
+    if resource.item.is_private:
+        return f"{resource.item.name}/{resource.stem}{SEAL_SUFFIX}"
+    return record_of(resource.path)
+
+
+def _next_line(lines: Sequence[LoggedLine], now: ShownVillage, as_of: date) -> LoggedLine:
+    """Return what the next publication of ``now`` will add to a village's ``lines`` of the log."""
+    before: dict[str, str] = {}
+    for line in lines:
+        before |= line.shown
+    changed = {record: "" for record, aspects in before.items() if aspects and record not in now.records}
+    changed |= {record: aspects for record, aspects in now.records.items() if before.get(record) != aspects}
+    day = max([as_of, *(line.day for line in lines[-1:])])
+    return LoggedLine(0, day, as_of, shown=changed)
+
+
+def with_shown(
+    history: CorrectionHistory,
+    logged: str,
+    checked_village: CheckedVillage,
+    config: CountyConfig,
+    now: ShownVillage | None = None,
+) -> CorrectionHistory:
+    """Return the corrections of a village's files with their authors, and what else its pages changed by.
+
+    ``logged`` is the village's part of the log. ``now`` is what a build is about to show.
+    """
+    lines = logged_lines(logged)
+    if now is not None and lines:
+        lines.append(_next_line(lines, now, checked_village.as_of))
+    told = _VillageCorrections(history, checked_village.package, config)
+    state: dict[str, str] = {}
+    for line in lines:
+        # A log of an older program says nothing of what was shown: the first line that does is the measure.
+        if state.get(VILLAGE) and line.shown:
+            told.compare(state, line)
+        told.name_authors(line)
+        state |= line.shown
+        told.seen |= {record for record, aspects in line.shown.items() if aspects and not is_held(aspects)}
+    # Of one day the later line comes first, and what is not published yet before all.
+    entries = sorted(told.entries, key=lambda one: (one.since, _order(one)), reverse=True)
+    return replace(history, entries=tuple(entries))
+
+
+def _order(correction: Correction) -> float:
+    return 0 if correction.after is None else correction.after.line or inf
+
+
+def _joined(authors: Iterable[str]) -> str:
+    """Return the authors of a change from what the log says of each of its parts."""
+    names = joint_authors(set(text.split(",")) - {""} for text in authors)
+    return ",".join(sorted(names, reverse=True)) if names - {UNKNOWN} else ""
+
+
+class _VillageCorrections:
+    """A village's corrections while the lines of the log are gone through."""
+
+    def __init__(self, history: CorrectionHistory, package: Package, config: CountyConfig) -> None:
+        self.entries, self._package, self._config = list(history.entries), package, config
+        self._purged = history.purged
+        # The records whose content was shown; one that was held back from the start is new when it comes.
+        self.seen: set[str] = set()
+        # By record, its aspects and the village's when it was last shown, while it is held back or gone.
+        self._last_shown: dict[str, tuple[Aspects, Aspects]] = {}
+        # By record, the authors of its versions that were held back since it was last shown.
+        self._unshown: dict[str, list[str]] = {}
+        self._folder = f"{config.shown(config.settings.content)}/{package.village.folder}"
+        # By line and record, where the correction of the record's own file stands.
+        self._of_files: dict[int, dict[str, int]] = {}
+        for place, one in enumerate(self.entries):
+            if one.before is not None and one.after is not None:
+                own = self._of_files.setdefault(one.after.line, {})
+                own |= {record_of(version.path): place for version in (one.before, one.after)}
+
+    def name_authors(self, line: LoggedLine) -> None:
+        """Give the corrections of files in ``line`` the authors that it names."""
+        for record, place in self._of_files.get(line.number, {}).items():
+            own = [line.by.get(record, "")] if record in {*line.by, *line.files} else []
+            if author := _joined((*own, *self._unshown.get(record, ()))):
+                self.entries[place] = replace(self.entries[place], author=author)
+        for record, aspects in line.shown.items():
+            if not is_held(aspects):
+                self._unshown.pop(record, None)
+            elif record not in self._unshown:
+                self._unshown[record] = []
+        for record in self._unshown.keys() & line.files:
+            self._unshown[record].append(line.by.get(record, ""))
+
+    def compare(self, state: Mapping[str, str], line: LoggedLine) -> None:
+        """Add a correction for each record that ``line`` shows otherwise than ``state``."""
+        old, new = read_aspects(state[VILLAGE]), read_aspects(line.shown.get(VILLAGE, state[VILLAGE]))
+        has_new_rules = has_other_rules(old, new)
+        replaced = self._add_after_nil(state, line)
+        for record, aspects in line.shown.items():
+            if record in replaced:
+                continue
+            # A township's office also holds the aspects of a deleted village itself, under its name.
+            if record.rpartition("/")[2] != VILLAGE and record in self.seen and aspects != state[record]:
+                before, after = read_aspects(state[record]), read_aspects(aspects)
+                self._add_record(record, before, after, line, (old, new))
+        has_records = any(aspects for record, aspects in state.items() if record != VILLAGE)
+        for name in ("village", "settings", "look") if new and has_records else ():
+            if old.get(name) != new.get(name) and (has_new_rules or name != "look"):
+                path = f"{self._folder}/{VILLAGE_FILE}" if name == "village" else SET_UP
+                subject = RecordPath(path, self._package.village.folder, "", "", None, TableSchema(()))
+                author = line.by.get(path.rpartition("/")[2], "")
+                change = ShownChange((name,), old, new, is_of_village=True)
+                self._add(path, subject, LOOK if name == "look" else RULES, change, line, author)
+
+    def _add_record(
+        self, record: str, before: Aspects, after: Aspects, line: LoggedLine, village: tuple[Aspects, Aspects]
+    ) -> None:
+        place = self._of_files.get(line.number, {}).get(record_of(record))
+        has_new_rules, last = has_other_rules(*village), before
+        names = list(changed_aspects(before, after, has_new_rules=has_new_rules))
+        if is_away(after) and not is_away(before):
+            self._last_shown[record] = before, village[0]
+        elif not is_away(after) and record in self._last_shown:
+            # What comes back is measured against what was last shown.
+            shown, then = self._last_shown.pop(record)
+            last, is_other = {**before, **content_of(shown)}, has_other_rules(then, village[1])
+            names += changed_aspects(content_of(shown), content_of(after), has_new_rules=is_other)
+        stem = record.rpartition("/")[2].partition(".")[0]
+        if stem not in self._purged.get(line.number, (stem,)):
+            # A purge changed the digests of the register's lines, and nobody corrected them.
+            names = [name for name in names if name not in OF_REGISTER]
+        if not line.number and after.get("state") == MISSING:
+            # An auditor's clone has no lists: that one is missing is told once a publication has lacked it.
+            names = [name for name in names if name != "state"]
+        if place is not None:
+            if record.endswith(SEAL_SUFFIX):
+                self._count_list(place, last, after, line)
+            # The file's correction tells all that, but not that the rows are no longer to be seen.
+            told = ("money", "cells", "order", *(() if after.get("state") in (CUT, MISSING) else ("state",)))
+            names = [name for name in names if after and name not in told]
+            # The line that declared a correction goes back with it.
+            names = [name for name in names if not (line.is_back and name == "declared")]
+        if not names:
+            return
+        kind = kind_of(names, before, after)
+        files = {REGISTER_FILE if name in OF_REGISTER else SET_UP for name in names if name != "receipts"}
+        if NIL in before:
+            files = {REGISTER_FILE}
+        elif names == ["order"]:
+            files = {record}
+        elif UNSEALED in names and not has_new_rules:
+            files = (files - {SET_UP}) | {record}
+        elif "state" in names:
+            files.add(record)
+        changed = {*line.by, *line.files, *([SET_UP] if has_new_rules else [])}
+        # The log does not know who changed a list in the lists' repository.
+        of_list = [""] if UNSEALED in after and {"money", "cells"} & set(names) else []
+        author = _joined((*(line.by.get(name, "") for name in files & changed), *of_list))
+        path, subject = self._subject(record)
+        money = moved_totals(last, after, names)
+        self._add(path, subject, kind, ShownChange(tuple(names), last, after, money), line, author)
+
+    def _count_list(self, place: int, last: Aspects, after: Aspects, line: LoggedLine) -> None:
+        """Give the correction of a commitment its amount: that file has no rows to count it by."""
+        own = self.entries[place]
+        if own.kind == MOVED and own.after is not None:
+            after = read_aspects(line.shown.get(record_of(own.after.path), ""))
+        money = totals_difference(last, after)
+        self.entries[place] = replace(own, list_money=money)
+        if UNSEALED in last and own.kind in (CHANGED, PUT_BACK):
+            # What differs between the two commitments was told while the list had none.
+            change = ShownChange((UNSEALED, "money"), last, after, money)
+            self.entries[place] = replace(own, changes=FileChanges(), shown=change)
+
+    def _add_after_nil(self, state: Mapping[str, str], line: LoggedLine) -> set[str]:
+        """Add a correction for each new record of a period that was shown as 本期无; return those 本期无."""
+        replaced = set()
+        for record, aspects in line.shown.items():
+            if record in self.seen or not aspects or is_held(aspects) or record.endswith(f".{NIL}"):
+                continue
+            stem = record.partition(".")[0]
+            nil = f"{stem}.{NIL}" if f"{stem}.{NIL}" in self.seen else f"{stem.partition('--')[0]}.{NIL}"
+            if nil in self.seen:
+                before, after = read_aspects(state[nil]), read_aspects(aspects)
+                change = ShownChange((NIL, "money"), before, after, totals_difference(before, after))
+                self._add(*self._subject(record), CHANGED, change, line, line.by.get(record, ""))
+                replaced.add(nil)
+        return replaced
+
+    def _subject(self, record: str) -> tuple[str, RecordPath]:
+        """Return the path by which pages know a record, and what it is about."""
+        # A township's office keeps the records of a deleted village under that village's name.
+        folder = self._folder if record == record_of(record) else self._folder.rpartition("/")[0]
+        subject = shown_subject(f"{folder}/{record}", self._config)
+        paths = (one.path for one in self._package.resources if record_name(one) == record)
+        return next(paths, subject.path), subject
+
+    def _add(
+        self, path: str, subject: RecordPath, kind: str, change: ShownChange, line: LoggedLine, author: str
+    ) -> None:
+        kind = PUT_BACK if line.is_back and kind not in (REMOVED, RESTORED) else kind
+        after = PublicVersion(line.number, line.day, line.as_of, "", path, line.is_back)
+        correction = Correction(path, subject, line.day, "", "", "", "", kind, FileChanges(), line.day)
+        self.entries.append(replace(correction, after=after, author=author, shown=change))

@@ -1,0 +1,63 @@
+"""Everything that a county has erased, of records, lists and receipts, as the public log names it."""
+
+from __future__ import annotations
+
+from collections.abc import Container, Iterable, Iterator
+from dataclasses import dataclass
+from pathlib import Path
+
+from generator._internal.messages import _
+from generator._internal.model.publication_log import LISTS_PURGE, PURGE, RECEIPT_ERASURE, LogEntry
+from generator._internal.records.receipt_store import ERASED, erasure_reasons
+
+# At the top of the lists' repository: the digests of purges whose records are lost and that were done again.
+REDONE = "redone-purges.txt"
+_PURGES = "purges"
+
+
+@dataclass(frozen=True, slots=True)
+class ErasureNote:
+    """The ``kind`` and the ``digest`` of an erasure's line in the log, and the file that states it."""
+
+    kind: str
+    digest: str
+    path: Path
+
+
+def county_erasures(root: Path, private: Path | None) -> list[ErasureNote]:
+    """Return the erasures of the county at ``root``, whose lists lie in ``private``."""
+    receipts = (ErasureNote(RECEIPT_ERASURE, digest, root / ERASED) for digest in erasure_reasons(root))
+    return [*_purges(PURGE, root), *_purges(LISTS_PURGE, purged_lists(root, private)), *receipts]
+
+
+def purged_lists(root: Path, private: Path | None) -> Path | None:
+    """Return the top of the lists' repository if that tells of a purge, else None."""
+    for folder in (private.resolve(), *private.resolve().parents) if private is not None else ():
+        if root.resolve().is_relative_to(folder):
+            break
+        if (folder / _PURGES).is_dir() or (folder / REDONE).is_file():
+            return folder
+    return None
+
+
+def _purges(kind: str, top: Path | None) -> Iterator[ErasureNote]:
+    if top is not None and (top / _PURGES).is_dir():
+        # Most counties have no purge, and every push waits for this import.
+        from generator._internal.git.purge.purge_record import record_digests
+
+        yield from (ErasureNote(kind, digest, path) for digest, path in record_digests(top).items())
+
+
+def stale_lists_problem(entries: Iterable[LogEntry], held: Container[str], redone: bytes) -> str:
+    """Return what to do about lists from before a purge that the log names; "" if they are from after all.
+
+    ``held`` are the digests of their purge records, ``redone`` is the content of their file ``REDONE``.
+    """
+    for entry in entries:
+        if entry.kind == LISTS_PURGE and entry.record not in held and entry.record.encode() not in redone:
+            return _(
+                "公开日志第 {number} 条清除过名单（{reason}），这里的名单是清除以前的。"
+                "请在清除以后的名单克隆里运行 git push --force。那样的克隆都没有了的："
+                "在现有的名单里再清除一次，把 {digest} 写进名单仓库最上层的 {file}，提交并强制推送"
+            ).format(number=entry.number, reason=entry.reason, digest=entry.record, file=REDONE)
+    return ""

@@ -1,0 +1,227 @@
+"""Sorts one pass over git's log by village, and assembles a village's file versions on demand."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Iterator
+from datetime import date
+from itertools import groupby
+from operator import itemgetter
+from struct import Struct
+from typing import Any, TypeVar
+
+from generator._internal.git.git_log import Commit, FileChange, GitLogItem
+from generator._internal.git.queries import LastCommit
+from generator._internal.history.timeline import FileVersion, add_version, main_line, move_village, passed_by
+
+# A packed change: its position in the log, its commit, similarity, and lengths of blob, path and former path.
+_HEAD = Struct("<IIBBHH")
+_OUTSIDE, _VILLAGE_FILE = "/", "/village.yaml"
+Entry = tuple[int, int, FileChange]
+Chains = dict[str, tuple[FileVersion, ...]]
+T = TypeVar("T")
+Gathered = tuple[dict[str, LastCommit], Chains]
+
+
+class HistoryIndex:
+    """The changes in the log ``told`` (newest first) to the files below ``prefix``, by folder.
+
+    Changes stay packed, since only one of thousands of villages is needed at a time. Folders between which
+    files were moved are assembled together. A folder is two levels deep unless ``folders`` names a shorter
+    one. Paths are returned below ``shown``, commit ids with ``length`` digits. Where the log holds only new
+    commits, ``earlier`` returns a folder's versions before them and ``first_day`` is their ``last_day``.
+    """
+
+    def __init__(
+        self,
+        told: Iterable[GitLogItem],
+        folders: Iterable[str],
+        *,
+        prefix: str,
+        shown: str,
+        length: int,
+        earlier: Callable[[str], Gathered] | None = None,
+        first_day: date = date.min,
+    ) -> None:
+        self._earlier, self._first_day = earlier, first_day
+        self._folders, self._prefix, self._length = frozenset(folders), prefix, length
+        self._base = f"{shown}/" if shown else ""
+        self._commits: list[Commit] = []
+        self._entries: dict[str, bytearray] = {}
+        self._joined: dict[str, frozenset[str]] = {}
+        self._pack(told)
+        self._since, self._merged_by = self._line()
+        self._last_assembled: tuple[frozenset[str], dict[str, Gathered]] = frozenset(), {}
+
+    @property
+    def head(self) -> str:
+        """Return the newest commit, "" where there is none."""
+        return self._commits[0].id if self._commits else ""
+
+    def of(self, folder: str) -> Gathered:
+        """Return the last version of each file of ``folder``, and all versions of each."""
+        together = self._joined.get(folder, frozenset((folder,)))
+        if self._last_assembled[0] != together:
+            self._last_assembled = together, self._assemble(together)
+        return self._last_assembled[1].get(folder, ({}, {}))
+
+    @property
+    def folders(self) -> list[str]:
+        """Return the folders that the log touches, those that exchanged files side by side."""
+        touched = {*self._entries, *self._joined} - {""}
+        return sorted(touched, key=lambda folder: min(self._joined.get(folder, (folder,))))
+
+    @property
+    def last_day(self) -> date:
+        """Return the latest day of any commit on the main line."""
+        return max(self._since.values(), default=self._first_day)
+
+    def continues(self, commit: str) -> bool:
+        """Return whether the main line starts right after ``commit``, and no file moved between folders."""
+        return not self._joined and self._commits[max(self._since)].parents[:1] == (commit,)
+
+    def all_versions(self) -> Chains:
+        """Return all versions of every file, in order of path."""
+        by_folder: Chains = {}
+        for folder in self.folders:
+            by_folder |= self.of(folder)[1]
+        return dict(sorted(by_folder.items()))
+
+    def _pack(self, log: Iterable[GitLogItem]) -> None:
+        shared: dict[Any, Any] = {}
+        for number, entry in enumerate(log):
+            if isinstance(entry, Commit):
+                self._commits.append(_interned(entry, shared))
+                continue
+            folder = self._folder(entry.path)
+            if entry.former:
+                self._join(folder, self._folder(entry.former))
+            path, former = self._short(entry.path), self._short(entry.former)
+            blob = bytes.fromhex(entry.blob)
+            place = len(self._commits) - 1
+            head = _HEAD.pack(number, place, entry.similarity, len(blob), len(path), len(former))
+            self._entries.setdefault(folder, bytearray()).extend(head + blob + path + former)
+
+    def _folder(self, path: str) -> str:
+        if not path.startswith(self._prefix):
+            return ""
+        names = path[len(self._prefix) :].split("/", 2)
+        folder = "/".join(names[:2])
+        return folder if folder in self._folders or names[0] not in self._folders else names[0]
+
+    def _join(self, one: str, other: str) -> None:
+        if one != other:
+            both = self._joined.get(one, frozenset((one,))) | self._joined.get(other, frozenset((other,)))
+            self._joined |= dict.fromkeys(both, both)
+
+    def _short(self, path: str) -> bytes:
+        is_inside = path.startswith(self._prefix)
+        relative = path[len(self._prefix) :] if is_inside else _OUTSIDE + path if path else ""
+        return relative.encode("utf-8", "surrogateescape")
+
+    def _long(self, packed: bytes) -> str:
+        path = packed.decode("utf-8", "surrogateescape")
+        if path.startswith(_OUTSIDE):
+            return path[len(_OUTSIDE) :]
+        return self._prefix + path if path else ""
+
+    def _line(self) -> tuple[dict[int, date], dict[int, int]]:
+        """Return, by position, each main-line commit's day and the merge that brought each other commit."""
+        places = {commit.id: place for place, commit in enumerate(self._commits)}
+        since: dict[int, date] = {}
+        merge: dict[int, int] = {}
+        latest = self._first_day
+        for commit, brought in main_line(self._commits):
+            latest = since[places[commit.id]] = max(latest, commit.day)
+            merge |= {places[one.id]: places[commit.id] for one in brought}
+        return since, merge
+
+    def _unpacked(self, folder: str) -> Iterator[Entry]:
+        entries, start = bytes(self._entries.get(folder, b"")), 0
+        while start < len(entries):
+            number, place, similarity, *lengths = _HEAD.unpack_from(entries, start)
+            start += _HEAD.size
+            parts = []
+            for length in lengths:
+                parts.append(entries[start : start + length])
+                start += length
+            blob, path, former = parts
+            change = FileChange(self._long(path), blob.hex(), self._long(former), similarity)
+            yield number, place, change
+
+    def _assemble(self, folders: frozenset[str]) -> dict[str, Gathered]:
+        """Return last commits and versions for each of ``folders``, following files moved between them."""
+        entries = sorted((e for f in folders for e in self._unpacked(f)), key=lambda entry: entry[0])
+        by_folder: dict[str, Gathered] = {folder: ({}, {}) for folder in folders}
+        chains: dict[str, list[FileVersion]] = {}
+        if self._earlier is not None:
+            for folder in folders:
+                commits, versions = self._earlier(folder)
+                by_folder[folder][0].update(commits)
+                chains |= {chain[-1].path: list(chain) for chain in versions.values()}
+        self._extend_chains(chains, entries)
+        for path, version in self._latest(entries).items():
+            by_folder[self._folder(path)][0][self._named(path)] = version
+        for path, chain in sorted(chains.items()):
+            if path.startswith(self._prefix):
+                by_folder[self._folder(path)][1][self._named(path)] = tuple(chain)
+        return by_folder
+
+    def _named(self, path: str) -> str:
+        return self._base + path[len(self._prefix) :]
+
+    def _latest(self, entries: Iterable[Entry]) -> dict[str, LastCommit]:
+        """Return the last commit to touch each file; a merge touches what its commits did."""
+        versions: dict[str, LastCommit] = {}
+        for _number, place, change in entries:
+            commit = self._commits[place]
+            if len(commit.parents) > 1:
+                continue
+            for path in (change.path, change.former):
+                if path.startswith(self._prefix) and path:
+                    versions.setdefault(path, LastCommit(commit.id[: self._length], commit.day))
+        return versions
+
+    def _extend_chains(self, chains: dict[str, list[FileVersion]], entries: list[Entry]) -> None:
+        """Append each file's versions on the main line to its chain, oldest first."""
+        sources: dict[tuple[int, str], list[tuple[str, Commit]]] = {}
+        passed: dict[int, dict[str, dict[str, None]]] = {}
+        for _number, place, change in entries:
+            if place in self._merged_by:
+                merge = self._merged_by[place]
+                sources.setdefault((merge, change.path), []).append((change.blob, self._commits[place]))
+                if change.blob:
+                    passed.setdefault(merge, {}).setdefault(change.path, {})[change.blob] = None
+        on_line = sorted((entry for entry in entries if entry[1] in self._since), key=lambda entry: -entry[1])
+        for place, same in groupby(on_line, itemgetter(1)):
+            commit, since = self._commits[place], self._since[place]
+            changes = [change for _number, _place, change in same]
+            for change in changes:
+                brought = sources.get((place, change.path)) or sources.get((place, change.former), [])
+                source = brought[0][1] if brought else None
+                blobs = passed_by(change, passed.get(place, {}))
+                version = FileVersion(
+                    change.path, change.blob, commit, source, since, blobs, tuple(brought) if blobs else ()
+                )
+                add_version(chains, change, version)
+            for change in changes:
+                if change.former.endswith(_VILLAGE_FILE) and change.path.endswith(_VILLAGE_FILE):
+                    old, new = (path.removesuffix(_VILLAGE_FILE) for path in (change.former, change.path))
+                    move_village(chains, old, new, commit)
+
+
+def _interned(commit: Commit, shared: dict[Any, Any]) -> Commit:
+    """Return ``commit`` without changes, sharing equal values with other commits to save memory."""
+
+    def same(value: T) -> T:
+        first: T = shared.setdefault(value, value)
+        return first
+
+    return Commit(
+        same(commit.id),
+        tuple(map(same, commit.parents)),
+        same(commit.author),
+        same(commit.committer),
+        same(commit.day),
+        same(commit.trailers),
+        (),
+    )

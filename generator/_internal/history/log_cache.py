@@ -1,0 +1,141 @@
+"""Each village's part of the publication log in the build's cache; only appended lines are parsed."""
+
+from __future__ import annotations
+
+import hashlib
+from collections.abc import Collection, Iterable, Mapping
+from dataclasses import replace
+from datetime import datetime
+from pathlib import Path
+from typing import Any, BinaryIO
+
+from generator._internal.config.county_config import CountyConfig
+from generator._internal.history.first_line import first_line_digest
+from generator._internal.history.public_versions import (
+    VILLAGE_FILE,
+    log_by_folder,
+    with_gone_villages,
+    with_moved_folders,
+)
+from generator._internal.model.publication_log import NAME as LOG
+from generator._internal.model.publication_log import LogEntry, days_of, read_log
+from generator._internal.reports.village_summaries import digest_of, pack_text, unpack_text
+from generator._internal.system.cache_database import CacheDatabase
+
+_SUMMARY, _FOLDERS = "log", "log of folder"
+_PIECE = 1 << 20
+
+
+class LogCache:
+    """What the log says of each of the villages' ``folders``, as ``with_log`` would return it."""
+
+    def __init__(
+        self, config: CountyConfig, folders: Iterable[str], cache: CacheDatabase, setup: str
+    ) -> None:
+        self._cache, self._base = cache, f"{config.shown(config.settings.content)}/"
+        self._digests: dict[str, str] = {}
+        self._first_lines: dict[str, str] = {}
+        self._inherited: dict[str, bytes] = {}
+        try:
+            with (config.root / LOG).open("rb") as log:
+                self._update(log, setup)
+        except OSError:
+            return
+        places = {f"{self._base}{folder}" for folder in folders}
+        if _vanished(self._digests.keys() - places, config):
+            texts = {place: unpack_text(self._stored(place)) for place in self._digests}
+            for place, text in with_vanished_folders(texts, places, config).items():
+                if text != texts.get(place):
+                    self._inherited[place] = pack_text(text)
+                    self._digests[place] = digest_of(text)
+                    self._first_lines.pop(place, None)
+
+    def digest(self, folder: str) -> str:
+        """Return a digest of the log's lines about one village."""
+        return self._digests.get(f"{self._base}{folder}", "")
+
+    def first_line(self, folder: str) -> str:
+        """Return the ``first_line_digest`` of the log's lines about one village."""
+        return self._first_lines.get(f"{self._base}{folder}", "")
+
+    def packed(self, folder: str) -> bytes:
+        """Return the ``logged`` text of a village's PackedHistory."""
+        place = f"{self._base}{folder}"
+        return self._inherited.get(place) or self._stored(place)
+
+    def _stored(self, place: str) -> bytes:
+        return self._cache.require(_FOLDERS, place) if place in self._digests else b""
+
+    def _update(self, log: BinaryIO, setup: str) -> None:
+        cached: list[Any] = self._cache.get_json(_SUMMARY, setup) or [0, "", "", {}, {}]
+        size, sha256, moment, self._digests, self._first_lines = cached
+        hashed = hashlib.sha256()
+        while piece := log.read(min(_PIECE, size - log.tell())):
+            hashed.update(piece)
+        appended = _whole_lines(log)
+        entries = read_log(appended)[0]
+        if size and (hashed.hexdigest() != sha256 or _redates_earlier_lines(moment, entries)):
+            self._cache.delete(_SUMMARY)
+            log.seek(0)
+            self._update(log, setup)
+            return
+        if not size:
+            self._cache.delete(_FOLDERS)
+        if not entries:
+            return
+        for place, lines in log_by_folder(entries).items():
+            earlier = self._stored(place)
+            text = unpack_text(earlier) + lines if earlier else lines
+            self._cache.put(_FOLDERS, place, pack_text(text))
+            self._digests[place] = digest_of(text)
+            self._first_lines[place] = first_line_digest(text)
+        hashed.update(appended)
+        summary = [size + len(appended), hashed.hexdigest(), entries[-1].moment.isoformat()]
+        self._cache.replace_json(_SUMMARY, setup, [*summary, self._digests, self._first_lines])
+
+
+def with_vanished_folders(
+    texts: Mapping[str, str], places: Collection[str], config: CountyConfig
+) -> Mapping[str, str]:
+    """Return the log's ``texts`` by folder, those of a vanished folder handed on to where its records went.
+
+    Where they went nowhere the township's office inherits them. ``places`` are today's villages.
+    """
+    vanished = _vanished(texts, config)
+    if not vanished:
+        return texts
+    content = config.settings.content
+    base = f"{config.shown(content)}/"
+    folders = (path.parent.relative_to(content).as_posix() for path in content.glob("*/*/village.yaml"))
+    present = sorted({*places, *(f"{base}{folder}" for folder in folders)})
+    moved = with_moved_folders(
+        texts, vanished, present, lambda place: _record_hashes(content / place.removeprefix(base))
+    )
+    return with_gone_villages(moved, vanished)
+
+
+def _vanished(places: Iterable[str], config: CountyConfig) -> list[str]:
+    content = config.settings.content
+    base = f"{config.shown(content)}/"
+    return [place for place in places if not (content / place.removeprefix(base)).is_dir()]
+
+
+def _record_hashes(folder: Path) -> dict[str, str]:
+    return {
+        path.relative_to(folder).as_posix(): hashlib.sha256(path.read_bytes()).hexdigest()
+        for path in (*folder.glob("*/*"), folder / VILLAGE_FILE)
+        if path.is_file()
+    }
+
+
+def _whole_lines(log: BinaryIO) -> bytes:
+    content = log.read()
+    return content[: content.rfind(b"\n") + 1]
+
+
+def _redates_earlier_lines(last_moment: str, appended: list[LogEntry]) -> bool:
+    """Return whether a clock was wrong, so that ``days_of`` dates the cached lines differently now."""
+    if not appended:
+        return False
+    last = replace(appended[0], moment=datetime.fromisoformat(last_moment))
+    return days_of([last, *appended])[0] != days_of([last])[0]

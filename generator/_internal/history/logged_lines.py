@@ -1,0 +1,104 @@
+"""Reads one village's part of the publication log line by line: what was shown, and by whom."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, field, replace
+from datetime import date
+
+from generator._internal.history.public_versions import (
+    BY_MARK,
+    FIRST,
+    GONE_MARK,
+    HEAD_MARK,
+    REGISTER_FILE,
+    REGISTERED_MARK,
+    SHOWN_MARK,
+    PublicVersion,
+    public_versions,
+)
+from generator._internal.model.publication_log import ROLLBACK
+from generator._internal.model.shown_records import HELD, UNSEALED
+
+
+@dataclass(frozen=True, slots=True)
+class LoggedLine:
+    """What line ``number`` of the log says of one village; what the next publication will show is line 0.
+
+    ``shown`` are the changed aspects by record, "" of one that is gone; ``by`` the authors by file.
+    ``register`` is the SHA-256 of the village's register if that changed, "" if it went. ``files`` are the
+    records, and the register, whose files changed.
+    """
+
+    number: int
+    day: date
+    as_of: date
+    is_back: bool = False
+    shown: dict[str, str] = field(default_factory=dict)
+    by: dict[str, str] = field(default_factory=dict)
+    register: str | None = None
+    files: set[str] = field(default_factory=set)
+
+
+def logged_lines(told: str) -> list[LoggedLine]:
+    """Return what each line in one village's log text says was shown, and by whom, in order."""
+    found: dict[int, LoggedLine] = {}
+    current = LoggedLine(0, date.min, date.min)
+    for line in told.split("\n")[:-1]:
+        if line.startswith(HEAD_MARK):
+            number, day, as_of, kind, _folder = line.removeprefix(HEAD_MARK).split(" ", 4)
+            days = date.fromisoformat(day), date.fromisoformat(as_of)
+            # A village that moved has two parts of one line: what left one folder arrives in the other.
+            current = found.setdefault(int(number), LoggedLine(int(number), *days, kind == ROLLBACK))
+        elif line.startswith(SHOWN_MARK):
+            aspects, record = line[1:].split(" ", 1)
+            current.shown[record] = "" if aspects == GONE_MARK else aspects
+        elif line.startswith(BY_MARK):
+            authors, name = line[1:].split(" ", 1)
+            current.by[name] = authors
+        elif line.startswith(REGISTERED_MARK) and line.endswith(f" {REGISTER_FILE}"):
+            register = line[1:].partition(" ")[0] or current.register or ""
+            current = found[current.number] = replace(current, register=register)
+            current.files.add(REGISTER_FILE)
+        else:
+            current.files.add(line.partition(" ")[2])
+    return sorted(found.values(), key=lambda own: own.number)
+
+
+def served_versions(told: str) -> dict[str, tuple[PublicVersion, ...]]:
+    """Return ``public_versions`` without those that an error held back: nobody saw what they hold.
+
+    A list that only lost its commitment was not taken away.
+    """
+    found = public_versions(told)
+    lines = logged_lines(told) if _is_irregular(told) else []
+    irregular = {name for line in lines for name, text in line.shown.items() if _is_irregular(text)}
+    for record in found.keys() & irregular:
+        logged = {version.line: version for version in found.pop(record)}
+        served: list[PublicVersion] = []
+        waiting, aspects = None, ""
+        for line in lines:
+            waiting, aspects = logged.get(line.number, waiting), line.shown.get(record, aspects)
+            if waiting is not None and not _is_irregular(aspects) and (served or waiting.digest):
+                served.append(
+                    replace(waiting, line=line.number, day=line.day, as_of=line.as_of, is_back=line.is_back)
+                )
+                waiting = None
+        found |= {record: tuple(served)} if served else {}
+    return found
+
+
+def _is_irregular(aspects: str) -> bool:
+    return is_held(aspects) or f"{UNSEALED}=" in aspects
+
+
+def is_held(aspects: str) -> bool:
+    """Return whether the aspects of a record say that its content is held back."""
+    return f"state={HELD}" in aspects
+
+
+def first_day_of_log(told: str) -> date | None:
+    """Return the day of the first publication, if one village's log text begins with its line."""
+    if not told.startswith(HEAD_MARK):
+        return None
+    number, day, _as_of, kind, _rest = told[: told.index("\n")].removeprefix(HEAD_MARK).split(" ", 4)
+    return date.fromisoformat(day) if number == "1" or kind == FIRST else None

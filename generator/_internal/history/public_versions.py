@@ -1,0 +1,303 @@
+"""Which versions of each record were public, according to the publication log alone.
+
+A wrong clock or a rewritten history can falsify commits; each line of the log holds the hash of the one
+before.
+"""
+
+from __future__ import annotations
+
+import hashlib
+import re
+from collections import Counter
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from datetime import date
+
+from generator._internal.history.timeline import FileVersion
+from generator._internal.model.publication_log import ERASURES, ROLLBACK, SET_UP, START, LogEntry, days_of
+from generator._internal.records.find_files import TOWNSHIP
+
+# A record's file is called by its period; a village's own files and its register are no records.
+_RECORD = re.compile(r"(?P<folder>.+)/(?P<record>[^/\n]+/[0-9][^/\n]*\.(?:csv|yaml))")
+HEAD_MARK, GONE_MARK = "# ", "-"
+# In a village's part of the log, what begins the line of a record's aspects, that of a file's authors,
+# and that of the SHA-256 of the register or of the village's own file.
+SHOWN_MARK, BY_MARK, REGISTERED_MARK = "=", "@", "%"
+REGISTER_FILE, VILLAGE_FILE = "publications.csv", "village.yaml"
+_OWN_FILE = re.compile(rf"^{REGISTERED_MARK}(\w+) {re.escape(VILLAGE_FILE)}$", re.MULTILINE)
+# Stands for the kind of the first publication where erasures precede it in the log.
+FIRST = "first"
+
+
+class PublicContents:
+    """What one file held in each of its ``versions`` and holds now (``content``); read when asked for.
+
+    A version that a purge rewrote is read as it is now: ``erased`` maps its SHA-256 to the new one.
+    """
+
+    def __init__(
+        self,
+        versions: Sequence[FileVersion],
+        content: bytes | None,
+        read: Callable[[str], bytes | None],
+        erased: Mapping[str, str] | None = None,
+    ) -> None:
+        self._erased = erased or {}
+        self._versions, self._content, self._read = versions, content, read
+        self._places: dict[str, list[int]] | None = None
+        self._known: dict[str, bytes] = {}
+
+    def of(self, digest: str) -> bytes | None:
+        """Return the bytes with this SHA-256, None where they are nowhere in the file's history."""
+        self._positions()
+        return self._known.get(digest)
+
+    def holds(self, blob: str, digest: str) -> bool:
+        """Return whether one of the file's blobs has the bytes with this SHA-256."""
+        return self.of(digest) is not None and self.of(digest) == self._read(blob)
+
+    def first_place_of(self, digest: str) -> int:
+        """Return the first version of the file that had this SHA-256, -1 where none had."""
+        return min(self._positions().get(digest, ()), default=-1)
+
+    def places_of(self, public: Sequence[PublicVersion]) -> list[int | None]:
+        """Return which version of the file each of ``public`` was, None where its history holds none.
+
+        The same bytes may come back: each is the last that was there in time and leaves room for those
+        that were shown after it.
+        """
+        known = self._positions()
+        places: list[int | None] = []
+        limit = len(self._versions)
+        following: str | None = None
+        for shown in reversed(public):
+            # The version that a purge published is the one before it, without the erased value.
+            found, digest = known.get(shown.digest, ()), self._erased.get(shown.digest, shown.digest)
+            # A site that was put back shows what the history had already left behind.
+            free = len(self._versions) if shown.is_back else limit + (digest == following)
+            left = [place for place in found if place < free]
+            in_time = [place for place in left if self._versions[place].since <= shown.day]
+            place = next(reversed(in_time or left), None)
+            # A commit that only moved the file did not make it what it is.
+            while place is not None and place - 1 in found:
+                place -= 1
+            places.append(place)
+            if place is not None and not shown.is_back:
+                limit, following = place, digest
+        return places[::-1]
+
+    def _positions(self) -> dict[str, list[int]]:
+        if self._places is None:
+            self._places = {}
+            digests = {"": ""}
+            for place, version in enumerate(self._versions):
+                for blob in (*version.passed, version.blob):
+                    if blob not in digests:
+                        digests[blob] = self._keep(self._read(blob))
+                self._places.setdefault(digests[version.blob], []).append(place)
+            self._keep(self._content)
+            for old, new in self._erased.items():
+                if old not in self._known and new in self._known:
+                    self._known[old], self._places[old] = self._known[new], self._places.get(new, [])
+        return self._places
+
+    def _keep(self, content: bytes | None) -> str:
+        """Keep ``content`` and return its SHA-256; what cannot be read is called by no hash."""
+        if content is None:
+            return "?"
+        digest = hashlib.sha256(content).hexdigest()
+        self._known[digest] = content
+        return digest
+
+
+@dataclass(frozen=True, slots=True)
+class PublicVersion:
+    """One version of a record that the site showed from line ``line`` of the log on.
+
+    ``digest`` is the SHA-256 of its bytes, "" where it was taken away. ``day`` is when it was put out (in
+    China), ``as_of`` the day on which that site was judged, ``path`` where the record lay. ``is_back`` tells
+    that an earlier site was put back. What the next publication will show has line 0.
+    """
+
+    line: int
+    day: date
+    as_of: date
+    digest: str
+    path: str
+    is_back: bool = False
+
+
+def record_of(path: str) -> str:
+    """Return the item and the file of a record, which stay what they are when its village moves."""
+    return "/".join(path.split("/")[-2:])
+
+
+def is_record(path: str) -> bool:
+    """Return whether the log names a record by ``path``, and not one of a village's own files."""
+    return _RECORD.fullmatch(path) is not None
+
+
+def log_by_folder(entries: Sequence[LogEntry]) -> dict[str, str]:
+    """Return the log's changes by village folder, as a text that ``public_versions`` parses.
+
+    Text takes little memory, and only one of thousands of villages is parsed at a time.
+    """
+    texts: dict[str, bytearray] = {}
+    firsts = {entry.number + 1 for entry in entries if entry.kind in ERASURES and entry.site == START}
+    for entry, day in zip(entries, days_of(entries), strict=True):
+        kind = FIRST if entry.number in firsts else entry.kind
+        lines: dict[str, list[str]] = {}
+        for path, digest in sorted(entry.changes.items()):
+            if match := _RECORD.fullmatch(path):
+                lines.setdefault(match["folder"], []).append(f"{digest or GONE_MARK} {match['record']}\n")
+            elif path.endswith((f"/{REGISTER_FILE}", f"/{VILLAGE_FILE}")):
+                folder, _slash, name = path.rpartition("/")
+                lines.setdefault(folder, []).append(f"{REGISTERED_MARK}{digest or ''} {name}\n")
+        for folder, records in entry.shown.items():
+            own = lines.setdefault(folder, [])
+            own += (f"{SHOWN_MARK}{aspects or GONE_MARK} {record}\n" for record, aspects in records.items())
+        for path, authors in entry.by.items():
+            match = _RECORD.fullmatch(path)
+            folder, name = (match["folder"], match["record"]) if match else path.rpartition("/")[::2]
+            for place in lines if path == SET_UP else lines.keys() & {folder}:
+                lines[place].append(f"{BY_MARK}{authors} {name}\n")
+        for folder, own in lines.items():
+            head = f"{HEAD_MARK}{entry.number} {day} {entry.as_of} {kind} {folder}\n"
+            texts.setdefault(folder, bytearray()).extend("".join((head, *own)).encode())
+    return {folder: lines.decode() for folder, lines in texts.items()}
+
+
+def public_versions(told: str) -> dict[str, tuple[PublicVersion, ...]]:
+    """Return the versions in one village's log text, by record ("finance/2026-03.csv") and in order."""
+    found: dict[str, list[PublicVersion]] = {}
+    number, day, as_of, folder, is_back = 0, date.min, date.min, "", False
+    for line in told.split("\n")[:-1]:
+        if line.startswith(HEAD_MARK):
+            first, moment, judged, kind, folder = line.removeprefix(HEAD_MARK).split(" ", 4)
+            number, is_back = int(first), kind == ROLLBACK
+            day, as_of = date.fromisoformat(moment), date.fromisoformat(judged)
+            continue
+        if line.startswith((SHOWN_MARK, BY_MARK, REGISTERED_MARK)):
+            continue
+        digest, record = line.split(" ", 1)
+        chain = found.setdefault(record, [])
+        if chain and chain[-1].line == number:
+            # It left one folder and appeared in another by the same publication.
+            chain.pop()
+        sha256 = "" if digest == GONE_MARK else digest
+        chain.append(PublicVersion(number, day, as_of, sha256, f"{folder}/{record}", is_back))
+    return {record: tuple(versions) for record, versions in found.items()}
+
+
+def with_moved_folders(
+    told: Mapping[str, str],
+    left: Collection[str],
+    folders: Iterable[str],
+    present: Callable[[str], Mapping[str, str]],
+) -> dict[str, str]:
+    """Return the log texts ``told``, the text of a moved village joined to that of its new folder.
+
+    Each vanished folder in ``left`` continues as the folder in which most of its files turned up unchanged,
+    or else as a new folder of its name.
+    ``present`` returns the SHA-256 of the records in one of ``folders``, logged or not.
+    """
+    if not left:
+        return dict(told)
+    places = {(record, digest): folder for folder, record, digest in _first_seen(told, folders, present)}
+    named = {
+        folder.rpartition("/")[2]: folder for folder in sorted(set(places.values())) if folder not in left
+    }
+    joined = dict(told)
+    # In the log's order, so that a village that moved twice is followed to the end.
+    for folder in sorted(left, key=lambda own: _first_line(told[own])):
+        states = {
+            record: next((version.digest for version in reversed(versions) if version.digest), "")
+            for record, versions in public_versions(joined[folder]).items()
+        }
+        states[VILLAGE_FILE] = "".join(_OWN_FILE.findall(joined[folder])[-1:])
+        found = Counter(places[one] for one in states.items() if places.get(one, folder) != folder)
+        name = folder.rpartition("/")[2]
+        namesake = None if name == TOWNSHIP else named.get(name)
+        if goal := min(found, key=lambda own: (-found[own], own), default=namesake):
+            joined[goal] = joined.pop(folder) + joined.get(goal, "")
+    return joined
+
+
+def with_gone_villages(told: Mapping[str, str], left: Iterable[str]) -> dict[str, str]:
+    """Return the log texts ``told``, those of the deleted villages ``left`` moved to their township.
+
+    Their records are called "qingshi/finance/2026-03.csv" there.
+    """
+    found = dict(told)
+    for folder in sorted(left):
+        township, _slash, village = folder.rpartition("/")
+        lines = found.pop(folder, "").split("\n")[:-1]
+        for line in lines:
+            if line.startswith(HEAD_MARK):
+                named = f"{line.removesuffix(folder)}{township}"
+            else:
+                named = line.replace(" ", f" {village}/", 1)
+            goal = f"{township}/{TOWNSHIP}"
+            found[goal] = f"{found.get(goal, '')}{named}\n"
+    return found
+
+
+def _first_seen(
+    texts: Mapping[str, str], folders: Iterable[str], present: Callable[[str], Mapping[str, str]]
+) -> Iterator[tuple[str, str, str]]:
+    """Yield folder, record and SHA-256 of what turned up in a folder that the first publication lacked."""
+    beginning = min(map(_first_line, texts.values()))
+    for folder, text in texts.items():
+        if _first_line(text) > beginning:
+            block = text.removeprefix(HEAD_MARK).split(f"\n{HEAD_MARK}", 1)[0]
+            for line in block.strip("\n").split("\n")[1:]:
+                digest, record = line.split(" ", 1)
+                yield folder, record, digest.removeprefix(REGISTERED_MARK)
+    for folder in folders:
+        if folder not in texts:
+            for record, digest in present(folder).items():
+                yield folder, record, digest
+
+
+def _first_line(text: str) -> int:
+    return int(text.removeprefix(HEAD_MARK).split(" ", 1)[0])
+
+
+def with_renamed(
+    known: Mapping[str, tuple[PublicVersion, ...]],
+    present: Mapping[str, str],
+    renamed: Iterable[tuple[str, str]],
+) -> dict[str, tuple[PublicVersion, ...]]:
+    """Return the versions that are ``known``, those of a renamed record under the name that it has now.
+
+    ``renamed`` pairs are what git knows; a record of the same item that turned up as the former went, with
+    the same bytes, is the same too. ``present`` are the SHA-256 of the records that are there now.
+    """
+    public = dict(known)
+    appeared = {
+        (known[record][0].line, known[record][0].digest) if record in known else (0, digest): record
+        for record, digest in present.items()
+    }
+    pairs = list(renamed)
+    for record, versions in known.items():
+        if record not in present:
+            shown = [version for version in versions if version.digest]
+            line = 0 if versions[-1].digest else versions[-1].line
+            now = appeared.get((line, shown[-1].digest), "") if shown else ""
+            pairs += [(record, now)] if now else []
+    for former, now in pairs:
+        if former in public and former not in present and _item_of(former) == _item_of(now):
+            public[now] = _in_order((*public.pop(former), *public.get(now, ())))
+    return public
+
+
+def _item_of(record: str) -> str:
+    return record.partition("/")[0]
+
+
+def _in_order(versions: Iterable[PublicVersion]) -> tuple[PublicVersion, ...]:
+    """Merge the versions of a renamed record by line; its arrival replaces its removal in the same line."""
+    by_line: dict[int, PublicVersion] = {}
+    for version in sorted(versions, key=lambda own: (own.line, bool(own.digest))):
+        by_line[version.line] = version
+    return tuple(by_line.values())

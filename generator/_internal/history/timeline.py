@@ -1,0 +1,218 @@
+"""All versions of every file on the main line, followed through renames."""
+
+from __future__ import annotations
+
+import hashlib
+from collections.abc import Iterable, Iterator, Mapping
+from dataclasses import dataclass, field, replace
+from datetime import date
+from itertools import groupby
+from operator import itemgetter
+from pathlib import Path
+
+from generator._internal.git.git_log import Commit, FileChange, has_commits, is_shallow, list_commits
+from generator._internal.git.queries import LastCommits, known_folder_of
+from generator._internal.git.run_git import git_output
+from generator._internal.git.trailers import NO_TRAILERS, Trailers
+
+# A renamed file counts as the same file from this similarity on, in percent.
+_SAME_FILE = 90
+
+
+@dataclass(frozen=True, slots=True)
+class FileVersion:
+    """One version of a file on the main line; ``blob`` is "" where the file was taken away.
+
+    ``commit`` put it there; where that is a merge, ``source`` is the commit it brought that last changed
+    the file, and ``passed`` are the blobs that the file held on the way. ``since`` is never before the day of
+    an earlier version: clocks may be wrong, the order is not. ``brought`` are the blobs of the merged commits
+    that changed the file, each with its commit and newest first, if there are several.
+    """
+
+    path: str
+    blob: str
+    commit: Commit
+    source: Commit | None
+    since: date
+    passed: tuple[str, ...] = ()
+    brought: tuple[tuple[str, Commit], ...] = field(default=(), compare=False)
+
+    @property
+    def trailers(self) -> Trailers:
+        """Return the trailers of this version's merge, filled up from the merged commit."""
+        own = self.commit.trailers
+        brought = self.source.trailers if self.source is not None else NO_TRAILERS
+        return Trailers(
+            own.reason or brought.reason,
+            own.reviewed or brought.reviewed,
+            own.prepared or brought.prepared,
+            own.withdrawn or brought.withdrawn,
+        )
+
+    @property
+    def role(self) -> str:
+        """Return who made this version, as a role or as the name in git; never an address."""
+        return self.trailers.prepared or (self.source or self.commit).author
+
+
+@dataclass(frozen=True, slots=True)
+class Timeline:
+    """The versions of every file below one folder, oldest first, by the path that it has today.
+
+    Paths are as findings name them. A file that is gone ends in a version without a blob.
+    ``is_shallow`` tells that the history was cut off: what is first here may not have been the first.
+    ``logged`` is what the publication log tells of one village's records, for ``public_versions`` to read.
+    """
+
+    head: str
+    is_shallow: bool
+    by_path: Mapping[str, tuple[FileVersion, ...]]
+    logged: str = ""
+
+    def of(self, path: str) -> tuple[FileVersion, ...]:
+        """Return the versions of the file at ``path``, oldest first; none where it was never committed."""
+        return self.by_path.get(path, ())
+
+    @property
+    def mark(self) -> str:
+        """Return a digest of the log's text and of every file that has more than one version."""
+        digest = hashlib.blake2b(f"{bool(self.head)}{self.is_shallow}".encode(), digest_size=16)
+        digest.update(self.logged.encode())
+        for path, versions in self.by_path.items():
+            if len(versions) > 1:
+                ids = "".join(f"\0{version.commit.id}{version.blob}" for version in versions)
+                digest.update(f"{path}{ids}\n".encode("utf-8", "surrogateescape"))
+        return digest.hexdigest()
+
+    def parted(self, folders: Iterable[str], shown: str) -> dict[str, Timeline]:
+        """Return the part of each of ``folders`` ("dong/xi") below what findings name as ``shown``."""
+        known = set(folders)
+        parts: dict[str, dict[str, tuple[FileVersion, ...]]] = {folder: {} for folder in known}
+        for path, versions in self.by_path.items():
+            folder = known_folder_of(path, shown, known)
+            if folder is not None:
+                parts[folder][path] = versions
+        return {f: Timeline(self.head, self.is_shallow, found) for f, found in parts.items()}
+
+
+NO_TIMELINE = Timeline("", False, {})
+# Of one village's files: the last commit of each, and all versions.
+VillageHistory = tuple[LastCommits, Timeline]
+
+
+def read_timeline(folder: Path, shown: str, revision: str = "HEAD") -> Timeline:
+    """Return the versions of the files below ``folder``, which findings name as ``shown``.
+
+    Where there is no git, or nothing was committed, there are none. Raises SetupError where git fails.
+    """
+    if not has_commits(folder):
+        return NO_TIMELINE
+    return _timeline(folder, shown, list_commits(folder, revision))
+
+
+def _timeline(folder: Path, shown: str, commits: list[Commit]) -> Timeline:
+    prefix = git_output(folder, "rev-parse", "--show-prefix") or ""
+    by_path = follow_files(commits, prefix, shown)
+    return Timeline(commits[0].id if commits else "", is_shallow(folder), by_path)
+
+
+def follow_files(
+    commits: Iterable[Commit], prefix: str = "", shown: str = ""
+) -> dict[str, tuple[FileVersion, ...]]:
+    """Return the versions of each file below ``prefix``, named below ``shown``; ``commits`` newest first."""
+    # Imported here, since the index imports this module.
+    from generator._internal.history.history_index import HistoryIndex
+
+    log: list[Commit | FileChange] = []
+    for commit in commits:
+        log.append(commit)
+        log += commit.changes
+    return HistoryIndex(log, (), prefix=prefix, shown=shown, length=0).all_versions()
+
+
+def passed_by(change: FileChange, passed: Mapping[str, Iterable[str]]) -> tuple[str, ...]:
+    """Return the blobs that the file of ``change`` held on a merged branch before its final one."""
+    blobs = (*passed.get(change.path, ()), *passed.get(change.former, ()))
+    return tuple(dict.fromkeys(blob for blob in blobs if blob != change.blob))
+
+
+def unmerged(versions: Iterable[FileVersion]) -> Iterator[FileVersion]:
+    """Yield ``versions``, a merge that took a file over as it was in the steps that made it.
+
+    After a ``git pull`` that merges, what was published meanwhile is such a step.
+    """
+    for version in versions:
+        if not version.passed or not version.brought or version.brought[0][0] != version.blob:
+            yield version
+            continue
+        # A merge on the way repeats the blob of the commit that it brought.
+        *steps, (_blob, last) = (next(same) for _blob, same in groupby(version.brought[::-1], itemgetter(0)))
+        is_explained = version.commit.trailers != NO_TRAILERS
+        for blob, commit in steps:
+            yield FileVersion(
+                version.path, blob, version.commit if is_explained else commit, commit, version.since
+            )
+        yield replace(version, source=last, passed=())
+
+
+def add_version(chains: dict[str, list[FileVersion]], change: FileChange, version: FileVersion) -> None:
+    """Add what ``change`` made to the ``chains`` of versions.
+
+    A renamed file's versions are carried over to its new path, unless the two only look alike or that path
+    has versions of its own. One that leaves its folder is also taken away from it, with all its versions.
+    Identity is the path: a village or an item that is renamed keeps the names of its files.
+    """
+    if not change.former:
+        chains.setdefault(change.path, []).append(version)
+        return
+    former, own = chains.get(change.former, []), chains.get(change.path, [])[:-1]
+    old_folder, _slash, old_name = change.former.rpartition("/")
+    folder, _slash, name = change.path.rpartition("/")
+    is_same = (old_name == name or change.similarity >= _SAME_FILE) and former[: len(own)] == own
+    chains[change.path] = [*(former if is_same else chains.get(change.path, [])), version]
+    if is_same and old_folder == folder:
+        chains.pop(change.former, None)
+    else:
+        chains[change.former] = [
+            *former,
+            replace(version, path=change.former, blob="", passed=(), brought=()),
+        ]
+
+
+def move_village(chains: dict[str, list[FileVersion]], old: str, new: str, commit: Commit) -> None:
+    """Carry all that the folder ``old`` had over to ``new``, after the ``commit`` that renamed it.
+
+    Git pairs neither a file that was deleted earlier nor one that was rewritten on the way.
+    """
+    for path in [path for path, chain in chains.items() if path.startswith(f"{old}/") and not chain[-1].blob]:
+        *earlier, gone = chains.pop(path)
+        goal = f"{new}{path.removeprefix(old)}"
+        arrived = [version for version in chains.get(goal, [])[-1:] if version.commit == commit]
+        if arrived and gone.commit == commit:
+            chains[goal] = [*earlier, *arrived]
+        elif arrived or goal not in chains:
+            chains[goal] = [*earlier, replace(gone, path=goal), *arrived]
+
+
+def main_line(commits: Iterable[Commit]) -> Iterator[tuple[Commit, tuple[Commit, ...]]]:
+    """Yield the commits along first parents, oldest first, each with those that it brought, newest first."""
+    ordered = list(commits)
+    by_id = {commit.id: commit for commit in ordered}
+    position = {commit.id: index for index, commit in enumerate(ordered)}
+    line: list[Commit] = []
+    step = ordered[0] if ordered else None
+    while step is not None:
+        line.append(step)
+        step = by_id.get(step.parents[0]) if step.parents else None
+    on_line = {commit.id for commit in line}
+    for commit in reversed(line):
+        brought: list[str] = []
+        waiting = list(commit.parents[1:])
+        while waiting:
+            name = waiting.pop()
+            if name in on_line or name not in by_id:
+                continue
+            on_line.add(name)
+            brought.append(name)
+            waiting.extend(by_id[name].parents)
+        yield commit, tuple(by_id[name] for name in sorted(brought, key=position.__getitem__))

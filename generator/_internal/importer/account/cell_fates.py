@@ -1,0 +1,124 @@
+"""The account of a sheet: the one fate of each filled cell."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+from enum import StrEnum
+
+from generator._internal.formats.cells.amounts import is_nothing
+from generator._internal.formats.cells.grid import Grid, cell_name, column_name
+from generator._internal.importer.cell_findings import CellFinding, FindingFactory, SkippedCells
+from generator._internal.messages import N_, _
+
+
+class Fate(StrEnum):
+    """What became of a cell. An open cell waits for the answer to a finding, and stops the import."""
+
+    TAKEN = "taken"
+    UNDERSTOOD = "understood"
+    LEFT_OUT = "left_out"
+    OPEN = "open"
+
+
+FATE_WORDS = {
+    Fate.TAKEN: N_("收进记录"),
+    Fate.UNDERSTOOD: N_("看懂了，不是记录"),
+    Fate.LEFT_OUT: N_("没有收"),
+    Fate.OPEN: N_("还不知道是什么"),
+}
+_Reason = tuple[Fate, str]
+
+
+@dataclass(frozen=True, slots=True)
+class CellSpan:
+    """The ``count`` filled cells of one column from row ``first`` to ``last``, which share a fate.
+
+    ``why`` is the field that took them, or the reason. Rows and the column count from 0.
+    """
+
+    sheet: str
+    column: int
+    first: int
+    last: int
+    count: int
+    fate: Fate
+    why: str
+
+    @property
+    def cells(self) -> str:
+        """Return the span as a spreadsheet names it: C3:C9."""
+        ends = dict.fromkeys((self.first, self.last))
+        return ":".join(cell_name(row, self.column) for row in ends)
+
+
+def account_for(
+    grid: Grid,
+    rows: Iterable[int],
+    taken: Mapping[int, Sequence[Mapping[int, str]]],
+    skipped: Sequence[SkippedCells],
+) -> list[CellSpan]:
+    """Return the fates of the cells in ``rows``; ``taken`` has each record's fields by row and column."""
+    by_row: dict[int, list[SkippedCells]] = {}
+    for entry in skipped:
+        if entry.row is not None:
+            by_row.setdefault(entry.row - 1, []).append(entry)
+    by_column = {entry.column: _reason(entry) for entry in skipped if entry.row is None and entry.column}
+    columns = [by_column.get(column_name(column)) for column in range(grid.width)]
+
+    def fate_of(row: int, column: int) -> _Reason:
+        for fields in taken.get(row, ()):
+            if column in fields:
+                return Fate.TAKEN, fields[column]
+        for entry in by_row.get(row, ()):
+            if entry.bounds is None or entry.bounds[0] <= column <= entry.bounds[1]:
+                return _reason(entry)
+        if is_nothing(grid.rows[row][column].text):
+            return Fate.UNDERSTOOD, _("表示没有")
+        return columns[column] or (Fate.OPEN, "")
+
+    ordered = sorted(rows)
+    return [
+        span
+        for column in range(grid.width)
+        for span in _spans(
+            grid.name,
+            column,
+            ((row, fate_of(row, column)) for row in ordered if not grid.rows[row][column].is_blank),
+        )
+    ]
+
+
+def whole_sheet(grid: Grid, fate: Fate, why: str = "") -> list[CellSpan]:
+    """Return the account of a sheet whose cells all share one fate."""
+    return [replace(span, fate=fate, why=why) for span in account_for(grid, range(len(grid.rows)), {}, ())]
+
+
+def _reason(entry: SkippedCells) -> _Reason:
+    return Fate.UNDERSTOOD if entry.is_understood else Fate.LEFT_OUT, entry.why
+
+
+def _spans(sheet: str, column: int, cells: Iterable[tuple[int, _Reason]]) -> Iterator[CellSpan]:
+    first, last, count = 0, 0, 0
+    current: _Reason | None = None
+    for row, reason in cells:
+        if reason != current:
+            if current is not None:
+                yield CellSpan(sheet, column, first, last, count, *current)
+            first, count, current = row, 0, reason
+        last, count = row, count + 1
+    if current is not None:
+        yield CellSpan(sheet, column, first, last, count, *current)
+
+
+def without_fate(
+    account: Iterable[CellSpan], remarks: Iterable[CellFinding], reporter: FindingFactory
+) -> list[CellFinding]:
+    """Return a finding for the open cells of a table, unless another error stops it and may explain them."""
+    if any(remark.finding.is_error for remark in remarks):
+        return []
+    return [
+        reporter.remark("sheet-cell-unplaced", span.first, span.column, cells=span.cells)
+        for span in account
+        if span.fate is Fate.OPEN
+    ]

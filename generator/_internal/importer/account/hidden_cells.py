@@ -1,0 +1,63 @@
+"""Warns of cells that a sheet hides or strikes out; they are imported all the same."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator, Sequence
+
+from generator._internal.formats.cells.grid import Grid, cell_name, column_name
+from generator._internal.importer.cell_findings import CellFinding, FindingFactory
+from generator._internal.importer.recognise.split_tables import row_texts
+from generator._internal.messages import _
+
+_NUMBERS_SHOWN = 6
+
+
+def hidden_parts(grid: Grid, reporter: FindingFactory) -> Iterator[CellFinding]:
+    """Yield findings for hidden rows and columns, and for cells that are struck out or invisible."""
+    rows = [row for row in sorted(grid.hidden_rows) if row < len(grid.rows)]
+    rows = [row for row in rows if row_texts(grid, row)]
+    if rows:
+        shown = _listed([str(row + 1) for row in rows])
+        yield reporter.remark("sheet-filtered" if grid.is_filtered else "sheet-hidden-rows", rows=shown)
+    columns = [column for column in sorted(grid.hidden_columns) if column < grid.width]
+    columns = [column for column in columns if any(not row[column].is_blank for row in grid.rows)]
+    if columns:
+        yield reporter.remark("sheet-hidden-columns", columns=_listed(list(map(column_name, columns))))
+    yield from _struck_parts(grid, reporter)
+
+
+def _struck_parts(grid: Grid, reporter: FindingFactory) -> Iterator[CellFinding]:
+    """Yield findings for struck-out rows, struck-out single cells and invisible cells."""
+    struck = _filled_cells(grid, grid.struck)
+    rows = {row for row, _column in struck}
+    struck_rows = {row for row in rows if _is_struck(grid, row)}
+    if struck_rows:
+        yield reporter.remark(
+            "sheet-struck-rows", rows=_listed([str(row + 1) for row in sorted(struck_rows)])
+        )
+    cells = [cell_name(*place) for place in struck if place[0] not in struck_rows]
+    if cells:
+        yield reporter.remark("sheet-struck-cells", cells=_listed(cells))
+    if grid.struck_by_rule:
+        yield reporter.remark("sheet-struck-by-rule", cells=_listed(grid.struck_by_rule))
+    unseen = [cell_name(*place) for place in _filled_cells(grid, grid.unseen)]
+    if unseen:
+        yield reporter.remark("sheet-unseen-cells", cells=_listed(unseen))
+
+
+def _filled_cells(grid: Grid, places: Collection[tuple[int, int]]) -> list[tuple[int, int]]:
+    """Return those of ``places`` that hold anything, in reading order."""
+    return [(row, column) for row, column in sorted(places) if not grid.rows[row][column].is_blank]
+
+
+def _is_struck(grid: Grid, row: int) -> bool:
+    """Return whether more than half of a row's filled cells are struck out."""
+    filled = [column for column, cell in enumerate(grid.rows[row]) if not cell.is_blank]
+    return 2 * sum((row, column) in grid.struck for column in filled) > len(filled)
+
+
+def _listed(words: Sequence[str]) -> str:
+    shown = "、".join(words[:_NUMBERS_SHOWN])
+    if len(words) <= _NUMBERS_SHOWN:
+        return shown
+    return _("{shown} 等 {count} 处").format(shown=shown, count=len(words))

@@ -1,0 +1,149 @@
+"""Runs the ordinary checks on a document draft and locates each finding at a form field."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+from datetime import date
+from pathlib import Path
+
+from generator._internal.checks.check_village import check_village
+from generator._internal.config.county_config import CountyConfig
+from generator._internal.formats.cells.quoting import quoted
+from generator._internal.importer.cell_findings import HIDDEN, CellFinding
+from generator._internal.importer.documents.document_yaml import DocumentText, document_text, fields_of
+from generator._internal.importer.documents.fields.document_account import OPEN, SourceLine
+from generator._internal.importer.import_results import HELD, REPLACED, ImportedTable, ImportReport
+from generator._internal.importer.prove.preview_checks import (
+    StagedTable,
+    leak_finding,
+    package_with,
+    public_phone_numbers,
+)
+from generator._internal.importer.recognise.parsed_table import ParsedTable
+from generator._internal.importer.write.import_target import DIFFERENT, NEW, SAME, TargetFile, is_outside
+from generator._internal.importer.write.masked_wording import masked_fields
+from generator._internal.importer.write.register_entry import entry_for
+from generator._internal.messages import _
+from generator._internal.model.finding import Finding, Place
+from generator._internal.model.item import DisclosureItem
+from generator._internal.model.period import Period
+from generator._internal.model.village import Village
+from generator._internal.privacy.allowlist import load_allowances
+from generator._internal.privacy.detectors.detect_personal_data import detect
+from generator._internal.privacy.extractors.extract import read_file
+from generator._internal.privacy.scan.leak_scanner import LeakScanner
+from generator._internal.privacy.scan.stored_names import new_against_file
+from generator._internal.records.find_files import County
+from generator._internal.records.package_reader import PackageReader
+
+
+@dataclass(frozen=True, slots=True)
+class DocumentDraft:
+    """A document that is being filled in; ``fields`` are keyed by their names in the form.
+
+    ``lines`` are the account of the text that it is filled from.
+    """
+
+    village: Village
+    item: DisclosureItem
+    period: Period
+    slug: str
+    fields: Mapping[str, str]
+    lines: tuple[SourceLine, ...] = ()
+
+
+def check_document(draft: DocumentDraft, config: CountyConfig, as_of: date, county: County) -> ImportReport:
+    """Return the import report of a draft; the ``cell`` of each finding names a form field."""
+    document = document_text(draft.item, draft.fields)
+    table = ParsedTable("", draft.item, draft.village, draft.period, draft.slug, (), ())
+    target = _target(table, document, config)
+    offices = public_phone_numbers(draft.village, county.townships, config)
+    leaks = list(_leak_findings(draft.item, document, target, offices, config, as_of))
+    remarks = [
+        *_line_findings(draft.lines, target, offices),
+        *leaks,
+        *_check_findings(table, document, target, config, as_of),
+    ]
+    imported = ImportedTable("", table, target, target.state, remarks, {(0, leak.cell) for leak in leaks})
+    if any(remark.finding.is_error for remark in remarks):
+        # The build would hold back a document with an error, so it must not be submitted.
+        imported.state = HELD
+    elif target.state == DIFFERENT:
+        imported.state = REPLACED
+    if imported.is_sound:
+        lines = PackageReader(config).read_publications(draft.village)
+        imported.entry = entry_for(
+            table,
+            lines,
+            is_correction=imported.state == REPLACED,
+            config=config,
+            hides=lambda text: bool(detect(text, offices=offices)),
+        )
+    return ImportReport(placed=[imported])
+
+
+def masked_draft(draft: DocumentDraft, config: CountyConfig, day: date) -> DocumentDraft:
+    """Return a draft in its masked wording, but for what the county allows in its file."""
+    table = ParsedTable("", draft.item, draft.village, draft.period, draft.slug, (), ())
+    is_allowed = load_allowances(config.root).of_file(config.shown(_path(table, config)), day)
+    return replace(draft, fields=masked_fields(draft.fields, is_allowed))
+
+
+def _path(table: ParsedTable, config: CountyConfig) -> Path:
+    return config.settings.content / table.village.folder / table.item.name / f"{table.stem}.yaml"
+
+
+def _line_findings(
+    lines: Sequence[SourceLine], target: TargetFile, offices: frozenset[str]
+) -> Iterator[CellFinding]:
+    for line in lines:
+        if line.fate != OPEN:
+            continue
+        if line.why and line.is_text:
+            why = _(HIDDEN) if detect(line.why, offices=offices) else line.why
+            finding = Finding.of("document-line-doubt", Place(target.shown), number=line.number, why=why)
+        else:
+            # A row of a table that we do not know may be a person's.
+            is_hidden = line.is_row or detect(line.text, offices=offices)
+            text = (_("表格的一行") if line.is_row else _(HIDDEN)) if is_hidden else quoted(line.text)
+            finding = Finding.of("document-line-open", Place(target.shown), number=line.number, text=text)
+        yield CellFinding(finding)
+
+
+def _target(table: ParsedTable, document: DocumentText, config: CountyConfig) -> TargetFile:
+    base, path = config.settings.content, _path(table, config)
+    existing = path.read_bytes() if path.is_file() and not is_outside(path, base) else None
+    state = NEW if existing is None else DIFFERENT
+    if existing is not None and fields_of(table.item, existing) == fields_of(table.item, document.content):
+        state = SAME
+    return TargetFile(path, config.shown(path), document.content, state)
+
+
+def _leak_findings(
+    item: DisclosureItem,
+    document: DocumentText,
+    target: TargetFile,
+    offices: frozenset[str],
+    config: CountyConfig,
+    day: date,
+) -> Iterator[CellFinding]:
+    pieces = read_file(target.shown, document.content)
+    leaks = LeakScanner(offices).judge(
+        target.shown, pieces, is_content=True, is_new=new_against_file(target.path)
+    )
+    for leak in load_allowances(config.root).keep(leaks, day):
+        finding = leak_finding(leak, Place(target.shown, leak.line, leak.column))
+        yield CellFinding(finding, cell=document.field_at(leak.line, leak.column, item))
+
+
+def _check_findings(
+    table: ParsedTable, document: DocumentText, target: TargetFile, config: CountyConfig, as_of: date
+) -> Iterator[CellFinding]:
+    staged = StagedTable(table.item, table.period, table.slug, target.shown, document.content)
+    package = package_with(table.village, (staged,), (), config)
+    for resource in check_village(package, config, as_of).package.resources:
+        if resource.path == target.shown:
+            for finding in sorted(resource.findings, key=lambda finding: finding.place.sort_key):
+                place = finding.place
+                yield CellFinding(finding, cell=document.field_at(place.line, place.column, table.item))

@@ -1,0 +1,126 @@
+"""Converts between a document's form fields and its YAML file."""
+
+from __future__ import annotations
+
+import json
+import re
+from bisect import bisect_right
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
+
+from generator._internal.config.yaml_document import read_yaml
+from generator._internal.model.item import DisclosureItem
+from generator._internal.system.lazy_regex import lazy_regex
+
+_TITLE = lazy_regex(r"\w{1,100}")
+# No YAML parser takes a text that starts like this for a date, a number or syntax.
+_PLAIN_SCALAR = lazy_regex(r"[\u4e00-\u9fff（《“][^\n]*")
+_UNPRINTED = lazy_regex(r"[\x00-\x08\x0b-\x1f\x7f-\x9f\u2028\u2029\ufeff]")
+
+
+@dataclass(frozen=True, slots=True)
+class DocumentText:
+    """A document as bytes, with the names of its ``fields`` and the ``lines`` on which they start."""
+
+    content: bytes
+    lines: tuple[int, ...]
+    fields: tuple[str, ...]
+
+    def field_at(self, line: int | None, column: str | None, item: DisclosureItem) -> str:
+        """Return the field that a finding at a line and column is about, "" for the whole document."""
+        place = bisect_right(self.lines, line or 1) - 1
+        part, dot, rest = (self.fields[place] if place >= 0 else "").partition(".")
+        if dot and part in item.parts:
+            row = f"{part}.{rest.partition('.')[0]}"
+            names = [field.name for field in item.parts[part].fields]
+            return f"{row}.{column}" if column in names else row
+        top_names = {*(field.name for field in item.schema.fields), *item.parts}
+        return column if column in top_names else ""
+
+
+def field_name(part: str, row: int, column: str) -> str:
+    """Return the form name of a cell in a document's list; top-level fields keep their own names."""
+    return f"{part}.{row}.{column}"
+
+
+def given_name(name: str) -> str:
+    """Return a form name as a person writes it, with rows counted from 1."""
+    return ".".join(str(int(word) + 1) if word.isdecimal() else word for word in name.split("."))
+
+
+def rows_of(fields: Mapping[str, str], part: str) -> list[dict[str, str]]:
+    """Return the rows of a list that hold anything, in their order."""
+    rows: dict[int, dict[str, str]] = {}
+    for name, text in fields.items():
+        prefix, _dot, rest = name.partition(".")
+        number, dot, column = rest.partition(".")
+        if prefix == part and dot and number.isdecimal() and text:
+            rows.setdefault(int(number), {})[column] = text
+    return [rows[number] for number in sorted(rows)]
+
+
+def document_text(item: DisclosureItem, fields: Mapping[str, str]) -> DocumentText:
+    """Return the file of a document in the order of its schema, without empty fields."""
+    lines: list[str] = []
+    starts: list[int] = []
+    names: list[str] = []
+
+    def add(name: str, written: Sequence[str]) -> None:
+        starts.append(len(lines) + 1)
+        names.append(name)
+        lines.extend(written)
+
+    for field in item.schema.fields:
+        if fields.get(field.name):
+            add(field.name, _entry(field.name, fields[field.name], ""))
+    for part, schema in item.parts.items():
+        rows = rows_of(fields, part)
+        if rows:
+            add(part, [f"{part}:"])
+        for number, row in enumerate(rows):
+            first = "  - "
+            for column in schema.fields:
+                if row.get(column.name):
+                    entry = _entry(column.name, row[column.name], "    ")
+                    add(field_name(part, number, column.name), [first + entry[0][4:], *entry[1:]])
+                    first = "    "
+    text = "\n".join(lines) + "\n" if lines else "{}\n"
+    return DocumentText(text.encode("utf-8"), tuple(starts), tuple(names))
+
+
+def _entry(key: str, text: str, indent: str) -> list[str]:
+    name = key if _TITLE.fullmatch(key) else json.dumps(key, ensure_ascii=False)
+    if "\n" in text and not _UNPRINTED.search(text):
+        return [f"{indent}{name}: |-", *(f"{indent}  {line}" if line else "" for line in text.split("\n"))]
+    is_plain = (
+        _PLAIN_SCALAR.fullmatch(text) and ": " not in text and " #" not in text and text[-1] not in ": "
+    )
+    return [f"{indent}{name}: {text if is_plain else json.dumps(text, ensure_ascii=False)}"]
+
+
+def tidy_text(text: str) -> str:
+    """Return ``text`` without spaces around its lines and without empty lines at its ends."""
+    lines = [line.strip() for line in text.replace("\r\n", "\n").replace("\r", "\n").split("\n")]
+    return re.sub(r"\n{3,}", "\n\n", "\n".join(lines)).strip("\n")
+
+
+def fields_of(item: DisclosureItem, content: bytes) -> dict[str, str]:
+    """Return the fields of a document that exists; {} for one that cannot be read."""
+    try:
+        record = read_yaml(content.decode("utf-8-sig")).value
+    except UnicodeDecodeError:
+        return {}
+    return dict(_fields(item, record)) if isinstance(record, dict) else {}
+
+
+def _fields(item: DisclosureItem, record: Mapping[str, object]) -> Iterator[tuple[str, str]]:
+    for field in item.schema.fields:
+        text = record.get(field.name)
+        if isinstance(text, str) and text:
+            yield field.name, text
+    for part in item.parts:
+        rows = record.get(part)
+        for number, row in enumerate(rows if isinstance(rows, list) else ()):
+            for column, text in row.items() if isinstance(row, dict) else ():
+                if isinstance(text, str) and text:
+                    yield field_name(part, number, column), text

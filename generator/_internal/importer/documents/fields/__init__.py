@@ -1,0 +1,1 @@
+"""Assigns the paragraphs and tables of a text to the fields of a document."""

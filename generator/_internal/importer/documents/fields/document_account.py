@@ -1,0 +1,90 @@
+"""The fate of every paragraph and table row of a text."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+
+from generator._internal.formats.cells.normalise_label import normalise_label
+from generator._internal.importer.documents.document_fields import is_long, tidy_cell
+from generator._internal.messages import _
+from generator._internal.model.item import DisclosureItem
+from generator._internal.privacy.detectors.named_facts import masked_text
+
+TAKEN, UNDERSTOOD, LEFT_OUT, OPEN = "taken", "understood", "left_out", "open"
+
+
+@dataclass(frozen=True, slots=True)
+class SourceLine:
+    """A paragraph or table row with its ``fate``, the fields that it filled, and the ``values`` they got.
+
+    ``why`` says what an understood line is, why one is left out, or what is doubtful about an open one.
+    Lines count from 1. ``is_text`` is false for a picture and the like, of which ``text`` is a description.
+    """
+
+    text: str
+    fields: tuple[str, ...]
+    fate: str = TAKEN
+    why: str = ""
+    number: int = 0
+    values: tuple[tuple[str, str], ...] = field(default=(), repr=False)
+    is_text: bool = True
+    is_row: bool = False
+
+
+def text_field_of(item: DisclosureItem) -> str:
+    """Return the field that takes running text, "" where the document has none."""
+    name = item.schema.name_of("text")
+    return name if name and is_long(item.schema.field_named(name)) else ""
+
+
+def with_lines(
+    item: DisclosureItem, fields: Mapping[str, str], lines: Sequence[SourceLine], numbers: Collection[int]
+) -> dict[str, str]:
+    """Return the fields with the open lines of these ``numbers`` added to the running text."""
+    name = text_field_of(item)
+    added = [line.text for line in lines if line.number in numbers and line.fate == OPEN and line.is_text]
+    if not name or not added:
+        return dict(fields)
+    return {**fields, name: "\n".join(filter(None, (fields.get(name), *added)))}
+
+
+def settled_lines(
+    item: DisclosureItem, lines: Sequence[SourceLine], fields: Mapping[str, str], left_out: Collection[int]
+) -> tuple[SourceLine, ...]:
+    """Return the account of a text against the ``fields`` as the clerk has left them.
+
+    An open line is settled once its words stand in a field, or its number is ``left_out``.
+    """
+    held: dict[str, str] = {}
+    for name, text in fields.items():
+        key = name.partition(".")[0]
+        held[key] = f"{held.get(key, '')}\n{normalise_label(text)}"
+    return tuple(_settled(item, line, held, left_out) for line in lines)
+
+
+def _settled(
+    item: DisclosureItem, line: SourceLine, held: Mapping[str, str], left_out: Collection[int]
+) -> SourceLine:
+    if line.fate == OPEN:
+        wordings = [normalise_label(text) for text in (line.text, masked_text(line.text)) if line.is_text]
+        name = next((name for name, text in held.items() if any(words in text for words in wordings)), "")
+        if name:
+            return replace(line, fate=TAKEN, fields=(*line.fields, name), why="")
+        if line.number in left_out:
+            return replace(line, fate=LEFT_OUT, why=_("您选了不收"))
+    elif line.fate == TAKEN and not all(_is_held(item, name, text, held) for name, text in line.values):
+        name = text_field_of(item)
+        if any(normalise_label(text) in held.get(name, "") for text in (line.text, masked_text(line.text))):
+            # Its words are published, whatever became of its counts.
+            return replace(line, fields=(name,))
+        return replace(line, fate=LEFT_OUT, why=_("和填的不一样，以您填的为准"))
+    return line
+
+
+def _is_held(item: DisclosureItem, name: str, text: str, held: Mapping[str, str]) -> bool:
+    columns = item.parts[name].fields if name in item.parts else (item.schema.field_named(name),)
+    there = held.get(name, "")
+    return normalise_label(text) in there or any(
+        normalise_label(tidy_cell(column, text)) in there for column in columns
+    )

@@ -1,0 +1,147 @@
+"""Takes the candidates of an election, and who of them was elected, from sentences."""
+
+from __future__ import annotations
+
+import re
+
+from generator._internal.importer.documents.document_yaml import field_name, rows_of
+from generator._internal.importer.documents.fields.document_account import OPEN
+from generator._internal.importer.documents.fields.document_reading import DocumentReading
+from generator._internal.importer.documents.fields.other_events import is_of_other_event, words_before
+from generator._internal.importer.documents.reading.text_blocks import Paragraph
+from generator._internal.messages import _
+from generator._internal.model.item import Field, TableSchema
+from generator._internal.system.lazy_regex import lazy_regex
+
+POST = "副主任|主任|妇女委员|委员|副?理事长|副?监事长|理事|监事"
+_OF_POST = lazy_regex(rf"(?:(?:当选)?(?:村委会|村民委员会)?({POST})(?!会)(?:候选人)?\s*[:：]?\s*)?(.+)")
+_CANDIDATE = lazy_regex(
+    r"(?P<candidate>[\u4e00-\u9fff·]{2,4}?)(?:同志)?\s*[(（，,:：]?\s*"
+    r"(?P<verb>(?:获得|[得获以])?(?:赞成票?)?|得票数?)[:：]?\s*(?P<votes>[0-9][0-9,]*)\s*票"
+    r"(?:[，,、\s]*反对票?\s*(?P<against>[0-9]+)\s*票)?(?:[，,、\s]*弃权票?\s*(?P<abstained>[0-9]+)\s*票)?[)）]?"
+    rf"(?:[，,(（\s]*(?:(?P<lost>(?:未能?|没有?|没能|不能)当选|落选)|(?P<won>当选)为?(?:村委会|村民委员会)?(?P<post>{POST})?)"
+    r"(?=\W|$))?"
+)
+_NO_NAME = lazy_regex(
+    "票|反对|弃权|赞成|同意|有效|无效|收回|发出|其中|合计|其他|另选|分别|候选|当选|[均各共]$"
+)
+_VOTES_WON = lazy_regex(
+    r"(?:[得获以]|得票数?[:：为]?|得赞成票?)\s*([0-9][0-9,]*)\s*[票张]|([0-9]+)\s*票\W*[未没有能]*[当落]选"
+)
+_WINNERS = lazy_regex("当选(?:人员|人)?(?:名单|结果)?(?:公[布告])?如下|当选(?:人员)?名单")
+_CAPTION_LENGTH = 30
+
+
+def _list_of(reading: DocumentReading) -> tuple[str, TableSchema] | None:
+    return next(
+        ((p, schema) for p, schema in reading.item.parts.items() if schema.name_of("nominated")), None
+    )
+
+
+def round_at(reading: DocumentReading, place: int, column: Field) -> str:
+    """Return the round of voting that a block is about; "" where the text above leaves it in doubt."""
+    first, *later = map(str, column.constraints["enum"])
+    above = [(n, line.text) for n, line in reading.paragraphs() if n <= place and not line.cells]
+    for _n, text in reversed(above):
+        named = [word for word in later if word in text] or re.findall("第[二三2-3][轮次]", text)
+        if named:
+            # A heading opens a round; a sentence may only announce one.
+            is_heading = len(text) <= _CAPTION_LENGTH and "。" not in text
+            return named[0] if is_heading and named[0] in later else ""
+    return first
+
+
+def post_above(reading: DocumentReading, place: int) -> str:
+    """Return the post that the caption of the table at ``place`` names: 二、委员候选人得票."""
+    caption = reading.blocks[place - 1] if place else None
+    if not isinstance(caption, Paragraph) or caption.cells or len(caption.text) > _CAPTION_LENGTH:
+        return ""
+    posts = re.findall(f"({POST})(?![会])", caption.text)
+    return posts[0] if len(posts) == 1 else ""
+
+
+def take_candidates(reading: DocumentReading) -> None:
+    """Take lines such as 委员：丙某（200票）、丁某（150票）; below 当选名单 they name the elected."""
+    found = _list_of(reading)
+    if found is None:
+        return
+    part, schema = found
+    rounds, outcome = (schema.field_named(schema.name_of(role) or "") for role in ("round", "outcome"))
+    won, lost, *_open = map(str, outcome.constraints["enum"])
+    are_elected, caption = False, ""
+    for place, line in list(reading.open_lines()):
+        post, candidates = _candidates_in(line.text)
+        if not candidates or is_of_other_event(words_before(reading, place, 0)):
+            are_elected = bool(_WINNERS.search(line.text)) and not re.search(
+                "[未落]当?选(?:人|名单)", line.text
+            )
+            caption = post_above(reading, place + 1)
+            continue
+        held = round_at(reading, place, rounds)
+        listed = {row.get(schema.name_of("candidate") or "") for row in rows_of(reading.fields, part)}
+        if not post and all(match["candidate"] in listed for match in candidates):
+            # A sentence that repeats the table.
+            continue
+        for match in candidates:
+            cells = {role: match[role] or "" for role in ("candidate", "votes", "against", "abstained")}
+            cells |= {"round": held, "post": match["post"] or post or caption}
+            cells["votes"] = cells["votes"].replace(",", "")
+            is_elected = match["won"] or are_elected or line.text.startswith(won)
+            cells["outcome"] = lost if match["lost"] else won if is_elected else ""
+            reading.add_row(
+                place, part, {schema.name_of(role) or "": text for role, text in cells.items() if text}
+            )
+
+
+def _candidates_in(text: str) -> tuple[str, list[re.Match[str]]]:
+    """Return the post and the candidates of a line that has nothing else."""
+    match = _OF_POST.fullmatch(text)
+    if match is None or re.sub(r"\W", "", _CANDIDATE.sub("", match[2])):
+        return "", []
+    found = list(_CANDIDATE.finditer(match[2]))
+    is_sound = all(
+        not _NO_NAME.search(m["candidate"]) and (match[1] or m["verb"] or m["won"] or m["lost"])
+        for m in found
+    )
+    return match[1] or "", found if is_sound else []
+
+
+def doubt_unread_candidates(reading: DocumentReading) -> None:
+    """Leave a line open that gives votes which no candidate's row has."""
+    found = _list_of(reading)
+    if found is None:
+        return
+    taken = {row.get(found[1].name_of("votes") or "") for row in rows_of(reading.fields, found[0])}
+    for place, line in list(reading.open_lines()):
+        votes = {"".join(counts).replace(",", "") for counts in _VOTES_WON.findall(line.text)}
+        if votes - taken and not line.cells:
+            why = _("写了得票，但认不准是不是这一次的、是谁的；请写成「委员：张三，得票 560 票，当选」")
+            reading.fates[place] = (OPEN, why)
+
+
+def take_outcomes(reading: DocumentReading) -> None:
+    """Take 丙某、丁某当选为委员 into the candidates' rows; the others for that post were not elected."""
+    found = _list_of(reading)
+    if found is None:
+        return
+    part, schema = found
+    post, name, outcome = (schema.name_of(role) or "" for role in ("post", "candidate", "outcome"))
+    won, lost, *_open = map(str, schema.field_named(outcome).constraints["enum"])
+    rows = rows_of(reading.fields, part)
+    winners: dict[str, set[str]] = {}
+    for place, line in reading.paragraphs():
+        for names, office in re.findall(
+            rf"([^，。；：,;]{{1,80}}?)(?<![未不有能])当选为?[^，。；]{{0,16}}?({POST})(?!会)", line.text
+        ):
+            if is_of_other_event(words_before(reading, place, line.text.find(names))):
+                continue
+            named = {re.sub(r"同志|等.*|\s", "", word) for word in re.split("[、和]", names)}
+            if named <= {row.get(name, "").replace(" ", "") for row in rows if row.get(post) == office}:
+                winners.setdefault(office, set()).update(named)
+                reading.note(place, part, won)
+    is_final = not any("另行选举" in line.text for _place, line in reading.paragraphs())
+    for number, row in enumerate(rows):
+        elected = winners.get(row.get(post, ""))
+        is_elected = row.get(name, "").replace(" ", "") in (elected or ())
+        if elected and not row.get(outcome) and (is_elected or is_final):
+            reading.fields[field_name(part, number, outcome)] = won if is_elected else lost

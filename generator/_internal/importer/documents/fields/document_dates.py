@@ -1,0 +1,163 @@
+"""Takes the signature of a text, and each date into the field that its sentence names."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Sequence
+from datetime import date
+
+from generator._internal.formats.cells.date_parser import read_day
+from generator._internal.formats.cells.normalise_label import normalise_label, without_brackets
+from generator._internal.importer.documents.fields.document_account import LEFT_OUT, UNDERSTOOD
+from generator._internal.importer.documents.fields.document_reading import DocumentReading
+from generator._internal.importer.documents.fields.other_events import is_of_other_event
+from generator._internal.messages import _
+from generator._internal.model.item import Field
+from generator._internal.system.lazy_regex import lazy_regex
+
+_PART = r"\s*[0-9０-９一二三四五六七八九十廿]{1,3}\s*"
+_YEAR = r"[12１２一二][0-9０-９〇零○OΟО一二三四五六七八九]{3}\s*"
+DAY = re.compile(rf"{_YEAR}[年./-]{_PART}[月./-]{_PART}[日号]?|{_PART}月{_PART}[日号]")
+_ENDING = lazy_regex("(?:日期|时间|名称|单位|地点|日|人|数)$")
+_SENTENCE, _CLAUSE = re.compile(r"[。；;\n]"), re.compile(r"[，,()（）]")
+# The words by which a clause dates an event, where the name of its field would match too much.
+_EVENTS = {
+    "选举": re.compile("(?:进行|举行|召开)(?!.*(?:登记|推选|提名)).*选举|投票|选举日|选举产生"),
+    "会议": re.compile("(?:召开|举行)(?!.*(?:两委|支部|支委))"),
+    "通过": re.compile("通过|表决"),
+    "施行": re.compile("施行|实施|执行|生效"),
+}
+_CITING = lazy_regex("(?:根据|依据|按照|通报了?|传达了?)[^《于]{0,12}$")
+_ORGANISATION = lazy_regex(
+    r"(?![报送到经可应并再])[^，。；：:的报找由请]{0,28}"
+    r"(?:委员会|委会|两委|支部|总支|党委|政府|办事处|合作社|联合社|经济组织|服务站|中心|办公室|理事会|监事会|小组)"
+)
+_SEAL = lazy_regex(r"\(?(?:盖章|公章|签章|代章|章)\)?$|^(?:落款)?(?:日期|时间):")
+_SIGNERS = lazy_regex(
+    r"(?:(?:记录|记录员|监票|总监票|计票|唱票|制表|填表|编制|审核|复核|负责|单位负责|财务负责|会计|会计主管|主管会计|出纳|"
+    r"报账员|理事长|监事长|签字|签名)人?(?:\(?签[字名章]\)?)?:[^:，,。0-9]{0,14}?)+"
+)
+
+
+def label_stem(text: str) -> str:
+    """Return a label without its optional suffix: 主持人 equals 主持."""
+    plain, _remarks = without_brackets(text)
+    return _ENDING.sub("", plain) or plain
+
+
+def is_signers(text: str) -> bool:
+    """Return whether a line only names those who signed or took the minutes."""
+    return len(text) <= 120 and bool(_SIGNERS.fullmatch(normalise_label(text).replace("|", "")))
+
+
+def day_in(text: str, signed: date | None) -> date | None:
+    """Return the day that ``text`` is; one without a year is the last such day up to the ``signed`` one."""
+    words = re.sub("[ΟО]", "〇", normalise_label(text))
+    try:
+        day = read_day(words, signed.year if signed else None)
+        return read_day(words, signed.year - 1) if signed and day > signed else day
+    except ValueError:
+        return None
+
+
+def take_signature(reading: DocumentReading) -> tuple[int, date] | None:
+    """Understand the signing body and the day below a text; return that day and its block."""
+    lines = [(place, _signature(line.text)) for place, line in reading.paragraphs() if not line.cells][1:]
+    runs: list[list[tuple[int, str, str]]] = [[]]
+    for place, signature in lines:
+        if signature is None:
+            runs.append([])
+        else:
+            runs[-1].append((place, *signature))
+    # Before the end of the text, as above an attachment, only a body together with a day is a signature.
+    whole = [run for run in runs if any(body for _n, body, _d in run) and any(day for _n, _b, day in run)]
+    signed, bodies = None, []
+    for place, body, words in whole[-1] if whole else runs[-1]:
+        day = day_in(words, None)
+        if words and day is None:
+            continue
+        signed = (place, day) if day else signed
+        bodies += [(place, body)] if body else []
+        reading.fates[place] = (UNDERSTOOD, _("落款")) if body or day else (LEFT_OUT, _("签名不公开"))
+    names = [column.name for column in reading.item.schema.fields]
+    if "发布" in names and bodies:
+        reading.fields["发布"] = "、".join(body for _place, body in bodies)
+        for place, body in bodies:
+            reading.note(place, "发布", body)
+    # Only a document that is dated by nothing but its issue, like a notice, has the day of its signature.
+    if signed and reading.item.schema.name_of("date") == "日期":
+        reading.quote(signed[0], "日期", signed[1].isoformat())
+    return signed
+
+
+def _signature(text: str) -> tuple[str, str] | None:
+    """Return the body and the day of a line that has nothing else; both are empty for signers."""
+    if is_signers(text):
+        return "", ""
+    day = DAY.search(text)
+    if day and text[day.end() :].strip():
+        return None
+    body = _SEAL.sub("", normalise_label(text[: day.start()] if day else text))
+    if body and not _ORGANISATION.fullmatch(body):
+        return None
+    return body, day[0] if day else ""
+
+
+def take_dates(reading: DocumentReading, signed: tuple[int, date] | None) -> None:
+    """Take a date from a clause that names its field: 自 2026 年 12 月 10 日起施行."""
+    columns = [column for column in reading.item.schema.fields if column.type == "date"]
+    main = reading.item.schema.name_of("date")
+    stated: dict[str, dict[date, int]] = {}
+    others: list[tuple[int, date | None]] = []
+    for place, line in reading.paragraphs():
+        is_dated = any(
+            name == column.name for name, _text in reading.gave.get(place, ()) for column in columns
+        )
+        if line.cells or place in reading.fates or is_dated:
+            continue
+        for sentence in _SENTENCE.split(line.text):
+            for clause in _CLAUSE.split(sentence):
+                days = DAY.findall(clause)
+                named = _named(columns, clause)
+                if not named and len(DAY.findall(sentence)) == 1:
+                    named = [name for name in _named(columns, sentence) if name == main]
+                for words in days:
+                    if _is_cited(sentence, clause, words) or (
+                        main in named and re.search("[将拟]于", clause)
+                    ):
+                        # It is no candidate, and the day of the signature is then no safe guess either.
+                        others.append((place, None))
+                        continue
+                    name = named[0] if len(days) == len(named) == 1 else ""
+                    day = day_in(words, signed[1] if signed and name == main else None)
+                    if name and day:
+                        stated.setdefault(name, {}).setdefault(day, place)
+                    else:
+                        others.append((place, day))
+    for name, found in stated.items():
+        if len(found) == 1:
+            ((day, place),) = found.items()
+            reading.quote(place, name, day.isoformat())
+    candidates = [*others, *([signed] if signed else [])]
+    if main and main not in stated and len({day for _place, day in candidates}) == 1:
+        place, day = candidates[0]
+        if day and reading.quote(place, main, day.isoformat()):
+            message = _("原文没有写明「{field}」，先填了文中的 {day}。请核对")
+            reading.remarks.append(message.format(field=main, day=day.isoformat()))
+
+
+def _is_cited(sentence: str, clause: str, words: str) -> bool:
+    """Return whether a day is that of another event, or of a paper that the text cites or repeals."""
+    before, _words, after = clause.partition(words)
+    is_repealed = re.match(r"[^起]{0,12}的", after) and re.search("废止|作废|失效", sentence)
+    is_other = is_of_other_event(sentence.partition(words)[0]) or is_of_other_event(after.partition("了")[0])
+    return bool(is_repealed or is_other or _CITING.search(before))
+
+
+def _named(columns: Sequence[Field], clause: str) -> list[str]:
+    stems = {column.name: label_stem(column.name) for column in columns}
+    return [
+        name
+        for name, stem in stems.items()
+        if (_EVENTS[stem].search(clause) if stem in _EVENTS else stem in clause)
+    ]

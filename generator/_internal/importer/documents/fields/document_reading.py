@@ -1,0 +1,74 @@
+"""The state of a text while its blocks are assigned to fields."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, field
+
+from generator._internal.importer.documents.document_yaml import field_name
+from generator._internal.importer.documents.reading.text_blocks import Block, Paragraph
+from generator._internal.model.item import DisclosureItem
+
+
+@dataclass(slots=True)
+class DocumentReading:
+    """The fields read so far, and what became of each block, by its index.
+
+    ``went`` lists the fields that hold all that a block says; ``gave`` has each field with the value that it
+    got from a block, even from a few words of it. ``fates`` has fate and reason of other blocks,
+    ``lengths`` the number of rows added to each list.
+    """
+
+    item: DisclosureItem
+    blocks: Sequence[Block]
+    fields: dict[str, str] = field(default_factory=dict)
+    went: dict[int, list[str]] = field(default_factory=dict)
+    rows: dict[tuple[int, int], list[str]] = field(default_factory=dict)
+    remarks: list[str] = field(default_factory=list)
+    gave: dict[int, list[tuple[str, str]]] = field(default_factory=dict)
+    fates: dict[int, tuple[str, str]] = field(default_factory=dict)
+    lengths: dict[str, int] = field(default_factory=dict)
+
+    def put(self, place: int, name: str, text: str) -> bool:
+        """Fill a field with all of block ``place`` unless it has a value; return whether it was filled."""
+        if not self.quote(place, name, text):
+            return False
+        self.went.setdefault(place, []).append(name)
+        return True
+
+    def quote(self, place: int, name: str, text: str) -> bool:
+        """Fill a field with some words of a block, which stays open; return whether it was filled."""
+        if not text.strip() or self.fields.get(name):
+            return False
+        self.fields[name] = text
+        self.note(place, name, text)
+        return True
+
+    def note(self, place: int, name: str, text: str) -> None:
+        """Record that a field or a list got ``text`` from a block."""
+        self.gave.setdefault(place, []).append((name, text))
+
+    def append(self, place: int, name: str, text: str) -> None:
+        """Add a block to a field of several lines."""
+        self.fields[name] = "\n".join(filter(None, (self.fields.get(name), text)))
+        self.note(place, name, text)
+        self.went.setdefault(place, []).append(name)
+
+    def add_row(self, place: int, part: str, cells: Mapping[str, str]) -> None:
+        """Add a row that comes from a block to a list."""
+        number = self.lengths.get(part, 0)
+        self.lengths[part] = number + 1
+        for name, text in cells.items():
+            self.fields[field_name(part, number, name)] = text
+            self.note(place, part, text)
+        self.went.setdefault(place, []).append(part)
+
+    def paragraphs(self) -> Iterator[tuple[int, Paragraph]]:
+        """Yield all lines of text."""
+        yield from ((n, block) for n, block in enumerate(self.blocks) if isinstance(block, Paragraph))
+
+    def open_lines(self) -> Iterator[tuple[int, Paragraph]]:
+        """Yield the lines that have no fate yet."""
+        for place, line in self.paragraphs():
+            if place not in self.went and place not in self.fates:
+                yield place, line

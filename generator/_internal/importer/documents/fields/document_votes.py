@@ -1,0 +1,279 @@
+"""Copies the numbers of voters, votes and seats that a text states into the document's lists."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass
+from datetime import date
+
+from generator._internal.formats.cells.numerals import read_sum
+from generator._internal.importer.documents.document_fields import day_of, tidy_fields
+from generator._internal.importer.documents.document_yaml import field_name, rows_of
+from generator._internal.importer.documents.fields.document_candidates import round_at
+from generator._internal.importer.documents.fields.document_dates import DAY, day_in
+from generator._internal.importer.documents.fields.document_reading import DocumentReading
+from generator._internal.importer.documents.fields.other_events import is_of_other_event, words_before
+from generator._internal.importer.documents.reading.text_blocks import Paragraph
+from generator._internal.messages import _
+from generator._internal.model.item import TableSchema
+from generator._internal.system.lazy_regex import lazy_regex
+
+# A text must state at least this many counts to fill a list of votes.
+_LEAST_COUNTS = 2
+_MOST_QUOTED = 12
+# How minutes and reports word a count, by the role of its column.
+_WORDS = {
+    "yes": ("赞成",),
+    "no": ("不同意", "不赞成"),
+    "members": ("应出席", "应参加", "应参会"),
+    "present": ("实际到会", "实际出席", "实际参加", "实出席", "实参加", "到会", "出席"),
+    "registered": ("应到选民", "登记的选民", "共有选民"),
+    "voted": ("实到选民",),
+}
+# Only these words may stand between a name and its count: 同意由张某等3人办理 is no vote.
+_BETWEEN = "(?:的|[村居选]民|代表|党员|成员|会议?|人员|副?主任|委员|选?票|[人户总数共计有为是、]){0,8}"
+_COUNT = r"[0-9]{1,3}(?:[,，\s][0-9]{3})+|[0-9]+|[零一二两三四五六七八九十百千]+"
+_BARE = r"(?:[0-9]{1,3}(?:,[0-9]{3})+|[0-9]+)(?![0-9%]|[.,，\s][0-9])"
+# What may be left of a line whose counts were taken, without anything being lost.
+_FILLING = lazy_regex(r"(?:参[加会]|出席|到会|表决|投票)(?:人员|人数|情况|结果)|其中|[\W_]")
+_FAILED = lazy_regex("(?:未|没有?|不)(?:能|予以?|获得?|被|有){0,2}(?:表决|审议)?通过|否决(?!权)")
+# 通过 also means "by means of", but not at the end of a clause or behind a word of voting.
+_PASSED = lazy_regex(r"通过(?=[，。；,;）)\s]|$)|(?:表决|审议|一致|全票|举手|鼓掌)通过")
+_UNANIMOUS = lazy_regex("(?:一致|全票|全体|全部)(?:表决|举手)?(?:通过|同意|赞成)|无异议")
+_MOTION = lazy_regex(
+    r"(?:议题|议案|事项)\s*[一二三四五六七八九十\d]|[(（]?[一二三四五六七八九十\d]{1,2}[、.．)）](?!\d)"
+)
+
+
+def take_votes(reading: DocumentReading) -> None:
+    """Take 应到 42 人、实到 38 人、同意 36 票 into a row of the list that has most of these columns.
+
+    A count that would be a guess stays empty, so that the check asks for it; a remark quotes the candidates.
+    """
+    # A row that has filled a field or a list is spent; a sentence may still hold counts.
+    texts = {n: line.text for n, line in reading.paragraphs() if not (line.cells and n in reading.went)}
+    # A list of one row for each person or group has no counts of the whole.
+    counted = {
+        part: _counts(schema, texts)
+        for part, schema in reading.item.parts.items()
+        if not schema.name_of("nominated")
+    }
+    part = max(counted, key=lambda candidate: len(counted[candidate]), default="")
+    if not part or len(counted[part]) < _LEAST_COUNTS:
+        return
+    schema, mentions, cells = reading.item.parts[part], counted[part], {}
+    rows = rows_of(reading.fields, part)
+    if rows:
+        # The attendance above a table of motions holds for each, unless its rows are meetings of their own.
+        own = {name for row in rows for name in row}
+        if not schema.name_of("present") or own & {schema.name_of("body"), schema.name_of("date")}:
+            return
+        attendance = {schema.name_of("members"), schema.name_of("present")} - own
+        mentions = {name: hits for name, hits in mentions.items() if name in attendance}
+        reading.remarks += [several_votes()] if len(rows) > 1 else []
+    day = day_of(reading.item, tidy_fields(reading.item, reading.fields))
+    doubts = doubtful_counts(reading, schema, mentions, day)
+    reading.remarks += [_question(part, why, names, mentions) for why, names in doubts.items()]
+    rests: dict[int, str] = {}
+    for name, hits in mentions.items():
+        for hit in () if any(name in names for names in doubts.values()) else hits:
+            cells[name] = hit.count
+            reading.note(hit.place, part, hit.count)
+            rests[hit.place] = rests.get(hit.place, texts[hit.place]).replace(hit.words, "", 1)
+    for place, rest in rests.items():
+        if not _FILLING.sub("", rest):
+            reading.went.setdefault(place, []).append(part)
+    cells |= {schema.name_of("date") or "": day.isoformat()} if day else {}
+    for column in schema.fields:
+        choices = [str(word) for word in column.constraints.get("enum", ())]
+        if column.role == "round" and column.is_required:
+            held = {round_at(reading, place, column) for place in rests}
+            cells[column.name] = held.pop() if len(held) == 1 else ""
+        elif column.role == "body":
+            # The lines of the counts know best who voted, then the title.
+            nearest = ([texts[place] for place in rests], list(texts.values())[:1], texts.values())
+            named = next(filter(None, (_named(choices, lines) for lines in nearest)), set())
+            cells |= {column.name: named.pop()} if len(named) == 1 else {}
+    # Without a cell there would be no row, and no question.
+    cells = cells if any(cells.values()) else {next(iter(mentions), ""): "？"}
+    for row in range(len(rows) or 1):
+        reading.fields |= {field_name(part, row, name): text for name, text in cells.items() if name}
+
+
+def _question(part: str, why: str, names: Sequence[str], mentions: Mentions) -> str:
+    hits = sorted((hit for name in names for hit in mentions[name]), key=lambda hit: (hit.place, hit.start))
+    words = "、".join(hit.words for hit in hits[:_MOST_QUOTED]) + "…" * (len(hits) > _MOST_QUOTED)
+    return _("{cells}没有填：{why}。原文写的是：{words}。请填上这一次的数").format(
+        cells="".join(f"「{part}.1.{name}」" for name in names), why=why, words=words
+    )
+
+
+def _named(words: Sequence[str], texts: Iterable[str]) -> set[str]:
+    joined = "\n".join(texts).replace("民代表大会", "民代表会议").replace("民大会", "民会议")
+    return set(re.findall("|".join(map(re.escape, sorted(words, key=len, reverse=True))), joined))
+
+
+def _counts(schema: TableSchema, texts: Mapping[int, str]) -> Mentions:
+    """Return the mentions of each integer column."""
+    columns = {
+        word: column.name
+        for column in schema.fields
+        if column.type == "integer"
+        for word in (column.name, *column.aliases, *_WORDS.get(column.role or "", ()))
+    }
+    if not columns:
+        return {}
+    names = "|".join(map(re.escape, sorted(columns, key=len, reverse=True)))
+    # One pattern, so that a number belongs to one name: 36票同意2票反对.
+    mention = re.compile(
+        rf"(?<![不未无])(?P<name>{names}){_BETWEEN}\s*"
+        rf"(?:[:：｜]?\s*(?P<count>{_COUNT})\s*[人名位票张户]|[:：｜]\s*(?P<bare>{_BARE}))"
+        rf"|(?:(?<![0-9.])(?P<ahead>{_COUNT})\s*[人票]|无人?|没有人?)(?P<behind>{names})(?!的)"
+    )
+    found: dict[str, list[CountMention]] = {}
+    for place, text in texts.items():
+        for match in mention.finditer(text):
+            count = re.sub(r"[,，\s]", "", match["count"] or match["bare"] or match["ahead"] or "0")
+            number = count if count.isascii() else read_sum(f"{count}元")
+            if number is not None:
+                hit = CountMention(place, match.start(), match[0], str(number).partition(".")[0])
+                found.setdefault(columns[match["name"] or match["behind"]], []).append(hit)
+    return found
+
+
+def take_seats(reading: DocumentReading) -> None:
+    """List the posts that candidates stood for, with the seats that the text gives each: 委员 3 名.
+
+    Where the text gives none, the number of elected candidates is used, with a warning.
+    """
+    parts = reading.item.parts
+    seats = next(((part, schema) for part, schema in parts.items() if schema.name_of("seats")), None)
+    candidates = next(((part, schema) for part, schema in parts.items() if schema.name_of("nominated")), None)
+    if seats is None or candidates is None or rows_of(reading.fields, seats[0]):
+        return
+    column_names = {role: seats[1].name_of(role) or "" for role in ("round", "post", "seats")}
+    candidate_columns = {role: candidates[1].name_of(role) or "" for role in ("round", "post")}
+    posts = dict.fromkeys(
+        (row.get(candidate_columns["round"], ""), row[candidate_columns["post"]])
+        for row in rows_of(reading.fields, candidates[0])
+        if row.get(candidate_columns["post"])
+    )
+    if not posts:
+        return
+    # Longest first: 副主任 ends with 主任.
+    words = "|".join(map(re.escape, sorted({post for _round, post in posts}, key=len, reverse=True)))
+    stated: dict[str, set[str]] = {}
+    for place, block in enumerate(reading.blocks):
+        text = block.text if isinstance(block, Paragraph) else ""
+        for match in re.finditer(rf"({words})\s*[:：]?\s*([0-9]+)\s*[名人]", text):
+            if is_of_other_event(words_before(reading, place, match.start())):
+                continue
+            stated.setdefault(match[1], set()).add(match[2])
+            reading.note(place, seats[0], match[2])
+    elected = _elected(candidates[1], rows_of(reading.fields, candidates[0]))
+    inferred = [post for _round, post in posts if post not in stated and post in elected]
+    if inferred:
+        message = _("没有写明应选几人的职务，先按当选的人数填了：{posts}。请核对")
+        reading.remarks.append(message.format(posts="、".join(inferred)))
+    for number, (round_, post) in enumerate(posts):
+        counts = stated.get(post, {elected.get(post, "")})
+        row = {"round": round_, "post": post, "seats": next(iter(counts)) if len(counts) == 1 else ""}
+        reading.fields |= {
+            field_name(seats[0], number, column_names[role]): text for role, text in row.items()
+        }
+
+
+def _elected(schema: TableSchema, rows: Sequence[Mapping[str, str]]) -> dict[str, str]:
+    """Return the number elected to each post, except for posts that need another round."""
+    post, round_, outcome = (schema.name_of(role) or "" for role in ("post", "round", "outcome"))
+    won, lost, *_open = map(str, schema.field_named(outcome).constraints["enum"])
+    found = {}
+    for name in {row.get(post, "") for row in rows}:
+        candidates = [row for row in rows if row.get(post, "") == name]
+        outcomes = [row.get(outcome, "") for row in candidates]
+        is_settled = set(outcomes) <= {won, lost, ""} and len({row.get(round_) for row in candidates}) == 1
+        if won in outcomes and is_settled:
+            found[name] = str(outcomes.count(won))
+    return found
+
+
+@dataclass(frozen=True, slots=True)
+class CountMention:
+    """A ``count`` in the ``words`` that begin at ``start`` of block ``place``."""
+
+    place: int
+    start: int
+    words: str
+    count: str
+
+
+Mentions = Mapping[str, Sequence[CountMention]]
+
+
+def doubtful_counts(
+    reading: DocumentReading, schema: TableSchema, mentions: Mentions, day: date | None
+) -> dict[str, list[str]]:
+    """Return the columns that must be asked for, by reason; the counts of one vote stand or fall together."""
+    tally = [name for role in ("yes", "no", "abstained") if (name := schema.name_of(role)) in mentions]
+    doubts: dict[str, list[str]] = {}
+    for names in ([name for name in tally if name], *([name] for name in mentions if name not in tally)):
+        hits = [hit for name in names for hit in mentions[name]]
+        is_vote = bool(names) and names[0] in tally
+        if any(_is_cited(reading, hit, day if is_vote else None) for hit in hits):
+            why = _("有的数像是另一次会议或选举的")
+        elif any(len({hit.count for hit in mentions[name]}) > 1 for name in names):
+            why = several_votes() if is_vote else _("同一项写了几个不同的数")
+        else:
+            why = _vote_doubt(reading, schema, mentions, hits) if is_vote else ""
+        if why:
+            doubts.setdefault(why, []).extend(names)
+    return doubts
+
+
+def several_votes() -> str:
+    """Return why two motions cannot be taken."""
+    return _("原文不止一次表决，而一份记录只存一项议题的表决，几项都要的请分成几份")
+
+
+def _is_cited(reading: DocumentReading, hit: CountMention, day: date | None) -> bool:
+    before = words_before(reading, hit.place, hit.start)
+    sentence = re.split("[。；;]", before)[-1]
+    named = [day_in(words, day) for words in DAY.findall(sentence)]
+    is_earlier = bool(day and named and day not in named and re.search("会议|大会|表决", sentence))
+    return is_of_other_event(before) or is_earlier
+
+
+def _vote_doubt(
+    reading: DocumentReading, schema: TableSchema, mentions: Mentions, hits: Sequence[CountMention]
+) -> str:
+    """Return what speaks against the only counts of a text being those of its only vote."""
+    yes, no, abstained, present = (
+        int(found[0].count) if (found := mentions.get(schema.name_of(role) or "")) else None
+        for role in ("yes", "no", "abstained", "present")
+    )
+    motion, voted, outcomes, is_unanimous = 0, set(), [], False
+    counted = {hit.place for hit in hits}
+    for place, line in reading.paragraphs():
+        # What an article says about passing is a rule, not an outcome.
+        if place not in counted and any(name in reading.item.parts for name in reading.went.get(place, ())):
+            continue
+        motion += bool(_MOTION.match(line.text))
+        voted |= {motion} if place in counted else set()
+        for clause in re.finditer("[^，。；,;]+", line.text):
+            if is_of_other_event(line.text[: clause.end()]):
+                continue
+            is_unanimous = is_unanimous or bool(_UNANIMOUS.search(clause[0]))
+            if _FAILED.search(clause[0]) or _PASSED.search(clause[0]) or _UNANIMOUS.search(clause[0]):
+                outcomes.append(not _FAILED.search(clause[0]))
+                voted.add(motion)
+    if len(voted - {0}) > 1 or len(set(outcomes)) > 1:
+        return several_votes()
+    cast = sum(filter(None, (yes, no, abstained)))
+    # Where two bodies attended, the vote may be that of either.
+    if any(int(hit.count) == cast for hit in mentions.get(schema.name_of("present") or "", ())):
+        present = cast
+    if present is not None and (cast > present or (cast < present and None not in (yes, no, abstained))):
+        return _("票数加起来和实到的 {present} 人对不上").format(present=present)
+    is_contrary = bool(outcomes) and yes is not None and present and outcomes[0] != (yes * 2 > present)
+    return _("票数和原文写的结果对不上") if is_contrary or (is_unanimous and (no or abstained)) else ""

@@ -1,0 +1,174 @@
+"""Assigns the paragraphs and tables of a text to the fields of a document."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+
+from generator._internal.formats.cells.normalise_label import normalise_label
+from generator._internal.importer.documents.document_fields import tidy_fields
+from generator._internal.importer.documents.fields.document_account import (
+    LEFT_OUT,
+    OPEN,
+    TAKEN,
+    UNDERSTOOD,
+    SourceLine,
+    text_field_of,
+)
+from generator._internal.importer.documents.fields.document_articles import is_article, take_articles
+from generator._internal.importer.documents.fields.document_candidates import (
+    doubt_unread_candidates,
+    take_candidates,
+    take_outcomes,
+)
+from generator._internal.importer.documents.fields.document_dates import (
+    is_signers,
+    take_dates,
+    take_signature,
+)
+from generator._internal.importer.documents.fields.document_labels import is_form, take_labels
+from generator._internal.importer.documents.fields.document_reading import DocumentReading
+from generator._internal.importer.documents.fields.document_votes import take_seats, take_votes
+from generator._internal.importer.documents.fields.list_tables import take_list_table
+from generator._internal.importer.documents.reading.text_blocks import (
+    Block,
+    DocumentTable,
+    Omission,
+    Paragraph,
+    row_text,
+)
+from generator._internal.importer.documents.statements.read_statement import take_statement
+from generator._internal.messages import _
+from generator._internal.model.item import DisclosureItem
+from generator._internal.model.period import Period
+from generator._internal.system.lazy_regex import lazy_regex
+
+_TITLE_LENGTH = 60
+_ISSUE = lazy_regex(r"[(（]?\s*第\s*\w{1,4}\s*号\s*[)）]?")
+_PERSONS = lazy_regex("姓名|户主|身份证")
+
+
+@dataclass(frozen=True, slots=True)
+class RecognisedDocument:
+    """The fields found in a text, the fate of each line, and warnings for the clerk.
+
+    ``period`` is the one that a statement names.
+    """
+
+    fields: Mapping[str, str]
+    lines: tuple[SourceLine, ...]
+    remarks: tuple[str, ...] = ()
+    period: Period | None = None
+
+
+def recognise_document(item: DisclosureItem, blocks: Sequence[Block]) -> RecognisedDocument:
+    """Return the fields of ``item`` that ``blocks`` state; what had to be inferred is among the remarks."""
+    lines: list[Block] = []
+    tables: dict[int, DocumentTable] = {}
+    for block in blocks:
+        if isinstance(block, DocumentTable):
+            tables[len(lines)] = block
+            lines += [Paragraph(row_text(row), cells=row) for row in block.rows]
+        else:
+            lines.append(block)
+    reading = DocumentReading(item, lines)
+    reading.fates |= {place: (UNDERSTOOD, "") for place, line in reading.paragraphs() if not line.text}
+    is_statement, period = take_statement(reading, tables)
+    if not is_statement:
+        _take_text(reading, tables)
+    shown = [place for place, line in enumerate(lines) if not isinstance(line, Paragraph) or line.text]
+    account = tuple(_line(reading, place, number) for number, place in enumerate(shown, 1))
+    return RecognisedDocument(tidy_fields(item, reading.fields), account, tuple(reading.remarks), period)
+
+
+def _take_text(reading: DocumentReading, tables: Mapping[int, DocumentTable]) -> None:
+    forms: set[int] = set()
+    for first, table in tables.items():
+        take_list_table(reading, table, first)
+        places = range(first, first + len(table.rows))
+        rest = [place for place, _line in reading.open_lines() if place in places]
+        is_of_persons = any(_PERSONS.search(normalise_label(text)) for row in table.rows[:2] for text in row)
+        if is_form(reading.item, table.rows):
+            forms.update(rest)
+        elif is_of_persons and not any(place in reading.went for place in places):
+            # Running text is public for good, and a list of persons must not be.
+            reading.fates |= dict.fromkeys(rest, (OPEN, _("像是名单：名单请单独导入，到期才能撤下")))
+    take_candidates(reading)
+    signed = take_signature(reading)
+    take_labels(reading, forms, signed[1] if signed else None)
+    _take_title(reading)
+    take_dates(reading, signed)
+    for place, line in list(reading.open_lines()):
+        if is_signers(line.text) and not _is_required(reading.item, text_field_of(reading.item)):
+            reading.fates[place] = (LEFT_OUT, _("签名不公开"))
+    take_articles(reading)
+    _take_enum_values(reading)
+    take_votes(reading)
+    take_outcomes(reading)
+    take_seats(reading)
+    doubt_unread_candidates(reading)
+    _take_remaining_text(reading)
+
+
+def _line(reading: DocumentReading, place: int, number: int) -> SourceLine:
+    block = reading.blocks[place]
+    if not isinstance(block, Paragraph):
+        is_open = isinstance(block, Omission) and block.may_matter
+        fate, why = (OPEN, _("读不出里面的字")) if is_open else (LEFT_OUT, _("不算正文"))
+        text = _("（{basis}）").format(basis=getattr(block, "what", ""))
+        return SourceLine(text, (), fate, why, number, is_text=False)
+    values = tuple(reading.gave.get(place, ()))
+    fields = tuple(dict.fromkeys([*(name for name, _text in values), *reading.went.get(place, ())]))
+    fate, why = reading.fates.get(place, (TAKEN if place in reading.went else OPEN, ""))
+    if fields and place in reading.fates and fate != OPEN:
+        fate, why = TAKEN, ""
+    return SourceLine(block.text, fields, fate, why, number, values, is_row=bool(block.cells))
+
+
+def _take_title(reading: DocumentReading) -> None:
+    lead, lines = reading.item.schema.name_of("lead"), list(reading.open_lines())
+    if not lead or not lines:
+        return
+    place, line = lines[0]
+    is_short = len(line.text) <= _TITLE_LENGTH and not line.text.endswith(("。", "：", "；"))
+    if not is_short or line.is_numbered or line.cells or is_article(line.text):
+        return
+    if reading.fields.get(lead):
+        if place == next(reading.paragraphs())[0] and not re.search("[，：:]", line.text):
+            reading.fates[place] = (UNDERSTOOD, _("标题"))
+        return
+    reading.put(place, lead, line.text)
+    for after, issue in lines[1:2]:
+        # A title may run on in a second line: 某村村民委员会, then 关于停水的通知.
+        runs_on = line.text.endswith(("委员会", "合作社")) and re.fullmatch(r"[^，。：]{2,30}", issue.text)
+        is_short = len(line.text + issue.text) <= _TITLE_LENGTH and not is_article(issue.text)
+        if is_short and not issue.cells and (runs_on or _ISSUE.fullmatch(issue.text)):
+            reading.fields[lead] += issue.text
+            reading.note(after, lead, issue.text)
+            reading.went[after] = [lead]
+
+
+def _take_enum_values(reading: DocumentReading) -> None:
+    """Take an enum value where the title names exactly one; the kind of an election also from its text."""
+    title = reading.fields.get(reading.item.schema.name_of("lead") or "", "")
+    whole = "\n".join(line.text for _place, line in reading.paragraphs())
+    for column in reading.item.schema.fields:
+        words = [str(word) for word in column.constraints.get("enum", ()) if len(str(word)) > 1]
+        named = [word for word in words if word in title]
+        if not named and column.role == "kind" and reading.item.layout == "election":
+            named = [word for word in words if word in whole]
+        if column.is_required and len(named) == 1:
+            reading.fields.setdefault(column.name, named[0])
+
+
+def _take_remaining_text(reading: DocumentReading) -> None:
+    """Add the open lines to the running text; rows of tables only where that text is the document's body."""
+    name = text_field_of(reading.item)
+    for place, line in list(reading.open_lines()) if name else ():
+        if not line.cells or _is_required(reading.item, name):
+            reading.append(place, name, line.text)
+
+
+def _is_required(item: DisclosureItem, name: str) -> bool:
+    return bool(name) and item.schema.field_named(name).is_required

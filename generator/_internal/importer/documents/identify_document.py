@@ -1,0 +1,173 @@
+"""Tells a document from a table, and finds its item and village from its first lines and its file name."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping, Sequence
+from pathlib import PurePath
+
+from generator._internal.formats.cells.grid import Workbook
+from generator._internal.importer.documents.reading.text_blocks import Block, DocumentTable, Paragraph
+from generator._internal.importer.documents.reading.text_source import SourceError, read_source
+from generator._internal.importer.documents.statements.read_statement import (
+    INTERIM,
+    statement_period,
+    statement_titled,
+)
+from generator._internal.importer.documents.statements.statement_rows import sides_of
+from generator._internal.importer.recognise.identity.table_identity import (
+    CountyIndex,
+    UnidentifiedTableError,
+    item_of,
+    villages_in,
+)
+from generator._internal.model.period import Period
+from generator._internal.model.village import Village
+from generator._internal.system.lazy_regex import lazy_regex
+
+# Title words that identify a document besides its item's title, the most specific first.
+_TITLE_WORDS: Mapping[str, tuple[str, ...]] = {
+    "village_rules": ("村规民约", "居民公约", "村民公约"),
+    "election": ("选举结果", "当选", "补选", "罢免", "换届"),
+    "meeting": ("会议记录", "会议纪要", "会议决议", "会议决定", "大会决议"),
+    "notice": ("通知", "公告", "通告", "启事", "提醒", "告知书", "倡议书"),
+}
+_FIRST_LINES = 6
+_WORD, _PLAIN = (".docx", ".docm", ".doc", ".wps"), (".txt", ".md")
+_RESULT = lazy_regex(r"得票|赞成票|当选为|有效票|收回选票|\d\s*票")
+_OF_TABLES = lazy_regex("金额|收入|支出|元|姓名|户主|数量")
+_DELIMITED = lazy_regex(r"(?<!\d)[,;|]|[,;|](?!\d{3}\D)")
+
+
+def identify_document(
+    name: str, blocks: Sequence[Block], county_index: CountyIndex
+) -> tuple[str, Village | None]:
+    """Return the name of a text's item ("" if unknown) and its village, or None."""
+    lines = [block.text for block in blocks if isinstance(block, Paragraph)]
+    texts = [*_titles(blocks), PurePath(name).stem]
+    villages = {
+        named.slug: named for text in [*texts, *lines[-3:]] for named in villages_in(county_index, text)
+    }
+    # The township that a village's text names, as where it is filed, is not its author.
+    villages = {s: v for s, v in villages.items() if v.kind in ("village", "community")} or villages
+    village = next(iter(villages.values())) if len(villages) == 1 else None
+    documents = {name: versions for name, versions in county_index.items.items() if versions[-1].is_document}
+    titled = [text for text in texts if statement_titled(text) and text not in lines][:1]
+    item = _item(
+        [*lines[:_FIRST_LINES], *titled, PurePath(name).stem], CountyIndex(documents, county_index.villages)
+    )
+    cells = [" ".join(row) for block in blocks if isinstance(block, DocumentTable) for row in block.rows]
+    whole = "\n".join([*lines, *cells])
+    if item == "notice" and "election" in documents and "选举" in "".join(texts) and _RESULT.search(whole):
+        item = "election"
+    elif item == "election" and "notice" in documents and not _RESULT.search(whole):
+        is_notice = any(line.endswith(_TITLE_WORDS["notice"]) and "结果" not in line for line in lines[:1])
+        item = "notice" if is_notice and not re.search("当选|选举日[:：]", whole) else item
+    return item_for_period(item, period_named(name, blocks), county_index), village
+
+
+def period_named(name: str, blocks: Sequence[Block]) -> Period | None:
+    """Return the period that the titles of a text name, or else the name of its file.
+
+    Only a statement is for part of a year: the dates in a plan are those of its meetings.
+    """
+    titles, stem = _titles(blocks), PurePath(name).stem
+    has_heading = any(sides_of(row) for b in blocks if isinstance(b, DocumentTable) for row in b.rows[:10])
+    in_name = statement_period([stem])
+    if has_heading and any(map(statement_titled, (*titles, stem))):
+        return statement_period(titles) or (in_name if in_name and in_name.kind != "day" else None)
+    named = (statement_period(titles[:1]), in_name)
+    return next((period for period in named if period and period.kind == "year"), None)
+
+
+def item_for_period(item: str, period: Period | None, county_index: CountyIndex) -> str:
+    """Return the item of a statement for part of a year where ``period`` is one, else ``item``."""
+    if period is None or INTERIM.get(item) not in county_index.items:
+        return item
+    # A balance on the last day of the year is the year's, whatever its title says.
+    is_year_end = item == "balance_sheet" and (period.end.month, period.end.day) == (12, 31)
+    return item if period.kind == "year" or is_year_end else INTERIM[item]
+
+
+def _titles(blocks: Sequence[Block]) -> list[str]:
+    """Return the first paragraphs, and the cells that stand above a statement's heading."""
+    texts = [block.text for block in blocks if isinstance(block, Paragraph)][:_FIRST_LINES]
+    for place, block in enumerate(blocks[:_FIRST_LINES]):
+        rows = block.rows[:_FIRST_LINES] if isinstance(block, DocumentTable) else ()
+        heading = next((number for number, row in enumerate(rows) if sides_of(row)), None)
+        if heading is not None:
+            above = [text for row in rows[:heading] for text in row if text]
+            return [*(block.text for block in blocks[:place] if isinstance(block, Paragraph)), *above]
+    return texts
+
+
+def _item(texts: Sequence[str], documents: CountyIndex) -> str:
+    for text in texts:
+        if "notice" in documents.items and re.search("关于.*通知$", text):
+            return "notice"
+        for item, words in _TITLE_WORDS.items():
+            if item in documents.items and any(word in text for word in words):
+                return item
+        if statement_titled(text) in documents.items:
+            return statement_titled(text)
+        try:
+            return item_of(documents, [text])[0]
+        except UnidentifiedTableError:
+            continue
+    return ""
+
+
+def is_document_text(name: str, content: bytes, county_index: CountyIndex, item: str = "") -> bool:
+    """Return whether a Word or text file is a document, and not a ledger or list; ``item`` is given."""
+    suffix = PurePath(name).suffix.lower()
+    if suffix not in (*_WORD, *_PLAIN):
+        return False
+    try:
+        blocks = read_source(name, content)
+    except SourceError:
+        return suffix in _WORD
+    lines = [block.text for block in blocks if isinstance(block, Paragraph)]
+    delimited = [line for line in lines if _DELIMITED.search(line) and "。" not in line]
+    is_delimited = suffix in _PLAIN and len(delimited) > 1
+    if not is_delimited and not any(isinstance(block, DocumentTable) for block in blocks):
+        return bool(blocks) or suffix in _WORD
+    if item in county_index.items:
+        return county_index.items[item][-1].is_document and not is_delimited
+    found = identify_document(name, blocks, county_index)[0]
+    if is_delimited:
+        return False
+    if not found:
+        return _is_letter(blocks) and not _names_table(lines[:2], county_index)
+    if any(re.search("通[知告]$", line) for line in lines[:2]):
+        return True
+    has_prose = any(line.endswith(("。", "：")) for line in lines)
+    return not _names_table(lines[:2], county_index) and (found != "notice" or has_prose)
+
+
+def _is_letter(blocks: Sequence[Block]) -> bool:
+    """Return whether sentences lead up to the first table, and that is about neither money nor persons."""
+    first, table = next((n, block) for n, block in enumerate(blocks) if isinstance(block, DocumentTable))
+    has_prose = any(isinstance(b, Paragraph) and b.text.endswith(("。", "：")) for b in blocks[:first])
+    return has_prose and not any(_OF_TABLES.search(text) for row in table.rows[:2] for text in row)
+
+
+def _names_table(titles: Sequence[str], county_index: CountyIndex) -> bool:
+    """Return whether the longest name of an item in the titles is that of a table."""
+    named = [
+        (len(word), not item.is_document)
+        for *_earlier, item in county_index.items.values()
+        for word in (item.title, *item.called, *item.schemes.values())
+        if any(word in title for title in titles)
+    ]
+    return max(named, default=(0, False))[1]
+
+
+def statement_sheets(book: Workbook) -> list[str]:
+    """Return the visible sheets of a workbook that are statements, by their titles and headings."""
+    names = []
+    for grid in book.grids:
+        top = [[cell.text for cell in row] for row in grid.rows[:_FIRST_LINES]]
+        is_titled = any(statement_titled(text) for text in (grid.name, *(t for row in top for t in row)))
+        if is_titled and not grid.is_hidden and any(map(sides_of, top)):
+            names.append(grid.name)
+    return names

@@ -1,0 +1,265 @@
+"""Imports the documents among a clerk's files, and hands the other files to the importer of tables."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from datetime import date
+
+from generator._internal.config.county_config import CountyConfig, printable
+from generator._internal.importer.cell_findings import CellFinding
+from generator._internal.importer.documents.check_document import DocumentDraft, check_document, masked_draft
+from generator._internal.importer.documents.document_fields import tidy_fields
+from generator._internal.importer.documents.document_yaml import field_name, given_name, rows_of
+from generator._internal.importer.documents.fields.document_account import (
+    OPEN,
+    SourceLine,
+    settled_lines,
+    with_lines,
+)
+from generator._internal.importer.documents.fields.document_period import (
+    filed_period,
+    is_interim,
+    with_closing_day,
+)
+from generator._internal.importer.documents.fields.recognise_document import recognise_document
+from generator._internal.importer.documents.identify_document import (
+    identify_document,
+    is_document_text,
+    item_for_period,
+    period_named,
+    statement_sheets,
+)
+from generator._internal.importer.documents.reading.text_source import SourceError, read_source
+from generator._internal.importer.import_results import (
+    HELD,
+    REPLACED,
+    ImportedDocument,
+    ImportedTable,
+    ImportReport,
+)
+from generator._internal.importer.import_tables import ImportOptions, import_tables
+from generator._internal.importer.recognise.identity.table_identity import CountyIndex
+from generator._internal.importer.write.import_target import DIFFERENT, SAME, is_outside
+from generator._internal.importer.write.masked_wording import masked_finding
+from generator._internal.importer.write.register_entry import open_finding, register_line_text, register_path
+from generator._internal.model.finding import Finding, Place
+from generator._internal.model.item import DisclosureItem
+from generator._internal.model.period import Period
+from generator._internal.records.find_files import County
+from generator._internal.system.atomic_write import write_atomic
+
+_NONE = "无"
+
+
+@dataclass(frozen=True, slots=True)
+class LineChoices:
+    """The numbers of the open lines that the clerk leaves out, and of those that she keeps as they are."""
+
+    left_out: frozenset[int] = frozenset()
+    kept: frozenset[int] = frozenset()
+
+
+@dataclass(slots=True)
+class DocumentImport:
+    """The settings of one import, and its report so far."""
+
+    config: CountyConfig
+    county: County
+    options: ImportOptions
+    as_of: date
+    choices: LineChoices = field(default_factory=LineChoices)
+    report: ImportReport = field(default_factory=ImportReport)
+
+    @property
+    def county_index(self) -> CountyIndex:
+        """Return the county's items and villages."""
+        return CountyIndex(self.config.catalogue.versions, self.county.villages)
+
+
+def import_documents(sources: Iterable[tuple[str, bytes | Finding]], run: DocumentImport) -> ImportReport:
+    """Import tables and documents; a document is written only when nothing in it is open."""
+    texts: list[tuple[str, bytes, str]] = []
+    others: list[tuple[str, bytes | Finding]] = []
+    for name, content in sources:
+        file = printable(name)
+        if isinstance(content, bytes) and is_document_text(
+            file, content, run.county_index, run.options.asked.item
+        ):
+            texts.append((file, content, ""))
+        else:
+            others.append((name, content))
+    run.report = import_tables(others, run.config, run.options, run.as_of, run.county)
+    for name, content in others:
+        if isinstance(content, bytes):
+            sheets = _document_sheets(printable(name), run)
+            texts += [(printable(name), content, sheet) for sheet in sheets]
+    for file, content, sheet in texts:
+        remarks = _import_one(file, content, sheet, run)
+        run.report.remarks += [(file, replace(remark, sheet=sheet)) for remark in remarks]
+    return run.report
+
+
+def _document_sheets(file: str, run: DocumentImport) -> list[str]:
+    """Return the sheets of a workbook that are documents, "" for all as one, and withdraw their findings."""
+    report, book = run.report, run.report.books.get(file)
+    taken = {sheet for table in report.placed for source, sheet in table.sheets if source == file}
+    sheets = [s for s in (statement_sheets(book) if book else ()) if run.options.asked.sheet in ("", s)]
+    sheets = [sheet for sheet in sheets if sheet not in taken]
+    refused = [r.sheet for f, r in report.remarks if f == file and r.finding.code == "sheet-item-document"]
+    if not sheets and refused and not taken:
+        sheets = [run.options.asked.sheet]
+    elif taken:
+        sheets = list(dict.fromkeys([*sheets, *refused]))
+
+    def is_read(source: str, sheet: str) -> bool:
+        return source == file and bool(sheets) and (sheet in sheets or "" in sheets or not (sheet or taken))
+
+    report.remarks = [(f, remark) for f, remark in report.remarks if not is_read(f, remark.sheet)]
+    report.skipped = [(f, skipped) for f, skipped in report.skipped if not is_read(f, skipped.sheet)]
+    report.account = [(f, span) for f, span in report.account if not is_read(f, span.sheet)]
+    return sheets
+
+
+def _import_one(file: str, content: bytes, sheet: str, run: DocumentImport) -> list[CellFinding]:
+    def refusal(code: str, **facts: object) -> list[CellFinding]:
+        return [CellFinding(Finding.of(code, Place(file), **facts))]
+
+    try:
+        blocks = read_source(file, content, sheet)
+    except SourceError as problem:
+        return refusal("document-unread", reason=str(problem).rstrip("。"))
+    asked, index = run.options.files.get(file, run.options.asked), run.county_index
+    name, named = identify_document(file, blocks, index)
+    name = item_for_period(asked.item or name, asked.period or period_named(file, blocks), index)
+    village = asked.village or named
+    if not name:
+        return refusal("document-item-unknown")
+    item = index.items[name][-1]
+    if not item.is_document:
+        return refusal("document-no-table", item=item.title)
+    if village is None:
+        return refusal("sheet-village-absent")
+    titled = identify_document(file, blocks[:1], index)[1]
+    if titled is not None and titled != village and titled.kind in ("village", "community"):
+        return refusal("sheet-village-conflict", one=village.name, other=titled.name)
+    recognised = recognise_document(item, blocks)
+    if asked.period and recognised.period and asked.period.end != recognised.period.end:
+        return refusal("sheet-period-conflict", one=asked.period.title, other=recognised.period.title)
+    given = dict(run.options.confirmed.constants)
+    dropped = [key for key, text in given.items() if text == _NONE and _row_prefix(item, key)]
+    given = {key: text for key, text in given.items() if key not in dropped}
+    unknown = next((key for key in given if _form_name(item, key) is None), None)
+    if unknown is not None:
+        names = "、".join([*(column.name for column in item.schema.fields), *item.parts])
+        return refusal("document-field-unknown", item=item.title, name=unknown, names=names)
+    stated = asked.period or recognised.period or period_named(file, blocks)
+    fields = with_closing_day(
+        item, with_lines(item, recognised.fields, recognised.lines, run.choices.kept), stated
+    )
+    prefixes = tuple(_row_prefix(item, key) for key in dropped)
+    fields = {name: text for name, text in fields.items() if not name.startswith(prefixes)}
+    fields = tidy_fields(item, fields | {_form_name(item, key) or "": text for key, text in given.items()})
+    period = filed_period(item, fields, stated)
+    if asked.period is not None and item.period_kind is None and not is_interim(item):
+        period = asked.period
+    if period is None and item.period_kind is not None:
+        return refusal("sheet-period-absent", example=Period.holding(run.as_of, item.period_kind).text)
+    # Without its date a document is held anyway; the checks say so at that field.
+    period = period or Period.holding(run.as_of, "day")
+    lines = settled_lines(item, recognised.lines, fields, run.choices.left_out)
+    draft = DocumentDraft(village, index.governing(name, period) or item, period, asked.slug, fields, lines)
+    draft = masked_draft(draft, run.config, run.as_of) if run.options.masks_names else draft
+    table = check_document(draft, run.config, run.as_of, run.county).placed[0]
+    table.remarks += [
+        CellFinding(masked_finding(text, Place(file)), cell=name)
+        for name, text in draft.fields.items()
+        if text != fields[name]
+    ]
+    fields = dict(draft.fields)
+    table.file, table.draft = file, replace(table.draft, sheet=sheet)
+    table.remarks = list(map(_at_given_name, table.remarks))
+    table.remarks = list(_with_absent_lists(item, fields, table.remarks))
+    table.remarks += _choice_findings(file, recognised.lines, run.choices)
+    table.remarks += [
+        CellFinding(Finding.of("document-inferred", Place(file), what=remark))
+        for remark in recognised.remarks
+        if not any(f"「{key}」" in remark for key in given)
+        and not any(f"「{key}." in remark for key in dropped)
+    ]
+    _settle(table, run)
+    run.report.documents.append(ImportedDocument(table, fields, lines))
+    return table.remarks
+
+
+def _form_name(item: DisclosureItem, key: str) -> str | None:
+    """Return the form's name of 主持 or of 表决.1.应到, rows counting from 1; 表决.应到 is in the first."""
+    part, *rest = key.split(".")
+    if not rest:
+        return key if any(column.name == key for column in item.schema.fields) else None
+    row = rest[0] if len(rest) == 2 else "1"
+    is_known = part in item.parts and any(column.name == rest[-1] for column in item.parts[part].fields)
+    is_row = len(rest) <= 2 and row.isdecimal() and len(row) < 5 and int(row) > 0
+    return field_name(part, int(row) - 1, rest[-1]) if is_known and is_row else None
+
+
+def _row_prefix(item: DisclosureItem, key: str) -> str:
+    """Return how the form's names begin in the list 表决 or in its row 表决.2, "" for any other key."""
+    part, _dot, row = key.partition(".")
+    if part not in item.parts or (row and not (row.isdecimal() and len(row) < 5 and int(row) > 0)):
+        return ""
+    return field_name(part, int(row) - 1, "") if row else f"{part}."
+
+
+def _with_absent_lists(
+    item: DisclosureItem, fields: Mapping[str, str], remarks: Sequence[CellFinding]
+) -> Iterator[CellFinding]:
+    """Yield the findings; where a total fails for want of its list, say how to supply that."""
+    absent = {part: schema for part, schema in item.parts.items() if not rows_of(fields, part)}
+    told = set()
+    for remark in remarks:
+        part = str(remark.finding.facts.get("part")) if remark.finding.code == "part-totals" else ""
+        if part not in absent:
+            yield remark
+        elif part not in told:
+            told.add(part)
+            options = " ".join(f"--set {part}.1.{c.name}=…" for c in absent[part].fields if c.is_required)
+            finding = Finding.of("document-list-absent", remark.finding.place, part=part, options=options)
+            yield replace(remark, finding=finding)
+
+
+def _at_given_name(remark: CellFinding) -> CellFinding:
+    """Return a finding at the name that --set takes, which makes its column needless."""
+    place = replace(remark.finding.place, column=None) if remark.cell else remark.finding.place
+    return replace(remark, finding=replace(remark.finding, place=place), cell=given_name(remark.cell))
+
+
+def _choice_findings(file: str, lines: Sequence[SourceLine], choices: LineChoices) -> Iterator[CellFinding]:
+    """Yield an error for a choice without effect: she would believe a line left out that is published."""
+    open_numbers = {line.number for line in lines if line.fate == OPEN}
+    for number in sorted((choices.left_out | choices.kept) - open_numbers)[:1]:
+        yield CellFinding(Finding.of("document-line-unknown", Place(file), number=number))
+
+
+def _settle(table: ImportedTable, run: DocumentImport) -> None:
+    """Decide what becomes of a checked document, and write it."""
+    target, place = table.target, Place(table.target.shown)
+    earlier = next((d.table for d in run.report.documents if d.table.target.path == target.path), None)
+    if earlier is not None and earlier.is_sound:
+        facts = {"period": table.draft.period.title, "other": earlier.file}
+        table.remarks.append(CellFinding(Finding.of("sheet-twice", place, **facts)))
+    if is_outside(target.path, run.config.settings.content):
+        table.remarks.append(CellFinding(Finding.of("file-link", place)))
+    if any(remark.finding.is_error for remark in table.remarks):
+        table.state = HELD
+    elif table.state == REPLACED and not run.options.replaces:
+        table.state = DIFFERENT
+        table.remarks.append(CellFinding(Finding.of("document-differs", place, path=target.shown)))
+    if not table.is_sound:
+        return
+    if table.entry is not None:
+        table.register = register_line_text(table.entry)
+        shown = run.config.shown(register_path(table.draft, run.config))
+        table.remarks.append(CellFinding(open_finding(table.entry, shown)))
+    if run.options.writes and table.state != SAME:
+        write_atomic(target.path, target.content)

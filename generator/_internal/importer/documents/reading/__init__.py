@@ -1,0 +1,1 @@
+"""Reads a Word file, a text or a workbook as paragraphs and tables."""

@@ -1,0 +1,125 @@
+"""Reads the paragraphs and tables of a Word file, a text or a workbook, in their order."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from generator._internal.formats.cells.grid import Cell, Grid, Kind
+from generator._internal.formats.decode_text import decode_or_none
+from generator._internal.formats.office.zip_reader import UnpackError, ZipMembers
+from generator._internal.formats.text_piece import Limits
+from generator._internal.importer.documents.reading.text_blocks import (
+    Block,
+    DocumentTable,
+    Omission,
+    Paragraph,
+)
+from generator._internal.importer.documents.reading.word_body import BODY, read_word_body
+from generator._internal.importer.read.open_file import open_workbook
+from generator._internal.messages import _
+
+__all__ = ["Block", "DocumentTable", "Paragraph", "SourceError", "read_source"]
+
+_OLD_WORD = b"\xd0\xcf\x11\xe0"
+_SHEETS = (".xlsx", ".xlsm", ".xls", ".et", ".ods", ".csv", ".tsv")
+
+
+class SourceError(Exception):
+    """A file has no usable text; the message tells the clerk what to do."""
+
+
+def read_source(name: str, content: bytes, sheet: str = "") -> tuple[Block, ...]:
+    """Return the blocks of a file, of one ``sheet`` in it, or of a pasted text; raises SourceError."""
+    suffix = name[name.rfind(".") :].lower()
+    if suffix in _SHEETS:
+        return tuple(_sheet_blocks(name, content, sheet))
+    if content.startswith(b"PK"):
+        return _word_blocks(name, content)
+    if content.startswith(_OLD_WORD):
+        raise SourceError(
+            _("「{name}」是旧格式的 Word。请打开它，另存为 .docx 再放，或把文字复制了粘贴。").format(
+                name=name
+            )
+        )
+    text = decode_or_none(content)
+    if text is None or content.startswith(b"%PDF"):
+        raise SourceError(_("「{name}」里读不出文字。请把文字复制了粘贴，或一格一格填。").format(name=name))
+    return tuple(_text_blocks(text))
+
+
+def _text_blocks(text: str) -> Iterator[Block]:
+    """Yield lines as paragraphs; lines with tabs that follow each other are a table copied from a sheet."""
+    rows: list[tuple[str, ...]] = []
+    for line in [*text.replace("\r\n", "\n").replace("\r", "\n").split("\n"), ""]:
+        if "\t" in (line if rows else line.strip("\t ")):
+            rows.append(tuple(cell.strip() for cell in line.split("\t")))
+            continue
+        if rows:
+            yield DocumentTable(tuple(rows))
+            rows = []
+        if line.strip():
+            yield Paragraph(line.strip())
+
+
+def _sheet_blocks(name: str, content: bytes, sheet: str) -> Iterator[Block]:
+    book, remarks = open_workbook(content, name)
+    if not book.grids:
+        reasons = "；".join(remark.finding.message for remark in remarks)
+        raise SourceError(_("「{name}」打不开：{said}").format(name=name, said=reasons))
+    for grid in book.grids:
+        if grid.is_hidden and not sheet:
+            yield Omission(_("隐藏的工作表"))
+        elif sheet in ("", grid.name):
+            yield from grid_blocks(grid)
+
+
+def grid_blocks(grid: Grid) -> Iterator[Block]:
+    """Yield what a sheet shows: its titles as paragraphs, the rest as one table."""
+    texts = [[_cell(cell) for cell in row] for row in grid.rows]
+    unseen = [
+        (row, column)
+        for row, cells in enumerate(texts)
+        for column, text in enumerate(cells)
+        if text and _is_unseen(grid, row, column)
+    ]
+    for row, column in unseen:
+        texts[row][column] = ""
+    kept = [row for row, cells in enumerate(texts) if any(cells)]
+    for merge in grid.merges:
+        for row in range(merge.top + 1, min(merge.bottom + 1, len(texts))):
+            if merge.left < grid.width:
+                texts[row][merge.left] = texts[merge.top][merge.left]
+    while kept and sum(map(bool, texts[kept[0]])) == 1:
+        yield Paragraph("".join(texts[kept.pop(0)]))
+    exact = {
+        (number, column): cell.exact or f"{cell.number:f}"
+        for number, row in enumerate(kept)
+        for column, cell in enumerate(grid.rows[row])
+        if cell.is_rounded and texts[row][column] and (cell.exact or cell.number is not None)
+    }
+    if kept:
+        yield DocumentTable(tuple(tuple(texts[row]) for row in kept), grid.name, exact=exact)
+    if unseen:
+        yield Omission(_("隐藏或划掉的格子"))
+
+
+def _is_unseen(grid: Grid, row: int, column: int) -> bool:
+    is_hidden = row in grid.hidden_rows or column in grid.hidden_columns
+    return is_hidden or (row, column) in grid.struck or (row, column) in grid.unseen
+
+
+def _cell(cell: Cell) -> str:
+    if cell.kind in (Kind.ERROR, Kind.UNCOUNTED, Kind.LOST):
+        # Left empty, it would count as 0.
+        return cell.text or "#N/A"
+    return str(cell.day) if cell.day is not None else cell.text.strip()
+
+
+def _word_blocks(name: str, content: bytes) -> tuple[Block, ...]:
+    try:
+        package = ZipMembers(content, Limits())
+        if BODY not in package:
+            raise SourceError(_("「{name}」不是 Word 文件。").format(name=name))
+        return read_word_body(package)
+    except UnpackError:
+        raise SourceError(_("「{name}」坏了，或加了密码。请另存一份再放。").format(name=name)) from None

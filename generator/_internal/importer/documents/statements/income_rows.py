@@ -1,0 +1,145 @@
+"""Takes a 收益及收益分配表; each of its results must follow from the lines above it."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from decimal import Decimal
+
+from generator._internal.importer.documents.fields.document_account import LEFT_OUT, text_field_of
+from generator._internal.importer.documents.fields.document_reading import DocumentReading
+from generator._internal.importer.documents.statements.statement_rows import (
+    PERIOD,
+    YEAR,
+    ZERO,
+    StatementRow,
+    doubt,
+    doubt_sum,
+    understand,
+)
+from generator._internal.messages import _
+
+# Each result of the form, with what is added and what is deducted.
+_RESULTS = (
+    ("经营收益", ("经营收入", "投资收益", "补助收入"), ("经营支出", "税金及附加", "管理费用")),
+    ("收益总额", ("经营收益", "其他收入"), ("公益支出", "其他支出")),
+    ("净收益", ("收益总额",), ("所得税费用",)),
+    ("可分配收益", ("净收益", "年初未分配收益", "其他转入"), ()),
+    ("年末未分配收益", ("可分配收益",), ("提取公积公益金", "成员分配", "其他分配")),
+)
+_LINES = {name for result, added, deducted in _RESULTS for name in (result, *added, *deducted)}
+_SPELLINGS = {
+    "向成员分配": "成员分配",
+    "其他": "其他分配",
+    "所得税": "所得税费用",
+    "期末未分配收益": "年末未分配收益",
+    "本年收益": "净收益",
+}
+_TOTALS = {
+    "收入合计": ("经营收入", "投资收益", "补助收入", "其他收入"),
+    "支出合计": ("经营支出", "税金及附加", "管理费用", "公益支出", "其他支出", "所得税费用"),
+    "净收益": ("净收益",),
+}
+_PART = "收益"
+_COLUMNS = {PERIOD: ("本期数", "本期"), YEAR: ("本年累计", "本年累计")}
+
+
+def is_income(rows: Sequence[StatementRow]) -> bool:
+    """Return whether the rows are those of an income statement."""
+    return len({row.label for row in rows} & _LINES) > 2
+
+
+def take_income(reading: DocumentReading, rows: Sequence[StatementRow], columns: set[str]) -> None:
+    """Fill the year's fields, or the list of an interim statement, from the ``columns`` of this year."""
+    lines = _lines(reading, rows)
+    proved = {column: _proved(reading, lines, column) for column in (PERIOD, YEAR) if column in columns}
+    if _PART in reading.item.parts:
+        _take_interim(reading, rows, lines, proved)
+    elif proved:
+        _take_year(reading, rows, lines, YEAR if YEAR in proved else PERIOD, proved)
+    for row in rows:
+        if row.place not in reading.went and not any(row.amount(column) for column in proved):
+            if any(row.amounts.values()):
+                reading.fates.setdefault(row.place, (LEFT_OUT, _("只有以前的数")))
+            understand(reading, row.place, _("没有数的行"))
+
+
+def _lines(reading: DocumentReading, rows: Sequence[StatementRow]) -> dict[str, StatementRow]:
+    lines: dict[str, StatementRow] = {}
+    is_part = False
+    for row in rows:
+        name = _SPELLINGS.get(row.label, row.label)
+        is_known = name in _LINES and (name != "其他分配" or "可分配收益" in lines)
+        # Only the first of several parts says 其中.
+        is_part = row.prefix == "其中" or (is_part and not is_known)
+        if is_known and not is_part and name not in lines:
+            lines[name] = row
+        elif not is_part and (row.amount(PERIOD) or row.amount(YEAR)):
+            doubt(reading, row.place, _("「{label}」不是这张报表的项目").format(label=row.label))
+    return lines
+
+
+def _proved(reading: DocumentReading, lines: Mapping[str, StatementRow], column: str) -> dict[str, Decimal]:
+    """Return the amounts of a column; a line that the sheet omits has one only where a result proves it."""
+    amounts = {name: row.amount(column) for name, row in lines.items()}
+    unproved: dict[str, Decimal] = {}
+    for result, added, deducted in _RESULTS:
+        known = unproved | amounts
+        computed = sum((known.get(n, ZERO) for n in added), ZERO) - sum(known.get(n, ZERO) for n in deducted)
+        unproved |= {name: known.get(name, ZERO) for name in (*added, *deducted)} | {result: computed}
+        row = lines.get(result)
+        # A form for part of a year may leave the distribution empty.
+        if row is None or (column not in row.amounts and _PART in reading.item.parts and "分配" in result):
+            amounts.pop(result, None)
+        elif amounts[result] == computed:
+            amounts = unproved | amounts
+        else:
+            doubt_sum(reading, row, amounts[result], computed)
+    if "净收益" not in amounts:
+        last = max(row.place for row in lines.values()) if lines else 0
+        doubt(reading, last, _("下面没有「净收益」，没法核对"))
+    return amounts
+
+
+def _parts(rows: Sequence[StatementRow], lines: Mapping[str, StatementRow]) -> list[tuple[str, StatementRow]]:
+    """Return every row with the line that it is, or is a part of."""
+    names = {id(row): name for name, row in lines.items()}
+    found: list[tuple[str, StatementRow]] = []
+    for row in rows:
+        found.append((names.get(id(row), found[-1][0] if found else ""), row))
+    return found
+
+
+def _take_year(
+    reading: DocumentReading,
+    rows: Sequence[StatementRow],
+    lines: Mapping[str, StatementRow],
+    column: str,
+    proved: Mapping[str, Mapping[str, Decimal]],
+) -> None:
+    names = {field.name for field in reading.item.schema.fields}
+    reading.fields |= {
+        name: str(amount) for name, amount in proved[column].items() if name in names - set(lines)
+    }
+    text = text_field_of(reading.item)
+    for name, row in _parts(rows, lines):
+        if lines.get(name) is row and name in names:
+            reading.put(row.place, name, str(row.amount(column)))
+        elif text and row.amount(column) and row.place not in reading.fates:
+            reading.append(row.place, text, f"{name}其中：{row.label} {row.amount(column)} 元")
+
+
+def _take_interim(
+    reading: DocumentReading,
+    rows: Sequence[StatementRow],
+    lines: Mapping[str, StatementRow],
+    proved: Mapping[str, Mapping[str, Decimal]],
+) -> None:
+    for name, row in _parts(rows, lines):
+        is_line = lines.get(name) is row
+        cells = {_COLUMNS[column][0]: str(row.amounts[column]) for column in proved if column in row.amounts}
+        if cells and (is_line or row.place not in reading.fates):
+            reading.add_row(row.place, _PART, {"项目": name if is_line else f"其中：{row.label}", **cells})
+    for column, amounts in proved.items():
+        for total, names in _TOTALS.items():
+            amount = sum((amounts.get(name, ZERO) for name in names), ZERO)
+            reading.fields[f"{_COLUMNS[column][1]}{total}"] = str(amount)

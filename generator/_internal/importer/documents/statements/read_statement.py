@@ -1,0 +1,182 @@
+"""Finds a statement's heading, period, unit and owner, and has its rows taken."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import replace
+from datetime import date
+from decimal import Decimal
+
+from generator._internal.formats.cells.normalise_label import normalise_label
+from generator._internal.formats.cells.units import money_factor
+from generator._internal.importer.documents.fields.document_account import LEFT_OUT, text_field_of
+from generator._internal.importer.documents.fields.document_dates import is_signers, take_signature
+from generator._internal.importer.documents.fields.document_labels import take_labels
+from generator._internal.importer.documents.fields.document_reading import DocumentReading
+from generator._internal.importer.documents.reading.text_blocks import DocumentTable
+from generator._internal.importer.documents.statements.balance_rows import is_balance, take_balance
+from generator._internal.importer.documents.statements.income_rows import is_income, take_income
+from generator._internal.importer.documents.statements.statement_rows import (
+    BEGINNING,
+    CLOSING,
+    EARLIER,
+    OPENING,
+    StatementSide,
+    doubt,
+    sides_of,
+    statement_rows,
+    understand,
+)
+from generator._internal.importer.recognise.identity.title_dates import find_dates
+from generator._internal.messages import _
+from generator._internal.model.period import Period
+from generator._internal.system.lazy_regex import lazy_regex
+
+BALANCE, INCOME = "balance_sheet", "distribution"
+# The item of each statement for a part of the year.
+INTERIM = {BALANCE: "interim_balance", INCOME: "interim_income"}
+_TITLES = {BALANCE: re.compile("资产负债表"), INCOME: re.compile("收益及?(?:收益)?分配表|收益表")}
+_UNIT = lazy_regex(r"(?:单位:?|\()(?:人民币)?([十百千万亿]{0,2}元)")
+_OWNER_LABEL = lazy_regex(r"(?:编制|填报|编报)单位[^:：]{0,5}[:：]")
+_OTHER_DAY = lazy_regex("。|通过|公布|发放")
+# What the head of a form may have in digits: its number and its date.
+_FORM_DIGITS = lazy_regex(r"\d+表|\d{4}[-./\d]*|[\d\-—~至]+[年月日季组]")
+_OWNER = lazy_regex(
+    r"(?:编制|填报|编报)单位(?:\(盖?章\))?:([^\d:|]+?)(?:\(盖?章\))?(?=\d|\||(?:金额)?单位|$)"
+)
+
+
+def statement_titled(text: str) -> str:
+    """Return the yearly item of the statement that a title names, "" for none."""
+    words = normalise_label(text)
+    return next((item for item, title in _TITLES.items() if title.search(words)), "")
+
+
+def statement_period(texts: Iterable[str]) -> Period | None:
+    """Return the year, quarter or month that titles name, or that ends on the day which they name."""
+    mentions = [find_dates(_OWNER_LABEL.sub("", text)) for text in texts if not _OTHER_DAY.search(text)]
+    years = sorted({year for mention in mentions for year in mention.years})
+    spans = {span for mention in mentions for span in mention.spans}
+    if not spans and len(years) == 1:
+        parts = [Period.parse(f"{years[0]}{part}") for mention in mentions for part in mention.parts]
+        spans = {(period.start, period.end) for period in parts or [Period.parse(str(years[0]))]}
+    ends = {end for _start, end in spans}
+    if len(ends) != 1:
+        return None
+    end = ends.pop()
+    for kind in ("month", "quarter", "half"):
+        period = Period.holding(end, kind)
+        if (period.start, period.end) in spans:
+            return period
+    return period_ending(end)
+
+
+def period_ending(day: date) -> Period:
+    """Return the longest of year, quarter and month that ends on ``day``, else the day."""
+    periods = (Period.holding(day, kind) for kind in ("year", "quarter", "month", "day"))
+    return next(period for period in periods if period.end == day)
+
+
+def take_statement(
+    reading: DocumentReading, tables: Mapping[int, DocumentTable]
+) -> tuple[bool, Period | None]:
+    """Take the text if it is a statement of the item; return whether it is, and the period that it names."""
+    item = reading.item
+    kind = next((yearly for yearly, interim in INTERIM.items() if item.name in (yearly, interim)), "")
+    # Our own blank form has a sheet for each list.
+    if not kind or (len(tables) > 1 and any(table.name in item.parts for table in tables.values())):
+        return False, None
+    cells = {place: list(line.cells or (line.text,)) for place, line in reading.paragraphs() if line.text}
+    headed, sides = _heading(cells)
+    if not sides:
+        return False, None
+    above = {place: texts for place, texts in cells.items() if place < headed[0]}
+    for first, table in tables.items():
+        for (row, column), text in table.exact.items():
+            cells[first + row][column] = text
+    units = {unit for texts in cells.values() for unit in _UNIT.findall(normalise_label("".join(texts)))}
+    factor = money_factor(min(units)) if len(units) == 1 else None
+    trial = replace(reading, fates=dict(reading.fates))
+    below = {place: texts for place, texts in cells.items() if place > headed[-1]}
+    rows = statement_rows(trial, below, sides, factor or Decimal(1))
+    if not (is_balance(rows) if kind == BALANCE else is_income(rows)):
+        return False, None
+    reading.fates = trial.fates
+    take_labels(reading, set(), None)
+    above = {place: texts for place, texts in above.items() if place not in reading.went}
+    period = _take_titles(reading, above)
+    columns = {column for side in sides for column in side.kinds.values()}
+    if len(units) > 1 and not all(side.has_units for side in sides):
+        doubt(reading, headed[0], _("写了几种单位：{units}").format(units="、".join(sorted(units))))
+    elif period and item.name == kind and (period.end.month, period.end.day) != (12, 31):
+        doubt(reading, headed[0], _("这是{period}的报表，不是全年的").format(period=period.title))
+    elif kind == INCOME:
+        take_income(reading, rows, columns)
+    elif CLOSING not in columns or not {OPENING, BEGINNING} & columns:
+        doubt(reading, headed[0], _("要有年初和期末两列"))
+    else:
+        if OPENING not in columns:
+            rows = [replace(row, amounts={**row.amounts, OPENING: row.amount(BEGINNING)}) for row in rows]
+            if item.name != kind:
+                doubt(reading, headed[0], _("「期初」先当作年初数填了；不是年初的，请改成年初的数"))
+        take_balance(reading, rows, "年末" if item.name == kind else "期末")
+    for place in headed:
+        if EARLIER in columns:
+            reading.fates.setdefault(place, (LEFT_OUT, _("上年（上期）那一列不收，它的合计也没有核对")))
+        understand(reading, place, _("表头"))
+    _take_notes(reading, {row.place for row in rows})
+    return True, period
+
+
+def _heading(cells: Mapping[int, Sequence[str]]) -> tuple[list[int], list[StatementSide]]:
+    """Return the rows of the first heading, which may have two, and its sides."""
+    for place, upper in cells.items():
+        lower = cells.get(place + 1, ())
+        if len(lower) == len(upper) and not any(re.search(r"\d", text) for text in lower):
+            joined = sides_of([below or above for above, below in zip(upper, lower, strict=True)])
+            if sum(len(side.kinds) for side in joined) > sum(len(s.kinds) for s in sides_of(upper)) and not (
+                sides_of(lower) and lower[0] != upper[0]
+            ):
+                return [place, place + 1], joined
+        if sides := sides_of(upper):
+            return [place], sides
+    return [], []
+
+
+def _take_titles(reading: DocumentReading, above: Mapping[int, Sequence[str]]) -> Period | None:
+    """Take the name, the owner and the day from the lines above the heading, and return the period."""
+    texts = [text for cells in above.values() for text in cells if text]
+    period, words = statement_period(texts), "|".join(map(normalise_label, texts))
+    owner = _OWNER.search(words.replace(":|", ":"))
+    titles = (text for text in texts if statement_titled(text) or text.endswith("方案"))
+    title = normalise_label(next(titles, reading.item.title))
+    when = period.title if period and not re.search(r"\d{4}", title) else ""
+    named = owner[1] if owner and owner[1][:2] not in title else ""
+    reading.fields["名称"] = f"{named}{when}{title}"
+    if re.search("合作社|经济组织|联合社|村集体|村会0", words):
+        reading.fields["主体"] = (
+            "组级集体" if re.search(r"[\d一二三四五六七八九十]组|小组", words) else "村集体"
+        )
+    elif "村民委员会" in words or "村委会" in words:
+        reading.fields["主体"] = "村委会"
+    if period and reading.item.schema.name_of("date") == "截止日":
+        reading.fields["截止日"] = period.end.isoformat()
+    for place, cells in above.items():
+        if not re.search(r"[。\d]", _FORM_DIGITS.sub("", normalise_label("|".join(cells)))):
+            understand(reading, place, _("标题"))
+    return period
+
+
+def _take_notes(reading: DocumentReading, of_rows: set[int]) -> None:
+    """Understand the signatures, and add notes to the running text; a row without a fate stays open."""
+    take_signature(reading)
+    name = text_field_of(reading.item)
+    for place, line in list(reading.open_lines()):
+        filled = [text for text in line.cells or (line.text,) if text]
+        if place in of_rows:
+            continue
+        if is_signers(re.sub(r"(?:填报|报出|制表|编制|打印)?日期[:：][\d\s年月日./-]*", "", line.text)):
+            reading.fates[place] = (LEFT_OUT, _("签名不公开"))
+        elif name and len(filled) == 1:
+            reading.append(place, name, filled[0])

@@ -1,0 +1,187 @@
+"""Sorts a folder's files before any is imported: whose they are, of what time, and which are copies."""
+
+from __future__ import annotations
+
+import hashlib
+import re
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+from datetime import date
+from pathlib import Path
+
+from generator._internal.formats.cells.grid import Grid, Workbook
+from generator._internal.importer.documents.identify_document import identify_document, is_document_text
+from generator._internal.importer.documents.reading.text_blocks import Paragraph
+from generator._internal.importer.documents.reading.text_source import SourceError, read_source
+from generator._internal.importer.read.open_file import open_workbook
+from generator._internal.importer.recognise.identity.table_identity import (
+    CountyIndex,
+    GivenIdentity,
+    UnidentifiedTableError,
+    village_of,
+    villages_in,
+)
+from generator._internal.importer.recognise.identity.title_dates import find_dates, times_of
+from generator._internal.importer.recognise.import_context import ImportContext
+from generator._internal.importer.recognise.recognise_tables import recognise_tables
+from generator._internal.model.finding import Finding
+from generator._internal.model.period import Period
+from generator._internal.model.village import Village
+from generator._internal.records.source_file import read_bytes
+
+_YEAR = re.compile(r"(?<![0-9])(?:19|20)[0-9]{2}(?![0-9])")
+_TITLE_ROWS = 3
+# In the name of a folder whose files no longer count.
+VOID = "作废"
+# The findings of a sheet that does not say of which year it is.
+_UNDATED = frozenset({"sheet-period-absent", "sheet-date-year"})
+
+
+@dataclass(frozen=True, slots=True)
+class FolderFile:
+    """A file to import: ``name`` is what the report calls it, ``folders`` are those it lies in."""
+
+    path: Path
+    name: str
+    folders: tuple[str, ...]
+
+    def content(self) -> bytes | Finding:
+        """Return the bytes, or why they cannot be read."""
+        return read_bytes(str(self.path), self.name)
+
+
+@dataclass(frozen=True, slots=True)
+class SortedFile:
+    """What a first reading tells of a file.
+
+    ``given`` is what its folders add to what it says itself, ``periods`` likewise for single sheets.
+    Files with one ``digest`` hold the same for the same villages and periods.
+    """
+
+    file: FolderFile
+    given: GivenIdentity
+    periods: Mapping[str, Period]
+    villages: tuple[Village, ...] = ()
+    first_day: date = date.max
+    digest: str = ""
+
+
+def sort_file(file: FolderFile, asked: GivenIdentity, context: ImportContext) -> SortedFile:
+    """Return whose and of what time a file is; what is wrong with it is left for the import to tell."""
+    content, index = file.content(), context.directory
+    if isinstance(content, Finding):
+        return SortedFile(file, asked, {})
+    filed = replace(asked, village=asked.village or _village_of_folders(file, index))
+    if is_document_text(file.name, content, index, asked.item):
+        return _sorted_document(file, content, asked, filed, index)
+    book = open_workbook(content, file.name)[0]
+    found = recognise_tables(book, asked, context)
+    # A sheet that names a village which the county lacks is not the folder's village for lying there.
+    is_foreign = any(remark.finding.code == "sheet-village-unknown" for remark in found.remarks)
+    given = asked if is_foreign else filed
+    if given.village is not None and {d.village for d in found.drafts} != {given.village}:
+        found = recognise_tables(book, given, context)
+    remarks = [*found.remarks, *(remark for draft in found.drafts for remark in draft.remarks)]
+    undated = {remark.sheet for remark in remarks if remark.finding.code in _UNDATED}
+    periods = {g.name: period for g in book.grids if g.name in undated and (period := _period_of(file, g))}
+    villages = tuple(dict.fromkeys(filter(None, (given.village, *(d.village for d in found.drafts)))))
+    covered = sorted([*(draft.period for draft in found.drafts), *periods.values()], key=lambda p: p.start)
+    identity = (
+        [v.slug for v in villages],
+        [p.text for p in covered],
+        [(d.item.name, d.slug) for d in found.drafts],
+    )
+    digest = _digest(identity, _cells(book) if found.drafts or periods else content)
+    return SortedFile(file, given, periods, villages, covered[0].start if covered else date.max, digest)
+
+
+def _sorted_document(
+    file: FolderFile, content: bytes, asked: GivenIdentity, filed: GivenIdentity, index: CountyIndex
+) -> SortedFile:
+    try:
+        blocks = read_source(file.name, content, "")
+        village_of(index, asked, [block.text for block in blocks[:1] if isinstance(block, Paragraph)])
+    except SourceError:
+        blocks = ()
+    except UnidentifiedTableError as error:
+        filed = asked if error.code == "sheet-village-unknown" else filed
+    village = filed.village or identify_document(file.name, blocks, index)[1]
+    villages = (village,) if village else ()
+    return SortedFile(file, filed, {}, villages, digest=_digest([v.slug for v in villages], content))
+
+
+def _village_of_folders(file: FolderFile, index: CountyIndex) -> Village | None:
+    """Return the one village that a file's folders name; it must lie in a township that they name."""
+    townships = {
+        office.township
+        for folder in file.folders
+        for office in villages_in(index, folder)
+        if office.kind == "township"
+    }
+    for folder in reversed(file.folders):
+        by_address = [village for village in index.villages if folder in (village.slug, village.code)]
+        named = by_address or index.villages_called(folder) or villages_in(index, folder)
+        if villages := [village for village in named if village.kind in ("village", "community")]:
+            if townships and not by_address:
+                villages = [village for village in villages if village.township in townships]
+            if len(villages) != 1 or _is_longer_name(folder, villages[0]):
+                return None
+            return villages[0]
+    return None
+
+
+def _is_longer_name(folder: str, village: Village) -> bool:
+    """Return whether a folder's name only ends in that of ``village``, as 石板王庄村 does in 王庄村."""
+    return re.search(f"(?![县区市镇乡道年度月])[\u4e00-\u9fff]{re.escape(village.name)}", folder) is not None
+
+
+def _period_of(file: FolderFile, grid: Grid) -> Period | None:
+    """Return the one period that a sheet's titles and names leave, given the year of its folder."""
+    dated = [place for place, folder in enumerate(file.folders) if _YEAR.search(folder)]
+    if not dated or len(years := set(_YEAR.findall(file.folders[dated[-1]]))) > 1:
+        return None
+    rows = ([cell.text for cell in row if cell.text] for row in grid.rows[:_TITLE_ROWS])
+    titles = [row[0] for row in rows if len(set(row)) == 1]
+    texts = [*file.folders[dated[-1] :], file.path.stem, grid.name, *titles]
+    year = int(years.pop())
+    fitting = times_of([find_dates(text) for text in (f"{year}年", *texts)], None).fitting
+    return fitting[0] if len(fitting) == 1 and fitting[0].start.year == year else None
+
+
+def _cells(book: Workbook) -> object:
+    """Return what a workbook shows, which stays the same when it is saved again or in another format."""
+    shown = []
+    for grid in book.grids:
+        marks = map(sorted, (grid.hidden_rows, grid.hidden_columns))
+        texts = [[cell.exact or cell.text for cell in row] for row in grid.rows]
+        shown.append((texts, grid.is_hidden, *marks, sorted(grid.struck), sorted(grid.red)))
+    return shown
+
+
+def _digest(*facts: object) -> str:
+    return hashlib.sha256(ascii(facts).encode()).hexdigest()
+
+
+def without_copies(files: Sequence[SortedFile]) -> tuple[list[SortedFile], dict[str, str]]:
+    """Return the files to import, and for each copy the name of the file that stands for it."""
+    originals: dict[str, SortedFile] = {}
+    copies = {}
+    # 副本 and (1) make a name longer.
+    for entry in sorted(files, key=lambda entry: (len(entry.file.name), entry.file.name)):
+        original = originals.setdefault(entry.digest or entry.file.name, entry)
+        if original is not entry:
+            copies[entry.file.name] = original.file.name
+    return list(originals.values()), dict(sorted(copies.items()))
+
+
+def village_batches(files: Sequence[SortedFile]) -> Iterator[list[SortedFile]]:
+    """Yield the files of one village at a time, oldest first; a file of several villages joins theirs."""
+    joined: dict[str, frozenset[str]] = {}
+    for entry in files:
+        folders = frozenset().union(*(joined.get(v.folder, {v.folder}) for v in entry.villages))
+        joined |= dict.fromkeys(folders, folders)
+    batches: dict[str, list[SortedFile]] = {}
+    for entry in sorted(files, key=lambda entry: (entry.first_day, entry.file.name)):
+        key = min(joined[entry.villages[0].folder]) if entry.villages else ""
+        batches.setdefault(key, []).append(entry)
+    yield from (batches[key] for key in sorted(batches, key=lambda key: (not key, key)))

@@ -1,0 +1,142 @@
+"""The outcome of an import: the state of each table, and the findings."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass, field, replace
+from pathlib import Path
+
+from generator._internal.formats.cells.grid import BLANK, Workbook
+from generator._internal.importer.account.cell_fates import CellSpan
+from generator._internal.importer.cell_findings import HIDDEN, CellFinding, SkippedCells
+from generator._internal.importer.documents.fields.document_account import SourceLine
+from generator._internal.importer.prove.verdict import TableVerdict
+from generator._internal.importer.recognise.parsed_table import ParsedTable
+from generator._internal.importer.write.import_target import NEW, SAME, TargetFile
+from generator._internal.importer.write.register_entry import DraftRegisterLine, register_line_text
+from generator._internal.importer.write.table_csv import header_of
+
+HELD, REPLACED = "held", "replaced"
+
+
+@dataclass(slots=True)
+class ImportedTable:
+    """One draft and what became of it: ``state`` is new, same, different (not written), replaced or held.
+
+    ``hidden`` are the cells (record, column) that must not be shown. ``register`` is the line of
+    publications.csv that goes with it (``entry`` its cells), ``is_registered`` whether that line is written.
+    """
+
+    file: str
+    draft: ParsedTable
+    target: TargetFile
+    state: str
+    remarks: list[CellFinding] = field(default_factory=list)
+    hidden: set[tuple[int, str]] = field(default_factory=set)
+    register: str = ""
+    is_registered: bool = False
+    entry: DraftRegisterLine | None = None
+    verdict: TableVerdict = field(default_factory=TableVerdict)
+
+    @property
+    def is_proved(self) -> bool:
+        """Return whether the table is 已核对: its amounts are proved, and nothing holds it back."""
+        errors = (remark.finding.code for remark in self.remarks if remark.finding.is_error)
+        is_doubted = any(not code.startswith(("seal-", "sheet-differs")) for code in errors)
+        return self.state != HELD and not is_doubted and self.verdict.is_proved
+
+    @property
+    def sheets(self) -> tuple[tuple[str, str], ...]:
+        """Return the file and name of each sheet that this table comes from."""
+        return self.draft.parts or ((self.file, self.draft.sheet),)
+
+    @property
+    def is_sound(self) -> bool:
+        """Return whether this draft may be written."""
+        return self.state in (NEW, SAME, REPLACED)
+
+    def rows(self) -> list[dict[str, str]]:
+        """Return the records with the target file's columns; hidden cells hold a placeholder."""
+        names = header_of(self.target.content)
+        return [
+            {name: HIDDEN if (index, name) in self.hidden else record.cells[name] for name in names}
+            for index, record in enumerate(self.draft.records)
+        ]
+
+
+@dataclass(frozen=True, slots=True)
+class ImportedDocument:
+    """A document with its fields and the account of its text; ``table`` has its file, state and findings."""
+
+    table: ImportedTable
+    fields: Mapping[str, str]
+    lines: tuple[SourceLine, ...]
+
+
+@dataclass(slots=True)
+class EmptyPeriod:
+    """A period of which a sheet says 本期无: its line of publications.csv, and whether that is written."""
+
+    file: str
+    draft: ParsedTable
+    entry: DraftRegisterLine
+    is_registered: bool = False
+
+    @property
+    def register(self) -> str:
+        """Return the line as it stands in the register."""
+        return register_line_text(self.entry)
+
+
+@dataclass(slots=True)
+class ImportReport:
+    """The imported tables, and the findings on files and sheets.
+
+    ``nothing`` lists the periods that a sheet declares 本期无. ``forms`` gives each file's format: xlsx, xls
+    or the encoding of a text. ``books`` are the uploaded sheets without the clerk's edits, plus the columns
+    that they lack; ``confirmed`` are the mapping files that change. ``following`` are existing tables whose
+    balances follow from the imported ones; their drafts have no records. ``account`` has the fate of every
+    filled cell.
+    """
+
+    placed: list[ImportedTable] = field(default_factory=list)
+    remarks: list[tuple[str, CellFinding]] = field(default_factory=list)
+    skipped: list[tuple[str, SkippedCells]] = field(default_factory=list)
+    forms: dict[str, str] = field(default_factory=dict)
+    books: dict[str, Workbook] = field(default_factory=dict)
+    confirmed: dict[Path, bytes] = field(default_factory=dict)
+    nothing: list[EmptyPeriod] = field(default_factory=list)
+    following: list[ImportedTable] = field(default_factory=list)
+    documents: list[ImportedDocument] = field(default_factory=list)
+    account: list[tuple[str, CellSpan]] = field(default_factory=list)
+
+    def all_remarks(self) -> list[tuple[str, CellFinding]]:
+        """Return every error and reminder once, with the file that it is about."""
+        return [(file, remark) for file, remark in self._findings() if not remark.is_read_back]
+
+    def read_back(self) -> list[tuple[str, CellFinding]]:
+        """Return what was filled in or left out by rule, with the file that it is about."""
+        return [(file, remark) for file, remark in self._findings() if remark.is_read_back]
+
+    def book_to_mark(self, file: str) -> Workbook:
+        """Return a file's sheets without the balances that we computed: they would come back as a proof."""
+        ours = {
+            (record.sheet, record.row, place)
+            for table in self.placed
+            for record in table.draft.records
+            if record.file == file and not record.has_balance
+            for place, name in record.added.items()
+            if name == table.draft.item.schema.name_of("balance")
+        }
+        book = self.books[file]
+        grids = (grid.with_cells({p[1:]: BLANK for p in ours if p[0] == grid.name}) for grid in book.grids)
+        return replace(book, grids=tuple(grids))
+
+    def _findings(self) -> list[tuple[str, CellFinding]]:
+        of_tables = [(remark.file or table.file, remark) for table in self.placed for remark in table.remarks]
+        return list(dict.fromkeys([*self.remarks, *of_tables]))
+
+    @property
+    def has_errors(self) -> bool:
+        """Return whether any finding is an error."""
+        return any(remark.finding.is_error for _file, remark in self.all_remarks())

@@ -1,0 +1,293 @@
+"""Reads clerks' sheets, checks them and writes them as record files; overwrites only on request."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from datetime import date
+from functools import cache
+from pathlib import Path
+
+from generator._internal.checks.arithmetic.derived_cells import complete_package
+from generator._internal.config.county_config import CountyConfig, printable
+from generator._internal.formats.cells.grid import Grid, Workbook
+from generator._internal.formats.cells.header_names import ColumnMapping
+from generator._internal.formats.ocr.reader import use_models
+from generator._internal.importer.cell_findings import CellFinding
+from generator._internal.importer.import_results import (
+    HELD,
+    REPLACED,
+    EmptyPeriod,
+    ImportedTable,
+    ImportReport,
+)
+from generator._internal.importer.prove.check_tables import check_tables, sound_by_village
+from generator._internal.importer.prove.given_figures import compare_given
+from generator._internal.importer.prove.preview_checks import public_phone_numbers
+from generator._internal.importer.prove.prove_reading import with_doubts
+from generator._internal.importer.prove.prove_table import prove_table
+from generator._internal.importer.prove.verdict import GivenFigure, TableVerdict
+from generator._internal.importer.read.cell_edits import with_edits
+from generator._internal.importer.read.open_file import open_workbook
+from generator._internal.importer.receipts.keep_receipts import with_kept_receipts
+from generator._internal.importer.receipts.receipt_changes import ReceiptChange, with_new_receipts
+from generator._internal.importer.recognise.answers.saved_mappings import SavedMappings
+from generator._internal.importer.recognise.columns.added_columns import completed
+from generator._internal.importer.recognise.identity.table_identity import CountyIndex, GivenIdentity
+from generator._internal.importer.recognise.import_context import ImportContext
+from generator._internal.importer.recognise.join_tables import closings_before, joined_tables
+from generator._internal.importer.recognise.last_balances import (
+    carried_over,
+    closings_after,
+    closings_in,
+    closings_of,
+    rows_in,
+)
+from generator._internal.importer.recognise.parsed_table import ParsedTable
+from generator._internal.importer.recognise.recognise_tables import recognise_tables
+from generator._internal.importer.recognise.rows.row_answers import answers_for
+from generator._internal.importer.recognise.rows.row_words import Role
+from generator._internal.importer.write.borrowed_openings import hold_borrowed_openings
+from generator._internal.importer.write.follow_corrections import follow_corrections
+from generator._internal.importer.write.import_target import DIFFERENT, NEW, is_outside, target_of
+from generator._internal.importer.write.keep_numbers import with_kept_numbers
+from generator._internal.importer.write.masked_wording import with_masked_names
+from generator._internal.importer.write.register_entry import entry_for, open_finding, register_path
+from generator._internal.importer.write.row_limit import with_row_limit
+from generator._internal.importer.write.whole_books import clash_with_records, rival_book, twice_finding
+from generator._internal.importer.write.write_tables import write_tables
+from generator._internal.model.finding import Finding, Place
+from generator._internal.privacy.detectors.detect_personal_data import detect
+from generator._internal.records.find_files import County, walk_county
+from generator._internal.records.package_reader import PackageReader
+
+
+@dataclass(frozen=True, slots=True)
+class ImportOptions:
+    """The caller's choices for one import.
+
+    ``asked`` is the identity of all sheets but those in ``sheets``, keyed by file and sheet name; ``mends``
+    are cell edits by file, sheet and cell; ``receipts`` are attached to rows; ``has_compared`` confirms that
+    a person has compared the OCR result with the pictures. ``rows`` say what a row is, by file, sheet and
+    cell; ``figures`` are read from the passbook or the payment order.
+    """
+
+    asked: GivenIdentity = field(default_factory=GivenIdentity)
+    confirmed: ColumnMapping = field(default_factory=ColumnMapping)
+    sheets: Mapping[tuple[str, str], GivenIdentity] = field(default_factory=dict)
+    mends: Mapping[tuple[str, str, str], str] = field(default_factory=dict)
+    receipts: Sequence[ReceiptChange] = ()
+    replaces: bool = False
+    writes: bool = True
+    has_compared: bool = False
+    rows: Mapping[tuple[str, str, str], Role] = field(default_factory=dict)
+    figures: Sequence[GivenFigure] = ()
+    keeps_folders: bool = False  # in the names of files, where they tell namesakes apart
+    masks_names: bool = False  # that stand with an illness, with welfare or with a child
+    files: Mapping[str, GivenIdentity] = field(default_factory=dict)  # in place of ``asked``, by file
+
+
+def import_tables(
+    sources: Iterable[tuple[str, bytes | Finding]],
+    config: CountyConfig,
+    options: ImportOptions,
+    as_of: date,
+    county: County | None = None,
+) -> ImportReport:
+    """Import ``sources``, each a file name with its bytes or a read error, and return the report.
+
+    ``county`` is that of ``config`` when the caller has walked it already. Raises SetupError for a broken
+    file of mappings.
+    """
+    use_models(config.settings.ocr_models)
+    county = walk_county(config) if county is None else county
+    mappings = SavedMappings(config, options.confirmed)
+    offices = public_phone_numbers(None, county.townships, config)
+
+    def hides(text: str) -> bool:
+        return bool(detect(text, offices=offices))
+
+    # Each village is read once, and only on demand: nothing is written before the last check.
+    read_package = cache(PackageReader(config).read_package)
+    packages = cache(lambda village: complete_package(read_package(village)))
+    context = ImportContext(
+        CountyIndex(config.catalogue.versions, county.villages),
+        mappings.of,
+        _renamed_accounts(config),
+        hides,
+        closings_in(packages),
+        rows_in(packages),
+        mappings.answers.of,
+        mappings.usual,
+    )
+    report = ImportReport()
+    parsed: list[tuple[str, ParsedTable]] = []
+    pictures: dict[tuple[str, str], Grid] = {}
+    for name, content in sources:
+        file = printable(name if options.keeps_folders else name.replace("\\", "/").rpartition("/")[2])
+        if isinstance(content, Finding):
+            report.remarks.append((file, CellFinding(content)))
+            continue
+        book, file_findings = open_workbook(content, file)
+        if book.form:
+            report.forms[file] = book.form
+        report.books[file] = book
+        report.remarks += [(file, remark) for remark in file_findings]
+        rows, unplaced = answers_for(book, options.rows)
+        report.remarks += [(file, remark) for remark in unplaced]
+        for part, given in _edited_books(book, options):
+            if not options.has_compared:
+                pictures |= {(file, grid.name): grid for grid in part.grids if grid.seen}
+            # The next page of a print-out begins where the one before it ended.
+            is_picture = any(grid.seen for grid in part.grids)
+            balances = closings_after(parsed, context.closings) if is_picture else context.closings
+            balances = closings_before([draft for _file, draft in parsed], balances)
+            recognised = recognise_tables(part, given, replace(context, closings=balances, rows=rows))
+            report.account += [(file, span) for span in recognised.account]
+            report.remarks += [(file, remark) for remark in recognised.remarks]
+            report.skipped += [(file, skipped) for skipped in recognised.skipped]
+            for draft in recognised.drafts:
+                report.skipped += [(file, skipped) for skipped in draft.skipped]
+                parsed.append((file, draft))
+    joined = joined_tables(parsed, context.closings, lambda finished: carried_over(finished, packages))
+    closings = closings_of([draft for _file, draft in joined], context.closings)
+    for file, draft in joined:
+        if draft.says_nothing:
+            _add_empty_period(file, draft, config, report, hides)
+            continue
+        proved, verdict = prove_table(with_doubts(draft, pictures, report.skipped), closings)
+        _add_table(file, proved, verdict, config, options, report, as_of)
+    _hold_unfinished(report)
+    compare_given(report.placed, options.figures)
+    drafts = [placed.draft for placed in report.placed]
+    added = [columns for draft in drafts for columns in draft.added]
+    records = [record for draft in drafts for record in draft.records]
+    report.books = {file: completed(book, added, records) for file, book in report.books.items()}
+    check_tables(report, county, config, as_of, hides, read_package)
+    hold_borrowed_openings(report)
+    follow_corrections(report, read_package, config, as_of, replaces=options.replaces)
+    hold_borrowed_openings(report)  # following may have held more
+    report.confirmed = _confirmed_files(report, config, mappings)
+    if options.writes:
+        write_tables(report, config)
+    return report
+
+
+def _edited_books(book: Workbook, options: ImportOptions) -> Iterator[tuple[Workbook, GivenIdentity]]:
+    """Yield the edited workbook, or each sheet separately when single sheets have a given identity."""
+    edits = {(sheet, cell): text for (file, sheet, cell), text in options.mends.items() if file == book.file}
+    book = with_edits(book, edits) if edits else book
+    asked = options.files.get(book.file, options.asked)
+    if not any(file == book.file for file, _sheet in options.sheets):
+        yield book, asked
+        return
+    for grid in book.grids:
+        yield replace(book, grids=(grid,)), options.sheets.get((book.file, grid.name), asked)
+
+
+def _renamed_accounts(config: CountyConfig) -> dict[str, str]:
+    """Return the current name of each account by its former names."""
+    return {former: account.name for account in config.codes.accounts for former in account.formerly}
+
+
+def _add_table(
+    file: str,
+    draft: ParsedTable,
+    verdict: TableVerdict,
+    config: CountyConfig,
+    options: ImportOptions,
+    report: ImportReport,
+    as_of: date,
+) -> None:
+    def worded(table: ParsedTable) -> ParsedTable:
+        return with_masked_names(table, config, as_of) if options.masks_names else table
+
+    # First so that rows match the stored ones, and again for the captions of receipts.
+    draft = worded(with_row_limit(draft, file))
+    draft, kept_findings = with_kept_receipts(with_kept_numbers(draft, config), config)
+    draft, new_findings = with_new_receipts(draft, options.receipts, config)
+    draft = worded(draft)
+    target = target_of(draft, config)
+    if target is None:
+        finding = Finding.of("sheet-no-private-root", Place(file), item=draft.item.title)
+        report.remarks.append((file, CellFinding(finding, draft.sheet)))
+        return
+    table = ImportedTable(file, draft, target, target.state, [*draft.remarks, *kept_findings, *new_findings])
+    table.verdict = verdict
+    report.placed.append(table)
+    earlier = next((p for p in report.placed[:-1] if p.target.path == target.path), None)
+    base = config.settings.private_content if draft.item.is_private else config.settings.content
+    if rival := rival_book(table, report.placed[:-1]):
+        # Either book alone would pass for all the money of the account.
+        _hold(table, twice_finding(table, rival))
+        _hold(rival, twice_finding(rival, table))
+    elif earlier is not None:
+        facts = {"period": draft.period.title, "other": f"{earlier.file} {earlier.draft.sheet}".strip()}
+        _hold(table, Finding.of("sheet-twice", Place(file), **facts))
+        earlier.state = HELD  # nothing says which is meant, nor that July and August are one payment
+    elif base is not None and is_outside(target.path, base):
+        _hold(table, Finding.of("file-link", Place(target.shown)))
+    elif not draft.is_sound or any(remark.finding.is_error for remark in kept_findings):
+        table.state = HELD
+    elif clash := clash_with_records(table, config):
+        _hold(table, clash)
+    elif target.state == DIFFERENT and options.replaces:
+        table.state = REPLACED
+    elif target.state == DIFFERENT:
+        changes = target.difference
+        counts = {
+            "added": len(changes.added),
+            "removed": len(changes.removed),
+            "changed": len(changes.changed),
+        }
+        finding = Finding.of("sheet-differs", Place(target.shown), path=target.shown, **counts)
+        table.remarks.append(CellFinding(finding, draft.sheet))
+
+
+def _add_empty_period(
+    file: str, draft: ParsedTable, config: CountyConfig, report: ImportReport, hides: Callable[[str], bool]
+) -> None:
+    """Propose the register line 本期无, unless the period has records or is registered already."""
+    report.remarks += [(file, remark) for remark in draft.remarks]
+    notice = Finding.of("sheet-nothing", Place(file), period=draft.period.title)
+    report.remarks.append((file, CellFinding(notice, draft.sheet)))
+    target = target_of(draft, config)
+    if target is not None and target.state != NEW:
+        finding = Finding.of("register-contradiction", Place(file), file=target.shown)
+        report.remarks.append((file, CellFinding(finding, draft.sheet)))
+        return
+    lines = PackageReader(config).read_publications(draft.village)
+    entry = entry_for(draft, lines, is_correction=False, config=config, hides=hides)
+    if entry is None or not draft.is_sound:
+        return
+    empty = EmptyPeriod(file, draft, entry, entry.is_complete)
+    report.nothing.append(empty)
+    if not entry.is_complete:
+        shown = config.shown(register_path(draft, config))
+        report.remarks.append((file, CellFinding(open_finding(entry, shown), draft.sheet)))
+
+
+def _hold_unfinished(report: ImportReport) -> None:
+    """Hold back the tables of a sheet of which another part has an error: it may hold their other half."""
+    broken = {(file, remark.sheet) for file, remark in report.remarks if remark.finding.is_error}
+    for table in report.placed:
+        if any((file, name) in broken for file, sheet in table.sheets for name in (sheet, "")):
+            table.state = HELD
+
+
+def _hold(table: ImportedTable, finding: Finding) -> None:
+    table.remarks.append(CellFinding(finding, table.draft.sheet))
+    table.state = HELD
+
+
+def _confirmed_files(
+    report: ImportReport, config: CountyConfig, mappings: SavedMappings
+) -> dict[Path, bytes]:
+    files: dict[Path, bytes] = {}
+    for village, tables in sound_by_village(report).items():
+        changed, is_lost = mappings.files_with_new(village, {table.draft.item.name for table in tables})
+        files |= changed
+        if is_lost:
+            finding = Finding.of("sheet-answers-forgotten", Place(tables[0].file))
+            report.remarks.append((tables[0].file, CellFinding(finding)))
+    return files

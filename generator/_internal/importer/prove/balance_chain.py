@@ -1,0 +1,85 @@
+"""Follows a ledger's column of balances: a row that moves it is an entry, and a row that does not is none."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass, field
+from decimal import Decimal
+from itertools import pairwise
+
+from generator._internal.importer.recognise.rows.figure_line import FigureLine, TableFacts
+from generator._internal.importer.recognise.rows.row_words import Role
+
+_ZERO = Decimal(0)
+
+
+@dataclass(slots=True)
+class BalanceChain:
+    """The lines that move the balance by their amount, and those that leave it as it is."""
+
+    moving: set[FigureLine] = field(default_factory=set)
+    still: set[FigureLine] = field(default_factory=set)
+
+
+def follow_balances(lines: Sequence[FigureLine], facts: TableFacts, sign: int = 1) -> BalanceChain:
+    """Return what the balances say of ``lines``, oldest first; a ``sign`` of -1 swaps income and expense."""
+    chain = BalanceChain()
+    first = facts.closings if facts.opening is None else (facts.opening,)
+    before: dict[tuple[str, ...], tuple[Decimal, ...]] = {}
+    waiting: dict[tuple[str, ...], list[FigureLine]] = {}
+    previous: dict[tuple[str, ...], tuple[FigureLine, tuple[Decimal, ...]]] = {}
+    for line in lines:
+        if line.worded is Role.OPENING and line.sole_figure is not None:
+            before[line.series] = (line.sole_figure,)
+        if line.worded not in (None, Role.ENTRY):
+            continue
+        others = waiting.setdefault(line.series, [])
+        if line.balance is None:
+            others.append(line)
+            continue
+        balances = before.get(line.series, first)
+        if not _judge(line, others, balances, sign, chain) and line.series in previous:
+            # A total on top carries the closing balance, and the next line goes on from the one before.
+            passed, earlier = previous[line.series]
+            if passed.flow and not others and _judge(line, others, earlier, sign, chain):
+                chain.moving.discard(passed)
+                chain.still.add(passed)
+        previous[line.series] = (line, balances)
+        before[line.series], waiting[line.series] = (line.balance,), []
+    return chain
+
+
+def _judge(
+    line: FigureLine, others: list[FigureLine], balances: Sequence[Decimal], sign: int, chain: BalanceChain
+) -> bool:
+    """Judge a line with a balance, and the ``others`` without one before it; False if nothing fits."""
+    changes = {sign * ((line.balance or _ZERO) - balance) for balance in balances}
+    flow = sum((other.flow for other in others), _ZERO)
+    is_odd = all(other.is_bare or other.lacks_mark for other in others) and not line.is_bare
+    if flow + line.flow in changes:
+        chain.moving.update(one for one in (*others, line) if one.flow)
+    elif line.flow in changes and is_odd:
+        chain.moving.add(line)
+        chain.still.update(others)
+    elif flow in changes:
+        chain.moving.update(others)
+        chain.still.add(line)
+    else:
+        return False
+    return True
+
+
+def runs_backwards(lines: Sequence[FigureLine], facts: TableFacts) -> bool:
+    """Return whether a ledger has its newest entry on top: by its balances, else by its days."""
+    days = [line.day for line in lines if line.day and line.worded is None and line.flow]
+    if not days or days[0] < days[-1]:
+        return False
+    forwards, backwards = (
+        max(len(follow_balances(order, facts, sign).moving) for sign in (1, -1))
+        for order in (lines, lines[::-1])
+    )
+    if forwards != backwards:
+        return backwards > forwards
+    is_numbered_down = days[0] > days[-1] and all(one >= other for one, other in pairwise(days))
+    # Two days in the wrong order are a slip, and an opening on top says which way the table runs.
+    return is_numbered_down and len(set(days)) > 2 and lines[0].worded is not Role.OPENING

@@ -1,0 +1,88 @@
+"""Runs the privacy scan and the ordinary checks on an import's tables, and holds back those that fail."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from dataclasses import replace
+from datetime import date
+
+from generator._internal.config.county_config import CountyConfig
+from generator._internal.importer.cell_findings import CellFinding
+from generator._internal.importer.import_results import HELD, REPLACED, ImportedTable, ImportReport
+from generator._internal.importer.prove.given_figures import with_reasons
+from generator._internal.importer.prove.preview_checks import (
+    check_drafts,
+    private_remarks,
+    public_phone_numbers,
+)
+from generator._internal.importer.write.import_target import SAME
+from generator._internal.importer.write.register_entry import (
+    DraftRegisterLine,
+    entry_for,
+    open_finding,
+    register_line_text,
+    register_path,
+)
+from generator._internal.importer.write.shorten_records import shorten_table
+from generator._internal.model.resource import Package
+from generator._internal.model.village import Village
+from generator._internal.privacy.allowlist import load_allowances
+from generator._internal.records.find_files import County
+
+
+def check_tables(
+    report: ImportReport,
+    county: County,
+    config: CountyConfig,
+    as_of: date,
+    hides: Callable[[str], bool],
+    read_package: Callable[[Village], Package],
+) -> None:
+    """Scan the drafts for personal data, then run the ordinary checks on the sound ones."""
+    allowances = load_allowances(config.root)
+    for table in report.placed:
+        offices = public_phone_numbers(table.draft.village, county.townships, config)
+        for remark, index, column in private_remarks(table.draft, table.target, offices, allowances, as_of):
+            table.remarks.append(remark)
+            if remark.finding.is_error:
+                table.hidden.add((index, column))
+                table.state = HELD
+    for village, group in sound_by_village(report).items():
+        pairs = [(table.draft, table.target) for table in group]
+        package, findings, redundant = check_drafts(village, pairs, config, as_of, read_package(village))
+        for table, remarks in zip(group, findings, strict=True):
+            table.remarks += remarks
+            if not any(remark.finding.is_error for remark in table.remarks):
+                cells = redundant.get(table.target.shown, ())
+                content = shorten_table(table.target.content, table.draft.item.schema, cells)
+                table.target = replace(table.target, content=content)
+            if table.state != SAME and any(map(_stops, remarks)):
+                table.state = HELD
+                continue
+            is_correction = table.state == REPLACED
+            lines = package.publications
+            entry = entry_for(table.draft, lines, is_correction=is_correction, config=config, hides=hides)
+            if entry is not None:
+                _register(table, with_reasons(entry, table), config)
+
+
+def sound_by_village(report: ImportReport) -> dict[Village, list[ImportedTable]]:
+    tables: dict[Village, list[ImportedTable]] = {}
+    for table in report.placed:
+        if table.is_sound:
+            tables.setdefault(table.draft.village, []).append(table)
+    return tables
+
+
+def _stops(remark: CellFinding) -> bool:
+    """Return whether a finding keeps a table from being written; a list is sealed anew afterwards."""
+    return remark.finding.is_error and not remark.finding.code.startswith("seal-")
+
+
+def _register(table: ImportedTable, entry: DraftRegisterLine, config: CountyConfig) -> None:
+    table.entry = entry
+    table.register = register_line_text(entry)
+    table.is_registered = entry.is_complete
+    if not entry.is_complete:
+        shown = config.shown(register_path(table.draft, config))
+        table.remarks.append(CellFinding(open_finding(entry, shown), table.draft.sheet))

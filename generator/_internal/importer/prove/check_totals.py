@@ -1,0 +1,101 @@
+"""Holds each total of a table against its entries, and notes which entries a total proves."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass, field
+from decimal import Decimal
+
+from generator._internal.importer.prove.run_sums import Run, RunSums
+from generator._internal.importer.recognise.rows.figure_line import NET, FigureLine, TableFacts
+from generator._internal.importer.recognise.rows.row_words import Role
+
+
+@dataclass(slots=True)
+class CheckedTotals:
+    """The totals that fit a run, the nearest run of each that fits none, and the entries that are proved."""
+
+    fitting: dict[FigureLine, Run] = field(default_factory=dict)
+    missed: dict[FigureLine, Run] = field(default_factory=dict)
+    summed: set[FigureLine] = field(default_factory=set)
+
+
+def in_blocks(lines: Iterable[FigureLine]) -> list[list[FigureLine]]:
+    """Return the lines of each of the tables that stand side by side."""
+    blocks: dict[int, list[FigureLine]] = {}
+    for line in lines:
+        blocks.setdefault(line.block, []).append(line)
+    return list(blocks.values()) or [[]]
+
+
+def check_totals(
+    lines: Sequence[FigureLine], roles: Mapping[FigureLine, Role], facts: TableFacts
+) -> CheckedTotals:
+    """Return how each total fits the entries above it, below it, or in the whole table.
+
+    A line of block -1 stands outside the table, in a title or a note.
+    """
+    checked = CheckedTotals()
+    wanted = {line for line, role in roles.items() if role in (Role.TOTAL, Role.CARRIED) and line.as_total}
+    if not wanted:
+        return checked
+    nearby: dict[FigureLine, list[Run]] = {line: [] for line in wanted}
+    for block in in_blocks(line for line in lines if line.block >= 0):
+        for order in (block, block[::-1]):
+            _fit_runs(order, roles, facts, nearby, checked)
+    whole = RunSums(facts)
+    for line in lines:
+        if line in roles:
+            whole.pass_by(line, roles[line])
+        else:
+            whole.add(line)
+    for line in (line for line in lines if line in wanted and line not in checked.fitting):
+        if run := whole.fit_whole(line):
+            checked.fitting[line] = run
+        elif roles[line] is Role.TOTAL:
+            checked.missed[line] = min([*nearby[line], whole.whole(line.as_total[0])], key=_distance)
+    checked.summed = _summed(checked.fitting.values(), facts)
+    return checked
+
+
+def _fit_runs(
+    order: Sequence[FigureLine],
+    roles: Mapping[FigureLine, Role],
+    facts: TableFacts,
+    nearby: dict[FigureLine, list[Run]],
+    checked: CheckedTotals,
+) -> None:
+    sums = RunSums(facts)
+    left = sum(line not in roles for line in order)
+    for line in order:
+        if line not in roles:
+            sums.add(line)
+            left -= 1
+            continue
+        if line in nearby and line not in checked.fitting:
+            if run := sums.fit(line, is_last=not left):
+                checked.fitting[line] = run
+            else:
+                nearby[line] += sums.runs(line, line.as_total[0], is_last=not left)
+        sums.pass_by(line, roles[line])
+
+
+def _distance(run: Run) -> tuple[int, Decimal]:
+    differing = run.differing()
+    return len(differing), sum((abs(run.stated[name] - run.counted[name]) for name in differing), Decimal(0))
+
+
+def _summed(runs: Iterable[Run], facts: TableFacts) -> set[FigureLine]:
+    """Return the entries of which every sum of money is part of a total that holds."""
+    covered: dict[str, set[FigureLine]] = {name: set() for name in facts.money}
+    seen = set()
+    for run in runs:
+        for name in facts.money if NET in run.stated else set(run.stated) & set(facts.money):
+            if (key := (id(run.entries), run.start, run.end, name)) not in seen:
+                seen.add(key)
+                covered[name].update(run.lines)
+    return {
+        line
+        for line in set().union(*covered.values())
+        if all(line in covered[name] for name in facts.money if line.amounts.get(name))
+    }

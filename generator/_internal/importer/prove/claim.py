@@ -1,0 +1,29 @@
+"""A figure that a sheet states of its entries, and that only the finished table can confirm."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from decimal import Decimal
+
+from generator._internal.importer.recognise.rows.row_words import Role
+
+
+@dataclass(frozen=True, slots=True)
+class Claim:
+    """A stated balance, or a total of the column ``field``, with its cell; ``role`` is None if unknown.
+
+    ``word`` is its label as a finding may quote it. A balance within the table follows the entry in the row
+    ``after``. A figure that ``is_aside`` matters only if it is nearly a sum. Rows and columns count from 0.
+    """
+
+    file: str
+    sheet: str
+    row: int
+    column: int
+    role: Role | None
+    amount: Decimal
+    label: str
+    word: str
+    after: int | None = None
+    field: str = ""
+    is_aside: bool = False

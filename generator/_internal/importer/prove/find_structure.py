@@ -1,0 +1,247 @@
+"""Finds a table's openings, totals and closings by arithmetic, and the rows of which two readings fit."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Sequence
+from dataclasses import dataclass
+from decimal import Decimal
+from itertools import islice
+
+from generator._internal.importer.prove.balance_chain import BalanceChain, follow_balances
+from generator._internal.importer.prove.check_totals import CheckedTotals, check_totals
+from generator._internal.importer.prove.line_search import LineSearch
+from generator._internal.importer.prove.run_sums import Run, RunSums
+from generator._internal.importer.prove.search_balances import find_closings, find_opening, is_about
+from generator._internal.importer.prove.worded_roles import Roles
+from generator._internal.importer.recognise.rows.figure_line import FigureLine, Likeness, TableFacts
+from generator._internal.importer.recognise.rows.row_words import Role, speaks_of_all
+
+_ZERO = Decimal(0)
+# Between these shares of the sum, a dated line may be its total with a slip.
+_LEAST, _MOST = Decimal("0.6"), Decimal("1.6")
+# A line that looks like an entry equals the sum of so many unequal others by no chance.
+_LONG_RUN = {Likeness.NONE: 4, Likeness.WORDS: 4, Likeness.CELLS: 6}
+
+
+@dataclass(frozen=True, slots=True)
+class Structure:
+    """The lines that are no entries, the totals as checked, and the likeliest role of each doubtful line.
+
+    ``holding`` are the totals and closings that hold, as lines, or as figures where they stand outside.
+    """
+
+    roles: Roles
+    totals: CheckedTotals
+    doubts: Roles
+    holding: frozenset[object]
+
+
+def find_structure(lines: Sequence[FigureLine], facts: TableFacts) -> Structure:
+    """Return the structure of ``lines``, which run oldest first.
+
+    Doubtful lines are first read as entries, then as what they may be. The second reading is taken where a
+    figure that is not in doubt holds only then.
+    """
+    chain = follow_balances(lines, facts) if facts.sides else BalanceChain()
+    wary = _read(LineSearch(lines, facts, chain, is_bold=False))
+    if wary.doubts:
+        bold = _read(LineSearch(lines, facts, chain, is_bold=True))
+        witnesses = (bold.holding - wary.holding) & {*wary.roles, *facts.stated_closings}
+        if witnesses and not bold.doubts and not bold.totals.missed:
+            return bold
+    return wary
+
+
+def _read(search: LineSearch) -> Structure:
+    facts, roles = search.facts, search.roles
+    if facts.is_searched:
+        _search(search)
+        doubt_odd_lines(search)
+    totals = check_totals(search.lines, roles, facts)
+    closings = search.closings(search.net())
+    closed = {line for line, role in roles.items() if role is Role.CLOSING and line.sole_figure in closings}
+    holding = {*closed, *(figure for figure in facts.stated_closings if figure in closings)}
+    doubts = {} if holding else {line: role for line, role in search.doubts.items() if line not in roles}
+    if holding <= totals.fitting.keys() and 0 in (search.net(), *closings):
+        # Totals of two equal sides hold as well where the last payment is the closing.
+        ends = (line for line in search.doubts if line in search.edges and line not in roles)
+        doubts |= {line: Role.CLOSING for line in ends if line.flow < 0}
+    if doubts:
+        # That two lines are equal does not tell which of them is the total.
+        runs = (run for line, run in totals.fitting.items() if run.size > 1 or line in search.worded)
+        summed = {line for run in runs for line in run.lines} & totals.summed
+        # The total of a two-sided sheet includes its opening and its closing.
+        doubts = {
+            line: role
+            for line, role in doubts.items()
+            if line not in summed or role in (Role.OPENING, Role.CLOSING, Role.BALANCE)
+        }
+    doubts |= {line: Role.TOTAL for line in totals.missed if line not in search.worded}
+    return Structure(roles, totals, doubts, frozenset({*holding, *totals.fitting}))
+
+
+def _search(search: LineSearch) -> None:
+    """Search until nothing more is found: first as if no suspect were an entry, then as if all were."""
+    if search.facts.sides:
+        find_opening(search)
+    for skips_suspects in (True, False, False):
+        before = len(search.roles)
+        for block in search.blocks:
+            find_totals(search, block, skips_suspects=skips_suspects)
+            find_totals(search, block[::-1], skips_suspects=skips_suspects)
+        if search.facts.sides:
+            find_closings(search)
+        search.widen_edges()
+        if len(search.roles) == before and not (skips_suspects and search.suspects):
+            break
+
+
+@dataclass(frozen=True, slots=True)
+class _Column:
+    """The figures of one column's entries: how many, their sum, and the largest."""
+
+    count: int
+    total: Decimal
+    largest: Decimal
+
+
+def doubt_odd_lines(search: LineSearch) -> None:
+    """Put in doubt each line that may be a wrong total, opening or closing."""
+    labels = {line.label for line, role in search.roles.items() if role is not Role.PART and line.label}
+    has_totals = Role.TOTAL in search.roles.values()
+    closings = search.closings(search.net())
+    for block in search.blocks:
+        entries = [line for line in block if line not in search.roles and line.figure]
+        columns = {place: _column(entries, place) for place in {line.column for line in entries}}
+        for line in entries:
+            if line not in search.unsettled or line.likeness is Likeness.CELLS or line.figure is None:
+                continue
+            balances = [*search.known_openings, *(closing - line.flow for closing in closings)]
+            is_balance = is_about(line.figure, balances)
+            if line in search.suspects:
+                is_odd = _is_odd_suspect(search, line, columns[line.column], is_balance, has_totals)
+            else:
+                is_odd = _is_odd_edge(search, line, columns[line.column], is_balance)
+            if is_odd or line.label in labels:
+                search.doubt(line, line.hint or Role.TOTAL)
+        _doubt_appendix(search, block)
+
+
+def _doubt_appendix(search: LineSearch, block: Sequence[FigureLine]) -> None:
+    """Doubt the bare lines below the total of the whole table: 附：债权债务 is no part of the ledger."""
+    has_entries = is_closed = False
+    for line in sorted(block, key=lambda line: line.row):
+        role = search.roles.get(line)
+        if role is None and is_closed and line.is_bare and line.figure and line in search.unsettled:
+            search.doubt(line, Role.OTHER)
+        elif role is None:
+            has_entries, is_closed = True, False
+        elif role is Role.CLOSING or (role is Role.TOTAL and speaks_of_all(line.label)):
+            is_closed = has_entries
+
+
+def _column(entries: Sequence[FigureLine], place: int) -> _Column:
+    figures = [line.figure or _ZERO for line in entries if line.column == place]
+    return _Column(len(figures), sum(figures, _ZERO), max(figures))
+
+
+def _is_odd_suspect(
+    search: LineSearch, line: FigureLine, column: _Column, is_balance: bool, has_totals: bool
+) -> bool:
+    if search.is_marked(line):
+        # A line without a label is reported as such, and a payment may be set off against a receipt.
+        return bool(line.label) and not (line.likeness and search.has_both_sides(line))
+    if line.hint in (Role.OPENING, Role.CLOSING, Role.BALANCE):
+        return line in search.edges or is_balance
+    if line.hint or (line in search.edges and (line.is_bare or line.figure == column.largest)):
+        return True
+    is_largest = line.figure == column.largest and 2 * column.largest > column.total
+    return is_balance or (search.is_odd(line) and (has_totals or is_largest or not search.facts.sides))
+
+
+def _is_odd_edge(search: LineSearch, line: FigureLine, column: _Column, is_balance: bool) -> bool:
+    is_placed = line.day in ("", search.facts.last_day) or line.lacks_mark
+    if not is_placed or line not in search.edges or line.likeness:
+        return False
+    others = column.total - column.largest
+    is_large = column.count > 2 and line.figure == column.largest and column.largest >= _LEAST * others
+    if search.facts.sides and line.day:
+        return is_balance or (is_large and column.largest <= _MOST * others)
+    # The head of a short list is often paid as much as the others together.
+    is_alike = not (search.facts.sides or line.lacks_mark or any(other.likeness for other in search.edges))
+    return is_balance or (is_large and (not is_alike or 6 * abs(column.largest - others) <= others))
+
+
+def find_totals(search: LineSearch, block: Sequence[FigureLine], *, skips_suspects: bool) -> None:
+    """Propose each line of ``block`` that states the sum of a run of lines before it."""
+    roles, sums = search.roles, RunSums(search.facts)
+    labels = {line.label for line, role in roles.items() if role is Role.TOTAL and line.label}
+    repeats = Counter(line.label for line in block if line in search.unsettled and not line.likeness)
+    # Among names, a label of another kind is odd wherever it stands.
+    named = len(block) - repeats.total()
+    among_names = block if 2 * named + 1 >= len(block) else block[-2:] if named else ()
+    is_downwards = not block or block[0].row <= block[-1].row
+    odd = (
+        {line for line in among_names if not line.likeness}
+        if is_downwards and not search.facts.sides
+        else set()
+    )
+    echoes: dict[str, list[FigureLine]] = {}
+    for line in block:
+        if line not in roles and _may_be_total(search, line, labels):
+            is_plain = line not in search.suspects and line not in search.edges
+            run = sums.fit(line, is_last=False, readings=1 if is_plain else None)
+            if run is not None and any(run.stated.values()) and _weigh(search, line, run, labels):
+                echoes.setdefault(line.label, []).append(line)
+            elif run is None and line in odd and sums.is_near(line):
+                search.doubt(line, Role.TOTAL)
+        if line in roles:
+            sums.pass_by(line, roles[line])
+            labels.update([line.label] if roles[line] is Role.TOTAL and line.label else ())
+        elif skips_suspects and line in search.suspects:
+            sums.pass_by(line, Role.TOTAL)
+        else:
+            sums.add(line)
+    for label, fitting in echoes.items():
+        # A label that repeats the figure before it nearly wherever it stands.
+        if repeats[label] > 1 and len(fitting) >= repeats[label] - 1:
+            for line in fitting:
+                search.doubt(line, Role.TOTAL)
+
+
+def _may_be_total(search: LineSearch, line: FigureLine, labels: set[str]) -> bool:
+    if line not in search.unsettled or search.doubts.get(line) is Role.PART:
+        return False
+    is_odd = line.is_bare or line.lacks_mark or line in search.suspects or not line.likeness
+    return is_odd or line in search.edges or line.label in labels
+
+
+def _weigh(search: LineSearch, line: FigureLine, run: Run, labels: set[str]) -> bool:
+    """Propose a line that fits a run as far as there is second evidence; True if it has none at all."""
+    is_hinted = line.hint is Role.TOTAL and line.likeness < Likeness.CELLS
+    if search.is_marked(line) or line.label in labels or is_hinted:
+        search.propose(line, Role.TOTAL, is_sure=True)
+        return False
+    longest = _LONG_RUN[line.likeness]
+    terms = list(islice(run.terms(), longest))
+    is_long = len(terms) == longest and len({term.figure for term in terms}) > 1
+    # A total is not dated before what it adds up.
+    is_early = bool(line.day) and any(term.day > line.day for term in terms)
+    is_odd = search.is_odd(line)
+    is_whole = line in search.edges and run.start == 0
+    if line.likeness or is_early:
+        is_odd = is_odd or (line.is_bare and not search.facts.sides)
+        if (is_odd and len(terms) > 1 and line.likeness < Likeness.CELLS) or (is_whole and is_long):
+            search.propose(line, Role.TOTAL, is_sure=False)
+    elif len(terms) > 1:
+        is_odd = is_odd or (line.lacks_mark and is_whole and len(terms) > 2)
+        search.propose(line, Role.TOTAL, is_sure=is_odd and (is_whole or bool(labels)))
+    elif is_odd:
+        search.propose(line, Role.TOTAL, is_sure=False)
+    elif terms and is_whole and (line.lacks_mark or line.day in ("", search.facts.last_day, terms[0].day)):
+        # Two equal payments are too common for another figure to settle this.
+        search.doubt(line, Role.TOTAL)
+    else:
+        return not terms or line.day in ("", terms[0].day)
+    return False

@@ -1,0 +1,62 @@
+"""Holds the tables of an import against the figures that the clerk reads from a passbook or an order."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from generator._internal.importer.cell_findings import CellFinding
+from generator._internal.importer.import_results import HELD, ImportedTable
+from generator._internal.importer.prove.verdict import GivenFigure, TableSums, Witness, money
+from generator._internal.importer.write.register_entry import DraftRegisterLine
+from generator._internal.messages import _
+from generator._internal.model.finding import Finding, Place
+
+
+def names_of(table: ImportedTable, tally: TableSums) -> tuple[str, ...]:
+    """Return the words that together tell a tally from every other of an import."""
+    draft = table.draft
+    return (draft.village.name, draft.item.title, draft.stem, *tally.names)
+
+
+def compare_given(tables: Sequence[ImportedTable], figures: Sequence[GivenFigure]) -> None:
+    """Add each figure to the verdict of its table; hold back what differs without a reason."""
+    tallies = [(table, place) for table in tables for place in range(len(table.verdict.tallies))]
+    for figure in figures:
+        meant = [
+            (table, place)
+            for table, place in tallies
+            if set(figure.names) <= set(names_of(table, table.verdict.tallies[place]))
+        ]
+        if len(meant) == 1:
+            _compare(*meant[0], figure)
+        elif not any(table.state == HELD for table in tables):
+            choices = _("；").join(",".join(names_of(t, t.verdict.tallies[place])) for t, place in tallies)
+            for table in tables:
+                _hold(table, "sheet-given-unplaced", given=money(figure.amount), choices=choices or _("没有"))
+
+
+def with_reasons(entry: DraftRegisterLine, table: ImportedTable) -> DraftRegisterLine:
+    """Return a table's line of the register with the reasons for its differences."""
+    givens = (tally.given for tally in table.verdict.tallies if tally.differs)
+    reasons = dict.fromkeys(given.reason for given in givens if given and given.is_registered)
+    text = _("未达账项：{reason}").format(reason="；".join(reasons))
+    if not reasons or "说明" in entry.missing:
+        return entry
+    return replace(entry, cells={**entry.cells, "说明": text})
+
+
+def _compare(table: ImportedTable, place: int, figure: GivenFigure) -> None:
+    tallies = list(table.verdict.tallies)
+    tally = replace(tallies[place], given=figure)
+    tallies[place] = tally if tally.differs else replace(tally, witnesses=(*tally.witnesses, Witness.GIVEN))
+    table.verdict = replace(table.verdict, tallies=tuple(tallies))
+    if tally.differs and not figure.reason:
+        account = _("{series}：").format(series=" ".join(tally.names)) if tally.names else ""
+        facts = {"counted": money(tally.result), "difference": money(abs(tally.result - figure.amount))}
+        _hold(table, "sheet-given-differs", account=account, given=money(figure.amount), **facts)
+
+
+def _hold(table: ImportedTable, code: str, **facts: str) -> None:
+    table.remarks.append(CellFinding(Finding.of(code, Place(table.file), **facts), table.draft.sheet))
+    table.state = HELD

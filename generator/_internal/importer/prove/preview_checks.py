@@ -1,0 +1,203 @@
+"""Runs the ordinary checks on drafts before they are written, with findings at the clerk's own cells."""
+
+from __future__ import annotations
+
+import hashlib
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+from datetime import date
+
+from generator._internal.checks.arithmetic.derived_cells import redundant_cells, shortened_items
+from generator._internal.checks.check_village import check_village
+from generator._internal.config.county_config import CountyConfig
+from generator._internal.formats.cells.grid import cell_name
+from generator._internal.importer.cell_findings import CellFinding
+from generator._internal.importer.recognise.parsed_table import ParsedTable
+from generator._internal.importer.write.import_target import TargetFile
+from generator._internal.messages import WORDING, _
+from generator._internal.model.finding import Finding, Place, Severity
+from generator._internal.model.item import DisclosureItem
+from generator._internal.model.list_commitment import commitment_of
+from generator._internal.model.period import Period
+from generator._internal.model.resource import Package, Publication, Resource
+from generator._internal.model.table import Table
+from generator._internal.model.village import Township, Village
+from generator._internal.privacy.allowlist import Allowlist
+from generator._internal.privacy.detectors.detect_personal_data import detect_row, office_lines
+from generator._internal.privacy.leaks import Leak
+from generator._internal.privacy.scan.stored_names import new_against_file
+from generator._internal.records.csv_file import read_csv
+from generator._internal.records.document_file import read_document
+from generator._internal.records.package_reader import PackageReader
+from generator._internal.records.table_reader import TableReader
+
+_NO_SALT = "0" * 64
+# Errors only in a draft, where one word fixes them; published tables are not held back for them.
+_ERRORS_IN_DRAFTS = frozenset({"category-side"})
+
+
+@dataclass(frozen=True, slots=True)
+class StagedTable:
+    """A record file that is not written yet: its identity, its path as findings show it, and its bytes."""
+
+    item: DisclosureItem
+    period: Period
+    slug: str
+    shown: str
+    content: bytes
+
+
+def public_phone_numbers(
+    village: Village | None, townships: Sequence[Township], config: CountyConfig
+) -> frozenset[str]:
+    """Return the office telephone numbers that are public for ``village``."""
+    contacts = [*config.settings.contacts]
+    contacts += [c for t in townships for c in t.contacts if village is None or t.folder == village.township]
+    contacts += village.contacts if village is not None else ()
+    return office_lines([contact.phone for contact in contacts])
+
+
+def private_remarks(
+    draft: ParsedTable, target: TargetFile, offices: frozenset[str], allowances: Allowlist, day: date
+) -> Iterator[tuple[CellFinding, int, str]]:
+    """Yield each leak in the cells of a draft: the finding, the record's index and the column."""
+    names = [column.name for column in draft.item.schema.fields]
+    is_new = new_against_file(target.path)
+    for index, record in enumerate(draft.records):
+        cells = [(name, record.cells[name]) for name in names]
+        told: set[Leak] = set()
+        for position, hit in detect_row(cells, offices=offices):
+            severity = Severity.ERROR if hit.mask and is_new(cells[position][1]) else hit.severity
+            leak = Leak(target.shown, hit.kind, severity, index + 2, names[position])
+            if (hit.mask and leak in told) or not list(allowances.keep([leak], day)):
+                continue
+            told.add(leak)
+            finding = leak_finding(leak, Place("", record.row + 1, names[position]))
+            yield _cell_finding(finding, draft, index, names[position]), index, names[position]
+
+
+def leak_finding(leak: Leak, place: Place) -> Finding:
+    """Return the finding for a leak in a draft."""
+    code = f"private-{leak.kind}"
+    return Finding(code, place, _(WORDING[code].message), _(WORDING[code].hint), Severity(leak.severity))
+
+
+def check_drafts(
+    village: Village,
+    drafts: Sequence[tuple[ParsedTable, TargetFile]],
+    config: CountyConfig,
+    as_of: date,
+    package: Package | None = None,
+) -> tuple[Package, list[list[CellFinding]], Mapping[str, frozenset[tuple[str, int]]]]:
+    """Return the village's current package, each draft's findings, and the redundant cells by path.
+
+    All drafts are checked together. A finding's place and message name the rows of the clerk's sheet.
+    Redundant cells can be derived from others and are to be left empty.
+    ``package`` is the village's package when the caller has read it already.
+    """
+    package = package or PackageReader(config).read_package(village)
+    paths = {target.shown for _draft, target in drafts}
+    untouched = [resource for resource in package.resources if resource.path not in paths]
+    old = {resource.path: resource for resource in package.resources}
+    new = [_draft_resource(draft, target, old.get(target.shown)) for draft, target in drafts]
+    resources = sorted(
+        [*untouched, *new], key=lambda resource: (resource.item.name, resource.period, resource.slug)
+    )
+    with_drafts = replace(package, resources=tuple(resources))
+    checked = {r.path: r for r in check_village(with_drafts, config, as_of).package.resources}
+    found = []
+    for draft, target in drafts:
+        findings = sorted(map(_strict, checked[target.shown].findings), key=lambda f: f.place.sort_key)
+        lines = {line: index for index, line in enumerate(_lines(draft))}
+        found.append([_locate(finding, draft, lines) for finding in findings])
+    # A new table follows the existing tables of its item: with or without the redundant cells.
+    shortened = shortened_items(package)
+    cells = redundant_cells(with_drafts) if shortened else {}
+    return package, found, {t.shown: cells[t.shown] for d, t in drafts if d.item.name in shortened}
+
+
+def _strict(finding: Finding) -> Finding:
+    return replace(finding, severity=Severity.ERROR) if finding.code in _ERRORS_IN_DRAFTS else finding
+
+
+def package_with(
+    village: Village, tables: Iterable[StagedTable], lines: Iterable[Publication], config: CountyConfig
+) -> Package:
+    """Return the village as it will be read once ``tables`` and ``lines`` of its register are in place.
+
+    A list of persons gets its list commitment here, as it will on approval.
+    """
+    package = PackageReader(config).read_package(village)
+    resources = {resource.path: resource for resource in package.resources}
+    for table in tables:
+        resources[table.shown] = _staged_resource(village, table, resources.get(table.shown))
+    ordered = sorted(resources.values(), key=lambda r: (r.item.name, r.period, r.slug))
+    return replace(package, resources=tuple(ordered), publications=(*package.publications, *lines))
+
+
+def _staged_resource(village: Village, staged: StagedTable, old: Resource | None) -> Resource:
+    item = staged.item
+    reader = TableReader(item.schema, hides_values=item.is_private)
+    parts: dict[str, Table] = {}
+    if item.is_document:
+        readers = {name: TableReader(part) for name, part in item.parts.items()}
+        table, parts, findings = read_document(staged.content, staged.shown, reader, readers)
+    else:
+        table, findings = read_csv(staged.content, staged.shown, reader)
+    resource = Resource(
+        village=village,
+        item=item,
+        period=staged.period,
+        slug=staged.slug,
+        path=staged.shown,
+        sha256=hashlib.sha256(staged.content).hexdigest(),
+        table=table,
+        parts=parts,
+        findings=tuple(findings),
+        committed=None if item.is_private else staged.content,
+    )
+    if not item.is_private or resource.is_held_back:
+        return resource
+    salt = (old.salt if old else "") or _NO_SALT
+    return replace(resource, seal=commitment_of(table, salt), salt=salt)
+
+
+def _draft_resource(draft: ParsedTable, target: TargetFile, old: Resource | None) -> Resource:
+    reader = TableReader(draft.item.schema, hides_values=draft.item.is_private)
+    lines = _lines(draft)
+    width = len(draft.item.schema.fields)
+    columns = list(zip(*draft.rows, strict=True)) if draft.rows else [()] * width
+    table, findings = reader.read(columns, lines, target.shown)
+    return Resource(
+        village=draft.village,
+        item=draft.item,
+        period=draft.period,
+        slug=draft.slug,
+        path=target.shown,
+        sha256=hashlib.sha256(target.content).hexdigest(),
+        table=table,
+        findings=tuple(findings),
+        committed=None if draft.item.is_private else target.content,
+        seal=old.seal if old else None,
+        salt=old.salt if old else "",
+    )
+
+
+def _lines(draft: ParsedTable) -> list[int]:
+    """Return each record's row in the clerk's sheet; joined tables are numbered in order instead."""
+    if draft.parts:
+        return list(range(2, len(draft.records) + 2))
+    return [record.row + 1 for record in draft.records]
+
+
+def _locate(finding: Finding, draft: ParsedTable, lines: Mapping[int, int]) -> CellFinding:
+    index = lines.get(finding.place.line or 0)
+    if index is None:
+        return CellFinding(finding, draft.sheet)
+    return _cell_finding(finding, draft, index, finding.place.column)
+
+
+def _cell_finding(finding: Finding, draft: ParsedTable, index: int, column: str | None) -> CellFinding:
+    record = draft.records[index]
+    place = draft.columns[record.block].get(column or "")
+    return CellFinding(finding, record.sheet or draft.sheet, cell_name(record.row, place), record.file)

@@ -1,0 +1,296 @@
+"""Holds a finished table against the balances that its sheets state, and says what is proved."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
+from decimal import Decimal
+from typing import Any
+
+from generator._internal.importer.cell_findings import CellFinding, FindingFactory
+from generator._internal.importer.prove.claim import Claim
+from generator._internal.importer.prove.likely_slip import with_likely_row
+from generator._internal.importer.prove.verdict import TableSums, TableVerdict, Witness
+from generator._internal.importer.recognise.last_balances import Closings, Series, series_columns
+from generator._internal.importer.recognise.meanings.debt_sides import side_of_debt
+from generator._internal.importer.recognise.parsed_table import ParsedTable
+from generator._internal.importer.recognise.rows.figure_line import GROSS, NET
+from generator._internal.importer.recognise.rows.make_lines import added_up, ledger_sides, money_names
+from generator._internal.importer.recognise.rows.report_summaries import answer_place
+from generator._internal.importer.recognise.rows.row_records import Record
+from generator._internal.importer.recognise.rows.row_words import Role
+from generator._internal.messages import _
+
+_ZERO = Decimal(0)
+
+
+def prove_table(draft: ParsedTable, closings: Closings) -> tuple[ParsedTable, TableVerdict]:
+    """Return ``draft`` with a finding for each stated figure that does not hold, and its verdict."""
+    if not draft.records:
+        return draft, TableVerdict()
+    reporter = FindingFactory(draft.records[0].file, draft.sheet, bool)
+    remarks = [reporter.remark("sheet-unit-applied", unit=draft.unit)] if draft.unit else []
+    if draft.ends_early is not None and not draft.parts:
+        remarks.append(reporter.remark("sheet-half", draft.ends_early))
+    draft = replace(draft, remarks=(*draft.remarks, *remarks))
+    if not draft.is_sound:
+        return draft, TableVerdict()
+    sides, balance = ledger_sides(draft.item), draft.item.schema.name_of("balance")
+    if sides is None or balance is None:
+        return replace(draft, remarks=(*draft.remarks, *_wrong_counts(draft))), _list_verdict(draft)
+    if not all(record.cells[balance] for record in draft.records):
+        return draft, TableVerdict()
+    ledger = _LedgerProof(draft, sides, balance, closings(draft.village, draft.item, draft.period))
+    remarks = [remark for claim in draft.claims for remark in ledger.check(claim)]
+    draft = replace(draft, remarks=(*draft.remarks, *remarks))
+    if draft.item.schema.field_named(balance).unit != "元":
+        return draft, TableVerdict()
+    return draft, TableVerdict(tuple(ledger.tallies()), wants_figure=True, guessed=_guessed(draft, sides))
+
+
+def _guessed(draft: ParsedTable, sides: tuple[str, str]) -> tuple[tuple[str, Decimal], ...]:
+    kind, sums = draft.item.schema.name_of("category") or "", defaultdict[str, Decimal](Decimal)
+    for record in draft.records:
+        if kind in record.inferred and not record.is_opening:
+            sums[record.cells[kind]] += _amount(record, sides[0]) + _amount(record, sides[1])
+    return tuple(sorted(sums.items(), key=lambda entry: -entry[1]))
+
+
+def _wrong_counts(draft: ParsedTable) -> Iterator[CellFinding]:
+    """Yield a finding for each number of households that is not that of the rows, which pages count."""
+    for claim in draft.claims:
+        if claim.amount != len(draft.records):
+            facts: dict[str, Any] = {"stated": claim.amount, "counted": len(draft.records)}
+            place = answer_place(claim.sheet, claim.row, claim.column)
+            reporter = FindingFactory(claim.file, claim.sheet, bool)
+            yield reporter.remark("sheet-households", claim.row, claim.column, cell=place, **facts)
+
+
+def _list_verdict(draft: ParsedTable) -> TableVerdict:
+    item, fields = draft.item, added_up(draft.item)
+    if not fields or fields[0].unit != "元" or "total" in item.laws or "period_balance" in item.laws:
+        return TableVerdict()
+    names = money_names(item)
+    filled = [name for name in names if any(record.cells[name] for record in draft.records)]
+    if not filled:
+        return TableVerdict()
+    closing = item.schema.name_of("closing")
+    main = closing if closing in filled else filled[0]
+    # What the village is owed and what it owes make no sum together.
+    kind, sides = item.schema.name_of("category") or "", defaultdict[str, list[Record]](list)
+    for record in draft.records:
+        sides[side_of_debt(record.cells.get(kind, ""))].append(record)
+    tallies = []
+    for side, records in sides.items():
+        with_money = [record for record in records if any(_amount(record, name) for name in names)]
+        is_summed = bool(with_money) and all(record.is_summed for record in with_money)
+        tallies.append(
+            TableSums(
+                tuple(filter(None, (side, main if len(names) > 1 else ""))),
+                sum((_amount(record, main) for record in records), _ZERO),
+                incomes=len(records),
+                witnesses=(Witness.TOTALS,) if is_summed else (),
+                counts=_("户") if item.schema.name_of("person") else _("行"),
+            )
+        )
+    return TableVerdict(tuple(tallies), wants_figure=item.layout == "list")
+
+
+def _amount(record: Record, name: str) -> Decimal:
+    return Decimal(record.cells[name] or 0)
+
+
+class _LedgerProof:
+    """The accounts of one ledger, and which of their entries lie between two independent figures."""
+
+    def __init__(
+        self, draft: ParsedTable, sides: tuple[str, str], balance: str, last: Mapping[Series, Decimal]
+    ) -> None:
+        self._draft, self._sides, self._balance = draft, sides, balance
+        names = series_columns(draft.item)
+        self._accounts: dict[Series, list[Record]] = {}
+        for record in draft.records:
+            self._accounts.setdefault(tuple(record.cells[name] for name in names), []).append(record)
+        self._words = {
+            str(word)
+            for name in names
+            for word in draft.item.schema.field_named(name).constraints.get("enum", ())
+        }
+        self._continued = {series for series in self._accounts if last.get(series) == self._opening(series)}
+        self._opened = set(self._continued)
+        self._closed: set[Series] = set()
+        self._summed: set[tuple[Series, str]] = set()
+
+    def _flow(self, record: Record) -> Decimal:
+        return _amount(record, self._sides[0]) - _amount(record, self._sides[1])
+
+    def _opening(self, series: Series) -> Decimal:
+        first = self._accounts[series][0]
+        return _amount(first, self._balance) - self._flow(first)
+
+    def _closing(self, series: Series) -> Decimal:
+        return _amount(self._accounts[series][-1], self._balance)
+
+    def _sum(self, series: Series, field: str) -> Decimal:
+        signs = {NET: (1, -1), GROSS: (1, 1)}.get(field) or tuple(int(field == side) for side in self._sides)
+        return sum(
+            (
+                sign * _amount(r, side)
+                for sign, side in zip(signs, self._sides, strict=True)
+                for r in self._accounts[series]
+            ),
+            _ZERO,
+        )
+
+    def _scopes(self, claim: Claim) -> list[list[Series]]:
+        """Return the sets of accounts that a claim may be about, the likeliest first."""
+        named = {word for word in self._words if word in claim.label}
+        fitting = [series for series in self._accounts if named <= set(series)]
+        if len(named) > 1 and not fitting:
+            fitting = list(self._accounts)  # 现金及银行存款
+        own = [
+            series
+            for series in fitting
+            if any((r.file, r.sheet) == (claim.file, claim.sheet) for r in self._accounts[series])
+        ]
+        return [scope for scope in (own, fitting, *([series] for series in own)) if scope]
+
+    def check(self, claim: Claim) -> Iterator[CellFinding]:
+        """Note what a claim proves, or yield why it does not hold."""
+        scopes = self._scopes(claim)
+        if not scopes or any(self._holds(claim, scope) for scope in scopes) or self._holds_within(claim):
+            return
+        reporter = FindingFactory(claim.file, claim.sheet, bool)
+        if claim.is_aside and not self._is_near(claim, scopes[0]):
+            return
+        if claim.role is None:
+            place = answer_place(claim.sheet, claim.row, claim.column)
+            yield reporter.remark("sheet-figure-unplaced", claim.row, claim.column, cell=place)
+            return
+        scope = scopes[0]
+        opening = sum(map(self._opening, scope), _ZERO)
+        facts: dict[str, Any] = {"word": claim.word, "stated": f"{claim.amount:f}"}
+        if claim.role is Role.OPENING:
+            yield reporter.remark("sheet-opening-differs", claim.row, claim.column, counted=opening, **facts)
+            return
+        records = [record for series in scope for record in self._accounts[series]]
+        if claim.after is not None:
+            records = [record for record in records if record.row <= claim.after] or records
+        if claim.field in self._sides:
+            amounts = [(record.row, _amount(record, claim.field)) for record in records]
+            code, opening = "sheet-total", _ZERO
+        else:
+            amounts = [(record.row, self._flow(record)) for record in records]
+            code, opening = "sheet-total-balance", opening if claim.role is not Role.TOTAL else _ZERO
+        counted = opening + sum((amount for _row, amount in amounts), _ZERO)
+        column = claim.field if claim.field in self._sides else self._balance
+        remark = reporter.remark(
+            code, claim.row, claim.column, under=column, column=column, counted=counted, **facts
+        )
+        yield with_likely_row(remark, claim.amount - counted, amounts)
+
+    def _is_near(self, claim: Claim, scope: Sequence[Series]) -> bool:
+        """Return whether a figure that is no entry's is within a tenth of the closing or of a sum."""
+        if any(abs(self._flow(record)) == claim.amount for record in self._draft.records):
+            return False
+        sums = [sum((self._sum(series, field) for series in scope), _ZERO) for field in (*self._sides, NET)]
+        sums.append(sum(map(self._closing, scope), _ZERO))
+        return any(0 < 10 * abs(abs(total) - claim.amount) < abs(total) for total in sums)
+
+    def _holds(self, claim: Claim, scope: Sequence[Series]) -> bool:
+        role = claim.role
+        if role in (Role.CLOSING, Role.BALANCE, None) and claim.amount == sum(
+            map(self._closing, scope), _ZERO
+        ):
+            self._closed.update(scope if role else ())
+            return True
+        if role in (Role.OPENING, Role.BALANCE, None) and claim.amount == sum(
+            map(self._opening, scope), _ZERO
+        ):
+            self._opened.update(scope)
+            return True
+        fields = (claim.field,) if claim.field else (*self._sides, NET) if role is None else ()
+        # Where a sheet brings nothing forward, its 本月结余 may be the month's income less its expense.
+        if role in (Role.CLOSING, Role.BALANCE) and self._may_be_net(claim, scope):
+            fields = (NET,)
+        for field in fields:
+            if claim.amount == sum((self._sum(series, field) for series in scope), _ZERO):
+                proved = self._sides if field == NET else (field,)
+                self._summed.update((series, side) for series in scope for side in proved if role)
+                return True
+        return False
+
+    def _may_be_net(self, claim: Claim, scope: Sequence[Series]) -> bool:
+        records = [record for series in scope for record in self._accounts[series]]
+        closing = sum(map(self._closing, scope), _ZERO)
+        is_closed = records[-1].has_balance and not records[-1].is_opening
+        is_closed |= any(other.amount == closing for other in self._draft.claims if other is not claim)
+        return is_closed or (self._draft.opening is None and not any(r.has_balance for r in records))
+
+    def _holds_within(self, claim: Claim) -> bool:
+        """Return whether a claim states the balance where it stands, or adds up the column of balances."""
+        if claim.role is not Role.CLOSING:
+            return False
+        own = [r for r in self._draft.records if (r.file, r.sheet) == (claim.file, claim.sheet)]
+        near = (
+            {claim.after, min((r.row for r in own if r.row > claim.row), default=None)}
+            if claim.after is not None
+            else ()
+        )
+        if any(r.row in near and _amount(r, self._balance) == claim.amount for r in own):
+            return True
+        if claim.after is None and own and claim.row < min(r.row for r in own):
+            return claim.amount == _amount(own[0], self._balance) - self._flow(own[0])
+        return claim.amount == sum((_amount(r, self._balance) for r in own if r.has_balance), _ZERO)
+
+    def tallies(self) -> Iterator[TableSums]:
+        """Yield the sums of each account, with what proves all its entries."""
+        for series, records in self._accounts.items():
+            income, expense = ([a for r in records if (a := _amount(r, side))] for side in self._sides)
+            witnesses = self._witnesses(series)
+            is_lone = bool(witnesses) and not self._is_opening_proved(series)
+            yield TableSums(
+                series,
+                self._closing(series),
+                self._opening(series),
+                sum(income, _ZERO),
+                len(income),
+                sum(expense, _ZERO),
+                len(expense),
+                () if is_lone else witnesses,
+                transfers=self._transfers(records),
+                has_lone_opening=is_lone,
+            )
+
+    def _transfers(self, records: Sequence[Record]) -> tuple[Decimal, Decimal]:
+        kinds = self._draft.item.laws["running_balance"].get("transfers", {})
+        moved = [r for r in records if any(r.cells[name] in words for name, words in kinds.items())]
+        income, expense = (sum((_amount(r, side) for r in moved), _ZERO) for side in self._sides)
+        return income, expense
+
+    def _is_opening_proved(self, series: Series) -> bool:
+        """Return whether a second balance bears out the opening's sign and size; no total can."""
+        is_followed = any(r.has_balance and not r.is_opening for r in self._accounts[series])
+        return is_followed or series in self._continued | self._closed or not self._opening(series)
+
+    def _witnesses(self, series: Series) -> tuple[Witness, ...]:
+        records = self._accounts[series]
+        stated = [place for place, record in enumerate(records) if record.has_balance]
+        first = -1 if series in self._opened else min(stated, default=len(records))
+        last = len(records) if series in self._closed else max(stated, default=-1)
+        by_balance, by_totals = [], []
+        for place, record in enumerate(records):
+            sides = [side for side in self._sides if _amount(record, side)]
+            if sides:
+                by_balance.append(first < place <= last)
+                by_totals.append(record.is_summed or all((series, side) in self._summed for side in sides))
+        if not by_balance:
+            return (Witness.BALANCE,) if series in self._closed or (stated and series in self._opened) else ()
+        if not all(map(any, zip(by_balance, by_totals, strict=True))):
+            return ()
+        proofs = ((Witness.TOTALS, by_totals), (Witness.BALANCE, by_balance))
+        return tuple(witness for witness, proved in proofs if all(proved)) or (
+            Witness.TOTALS,
+            Witness.BALANCE,
+        )

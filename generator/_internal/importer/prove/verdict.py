@@ -1,0 +1,161 @@
+"""Whether a table is proved (已核对) and by what, and the figures to read back to the clerk."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import dataclass
+from decimal import Decimal
+from enum import StrEnum
+
+from generator._internal.messages import N_, _
+
+
+class Witness(StrEnum):
+    """What proves a table's amounts. A balance that we computed proves nothing."""
+
+    TOTALS = "totals"
+    BALANCE = "balance"
+    GIVEN = "given"
+
+
+_WITNESSES = {
+    Witness.TOTALS: N_("表上的合计"),
+    Witness.BALANCE: N_("表上的结余"),
+    Witness.GIVEN: N_("您给的数"),
+}
+
+
+@dataclass(frozen=True, slots=True)
+class GivenFigure:
+    """A figure from outside the sheet: the passbook's balance, or the sum of the payment order.
+
+    ``names`` pick the table and account that it is of; ``reason`` explains a difference (未达账项).
+    Where no reviewer's page will show the reason, it ``is_registered`` with the publication.
+    """
+
+    amount: Decimal
+    names: tuple[str, ...] = ()
+    reason: str = ""
+    is_registered: bool = False
+
+
+@dataclass(frozen=True, slots=True)
+class TableSums:
+    """The sums of one account of a ledger, or of a whole list; ``result`` is its closing or its total.
+
+    A list has no ``opening``, and counts its rows as ``incomes``. ``transfers`` are the parts of income and
+    expense that only moved between the village's accounts. With ``has_lone_opening`` the entries equal their
+    totals, but nothing bears out the opening, and so the closing.
+    """
+
+    names: tuple[str, ...]
+    result: Decimal
+    opening: Decimal | None = None
+    income: Decimal = Decimal(0)
+    incomes: int = 0
+    expense: Decimal = Decimal(0)
+    expenses: int = 0
+    witnesses: tuple[Witness, ...] = ()
+    given: GivenFigure | None = None
+    counts: str = ""
+    transfers: tuple[Decimal, Decimal] = (Decimal(0), Decimal(0))
+    has_lone_opening: bool = False
+
+    @property
+    def differs(self) -> bool:
+        """Return whether the figure from outside is another than the table's."""
+        return self.given is not None and self.given.amount != self.result
+
+    def sentence(self) -> str:
+        """Return the sums in the clerk's terms."""
+        if self.opening is None:
+            text = _("{count} {counts}，合计 {total} 元")
+            named = _("{series}：").format(series=" ".join(self.names)) if self.names else ""
+            return named + text.format(count=self.incomes, counts=self.counts, total=money(self.result))
+        return _(
+            "{account}：上月结余 {opening} ＋ 收入 {incomes} 笔 {income} "
+            "－ 支出 {expenses} 笔 {expense} ＝ 本月结余 {closing}"
+        ).format(
+            account=" ".join(self.names),
+            opening=money(self.opening),
+            incomes=self.incomes,
+            income=money(self.income),
+            expenses=self.expenses,
+            expense=money(self.expense),
+            closing=money(self.result),
+        )
+
+    def transfers_note(self) -> str:
+        """Return by how much the page's income and expense will differ from these, or ""."""
+        if not any(self.transfers):
+            return ""
+        text = _("其中内部转账收 {income}、支 {expense}，网页上不算收入和支出")
+        return text.format(income=money(self.transfers[0]), expense=money(self.transfers[1]))
+
+    def outstanding(self) -> str:
+        """Return the difference from the figure from outside with its reason, or ""."""
+        if self.given is None or not self.differs or not self.given.reason:
+            return ""
+        return _("{account}表上是 {result}，存折或付款单上是 {given}，相差 {difference}：{reason}").format(
+            account=_("{series}：").format(series=" ".join(self.names)) if self.names else "",
+            result=money(self.result),
+            given=money(self.given.amount),
+            difference=money(abs(self.result - self.given.amount)),
+            reason=self.given.reason,
+        )
+
+
+@dataclass(frozen=True, slots=True)
+class TableVerdict:
+    """The tallies of one table; none where it has no amounts that add up.
+
+    ``wants_figure`` is set for the tables that a passbook or a payment order can prove. ``guessed`` are
+    the sums of the categories that only the words of summaries tell, largest first.
+    """
+
+    tallies: tuple[TableSums, ...] = ()
+    wants_figure: bool = False
+    guessed: tuple[tuple[str, Decimal], ...] = ()
+
+    @property
+    def is_proved(self) -> bool:
+        """Return whether every amount is proved, and no figure from outside differs."""
+        return bool(self.tallies) and all(tally.witnesses and not tally.differs for tally in self.tallies)
+
+    @property
+    def witnesses(self) -> tuple[Witness, ...]:
+        """Return what proves the table; nothing unless all of it is proved."""
+        found = {witness for tally in self.tallies for witness in tally.witnesses}
+        return tuple(witness for witness in Witness if witness in found and self.is_proved)
+
+    def status(self) -> str:
+        """Return 已核对 and by what, or 未核对 and why."""
+        if self.is_proved:
+            by = _("、").join(_(_WITNESSES[witness]) for witness in self.witnesses)
+            return _("已核对：与{witnesses}相符").format(witnesses=by)
+        if any(tally.differs for tally in self.tallies):
+            return _("未核对：与您给的数不同")
+        if self.tallies and all(tally.witnesses or tally.has_lone_opening for tally in self.tallies):
+            return _("未核对：各笔与表上的合计相符，但上月结余没有别的数可以对")
+        return (
+            _("未核对：表上没有可以核对每一笔的合计或结余")
+            if self.tallies
+            else _("未核对：没有可以加起来核对的数")
+        )
+
+    def categories_note(self) -> str:
+        """Return the guessed categories with their sums, among which a wrong guess stands out; or ""."""
+        sums = _("、").join(f"{word} {money(amount)}" for word, amount in self.guessed)
+        return sums and _("类别是按摘要填的，无从核对，请看一眼：{sums}").format(sums=sums)
+
+    def lines(self) -> Iterator[str]:
+        """Yield the read-back: the sums, each explained difference, and the status."""
+        yield from (text for t in self.tallies for text in (t.sentence(), t.transfers_note()) if text)
+        yield from filter(None, (tally.outstanding() for tally in self.tallies))
+        yield from filter(None, [self.categories_note()])
+        yield self.status()
+
+
+def money(amount: Decimal) -> str:
+    """Return an amount as a clerk writes it: 43,210.80."""
+    return f"{amount:,.2f}"

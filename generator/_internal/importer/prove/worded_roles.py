@@ -1,0 +1,103 @@
+"""The roles that lines have before any sum is tried: by their words and by the cells that they fill."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from decimal import Decimal
+from functools import partial
+from itertools import accumulate, takewhile
+
+from generator._internal.importer.prove.balance_chain import BalanceChain
+from generator._internal.importer.prove.check_totals import in_blocks
+from generator._internal.importer.recognise.rows.figure_line import FigureLine, Likeness, TableFacts
+from generator._internal.importer.recognise.rows.row_words import Role
+
+Roles = dict[FigureLine, Role]
+_MOST_PARTS = 30
+
+
+def roles_by_words(
+    lines: Sequence[FigureLine], facts: TableFacts, chain: BalanceChain
+) -> tuple[Roles, Roles]:
+    """Return the roles of the lines that are plainly no entries, and the lines that may be parts."""
+    roles: Roles = {}
+    begun: set[tuple[str, ...]] = set()
+    for line, below in zip(lines, [*lines[1:], *lines[-1:]], strict=True):
+        role = line.worded or (_by_looks(line, chain) if facts.is_searched else None)
+        if role is Role.CARRIED and not begun and line.balance is not None and not line.amounts:
+            role = Role.OPENING  # 承前页 on the first line
+        if role is Role.CLOSING and not begun and below in chain.moving and line.balance == _before(below):
+            role = Role.OPENING  # 8月底结余 above September's entries
+        if role is Role.BALANCE:
+            is_known = line.sole_figure in facts.closings
+            is_first = line.series not in begun and (any(line.series) or not begun)
+            role = (
+                Role.OPENING
+                if is_first or (is_known and Role.OPENING not in roles.values())
+                else Role.CLOSING
+            )
+        if role is Role.CLOSING and line.figure and line.balance and line.figure != line.balance:
+            role = Role.TOTAL
+        if role in (None, Role.ENTRY, Role.OPENING):
+            begun.add(line.series)
+        if role not in (None, Role.ENTRY):
+            roles[line] = role
+    doubts: Roles = {}
+    for block in in_blocks(lines) if facts.is_searched else ():
+        _find_parts(block, roles, doubts, chain)
+        _doubt_orphans(block, roles, doubts)
+    return roles, doubts
+
+
+def _before(line: FigureLine) -> Decimal:
+    return (line.balance or Decimal(0)) - line.flow
+
+
+def _by_looks(line: FigureLine, chain: BalanceChain) -> Role | None:
+    if line in chain.moving or line.likeness is Likeness.CELLS:
+        return None
+    if line.balance is not None and not any(line.amounts.values()) and (line.hint or not line.likeness):
+        return line.hint if line.hint in (Role.OPENING, Role.CLOSING) else Role.BALANCE
+    return line.hint if line.is_bare or line in chain.still or line.hint is Role.PART else None
+
+
+def _doubt_orphans(block: Sequence[FigureLine], roles: Roles, doubts: Roles) -> None:
+    """Put in doubt a line that calls itself a part, but only by its number, or is more than its whole."""
+    whole = Decimal(0)
+    for line in block:
+        if roles.get(line) is not Role.PART:
+            whole = max(map(abs, (*line.amounts.values(), line.balance or Decimal(0))))
+        elif line.worded is None and (line.may_be_entry or abs(line.figure or Decimal(0)) > whole):
+            doubts[line] = roles.pop(line)
+
+
+def _find_parts(block: Sequence[FigureLine], roles: Roles, doubts: Roles, chain: BalanceChain) -> None:
+    """Find the bare lines below a line that add up to it. Only 其中 makes them its parts for certain."""
+
+    def may_be_part(line: FigureLine, whole: FigureLine) -> bool:
+        # 整治费, and below it on the same day 人工费 and 材料费, without a voucher of their own.
+        is_like_part = (
+            bool(whole.flow) and line.day == whole.day != "" and line.voucher in ("", whole.voucher)
+        )
+        # Below 本月结余 and 其中：现金, 银行存款 is no closing of its own.
+        is_open = line not in roles or roles[line] is roles.get(whole) is Role.CLOSING
+        is_free = line.worded is None and is_open and line not in chain.moving
+        return bool(line.figure) and (
+            roles.get(line) is Role.PART or (is_free and (line.is_bare or is_like_part))
+        )
+
+    for place, whole in enumerate(block[:-1]):
+        figure, first = whole.figure or whole.balance, block[place + 1]
+        is_worded = roles.get(first) is Role.PART
+        if not figure or roles.get(whole) is Role.PART or not may_be_part(first, whole):
+            continue
+        if not is_worded and (whole in roles or whole.is_bare or whole.is_summary):
+            continue
+        below = list(takewhile(partial(may_be_part, whole=whole), block[place + 1 : place + 1 + _MOST_PARTS]))
+        sums = list(accumulate(abs(line.figure or Decimal(0)) for line in below))
+        is_exact = abs(figure) in sums
+        parts = [line for line, so_far in zip(below, sums, strict=True) if so_far <= abs(figure)]
+        if is_worded and is_exact:
+            roles.update(dict.fromkeys(parts, Role.PART))
+        elif is_worded or (is_exact and len(parts) > 1 and all(p.flow * whole.flow >= 0 for p in parts)):
+            doubts.update({line: Role.PART for line in parts if line not in roles})

@@ -1,0 +1,193 @@
+"""Applies a clerk's corrections to the cells of a workbook, and computes the formulas that read them anew."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from dataclasses import replace
+from decimal import Decimal
+
+from generator._internal.formats.cells.amounts import read_amount
+from generator._internal.formats.cells.grid import (
+    BLANK,
+    Cell,
+    Grid,
+    Kind,
+    Workbook,
+    formatted_cell,
+    number_cell,
+    parse_cell_name,
+    text_cell,
+)
+from generator._internal.formats.sheets.formula_values import (
+    Address,
+    CellValue,
+    FormulaError,
+    Term,
+    areas_of,
+    parse_formula,
+    value_of,
+)
+
+# Cells that all formulas together may read. Beyond that the rest keep their saved results.
+_READ_LIMIT = 3_000_000
+# A spreadsheet computes in binary fractions, so its saved results are slightly off.
+_SLACK = Decimal("0.000001")
+_FAILURES = (FormulaError, ArithmeticError, RecursionError)
+
+
+def with_edits(book: Workbook, edits: Mapping[tuple[str, str], str]) -> Workbook:
+    """Return ``book`` with the texts in ``edits``, by sheet and cell.
+
+    Edits right of a sheet are kept for the columns added there; edits below a sheet are ignored. The
+    formulas that read an edited cell follow.
+    """
+    grids = []
+    for grid in with_following(book, edits).grids:
+        sheet_edits = {cell: text for (sheet, cell), text in edits.items() if sheet == grid.name}
+        grids.append(_edit_grid(grid, sheet_edits) if sheet_edits else grid)
+    return replace(book, grids=tuple(grids))
+
+
+def with_following(book: Workbook, edits: Mapping[tuple[str, str], str]) -> Workbook:
+    """Return ``book`` with the results that its formulas have after ``edits``, but without the edits."""
+    typed = {
+        (sheet, *place): text for (sheet, cell), text in edits.items() if (place := parse_cell_name(cell))
+    }
+    by_sheet: dict[str, dict[tuple[int, int], Cell]] = {}
+    for (sheet, row, column), cell in following_cells(book, typed).items() if typed else ():
+        by_sheet.setdefault(sheet, {})[row, column] = cell
+    return replace(book, grids=tuple(grid.with_cells(by_sheet.get(grid.name, {})) for grid in book.grids))
+
+
+def _edit_grid(grid: Grid, edits: Mapping[str, str]) -> Grid:
+    rows = list(grid.rows)
+    widths = list(grid.widths)
+    beyond = dict(grid.beyond)
+    for name, text in edits.items():
+        place = parse_cell_name(name)
+        if place is None or place[0] >= len(rows):
+            continue
+        if place[1] >= grid.width:
+            beyond[place] = text
+            continue
+        row, column = place
+        cells = list(rows[row])
+        cells[column] = text_cell(text)
+        rows[row] = cells
+        # A clerk who fills a missing cell of a short CSV line has checked that line: count it as complete.
+        if widths and column >= widths[row]:
+            widths[row] = grid.width
+    typed = frozenset(place for name in edits if (place := parse_cell_name(name)) and place[0] < len(rows))
+    seen = {place: cell for place, cell in grid.seen.items() if place not in typed}
+    grid = replace(grid, typed=typed, red=grid.red - typed)
+    return replace(grid, rows=rows, widths=tuple(widths), beyond=beyond, seen=seen)
+
+
+def following_cells(book: Workbook, typed: Mapping[Address, str]) -> dict[Address, Cell]:
+    """Return the new result of each formula that changes when the texts ``typed`` are put in.
+
+    A formula follows only if it gives, for the cells as they were, the result that the file has saved: that
+    proves it was understood. Any other keeps its result, and the checks then point at it.
+    """
+    if not any(grid.formulas for grid in book.grids):
+        return {}
+    return _Recalculation(book, typed).run()
+
+
+class _Recalculation:
+    def __init__(self, book: Workbook, typed: Mapping[Address, str]) -> None:
+        self._grids = {grid.name: grid for grid in book.grids}
+        self._typed = typed
+        self._new: dict[Address, Cell] = {}
+        self._reads_left = _READ_LIMIT
+
+    def run(self) -> dict[Address, Cell]:
+        """Compute each formula after those that it reads; a chain of balances is too long for recursion."""
+        waiting = {
+            (name, row, column)
+            for name, grid in self._grids.items()
+            for row, column in grid.formulas
+            if row < len(grid.rows) and column < grid.width
+        }
+        waiting -= self._typed.keys()
+        stack: list[tuple[Address, Term | None]] = [(place, None) for place in sorted(waiting, reverse=True)]
+        while stack and self._reads_left > 0:
+            address, term = stack.pop()
+            if term is not None:
+                self._follow(address, term)
+            elif address in waiting:
+                waiting.remove(address)
+                if (term := self._parsed(address)) is not None:
+                    stack.append((address, term))
+                    stack += [(read, None) for read in self._reads(term) if read in waiting]
+        return self._new
+
+    def _parsed(self, address: Address) -> Term | None:
+        try:
+            term = parse_formula(self._grids[address[0]].formulas[address[1:]], address[0])
+            self._reads_left -= sum(map(len, areas_of(term)))
+        except _FAILURES:
+            return None
+        return term if self._reads_left > 0 else None
+
+    def _reads(self, term: Term) -> Iterator[Address]:
+        return (address for area in areas_of(term) for address in area)
+
+    def _follow(self, address: Address, term: Term) -> None:
+        if not any(read in self._typed or read in self._new for read in self._reads(term)):
+            return
+        try:
+            saved = self._saved(address)
+            has_result = saved.kind not in (Kind.UNCOUNTED, Kind.ERROR)
+            if has_result and not _is_result(value_of(term, self._value_before), saved):
+                return
+            value = value_of(term, self._value_now)
+        except _FAILURES:
+            return
+        if not isinstance(value, bool) and not (has_result and _is_result(value, saved)):
+            self._new[address] = _result_cell(value, saved)
+
+    def _saved(self, address: Address) -> Cell:
+        sheet, row, column = address
+        grid = self._grids.get(sheet)
+        if grid is None:
+            raise FormulaError
+        return grid.rows[row][column] if row < len(grid.rows) and column < grid.width else BLANK
+
+    def _value_before(self, address: Address) -> CellValue:
+        return _value(self._saved(address))
+
+    def _value_now(self, address: Address) -> CellValue:
+        if address not in self._typed:
+            return _value(self._new.get(address) or self._saved(address))
+        if self._saved(address).exact:
+            # The cell showed its number in another unit: which of the two she typed is unknown.
+            raise FormulaError
+        text = self._typed[address].strip()
+        amount = read_amount(text)
+        return (text or None) if amount is None or amount.has_unit else amount.number
+
+
+def _value(cell: Cell) -> CellValue:
+    if cell.kind in (Kind.UNCOUNTED, Kind.ERROR, Kind.LOST):
+        raise FormulaError
+    number = cell.stored if cell.number is None else cell.number
+    return (cell.text or None) if number is None else number
+
+
+def _is_result(value: CellValue, saved: Cell) -> bool:
+    """Return whether a cell holds ``value``; one whose format makes a text of its number never does."""
+    if isinstance(value, Decimal) or value is None:
+        number = saved.number
+        return number is not None and abs(number - (value or 0)) <= _SLACK
+    return saved.stored is None and value == saved.text
+
+
+def _result_cell(value: Decimal | str | None, saved: Cell) -> Cell:
+    if isinstance(value, str):
+        return text_cell(value)
+    cell = number_cell(float(value or 0))
+    places = sum(map(str.isdigit, saved.text.partition(".")[2]))
+    shown = formatted_cell(cell, f"0.{'0' * places}".rstrip("."))
+    # The cell's format is not kept; its places are, where it rounded or where they lose nothing.
+    return shown if saved.is_rounded or not shown.is_rounded else cell

@@ -1,0 +1,319 @@
+"""Cleans photographs and PDF files, scans them for leaks and stores them as receipts of a payment."""
+
+from __future__ import annotations
+
+import hashlib
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, replace
+from datetime import date
+from pathlib import Path
+
+from generator._internal.checks.receipt_checks import NIL, receipts_in
+from generator._internal.config.county_config import CountyConfig, mask_digits, printable
+from generator._internal.formats.cells.damaged_text import FORMULA, UNSEEN
+from generator._internal.formats.ocr.reader import use_models, why_not
+from generator._internal.formats.text_piece import NO_TEXT, UNCLEAR, Extracted, Notice, Piece
+from generator._internal.importer.prove.preview_checks import public_phone_numbers
+from generator._internal.importer.write.edit_csv import EditableCsv, read_rows, set_receipts
+from generator._internal.messages import _
+from generator._internal.model.finding import Finding, Place, SetupError
+from generator._internal.model.item import DisclosureItem
+from generator._internal.model.receipt import (
+    CAPTION_LIMIT,
+    ROLE,
+    Receipt,
+    is_caption,
+    receipts_text,
+    stored_name,
+)
+from generator._internal.model.village import Village
+from generator._internal.privacy.allowlist import load_allowances
+from generator._internal.privacy.extractors.extract import read_file
+from generator._internal.privacy.redact.clean_image import KIND as PICTURE
+from generator._internal.privacy.redact.clean_image import Bar
+from generator._internal.privacy.redact.clean_receipt import ReceiptRejectedError, cleaned, wrong_suffix
+from generator._internal.privacy.redact.cover_numbers import proposed_bars
+from generator._internal.privacy.scan.leak_scanner import LeakScanner
+from generator._internal.privacy.scan.privacy_gate import finding_of
+from generator._internal.privacy.scan.stored_names import always_new
+from generator._internal.records.column_parsers import CELL_LIMIT
+from generator._internal.records.find_files import County, walk_county
+from generator._internal.records.receipt_store import ReceiptStore, store_of, stored_of
+from generator._internal.records.source_file import read_bytes
+
+FILE_LIMIT = 32_000_000
+_DIGEST_PREFIX = 8
+
+
+@dataclass(frozen=True, slots=True)
+class ReceiptTarget:
+    """The owner of receipts: the table row with ``key``, or the whole period when ``key`` is empty.
+
+    A row names its receipts in its 票据 cell, a period in its line of the register. So no further kind of
+    file is needed, and a document can have receipts too.
+    """
+
+    village: Village
+    item: DisclosureItem
+    stem: str
+    key: tuple[str, ...] = ()
+
+
+@dataclass(frozen=True, slots=True)
+class UploadedFile:
+    """A file that is to become a receipt, with its original name and a short caption.
+
+    The areas under ``bars`` are blacked out before the file is stored.
+    """
+
+    name: str
+    content: bytes
+    caption: str
+    bars: tuple[Bar, ...] = ()
+
+
+@dataclass(frozen=True, slots=True)
+class AttachResult:
+    """The table at ``path``, with its bytes ``before`` the change and its new ``content``.
+
+    ``receipts`` are all that the target names now, ``added`` those just attached or detached;
+    ``covered`` counts the numbers blacked out. With an error among ``findings``, nothing was stored
+    and the bytes are unchanged.
+    """
+
+    path: Path
+    shown: str
+    before: bytes
+    content: bytes
+    receipts: tuple[Receipt, ...] = ()
+    added: tuple[Receipt, ...] = ()
+    findings: tuple[Finding, ...] = ()
+    covered: int = 0
+
+    @property
+    def has_errors(self) -> bool:
+        """Return whether an error prevented the change."""
+        return any(finding.is_error for finding in self.findings)
+
+
+@dataclass(frozen=True, slots=True)
+class _Cell:
+    """The receipts cell of a target: its table and its row."""
+
+    rows: EditableCsv
+    index: int
+
+    @property
+    def receipts(self) -> tuple[Receipt, ...]:
+        return receipts_in(self.rows.cell(self.index, self.rows.column))
+
+
+def table_path(location: ReceiptTarget, config: CountyConfig) -> Path:
+    """Return the file that names the receipts of ``location``."""
+    folder = config.settings.content / location.village.folder
+    return (
+        folder / location.item.name / f"{location.stem}.csv" if location.key else folder / "publications.csv"
+    )
+
+
+def attach_files(
+    config: CountyConfig,
+    location: ReceiptTarget,
+    files: Sequence[UploadedFile],
+    *,
+    has_looked: bool,
+    as_of: date,
+    covers: bool = False,
+    county: County | None = None,
+    before: bytes | None = None,
+) -> AttachResult:
+    """Store ``files`` unless there is an error, and return the changed table without writing it.
+
+    ``has_looked`` confirms that a person has looked at every picture; ``covers`` blacks out the
+    personal numbers found in pictures. ``before`` replaces the table on disk. Raises SetupError
+    when the county has no store.
+    """
+    store = store_of(config.settings)
+    if store is None:
+        problem = _("没有写票据图像放在哪里，请写一个仓库外面的文件夹，例如 receipts: ../receipts")
+        raise SetupError(problem, file="site_config/county.yaml", key="receipts")
+    outcome, cell = _find_cell(config, location, before)
+    if cell is None:
+        return outcome
+    place = Place(outcome.shown, cell.index + 2, cell.rows.column)
+    findings: list[Finding] = [] if has_looked else [Finding.of("attach-unlooked", place)]
+    county = walk_county(config) if county is None else county
+    offices = public_phone_numbers(location.village, county.townships, config)
+    scanner = LeakScanner(offices)
+    use_models(config.settings.ocr_models)
+    covered = 0
+    allowances = load_allowances(config.root)
+    cleaned_files: dict[Receipt, tuple[str, bytes]] = {}
+    for upload in files:
+        name = mask_digits(printable(upload.name.replace("\\", "/").rpartition("/")[2]))
+        findings += _caption_findings(upload.caption, place)
+        caption = [Piece(upload.caption, place.line, place.column)]
+        leaks = scanner.judge(outcome.shown, caption, is_content=True, is_new=always_new)
+        try:
+            kind, content = _cleaned(upload)
+            if covers:
+                content, count = _covered(upload, kind, content, offices)
+                covered += count
+        except ReceiptRejectedError as problem:
+            findings.append(Finding.of(problem.code, Place(name), **problem.facts))
+        else:
+            findings += _suffix_findings(upload, name)
+            leaks += scanner.judge(name, _extract_text(content), is_content=True)
+            digest = hashlib.sha256(content).hexdigest()
+            cleaned_files[Receipt(upload.caption, digest)] = (kind, content)
+        findings += map(finding_of, allowances.keep(leaks, as_of))
+    outcome = replace(outcome, findings=tuple(dict.fromkeys(findings)), covered=covered)
+    if outcome.has_errors:
+        return outcome
+    attached = {receipt.sha256 for receipt in cell.receipts}
+    added: list[Receipt] = []
+    for receipt in cleaned_files:
+        if receipt.sha256 not in attached:
+            attached.add(receipt.sha256)
+            added.append(receipt)
+    if len(receipts_text((*cell.receipts, *added))) > CELL_LIMIT:
+        return replace(outcome, findings=(Finding.of("attach-too-many", place, count=len(attached)),))
+    for receipt, (kind, content) in cleaned_files.items():
+        _store_receipt(store, receipt.sha256, kind, content)
+    return _with_receipts(outcome, cell, (*cell.receipts, *added), added)
+
+
+def detach_receipt(
+    config: CountyConfig, location: ReceiptTarget, digest: str, before: bytes | None = None
+) -> AttachResult:
+    """Return the table of ``location`` without the receipt whose SHA-256 starts with ``digest``.
+
+    The picture stays in the store: other rows and published versions may name it.
+    """
+    outcome, cell = _find_cell(config, location, before)
+    if cell is None:
+        return outcome
+    removed = [receipt for receipt in cell.receipts if receipt.sha256.startswith(digest)]
+    if len(removed) != 1 or len(digest) < _DIGEST_PREFIX:
+        place = Place(outcome.shown, cell.index + 2, cell.rows.column)
+        finding = Finding.of("attach-detached", place, digest=digest[:_DIGEST_PREFIX])
+        return replace(outcome, findings=(finding,))
+    remaining = tuple(receipt for receipt in cell.receipts if receipt not in removed)
+    return _with_receipts(outcome, cell, remaining, removed)
+
+
+def _find_cell(
+    config: CountyConfig, location: ReceiptTarget, before: bytes | None
+) -> tuple[AttachResult, _Cell | None]:
+    """Return the unchanged result and the receipts cell; without a cell the result has a finding."""
+    path = table_path(location, config)
+    shown = config.shown(path)
+    outcome = AttachResult(path, shown, before or b"", before or b"")
+
+    def refused(code: str, **facts: object) -> tuple[AttachResult, None]:
+        return replace(outcome, findings=(Finding.of(code, Place(shown), **facts),)), None
+
+    schema = location.item.schema if location.key else config.catalogue.register.schema
+    if location.item.is_private:
+        return refused("attach-refused", why=_("这一项列着个人的姓名，图上的遮不住"))
+    if schema.name_of(ROLE) is None or (location.key and location.item.is_document):
+        return refused("attach-no-column", item=location.item.title)
+    if before is None:
+        if not path.is_file() or path.is_symlink():
+            return refused("attach-no-table" if location.key else "attach-unregistered")
+        read = read_bytes(str(path), shown)
+        if isinstance(read, Finding):
+            return replace(outcome, findings=(read,)), None
+        outcome = replace(outcome, before=read, content=read)
+    rows = read_rows(outcome.before, schema)
+    if rows is None:
+        return refused("attach-broken-table")
+    if not location.key:
+        index = _register_row(rows, location, config)
+        if index is None:
+            return refused("attach-unregistered")
+        if rows.cell(index, "类型") == NIL:
+            return refused("attach-refused", why=_("这一期登记为「本期无」"))
+        return outcome, _Cell(rows, index)
+    index = rows.index_of(dict(zip(schema.primary_key, location.key, strict=False)))
+    if index is None or len(location.key) != len(schema.primary_key):
+        column = "、".join(schema.primary_key)
+        example = rows.cell(0, schema.primary_key[0]) if rows.rows and schema.primary_key else ""
+        key = "、".join(map(mask_digits, location.key))
+        return refused("attach-row", column=column, key=key, example=example)
+    return outcome, _Cell(rows, index)
+
+
+def _register_row(rows: EditableCsv, location: ReceiptTarget, config: CountyConfig) -> int | None:
+    """Return the newest line of the register about a period, or None."""
+    names = {location.item.name, *(v.title for v in config.catalogue.versions[location.item.name])}
+    matching = [
+        index
+        for index in range(len(rows.rows))
+        if rows.cell(index, "项目") in names and rows.cell(index, "期间") == location.stem
+    ]
+    return matching[-1] if matching else None
+
+
+def _caption_findings(caption: str, place: Place) -> Iterator[Finding]:
+    if (
+        not is_caption(caption)
+        or not caption.isprintable()
+        or FORMULA.match(caption)
+        or UNSEEN.search(caption)
+    ):
+        yield Finding.of("attach-caption", place, limit=CAPTION_LIMIT)
+
+
+def _cleaned(upload: UploadedFile) -> tuple[str, bytes]:
+    if len(upload.content) > FILE_LIMIT:
+        raise ReceiptRejectedError("attach-too-large", limit=FILE_LIMIT // 1_000_000)
+    return cleaned(upload.content, upload.bars)
+
+
+def _covered(upload: UploadedFile, kind: str, content: bytes, offices: frozenset[str]) -> tuple[bytes, int]:
+    """Return the cleaned ``content`` of an upload with its personal numbers black, and the count of bars."""
+
+    def bars_on(picture: bytes) -> list[Bar]:
+        return [bar for _kind, bar in proposed_bars(picture, offices)]
+
+    if kind != PICTURE:
+        from generator._internal.privacy.redact.clean_pdf import covered_pdf
+
+        return covered_pdf(content, bars_on)
+    bars = bars_on(content)
+    return (_cleaned(replace(upload, bars=(*upload.bars, *bars)))[1] if bars else content), len(bars)
+
+
+def _suffix_findings(upload: UploadedFile, name: str) -> Iterator[Finding]:
+    mismatch = wrong_suffix(upload.name, upload.content)
+    if mismatch is not None:
+        suffix, really = mismatch
+        yield Finding.of("attach-suffix", Place(name), suffix=suffix, really=really)
+
+
+def _extract_text(content: bytes) -> Iterator[Extracted]:
+    """Yield the text of a cleaned file; a page without any holds nothing back: a person has checked it."""
+    for extracted in read_file("", content):
+        if not (isinstance(extracted, Notice) and extracted.where.endswith(NO_TEXT)):
+            yield extracted
+        elif not why_not():
+            # Its letters are drawn as shapes, which the clerk would otherwise believe to have been read.
+            yield replace(extracted, where=extracted.where.removesuffix(NO_TEXT) + UNCLEAR)
+
+
+def _store_receipt(store: ReceiptStore, digest: str, kind: str, content: bytes) -> None:
+    """Put a receipt into the store, unless it is there; one whose bytes were changed is restored."""
+    name = stored_name(digest, kind)
+    stored = store.get(name)
+    if stored is None or not stored_of(digest, kind, stored).is_sound:
+        store.put(name, content)
+
+
+def _with_receipts(
+    outcome: AttachResult, cell: _Cell, receipts: Sequence[Receipt], changed: Sequence[Receipt]
+) -> AttachResult:
+    if not changed:
+        return replace(outcome, receipts=tuple(receipts))
+    content = set_receipts(cell.rows, {cell.index: receipts_text(receipts)})
+    return replace(outcome, content=content, receipts=tuple(receipts), added=tuple(changed))

@@ -1,0 +1,91 @@
+"""Carries the receipts of a table over when its sheet, which names none, is imported again."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
+from decimal import Decimal
+
+from generator._internal.config.county_config import CountyConfig
+from generator._internal.formats.cells.amounts import is_plain_decimal
+from generator._internal.importer.cell_findings import CellFinding
+from generator._internal.importer.receipts.receipt_changes import key_of, moved_finding
+from generator._internal.importer.recognise.parsed_table import ParsedTable
+from generator._internal.importer.recognise.rows.row_records import Record
+from generator._internal.importer.write.import_target import path_of
+from generator._internal.importer.write.table_csv import Row, parse_table_rows
+from generator._internal.model.finding import Finding, Place
+from generator._internal.model.item import TableSchema
+
+# The roles by which a person recognises a payment: if one changes, the receipt may belong to another row.
+_IDENTIFYING_ROLES = ("date", "lead", "income", "expense", "amount", "voucher")
+_DIGEST_PREFIX = b" sha256:"
+
+
+def with_kept_receipts(draft: ParsedTable, config: CountyConfig) -> tuple[ParsedTable, list[CellFinding]]:
+    """Return ``draft`` with the optional columns that its sheet lacks, copied by key from the old file.
+
+    Findings report the receipts that were lost or may now be on the wrong row.
+    """
+    schema = draft.item.schema
+    on_sheet = {name for places in draft.columns for name in places}
+    columns = [field.name for field in schema.fields if field.is_optional and field.name not in on_sheet]
+    path = path_of(draft, config)
+    if not columns or path is None or not path.is_file():
+        return draft, []
+    content = path.read_bytes()
+    rows = parse_table_rows(content, schema)
+    if rows is None:
+        found = [_finding(draft, config, "sheet-receipts-unread")] if _DIGEST_PREFIX in content else []
+        return draft, found
+    names = [field.name for field in schema.fields]
+    old = dict(_filled_rows(rows, schema, columns))
+    if not old:
+        return draft, []
+    records, moved = [], []
+    for record in draft.records:
+        before = old.pop(key_of(schema, record.cells), None)
+        if before is None:
+            records.append(record)
+            continue
+        cells = dict(zip(names, before, strict=True))
+        carried = {name: cells[name] for name in columns if not record.cells.get(name)}
+        records.append(replace(record, cells={**record.cells, **carried}))
+        moved += list(_moved_findings(draft, record, cells, columns[0]))
+    gone = [_finding(draft, config, "sheet-receipts-gone", key="、".join(key)) for key in old]
+    return replace(draft, records=tuple(records)), [*moved, *gone]
+
+
+def _filled_rows(
+    rows: Sequence[Row], schema: TableSchema, columns: Sequence[str]
+) -> Iterator[tuple[tuple[str, ...], Row]]:
+    """Yield each row that has anything in ``columns``, with its key."""
+    names = [field.name for field in schema.fields]
+    places = [names.index(name) for name in columns]
+    for row in rows:
+        if any(row[place] for place in places):
+            yield key_of(schema, dict(zip(names, row, strict=True))), row
+
+
+def _moved_findings(
+    draft: ParsedTable, record: Record, before: Mapping[str, str], column: str
+) -> Iterator[CellFinding]:
+    """Yield a finding when a row keeps its receipts although its identifying cells have changed."""
+    schema = draft.item.schema
+    identifying = [name for role in _IDENTIFYING_ROLES if (name := schema.name_of(role)) is not None]
+    changed = [name for name in identifying if not _is_same(before[name], record.cells.get(name, ""))]
+    if changed:
+        yield moved_finding(draft, record, column, changed)
+
+
+def _is_same(text: str, other: str) -> bool:
+    """Return whether two cells are equal; 8 equals 8.00."""
+    return text == other or (
+        is_plain_decimal(text) and is_plain_decimal(other) and Decimal(text) == Decimal(other)
+    )
+
+
+def _finding(draft: ParsedTable, config: CountyConfig, code: str, **facts: object) -> CellFinding:
+    path = path_of(draft, config)
+    shown = config.shown(path) if path is not None else ""
+    return CellFinding(Finding.of(code, Place(shown), **facts), draft.sheet)

@@ -1,0 +1,1 @@
+"""What clerks have answered before: mappings of columns, and the meaning of wordings."""

@@ -1,0 +1,144 @@
+"""What clerks answered about the wordings of their sheets, kept in answers.yaml of each village.
+
+A wording can hold a name, so the file lies in the private root.
+"""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Iterable, Mapping
+from contextlib import suppress
+from dataclasses import dataclass, field
+from functools import lru_cache
+from pathlib import Path
+
+from generator._internal.config.config_reader import load_section
+from generator._internal.config.county_config import CountyConfig
+from generator._internal.formats.cells.normalise_label import normalise_label
+from generator._internal.messages import _
+from generator._internal.model.finding import SetupError
+from generator._internal.model.village import Village
+from generator._internal.records.find_files import ANSWERS
+from generator._internal.system.lazy_regex import lazy_regex
+
+# The answers of one item by topic and wording.
+Topics = dict[str, dict[str, str]]
+_CHANGING = lazy_regex(
+    r"[0-9]+(?:[-~至到.,、][0-9]+)*(?:年度?|月份?|[日号元人个份户次笔天名]|季度)?"
+    r"|第?[一二三四本上]季度?|(?:十[一二]?|[一二三四五六七八九元本上当])月份?|[上下]半年|[\W_]"
+)
+_LONGEST = 200
+
+
+@lru_cache(maxsize=8192)
+def wording_of(text: str) -> str:
+    """Return what stays of a text from month to month: 付护林员工资 of 付护林员10月工资（2人）."""
+    return _CHANGING.sub("", normalise_label(text).replace("第", ""))
+
+
+@dataclass(frozen=True, slots=True)
+class ItemAnswers:
+    """The answers of one village about one item; ``learnt`` are those of this import.
+
+    ``given`` is what the clerk said in this import of a column and a wording, whether or not it occurs.
+    """
+
+    saved: Topics = field(default_factory=dict)
+    learnt: Topics = field(default_factory=dict)
+    store: SavedAnswers | None = None
+    item: str = ""
+    given: Mapping[tuple[str, str], str] = field(default_factory=dict)
+
+    def answer(self, topic: str, wording: str) -> str | None:
+        """Return what this village's clerk answered about ``wording``, or None."""
+        return self.learnt.get(topic, {}).get(wording, self.saved.get(topic, {}).get(wording))
+
+    def proposal(self, topic: str, wording: str) -> str | None:
+        """Return what all villages that know ``wording`` answered, or None; it is never more than a guess."""
+        found = self.store.everywhere(self.item, topic, wording) if self.store else set()
+        return found.pop() if len(found) == 1 else None
+
+    def learn(self, topic: str, wording: str, answer: str) -> None:
+        """Note an answer; it is stored if a table of this village and item is."""
+        if wording and len(wording) <= _LONGEST and wording.isprintable():
+            self.learnt.setdefault(topic, {})[wording] = answer
+
+
+def answers_path(config: CountyConfig, folder: str) -> Path | None:
+    """Return the file of answers of the village in ``folder``; None without a private root."""
+    root = config.settings.private_content
+    return None if root is None else root / folder / ANSWERS
+
+
+class SavedAnswers:
+    """The answers of all villages; each file is loaded on first use."""
+
+    def __init__(self, config: CountyConfig, given: Mapping[tuple[str, str], str]) -> None:
+        self._config, self._given = config, given
+        self._loaded: dict[Path, dict[str, Topics]] = {}
+        self._learnt: dict[tuple[str, str], Topics] = {}
+        self._all: dict[tuple[str, str, str], set[str]] | None = None
+
+    def of(self, village: Village | None, item: str) -> ItemAnswers:
+        """Return the answers for a village and item; raises SetupError for a broken file."""
+        if village is None:
+            return ItemAnswers(given=self._given)
+        saved = self._load(answers_path(self._config, village.folder)).get(item, {})
+        learnt = self._learnt.setdefault((village.folder, item), {})
+        return ItemAnswers(saved, learnt, self, item, self._given)
+
+    def everywhere(self, item: str, topic: str, wording: str) -> set[str]:
+        """Return the answers that any village gave about a wording."""
+        root = self._config.settings.private_content
+        if self._all is None:
+            self._all = {}
+            for path in root.glob(f"*/*/{ANSWERS}") if root else ():
+                # Another village's broken file is reported when that village imports.
+                with suppress(SetupError):
+                    for entry in _flat(self._load(path)):
+                        self._all.setdefault(entry[:3], set()).add(entry[3])
+        return set(self._all.get((item, topic, wording), ()))
+
+    def file_with_new(self, village: Village, items: Iterable[str]) -> str | None:
+        """Return the village's file with what was learnt about ``items``, or None if nothing is new."""
+        before = self._load(answers_path(self._config, village.folder))
+        learnt = {item: self._learnt.get((village.folder, item), {}) for item in items}
+        if set(_flat(learnt)) <= set(_flat(before)):
+            return None
+        return _text({entry[:3]: entry[3] for entry in (*_flat(before), *_flat(learnt))})
+
+    def _load(self, path: Path | None) -> Mapping[str, Topics]:
+        if path is None or path.is_symlink():
+            return {}
+        if path not in self._loaded:
+            items = load_section(path, self._config.root).entries() if path.is_file() else ()
+            self._loaded[path] = {
+                item: {
+                    topic: {wording: answers.text(wording, "") for wording in answers.names()}
+                    for topic, answers in topics.entries()
+                }
+                for item, topics in items
+            }
+        return self._loaded[path]
+
+
+def _flat(items: Mapping[str, Topics]) -> list[tuple[str, str, str, str]]:
+    return [
+        (item, topic, wording, answer)
+        for item, topics in items.items()
+        for topic, answers in topics.items()
+        for wording, answer in answers.items()
+    ]
+
+
+def _text(answers: Mapping[tuple[str, str, str], str]) -> str:
+    """Return the text of a file of answers; equal answers give the same bytes."""
+    lines = [_("# 导入表格时答过的问题。里面可能有姓名，不要放进公开的仓库。由 cunwu import 写，可以手改。")]
+    last = ("", "")
+    for (item, topic, wording), answer in sorted(answers.items()):
+        quoted = [json.dumps(text, ensure_ascii=False) for text in (topic, wording, answer)]
+        lines += [f"{item}:"] if item != last[0] else []
+        lines += [f"  {quoted[0]}:"] if (item, topic) != last else []
+        lines.append(f"    {quoted[1]}: {quoted[2]}")
+        last = (item, topic)
+    return "\n".join(lines) + "\n"

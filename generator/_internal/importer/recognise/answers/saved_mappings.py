@@ -1,0 +1,172 @@
+"""Combines the saved column mappings of county, township and village with newly confirmed ones."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from pathlib import Path
+
+from generator._internal.config.county_config import CountyConfig
+from generator._internal.formats.cells.header_names import ColumnMapping
+from generator._internal.importer.recognise.answers.mapping_file import (
+    confirmed_path,
+    confirmed_text,
+    load_confirmed,
+    merged,
+)
+from generator._internal.importer.recognise.answers.saved_answers import (
+    SavedAnswers,
+    answers_path,
+    wording_of,
+)
+from generator._internal.importer.recognise.meanings.debt_sides import side_of_debt
+from generator._internal.model.item import DisclosureItem, Field
+from generator._internal.model.village import Village
+from generator._internal.privacy.detectors.detect_personal_data import detect
+from generator._internal.privacy.detectors.person_names import names_person
+from generator._internal.records.find_files import COUNTY, TOWNSHIP
+from generator._internal.system.lazy_regex import lazy_regex
+
+# The topics under which the private answers hold the parts of a mapping that may name a person.
+_HEADINGS, _SPELLINGS = "表头", "写法:"
+_OF_ONE_SHEET = ("lead", "person", "group", "voucher", "receipts", "date")
+_OF_ONE_TIME = lazy_regex("日|期|时间|[年月季]|起止|批次|号$|备注|说明|事由|状态|状况|进度|阶段|结果")
+_TOLD_BY_SHEETS = ("entity", "account", "category")
+
+
+def holds_next_period(column: Field, item: DisclosureItem) -> bool:
+    """Return whether what a clerk says of a whole column may hold for later sheets too."""
+    if column.type != "string" or column.role in _OF_ONE_SHEET or _OF_ONE_TIME.search(column.name):
+        return False
+    # A month of nothing but electricity bills says nothing of the next, nor a list of debts of one of claims.
+    is_of_debts = any(map(side_of_debt, column.constraints.get("enum", ())))
+    return not (column.role == "category" and ("running_balance" in item.laws or is_of_debts))
+
+
+class SavedMappings:
+    """The confirmed column mappings; each file is loaded on first use."""
+
+    def __init__(self, config: CountyConfig, new: ColumnMapping) -> None:
+        self._config, self._new = config, new
+        self._loaded: dict[str, dict[str, ColumnMapping]] = {}
+        self.answers = SavedAnswers(config, new.values)
+
+    def of(self, village: Village | None, item: str) -> ColumnMapping:
+        """Return the mapping for a village and item; for an unknown village only the new mapping.
+
+        It lacks the saved constants that a sheet may contradict; see ``usual``.
+        """
+        if village is None:
+            return self._new
+        saved, usual = self._saved(village, item), self.usual(village, item)
+        constants = {name: word for name, word in saved.constants.items() if name not in usual}
+        return merged(ColumnMapping(saved.columns, saved.values, constants), self._new)
+
+    def usual(self, village: Village | None, item: str) -> dict[str, str]:
+        """Return the saved constants that hold only where titles and opening balance say nothing else."""
+        fields = self._fields(item)
+        constants = self._saved(village, item).constants if village else {}
+        return {
+            name: word
+            for name, word in constants.items()
+            if fields[name].role in _TOLD_BY_SHEETS and fields[name].is_required
+        }
+
+    def files_with_new(self, village: Village, items: Iterable[str]) -> tuple[dict[Path, bytes], bool]:
+        """Return the village's files that change, and whether answers are lost for want of a private root."""
+        items = list(items)
+        public, private = self.file_with_new(village, items), self.answers.file_with_new(village, items)
+        path = answers_path(self._config, village.folder)
+        texts = {confirmed_path(self._config.root, village.folder): public, path: private}
+        files = {place: text.encode() for place, text in texts.items() if place and text}
+        return files, path is None and private is not None
+
+    def file_with_new(self, village: Village, items: Iterable[str]) -> str | None:
+        """Return the village's mapping file with the new mapping for ``items``, or None if unchanged.
+
+        The file is public: what may name a person goes to the village's answers instead.
+        """
+        saved = self._load(village.folder)
+        after = dict(saved)
+        for item in items:
+            applicable = ColumnMapping(
+                self._public_columns(village, item),
+                self._public_values(village, item),
+                {
+                    name: word
+                    for name, word in self._lasting(self._new.constants, item).items()
+                    if "enum" in self._fields(item)[name].constraints or not _may_name(word)
+                },
+            )
+            if applicable != ColumnMapping():
+                after[item] = merged(saved.get(item, ColumnMapping()), applicable)
+        return None if after == saved else confirmed_text(after)
+
+    def _public_columns(self, village: Village, item: str) -> dict[str, str]:
+        public, fields = {}, self._fields(item)
+        for heading, name in self._new.columns.items():
+            if name and name not in fields:
+                continue
+            if self._latest(item).is_private and names_person(heading):
+                self.answers.of(village, item).learn(_HEADINGS, " ".join(heading.split()), name)
+            else:
+                public[heading] = name
+        return public
+
+    def _public_values(self, village: Village, item: str) -> dict[tuple[str, str], str]:
+        public, fields, answers = {}, self._fields(item), self.answers.of(village, item)
+        kind = self._latest(item).schema.name_of("category")
+        summaries = {
+            wording
+            for topic, learnt in answers.learnt.items()
+            if not topic.startswith(_SPELLINGS)
+            for wording in learnt
+        }
+        for (name, spelling), word in self._new.values.items():
+            if name not in fields or wording_of(spelling) in summaries:
+                continue
+            # Any wording of a ledger's category may hold a name, however short: 老张工钱.
+            if not (self._latest(item).suggested and name == kind) and not _may_name(spelling):
+                public[name, spelling] = word
+            elif not any(match.severity == "error" for match in detect(spelling)):
+                answers.learn(f"{_SPELLINGS}{name}", spelling, word)
+        return public
+
+    def _saved(self, village: Village, item: str) -> ColumnMapping:
+        found = ColumnMapping()
+        for folder in (COUNTY, f"{village.township}/{TOWNSHIP}", village.folder):
+            found = merged(found, self._load(folder).get(item, ColumnMapping()))
+        topics, fields = self.answers.of(village, item).saved, self._fields(item)
+        columns = {text: name for text, name in topics.get(_HEADINGS, {}).items() if name in ("", *fields)}
+        values = {
+            (name, spelling): word
+            for name in fields
+            for spelling, word in topics.get(f"{_SPELLINGS}{name}", {}).items()
+        }
+        # Earlier versions saved every constant, also days and amounts.
+        lasting = ColumnMapping(found.columns, found.values, self._lasting(found.constants, item))
+        return merged(lasting, ColumnMapping(columns, values))
+
+    def _lasting(self, constants: Mapping[str, str], item: str) -> dict[str, str]:
+        fields, latest = self._fields(item), self._latest(item)
+        return {
+            name: word
+            for name, word in constants.items()
+            if name in fields and holds_next_period(fields[name], latest)
+        }
+
+    def _latest(self, item: str) -> DisclosureItem:
+        return self._config.catalogue.versions[item][-1]
+
+    def _fields(self, item: str) -> dict[str, Field]:
+        versions = self._config.catalogue.versions[item]
+        return {column.name: column for version in versions for column in version.schema.fields}
+
+    def _load(self, folder: str) -> Mapping[str, ColumnMapping]:
+        if folder not in self._loaded:
+            found = load_confirmed(self._config.root, folder, self._config.catalogue.versions)
+            self._loaded[folder] = found
+        return self._loaded[folder]
+
+
+def _may_name(text: str) -> bool:
+    return bool(detect(text)) or names_person(text)

@@ -1,0 +1,71 @@
+"""Appends the columns that a sheet lacks on its right, so that every cell of a record has an address."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass, replace
+
+from generator._internal.formats.cells.grid import BLANK, Cell, Grid, Workbook, text_cell
+from generator._internal.importer.recognise.rows.row_records import Record
+from generator._internal.model.item import Field
+
+
+@dataclass(frozen=True, slots=True)
+class AddedColumns:
+    """The columns that one table lacks, by index, and the row of its heading; both count from 0."""
+
+    file: str
+    sheet: str
+    heading: int
+    columns: Mapping[int, Field]
+
+
+def widened(grid: Grid, added: Mapping[int, Field]) -> Grid:
+    """Return ``grid`` with the ``added`` columns, holding the texts that the clerk typed into them."""
+    if not added:
+        return grid
+    width = max(added) + 1
+    rows: list[list[Cell]] = []
+    for number, row in enumerate(grid.rows):
+        padding = [BLANK] * (width - grid.width)
+        rows.append([*row, *padding])
+        if any(place[0] == number for place in grid.beyond):
+            for column in range(grid.width, width):
+                rows[-1][column] = text_cell(grid.beyond.get((number, column), ""))
+    return replace(grid, rows=rows)
+
+
+def completed(book: Workbook, added: Iterable[AddedColumns], records: Iterable[Record]) -> Workbook:
+    """Return ``book`` with the columns that its sheets lack, filled with the values of ``records``."""
+    texts: dict[str, dict[tuple[int, int], str]] = {}
+    words: dict[str, dict[int, tuple[str, ...]]] = {}
+    for lacking in added:
+        if lacking.file == book.file:
+            sheet_texts = texts.setdefault(lacking.sheet, {})
+            sheet_texts |= {
+                (lacking.heading, place): column.name for place, column in lacking.columns.items()
+            }
+            allowed = {place: column.constraints.get("enum", ()) for place, column in lacking.columns.items()}
+            words.setdefault(lacking.sheet, {}).update(
+                {place: tuple(enum) for place, enum in allowed.items()}
+            )
+    for record in records:
+        if record.file == book.file and record.sheet in texts:
+            for place, name in record.added.items():
+                texts[record.sheet][record.row, place] = record.cells[name]
+    grids = tuple(
+        _with_texts(grid, texts[grid.name], words[grid.name]) if grid.name in texts else grid
+        for grid in book.grids
+    )
+    return replace(book, grids=grids)
+
+
+def _with_texts(
+    grid: Grid, texts: Mapping[tuple[int, int], str], words: Mapping[int, tuple[str, ...]]
+) -> Grid:
+    width = max(column for _row, column in texts) + 1
+    rows = [[*row, *([BLANK] * (width - len(row)))] for row in grid.rows]
+    for (row, column), text in texts.items():
+        if row < len(rows):
+            rows[row][column] = text_cell(text)
+    return replace(grid, rows=rows, added=words)

@@ -1,0 +1,192 @@
+"""The plan by which a table's columns are read, and the draft of it while they are being placed."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from datetime import date
+from decimal import Decimal
+from functools import cached_property
+from typing import Any
+
+from generator._internal.formats.cells.grid import Cell, Grid, cell_name, column_name
+from generator._internal.formats.cells.header_names import Vocabulary
+from generator._internal.formats.cells.normalise_label import normalise_label
+from generator._internal.formats.cells.quoting import typed
+from generator._internal.formats.cells.units import MEASURES, money_factor, unit_of_heading
+from generator._internal.importer.cell_findings import CellFinding, FindingFactory, SkippedCells
+from generator._internal.importer.recognise.columns.column_contents import ColumnCells
+from generator._internal.importer.recognise.columns.header_rows import HeadingLabel, MappedColumn, TableBlock
+from generator._internal.importer.recognise.identity.table_identity import CountyIndex
+from generator._internal.importer.recognise.identity.title_dates import find_dates, times_of
+from generator._internal.importer.recognise.split_tables import SheetTable
+from generator._internal.messages import _
+from generator._internal.model.item import Field
+from generator._internal.model.village import Village
+
+
+@dataclass(slots=True)
+class ColumnPlan:
+    """The blocks of a table with their mapped columns, and the findings of the mapping.
+
+    ``stated`` holds values that a heading gives all rows: 面积（亩） states the unit. ``added`` are the
+    columns that the sheet lacks, by their index right of the sheet. ``cells`` are read in place of the
+    sheet's own, by row and column: 记-1 for 记 beside 1. ``passed`` are rows that are not to be read;
+    ``skipped`` says why. ``told`` is what labels say of a row, by the row and its block's first column;
+    ``villages`` are the villages that they give rows.
+    """
+
+    blocks: list[TableBlock] = field(default_factory=list)
+    remarks: list[CellFinding] = field(default_factory=list)
+    skipped: list[SkippedCells] = field(default_factory=list)
+    serial: Field | None = None
+    numbered: Field | None = None
+    stated: dict[str, str] = field(default_factory=dict)
+    added: dict[int, Field] = field(default_factory=dict)
+    around: tuple[str, ...] = ()
+    cells: dict[tuple[int, int], Cell] = field(default_factory=dict)
+    passed: set[int] = field(default_factory=set)
+    told: dict[tuple[int, int], dict[str, str]] = field(default_factory=dict)
+    villages: dict[int, str] = field(default_factory=dict)
+
+
+@dataclass(frozen=True, slots=True)
+class TableSetting:
+    """What is known of a table apart from its cells; ``openings`` are the balances it may start from.
+
+    ``answered`` are the rows of which the clerk has said what they are, ``just_mapped`` the headings that
+    she has mapped in this import.
+    """
+
+    laws: Mapping[str, Any] = field(default_factory=dict)
+    spellings: Mapping[tuple[str, str], str] = field(default_factory=dict)
+    directory: CountyIndex | None = None
+    village: Village | None = None
+    span: tuple[date, date] | None = None
+    openings: Callable[[], Collection[Decimal]] = tuple
+    answered: Collection[int] = ()
+    just_mapped: Collection[str] = ()
+
+    @property
+    def span_word(self) -> str:
+        """Return 月, 季 or 年 for a table of that length of time, else ""."""
+        if self.span is None:
+            return ""
+        first, last = self.span
+        return {0: "月", 2: "季", 11: "年"}.get(12 * (last.year - first.year) + last.month - first.month, "")
+
+
+@dataclass
+class BlockDraft:
+    """The columns of one block: each of ``labels`` is among ``columns``, ``unplaced``, or done with.
+
+    ``supplied`` are fields that get their values without a column of their own.
+    """
+
+    grid: Grid
+    table: SheetTable
+    vocabulary: Vocabulary
+    reporter: FindingFactory
+    plan: ColumnPlan
+    setting: TableSetting
+    first: int
+    last: int
+    labels: Sequence[HeadingLabel]
+    columns: list[MappedColumn] = field(default_factory=list)
+    unplaced: list[HeadingLabel] = field(default_factory=list)
+    supplied: set[str] = field(default_factory=set)
+
+    @cached_property
+    def cells(self) -> ColumnCells:
+        """Return what the block's columns hold."""
+        return ColumnCells(self.grid, self.table.rows, self.first, self.last)
+
+    @property
+    def above(self) -> list[str]:
+        """Return the texts around the block, the nearest first."""
+        rows = (self.grid.rows[row][self.first : self.last + 1] for row in reversed(self.table.title_rows))
+        own = [cell.text for cells in rows for cell in cells if not cell.is_blank]
+        return [*own, *reversed(self.table.titles), *self.plan.around]
+
+    @property
+    def is_of_payments(self) -> bool:
+        """Return whether the table lists what persons were paid."""
+        return all(self.vocabulary.schema.name_of(role) for role in ("person", "amount"))
+
+    def labels_of(self, name: str | None) -> list[HeadingLabel]:
+        """Return the headings of the columns that are mapped to the field ``name``."""
+        places = {column.index for column in self.columns if column.field.name == name}
+        return [label for label in self.labels if label.column in places]
+
+    def in_role(self, role: str) -> HeadingLabel | None:
+        """Return the heading of the first column that is mapped to the field with ``role``, or None."""
+        return next(iter(self.labels_of(self.vocabulary.schema.name_of(role))), None)
+
+    def take(self, label: HeadingLabel, column: Field, heading: str = "") -> None:
+        """Map a column to a field, under its own heading or one that says what was found out of it."""
+        self.release(label)
+        unit = unit_of_heading(label.lower) or unit_of_heading(label.upper)
+        factor = money_factor(unit.partition("/")[0]) if unit and column.unit == "元" else None
+        self.columns.append(MappedColumn(label.column, heading or label.text, column, factor))
+
+    def release(self, label: HeadingLabel) -> None:
+        """Be done with a column: it is neither mapped nor waiting for a place."""
+        self.columns = [column for column in self.columns if column.index != label.column]
+        self.unplaced = [other for other in self.unplaced if other != label]
+
+    def leave(self, label: HeadingLabel, why: str) -> None:
+        """Leave a column out, for the reason ``why``."""
+        self.release(label)
+        self.plan.skipped.append(SkippedCells(self.reporter.sheet, None, column_name(label.column), why))
+
+    def heading(self, label: HeadingLabel) -> str:
+        """Return a heading as a finding may quote it."""
+        # Above figures stands no person's name.
+        reporter = replace(self.reporter, hides_all=False) if self.cells.figures(label) else self.reporter
+        return reporter.heading(label.text, self.vocabulary.schema)
+
+    def is_of_other_period(self, label: HeadingLabel) -> bool:
+        """Return whether a heading names a month, quarter or year that lies outside the table's period."""
+        if self.setting.span is None:
+            return False
+        first, last = self.setting.span
+        named = times_of([find_dates(label.text)], None, first.year).fitting
+        return any(period.end < first or last < period.start for period in named)
+
+    def say(self, code: str, label: HeadingLabel, under: str | None = None, **facts: object) -> None:
+        """Report a finding at a column's heading, which the facts ``heading`` and ``typed`` quote."""
+        heading = self.heading(label)
+        told = {"heading": heading, "typed": typed(heading), **facts}
+        row = self.table.heading.row + label.down
+        self.plan.remarks.append(self.reporter.remark(code, row, label.column, under=under, **told))
+
+    def say_left(self, label: HeadingLabel) -> None:
+        """Tell that a column has no place; a bank's export has its channel and time every month."""
+        self.say("sheet-heading-left", label)
+        if self.vocabulary.sides and label.text.startswith(("交易", "对手", "日志")):
+            self.plan.remarks[-1] = replace(self.plan.remarks[-1], is_routine=True)
+
+    def ask(self, code: str, label: HeadingLabel, **facts: object) -> None:
+        """Ask about a column, which is not read until the clerk has answered."""
+        self.leave(label, _("还不知道这一列是什么，没有读入"))
+        self.say(code, label, None, **facts)
+
+    def ask_for_field(self, label: HeadingLabel) -> None:
+        """Ask which of the item's fields a column is."""
+        names = "、".join(column.name for column in self.vocabulary.schema.fields)
+        self.ask("sheet-heading-unknown", label, columns=names)
+
+    def answer_place(self, row: int, label: HeadingLabel) -> str:
+        """Return how the option --row names a column's cell in ``row``."""
+        return typed(f"{self.reporter.sheet}:{cell_name(row, label.column)}")
+
+    def compare_unit(self, label: HeadingLabel, column: Field) -> None:
+        """Report a heading whose unit is not that of its field."""
+        unit = unit_of_heading(label.lower) or unit_of_heading(label.upper)
+        is_money = bool(unit) and money_factor(unit) is not None
+        is_other = unit in MEASURES and bool(column.unit) and normalise_label(column.unit) != unit
+        if label.text.removeprefix("每").startswith("月") and column.name.startswith("年"):
+            unit, is_other = _("每月"), True
+        if (is_money and column.unit not in ("元", "", None)) or is_other:
+            facts = {"heading": label.text, "unit": unit, "column": column.name, "expected": column.unit}
+            self.say("sheet-unit", label, column.name, **facts)

@@ -1,0 +1,64 @@
+"""The arithmetic that holds between columns in every row: equality, sums, products and ratios."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from decimal import Decimal
+from itertools import combinations, product
+from math import prod
+
+from generator._internal.importer.recognise.columns.column_contents import ColumnCells, Figures
+from generator._internal.importer.recognise.columns.header_rows import HeadingLabel
+
+_ZERO = Decimal(0)
+_FEN = Decimal("0.01")
+_STEPS = (Decimal(1), Decimal("0.1"))
+# Every choice of terms and signs is tried, so only the nearest columns take part.
+_MOST_TERMS = 8
+
+
+def are_equal(one: Figures, other: Figures) -> bool:
+    """Return whether two columns hold figures, and the same in every row."""
+    return bool(one and other) and all(one.get(row, 0) == other.get(row, 0) for row in {*one, *other})
+
+
+def sums_to(
+    target: HeadingLabel, others: Sequence[HeadingLabel], cells: ColumnCells
+) -> Iterator[dict[HeadingLabel, int]]:
+    """Yield each choice of ``others``, with signs, that makes ``target`` in every row; the shortest first."""
+    stated = cells.figures(target)
+    terms = [label for label in others if label != target and any(cells.figures(label).values())]
+    terms = sorted(terms, key=lambda label: abs(label.column - target.column))[:_MOST_TERMS]
+    if not any(stated.values()):
+        return
+    figures = {label: cells.figures(label) for label in terms}
+    for count in range(1, len(terms) + 1):
+        for chosen in combinations(terms, count):
+            columns = [figures[label] for label in chosen]
+            for signs in product((1, -1), repeat=count):
+                signed = list(zip(signs, columns, strict=True))
+                if all(
+                    sum(sign * column.get(row, _ZERO) for sign, column in signed) == stated.get(row, _ZERO)
+                    for row in cells.entries
+                ):
+                    yield dict(zip(chosen, signs, strict=True))
+
+
+def is_product(result: Figures, factors: Sequence[Figures]) -> bool:
+    """Return whether ``result`` is the product, to the fen, in every row that has all the factors."""
+    rows = [row for row in result if all(row in factor for factor in factors)]
+    return 2 * len(rows) > len(result) and all(
+        abs(prod((factor[row] for factor in factors), start=Decimal(1)) - result[row]) < _FEN for row in rows
+    )
+
+
+def is_in_ratio(amounts: Figures, quantities: Figures) -> bool:
+    """Return whether one rate makes every amount of its quantity; one row, or equal rows, always fit."""
+    rows = [row for row, amount in amounts.items() if amount and row in quantities]
+    if 2 * len(rows) <= sum(map(bool, amounts.values())) or not all(quantities[row] for row in rows):
+        return False
+    largest = max(rows, key=lambda row: quantities[row])
+    rate = amounts[largest] / quantities[largest]
+    # The amounts may be rounded to the yuan, the jiao or the fen.
+    step = next((step for step in _STEPS if not any(amounts[row] % step for row in rows)), _FEN)
+    return all(abs(rate * quantities[row] - amounts[row]) <= step for row in rows)

@@ -1,0 +1,47 @@
+"""Parses the term of a contract, which clerks write in one cell, into its first and last day."""
+
+from __future__ import annotations
+
+from datetime import date
+
+from generator._internal.formats.cells.date_parser import read_day, read_month
+from generator._internal.formats.cells.normalise_label import normalise_label, without_brackets
+from generator._internal.model.period import Period
+from generator._internal.system.lazy_regex import lazy_regex
+
+# The part of a cell that a column takes: the first day, the last day, or the text if it has no dates.
+FIRST, LAST, WORDS = "first", "last", "words"
+_TO = lazy_regex(r"[-—–~―]+|至|到")
+_YEAR = lazy_regex(r"([12][0-9]{3})年?")
+
+
+def part_of_term(text: str, part: str) -> str:
+    """Return the part that a column takes of 2022.1.1-2026.12.31, or of 5年."""
+    days = _days_of(text)
+    if part == WORDS:
+        return "" if days else text
+    return days[part == LAST].isoformat() if days else ""
+
+
+def _days_of(text: str) -> tuple[date, date] | None:
+    """Return the first and last day of a term, or None unless the text states both."""
+    for words in (normalise_label(text), *without_brackets(text)[1]):
+        for separator in _TO.finditer(words):
+            first = _bounds(words[: separator.start()].lstrip("自从由").rstrip("起"))
+            last = _bounds(words[separator.end() :].rstrip("止"))
+            if first and last and first[0] < last[1]:
+                return first[0], last[1]
+    return None
+
+
+def _bounds(words: str) -> tuple[date, date] | None:
+    """Return the first and the last day of a day, a month or a year."""
+    year = _YEAR.fullmatch(words)
+    if stated := year[1] if year else read_month(words):
+        period = Period.parse(stated)
+        return period.start, period.end
+    try:
+        day = read_day(words, None)
+    except ValueError:
+        return None
+    return day, day

@@ -1,0 +1,381 @@
+"""Judges each column that has no field by what it holds: it is understood, asked about, or harmless."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Collection
+from itertools import combinations, pairwise
+
+from generator._internal.formats.cells.amounts import read_amount
+from generator._internal.formats.cells.grid import Grid, text_cell
+from generator._internal.formats.cells.header_names import Vocabulary, is_serial
+from generator._internal.formats.cells.normalise_label import normalise_label
+from generator._internal.formats.cells.quoting import typed
+from generator._internal.formats.cells.units import MEASURES, measure_in, money_factor
+from generator._internal.importer.cell_findings import CellFinding, FindingFactory
+from generator._internal.importer.recognise.columns.column_contents import Figures
+from generator._internal.importer.recognise.columns.column_plan import BlockDraft
+from generator._internal.importer.recognise.columns.column_sums import (
+    are_equal,
+    is_in_ratio,
+    is_product,
+    sums_to,
+)
+from generator._internal.importer.recognise.columns.header_rows import HeadingLabel
+from generator._internal.importer.recognise.columns.heading_hints import (
+    ADDED,
+    DEDUCTED,
+    OF_OTHERS,
+    OTHER_TIME,
+    OWN_COST,
+    PAID,
+    REPAID,
+    TOTAL,
+    counts_things,
+    is_money_column,
+    names_money,
+)
+from generator._internal.importer.recognise.columns.twin_columns import are_twins
+from generator._internal.importer.recognise.identity.title_dates import find_dates
+from generator._internal.importer.recognise.layouts.bank_exports import is_bank_export
+from generator._internal.importer.recognise.layouts.voucher_lists import account_named
+from generator._internal.importer.recognise.meanings.payment_states import report_states, says_settled
+from generator._internal.importer.recognise.meanings.remark_meanings import report_remarks
+from generator._internal.importer.recognise.split_tables import SheetTable
+from generator._internal.messages import _
+from generator._internal.model.item import Field
+from generator._internal.system.lazy_regex import lazy_regex
+
+_MONTH = lazy_regex(r"(?:([12][0-9]{3})[-./年]?)?(0?[1-9]|1[0-2])(月份?)?")
+# Money that changes none of a register's figures.
+_BESIDE = lazy_regex("押金|保证金|质保金|残值|[年月]折旧")
+_DAY_OF_PAYING = lazy_regex("(?:发放|支付|打[款卡]|领取|到[账帐]|兑付|拨付)?(?:日期|时间|日)")
+# What was paid too much or too little at another time is settled with this payment.
+_SETTLED_NOW = lazy_regex("^(?!.*(?:累计|已)).*(?:扣[回除减款]|[抵代应]扣|追回|补发)")
+_MONTHS_PAID = lazy_regex("月数|几个月|个月")
+_OF_OWNER = lazy_regex("(?:产权|权属|所有)(?!.*[证号])|归属")
+_DAYS_OF_A_ROUND = 45
+_CURRENCY = lazy_regex("美元|港[币元]|欧元|日元|英镑|USD|HKD|EUR|JPY|GBP")
+_MONEY = ("income", "expense", "amount", "balance")
+_VOUCHER = lazy_regex(r"[^\W\d_]{0,3}[-第]?[0-9]{1,6}号?")
+
+
+def judge_dropped(draft: BlockDraft) -> None:
+    """Give every column that is still unplaced its fate."""
+    for judge in (read_unit_column, _holds_values):
+        for label in list(draft.unplaced):
+            judge(draft, label)
+    for label in list(draft.unplaced):
+        vocabulary = draft.vocabulary
+        is_unshown = vocabulary.is_unshown(label.upper, label.lower)
+        if report_states(draft, label):
+            draft.leave(label, _("状态，网页上没有这一列"))
+        elif vocabulary.sides and _is_breakdown(draft, label):
+            draft.leave(label, _("逐行核对过，是收入或支出的分项"))
+        elif not is_unshown and not _is_count(draft, label) and may_be_missing(draft, label):
+            draft.ask_for_field(label)
+        elif holds := _what_matters(draft, label):
+            draft.ask("sheet-column-matters", label, holds=holds)
+        elif is_unshown:
+            is_subject = "科目" in label.text and bool(draft.vocabulary.sides)
+            draft.leave(
+                label, _("科目，只用来定类别") if is_subject else _("经手、审批、票据等，网页上没有这一列")
+            )
+        else:
+            draft.leave(label, _("网页上没有这一列"))
+            draft.say_left(label)
+            report_remarks(draft, label)
+
+
+def _is_count(draft: BlockDraft, label: HeadingLabel) -> bool:
+    """Return whether a column counts things in a ledger that has its amounts: 数量 beside 金额."""
+    has_both = draft.in_role("income") is not None and draft.in_role("expense") is not None
+    return has_both and "数" in label.lower and "号" not in label.text and counts_things(label)
+
+
+def _holds_values(draft: BlockDraft, label: HeadingLabel) -> None:
+    """Map a column whose cells are all values of a field that has no column."""
+    texts = set(draft.cells.texts(label).values())
+    if not texts or OF_OTHERS.search(label.text) or _is_of_bank(draft):
+        return
+    fitting = []
+    for column in draft.vocabulary.schema.fields:
+        allowed = column.constraints.get("enum", ())
+        if not allowed or draft.labels_of(column.name) or column.name in draft.plan.stated:
+            continue
+        if column.role == "account":
+            fits = all(map(account_named, texts)) and not _is_one_account(draft, texts)
+        elif column.role == "entity":
+            fits = all(text in allowed or (column.name, text) in draft.setting.spellings for text in texts)
+            fits = fits and len(texts) > 1
+        else:
+            # 是 and 否 answer any question, and a ledger's 科目 is not yet a category.
+            fits = texts <= set(allowed) - {"是", "否"} and "科目" not in label.text
+        if fits:
+            fitting.append(column)
+    if len(fitting) == 1:
+        column = fitting[0]
+        draft.take(label, column)
+        draft.say("sheet-heading-likely", label, column.name, column=column.name)
+        for row, text in draft.cells.texts(label).items() if column.role == "account" else ():
+            draft.plan.cells[row, label.column] = text_cell(account_named(text))
+
+
+def _is_of_bank(draft: BlockDraft) -> bool:
+    return bool(draft.vocabulary.sides) and is_bank_export(
+        [*(own.text for own in draft.labels), *draft.above]
+    )
+
+
+def _is_one_account(draft: BlockDraft, texts: set[str]) -> bool:
+    """Return whether a title names the account, and the column names another one or the same throughout."""
+    named = {account for account in ("现金", "银行") if any(account in text for text in draft.above)}
+    return len(named) == 1 and len(set(map(account_named, texts))) == 1
+
+
+def _what_matters(draft: BlockDraft, label: HeadingLabel) -> str:
+    """Return what a column holds that may change the meaning of the table's figures, or ""."""
+    if draft.is_of_payments and (_has_other_months(draft, label) or _has_other_days(draft, label)):
+        return _("不在本期的月份")
+    if draft.is_of_payments and _has_other_kinds(draft, label):
+        return _("和标题不一样的类别")
+    if draft.is_of_payments and _has_loose_months(draft, label):
+        return _("月数，看不出金额是一个月的还是几个月的")
+    if draft.is_of_payments and _changes_quantity(draft, label):
+        return _("算金额时加减过的数量")
+    if draft.vocabulary.sides and not OF_OTHERS.search(label.text) and not _is_of_bank(draft):
+        accounts = {account_named(text) for text in draft.cells.texts(label).values()}
+        if accounts == {"现金", "银行"} and draft.in_role("account") is None:
+            return _("现金和银行两个账户")
+    if (draft.is_of_payments or draft.vocabulary.sides) and _is_unexplained_money(draft, label):
+        return _("金额，和别的列算不到一起")
+    is_register = not draft.is_of_payments and not draft.vocabulary.sides
+    if is_register and _is_loose_money(draft, label):
+        return _("金额，和别的列算不到一起")
+    if is_register and says_settled(draft, label):
+        return _("哪几行已经结清、处置或终止")
+    if is_register and _OF_OWNER.search(label.text) and len(set(draft.cells.texts(label).values())) > 1:
+        return _("各行归谁所有")
+    return ""
+
+
+def _has_loose_months(draft: BlockDraft, label: HeadingLabel) -> bool:
+    """Return whether a column counts several months, and no product shows that the amounts hold them."""
+    amount, months = draft.in_role("amount"), draft.cells.figures(label)
+    if amount is None or not _MONTHS_PAID.search(label.text) or set(months.values()) <= {0, 1}:
+        return False
+    amounts = draft.cells.figures(amount)
+    others = [
+        found for own in draft.labels if own not in (label, amount) and (found := draft.cells.figures(own))
+    ]
+    factors = (*combinations(others, 1), *combinations(others, 2))
+    is_due = any(is_product(due, [months, *own]) for due in (amounts, *others) for own in factors)
+    # Amounts that differ just as the months do are one rate times the months.
+    return not is_due and not (len(set(months.values())) > 1 and is_in_ratio(amounts, months))
+
+
+def _has_other_kinds(draft: BlockDraft, label: HeadingLabel) -> bool:
+    """Return whether a column gives some persons another category than the title gives all."""
+    schema = draft.vocabulary.schema
+    kind = schema.name_of("category")
+    if kind is None or draft.labels_of(kind):
+        return False
+    allowed = schema.field_named(kind).constraints.get("enum", ())
+    texts = set(draft.cells.texts(label).values())
+    named = {text if text in allowed else draft.setting.spellings.get((kind, text)) for text in texts}
+    return any(
+        word and word != draft.plan.stated.get(kind) and not any(word[:2] in text for text in draft.above)
+        for word in named
+    )
+
+
+def _is_loose_money(draft: BlockDraft, label: HeadingLabel) -> bool:
+    """Return whether a register's column holds money that no sum or product ties to the published figures."""
+    cells = draft.cells
+    places = {column.index for column in draft.columns if column.field.unit == "元"}
+    money = [own for own in draft.labels if own.column in places]
+    figures = cells.figures(label)
+    if not money or not any(figures.values()) or not names_money(label) or _BESIDE.search(label.text):
+        return False
+    if draft.vocabulary.is_unshown(label.upper, label.lower):
+        return False
+    others = [own for own in draft.labels if own != label and cells.figures(own)]
+    if REPAID.search(label.text):
+        # 金额 ＝ 已还 ＋ 尚欠 holds too, but only a figure from which it was taken off is what remains.
+        rests = [own for own in money if REPAID.search(own.text) or "欠" in own.text]
+        return not any(label in signs for own in rests for signs in sums_to(own, [label, *others], cells))
+    return not OTHER_TIME.search(label.text) and not any(
+        any(label in signs for signs in sums_to(own, [label, *others], cells))
+        or any(is_product(cells.figures(own), [figures, cells.figures(count)]) for count in others)
+        for own in money
+    )
+
+
+def _is_sum_of_group(draft: BlockDraft, label: HeadingLabel, amounts: Figures) -> bool:
+    """Return whether each figure of a column is the sum of the amounts from its row to the next figure."""
+    figures = draft.cells.figures(label)
+    spans = pairwise([*sorted(figures), len(draft.grid.rows)])
+    return all(sum(amounts.get(row, 0) for row in range(*span)) == figures[span[0]] for span in spans)
+
+
+def _has_other_days(draft: BlockDraft, label: HeadingLabel) -> bool:
+    """Return whether a list's days of payment lie further apart than one round of payment takes."""
+    if draft.setting.span is None or not _DAY_OF_PAYING.fullmatch(label.lower.strip()):
+        return False
+    first, last = draft.setting.span
+    texts = set(draft.cells.texts(label).values())
+    days = [span[0] for text in texts for span in find_dates(text).spans]
+    is_outside = any(not first <= day <= last for day in days)
+    return is_outside and (max(days) - min(days)).days > _DAYS_OF_A_ROUND
+
+
+def _changes_quantity(draft: BlockDraft, label: HeadingLabel) -> bool:
+    """Return whether the amounts follow the quantity only once this column is added or taken off."""
+    amount, quantity = draft.in_role("amount"), draft.in_role("quantity")
+    if amount is None or quantity is None or not draft.cells.figures(label):
+        return False
+    amounts, quantities, changes = map(draft.cells.figures, (amount, quantity, label))
+    changed = ({row: own + sign * changes.get(row, 0) for row, own in quantities.items()} for sign in (1, -1))
+    return not is_in_ratio(amounts, quantities) and any(is_in_ratio(amounts, own) for own in changed)
+
+
+def _has_other_months(draft: BlockDraft, label: HeadingLabel) -> bool:
+    """Return whether a column puts some rows into the table's period and others outside it."""
+    if draft.setting.span is None or re.search("出生|起|始|止|享受|纳入|申请|批|购|数$", label.text):
+        return False
+    first, last = ((day.year, day.month) for day in draft.setting.span)
+    inside = set()
+    for text in set(draft.cells.texts(label).values()):
+        match = _MONTH.fullmatch(text)
+        spans = find_dates(text if "年" in text else f"{first[0]}年{text}").spans if "季" in text else ()
+        if match and (match[1] or match[3] or "月" in label.text):
+            inside.add(first <= (int(match[1] or first[0]), int(match[2])) <= last)
+        elif spans:
+            inside.add(first <= (spans[0][0].year, spans[0][0].month) <= last)
+        else:
+            return False
+    return len(inside) > 1
+
+
+def _is_unexplained_money(draft: BlockDraft, label: HeadingLabel) -> bool:
+    cells, vocabulary = draft.cells, draft.vocabulary
+    money = [own for role in ("amount", "income", "expense") if (own := draft.in_role(role))]
+    if not money or not cells.figures(label):
+        return False
+    if OTHER_TIME.search(label.text) and not (draft.is_of_payments and _SETTLED_NOW.search(label.text)):
+        return False
+    amounts = {row: figure for own in money for row, figure in cells.figures(own).items() if figure}
+    if vocabulary.is_unshown(label.upper, label.lower) or not is_money_column(label, cells, amounts):
+        return False
+    if are_equal(cells.figures(label), amounts) and (vocabulary.sides or are_twins(draft, [money[0], label])):
+        return False
+    if vocabulary.sides:
+        # A running balance would break if the column were part of the entries.
+        return draft.in_role("balance") is None
+    amount = money[0]
+    if OWN_COST.search(label.text) or (TOTAL.search(label.text) and _is_sum_of_group(draft, label, amounts)):
+        return False
+    if PAID.search(amount.lower) or any(r.finding.code == "sheet-heading-twice" for r in draft.plan.remarks):
+        return False
+    is_change = any(words.search(label.lower) for words in (DEDUCTED, ADDED, PAID))
+    if vocabulary.is_confirmed(amount.upper, amount.lower):
+        return is_change and label.column > amount.column
+    factors = [cells.figures(own) for own in (draft.in_role("quantity"), draft.in_role("standard")) if own]
+    if len(factors) == 2 and is_product(amounts, factors):
+        return is_change or label.column > amount.column
+    # A rate under another name makes the amount with some count.
+    counts = [cells.figures(own) for own in draft.labels if own not in (label, amount)]
+    return is_change or not any(is_product(amounts, [cells.figures(label), count]) for count in counts)
+
+
+def _is_breakdown(draft: BlockDraft, label: HeadingLabel) -> bool:
+    """Return whether a column is one of the parts that add up to a ledger's income or expense."""
+    money = [own for role in ("income", "expense") if (own := draft.in_role(role))]
+    if len(money) < 2 or not draft.cells.figures(label):
+        return False
+    parts = [
+        own
+        for own in draft.labels
+        if own not in money and not draft.vocabulary.field_of(own.upper, own.lower)
+    ]
+    return any(
+        label in signs and min(signs.values()) > 0
+        for own in money
+        for signs in sums_to(own, parts, draft.cells)
+    )
+
+
+def read_unit_column(draft: BlockDraft, label: HeadingLabel) -> None:
+    """Write a row's unit of money beside its amounts; report a unit that no field counts in."""
+    texts = draft.cells.texts(label)
+    units = set(texts.values())
+    figured = [column for column in draft.columns if column.field.is_numeric and column.field.unit]
+    money = [column for column in figured if column.field.unit == "元"]
+    is_of_money = label.text.endswith("单位") and any(map(money_factor, units))
+    others = (
+        unit for unit in sorted(units) if _CURRENCY.fullmatch(unit) or (is_of_money and "元" not in unit)
+    )
+    if money and (foreign := next(others, "")):
+        draft.ask("sheet-unit", label, unit=foreign, column=money[0].field.name, expected="元")
+    elif money and units and all(money_factor(unit) for unit in units):
+        draft.leave(label, _("各行金额的单位"))
+        for row, unit in texts.items():
+            for column in money:
+                cell = draft.grid.rows[row][column.index]
+                text = cell.text.strip() if cell.number is None else f"{cell.number:f}"
+                if column.factor is None and text[-1:].isdigit():
+                    draft.plan.cells[row, column.index] = text_cell(text + unit)
+    elif units and all(measure_in(f"1{unit}") in MEASURES for unit in units):
+        # Only the figure beside the unit is counted in it.
+        for column in figured:
+            other = sorted(units - {column.field.unit})
+            if other and column not in money and abs(column.index - label.column) == 1:
+                draft.ask(
+                    "sheet-unit", label, unit=other[0], column=column.field.name, expected=column.field.unit
+                )
+                return
+
+
+def unplaced_heading(
+    grid: Grid,
+    label: HeadingLabel,
+    table: SheetTable,
+    vocabulary: Vocabulary,
+    reporter: FindingFactory,
+    taken: Collection[str],
+) -> CellFinding:
+    """Return a question if the heading may be that of a missing column, else a note that it is left out."""
+    heading = reporter.heading(label.text, vocabulary.schema)
+    row = table.heading.row + table.heading.depth - 1
+    if _may_be_free(grid, label, table, vocabulary, taken):
+        names = "、".join(column.name for column in vocabulary.schema.fields)
+        facts = {"heading": heading, "typed": typed(heading), "columns": names}
+        return reporter.remark("sheet-heading-unknown", row, label.column, **facts)
+    return reporter.remark("sheet-heading-left", row, label.column, heading=heading)
+
+
+def may_be_missing(draft: BlockDraft, label: HeadingLabel) -> bool:
+    """Return whether an unknown heading may be that of a column which the table lacks."""
+    taken = {column.field.name for column in draft.columns} | draft.supplied
+    return _may_be_free(draft.grid, label, draft.table, draft.vocabulary, taken)
+
+
+def _may_be_free(
+    grid: Grid, label: HeadingLabel, table: SheetTable, vocabulary: Vocabulary, taken: Collection[str]
+) -> bool:
+    free = [c for c in vocabulary.schema.fields if c.name not in taken and not is_serial(c)]
+    cells = [grid.rows[place][label.column] for place in table.rows]
+    is_number = any(cell.number is not None or read_amount(cell.text) is not None for cell in cells)
+    is_voucher = all(_VOUCHER.fullmatch(normalise_label(cell.text)) for cell in cells if not cell.is_blank)
+    return any(
+        _may_be(column, is_number=is_number, is_ledger=bool(vocabulary.sides))
+        or (is_voucher and column.role == "voucher")
+        for column in free
+    )
+
+
+def _may_be(column: Field, *, is_number: bool, is_ledger: bool) -> bool:
+    """Return whether an unknown heading may stand for the missing ``column``."""
+    if column.is_numeric:
+        return is_number and (column.is_required or (is_ledger and column.role in _MONEY))
+    return column.is_required and not column.constraints.get("enum") and not is_number

@@ -1,0 +1,120 @@
+"""Maps headings that only contain a field's name, as far as no wrong figure can come of it."""
+
+from __future__ import annotations
+
+from generator._internal.formats.cells.normalise_label import normalise_label, without_brackets
+from generator._internal.importer.recognise.columns.column_plan import BlockDraft
+from generator._internal.importer.recognise.columns.column_sums import is_in_ratio, is_product
+from generator._internal.importer.recognise.columns.header_rows import HeadingLabel
+from generator._internal.importer.recognise.columns.heading_hints import DEDUCTED, is_money_column
+from generator._internal.model.item import Field
+from generator._internal.system.lazy_regex import lazy_regex
+
+# What may stand beside a field's name without making it another figure.
+_IDLE = lazy_regex(
+    "(?:已|共|总|[合小共]计|金额|[数额款值价的]|工程|项目|资产|资源|合同|本[年季期次]度?|实际|面积|补[贴助]|资金|[年期]末|账面)*"
+)
+_OF_A_PART = lazy_regex("未|余|剩|差|单|每|均|其中|自筹|自付|销售|上限|最[高低]|标准")
+_OF_A_FIGURE = lazy_regex("[合小总共]计|[数额款费]$|面积|人口")
+_BENEFIT = lazy_regex(
+    "补|津贴|[救资]助|奖|发|保障|低保|供养|[领兑拨]|分[红配]|工资|抚恤|慰问|享受|[打付]款|到[账帐]|实"
+)
+_MOST_GROUPS = 99
+
+
+def take_guesses(draft: BlockDraft) -> None:
+    """Map and report each heading that contains the name of one unmapped field."""
+    vocabulary = draft.vocabulary
+    free = {column.name for column in vocabulary.schema.fields} - {c.field.name for c in draft.columns}
+    likely = {
+        label: column
+        for label in draft.unplaced
+        if not vocabulary.is_unshown(label.upper, label.lower)
+        and (column := vocabulary.likely(_without_span(draft, label), free))
+    }
+    likely = {label: c for label, c in likely.items() if _fits(draft, label, c)}
+    # The amount comes first, since quantities are judged by it.
+    for label, column in sorted(likely.items(), key=lambda pair: pair[1].role != "amount"):
+        is_sole = sum(other is column for other in likely.values()) == 1
+        is_unpaid = column.role == "amount" and draft.is_of_payments and not _is_paid_out(label, column)
+        if column.is_numeric and not is_unpaid and _is_proved(draft, label, column):
+            is_taken = not draft.labels_of(column.name)
+        elif column.is_numeric and (is_unpaid or (is_sole and not _is_plain(draft, label, column))):
+            draft.ask_for_field(label)
+            continue
+        else:
+            is_taken = is_sole
+        if is_taken:
+            draft.take(label, column)
+            draft.say("sheet-heading-likely", label, column.name, column=column.name)
+
+
+def _without_span(draft: BlockDraft, label: HeadingLabel) -> str:
+    """Return a heading without the word for a list's own quarter: 季度发放金额 is its 发放金额."""
+    is_quarterly = draft.is_of_payments and draft.setting.span_word == "季"
+    return label.text.removeprefix("季度") if is_quarterly else label.text
+
+
+def _fits(draft: BlockDraft, label: HeadingLabel, column: Field) -> bool:
+    """Return whether a column's cells can be those of a field: 所在组合计 holds no groups."""
+    figures = draft.cells.figures(label)
+    if column.is_numeric:
+        return bool(figures) and not _is_other_figure(label, column)
+    if (
+        figures
+        and column.role == "group"
+        and any(figure % 1 or figure > _MOST_GROUPS for figure in figures.values())
+    ):
+        return False
+    return not (figures and _OF_A_FIGURE.search(_rest(label, column)))
+
+
+def _rest(label: HeadingLabel, column: Field) -> str:
+    """Return the words of a heading without the longest name of the field in them."""
+    words = without_brackets(label.text)[0]
+    names = [name for own in (column.name, *column.aliases) if (name := normalise_label(own)) in words]
+    return words.replace(max(names, key=len, default=""), "", 1)
+
+
+def _is_other_figure(label: HeadingLabel, column: Field) -> bool:
+    """Return whether the further words name a deduction, a rest or a rate: 扣除面积, 人均金额."""
+    rest = _rest(label, column)
+    if "本" in rest and "累计" in "".join((column.name, *column.aliases)):
+        return True  # 本年折旧 is one year's part of 累计折旧
+    return bool(DEDUCTED.search(rest) or (column.role != "standard" and _OF_A_PART.search(rest)))
+
+
+def _is_paid_out(label: HeadingLabel, column: Field) -> bool:
+    """Return whether a heading's further words call an amount a benefit: 救助金额 is one, 购机金额 is not."""
+    return bool(_IDLE.fullmatch(_rest(label, column).strip("/万千元")) or _BENEFIT.search(label.text))
+
+
+def _is_proved(draft: BlockDraft, label: HeadingLabel, column: Field) -> bool:
+    """Return whether one of the item's sums or its product holds with this column, or it has one rate."""
+    names = (mapped.field.name for mapped in draft.columns if mapped.field.is_numeric)
+    found = {name: draft.cells.figures(draft.labels_of(name)[0]) for name in names}
+    found[column.name] = draft.cells.figures(label)
+    for rule in draft.setting.laws.get("sums", {}).get("rules", ()):
+        signs = {rule["is"]: -1} | dict.fromkeys(rule["of"], 1) | dict.fromkeys(rule.get("less", ()), -1)
+        terms = [(sign, found[name]) for name, sign in signs.items() if name in found]
+        rests = (sum(sign * figures.get(row, 0) for sign, figures in terms) for row in draft.cells.entries)
+        if column.name in signs and not any(rests):
+            return True
+    law = draft.setting.laws.get("product")
+    if not law or column.name not in (*law["of"], law["is"]):
+        return False
+    if all(name in found for name in (*law["of"], law["is"])):
+        return is_product(found[law["is"]], [found[name] for name in law["of"]])
+    return column.role == "quantity" and is_in_ratio(found.get(law["is"], {}), found[column.name])
+
+
+def _is_plain(draft: BlockDraft, label: HeadingLabel, column: Field) -> bool:
+    """Return whether the further words say nothing, or no other column could hold a figure that is needed."""
+    if _IDLE.fullmatch(_rest(label, column)) or column.role == "standard":
+        return True
+    cells = draft.cells
+    others = [other for other in draft.unplaced if other != label and cells.figures(other)]
+    if column.unit == "元":
+        others = [other for other in others if is_money_column(other, cells, cells.figures(label))]
+    is_needed = column.is_required or column.role in ("income", "expense", "balance", "amount")
+    return is_needed and not others

@@ -1,0 +1,335 @@
+"""Finds the headings of a sheet, up to four rows deep, and splits tables that stand side by side."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, replace
+from decimal import Decimal
+
+from generator._internal.formats.cells.amounts import is_nothing, read_amount
+from generator._internal.formats.cells.grid import Cell, Grid, Kind
+from generator._internal.formats.cells.header_names import SERIAL, VILLAGE, Vocabulary, side_in
+from generator._internal.formats.cells.normalise_label import normalise_label, without_brackets
+from generator._internal.model.item import Field
+from generator._internal.system.lazy_regex import lazy_regex
+
+BY_SIGN, BY_CAPTION = -1, -2
+_LEAST_MATCHES = 2
+_MIN_SIMILARITY = 0.6
+_SEARCHED_ROWS = 60
+_LETTER = lazy_regex(r"栏[次号目]?|列[次号]|\(?[甲乙丙丁戊己庚辛壬癸A-Za-z]\)?(?:=.+)?")
+# A spreadsheet turns (1) into -1.
+_NUMBER = lazy_regex(r"[-(]?([0-9]{1,2})\)?栏?(?:\(?[=≥≤].+)?")
+_LEAST_FIGURES = 3
+
+
+@dataclass(frozen=True, slots=True)
+class HeadingLabel:
+    """The heading of one column: its ``lower`` text, and the ``upper`` ones joined ("" for none).
+
+    The lower text stands ``down`` rows below the first row of the heading.
+    """
+
+    column: int
+    upper: str
+    lower: str
+    down: int = 0
+
+    @property
+    def text(self) -> str:
+        """Return the heading as it is shown."""
+        return normalise_label(self.upper + self.lower)
+
+
+@dataclass(frozen=True, slots=True)
+class Heading:
+    """The heading of a table: its first row and its depth, and the label of every headed column."""
+
+    row: int
+    depth: int
+    labels: tuple[HeadingLabel, ...]
+
+    @property
+    def texts(self) -> tuple[str, ...]:
+        """Return the normalised labels, by which a repeated heading is recognised."""
+        return tuple(label.text for label in self.labels)
+
+
+@dataclass(frozen=True, slots=True)
+class MappedColumn:
+    """A sheet column that is imported: index, heading, field, and the factor of its unit if it has one.
+
+    ``shared`` is set where several fields each take a part of the cell: 承包期限 holds two dates.
+    """
+
+    index: int
+    heading: str
+    field: Field
+    factor: Decimal | None = None
+    shared: str = ""
+
+
+@dataclass(frozen=True, slots=True)
+class SplitDate:
+    """A date that is written in two columns, of month and of day, under a year."""
+
+    month: int
+    day: int
+    field: Field
+    year: int | None
+
+
+@dataclass(frozen=True, slots=True)
+class TableBlock:
+    """One table side by side with others: ``first`` and ``last`` bound its columns.
+
+    ``serials`` are columns of running numbers, taken or not. Where income and expense stand in one column,
+    ``sides`` is the column that tells them apart, BY_SIGN where their signs do, BY_CAPTION where 一、收入
+    stands above them. ``captions`` are the rows that only label a section.
+    """
+
+    first: int
+    last: int
+    columns: tuple[MappedColumn, ...]
+    village_column: int | None = None
+    split_date: SplitDate | None = None
+    serials: tuple[int, ...] = ()
+    sides: int | None = None
+    captions: frozenset[int] = frozenset()
+
+    def column_of(self, name: str) -> MappedColumn | None:
+        """Return the sheet column that is mapped to the field ``name``, or None."""
+        return next((column for column in self.columns if column.field.name == name), None)
+
+
+def spread_texts(grid: Grid, row: int) -> dict[tuple[int, int], str]:
+    """Return the text of every cell of ``row`` that is merged to the right, by its place."""
+    texts: dict[tuple[int, int], str] = {}
+    for merge in grid.merges:
+        if merge.top == row and merge.left < merge.right and merge.left < grid.width:
+            text = grid.rows[row][merge.left].text
+            texts |= {(row, column): text for column in range(merge.left, min(merge.right + 1, grid.width))}
+    return texts
+
+
+def best_heading(
+    grid: Grid, vocabulary: Vocabulary, *, within: int = _SEARCHED_ROWS
+) -> tuple[Heading | None, int]:
+    """Return the best heading among the first rows and how many columns it names; None for none."""
+    best: Heading | None = None
+    best_score = 0
+    # A two-row heading wins only where it matches more fields than a single row.
+    for depth in (1, 2):
+        for row in range(min(len(grid.rows), within)):
+            heading = heading_at(grid, row, depth)
+            score = _score(heading, vocabulary)
+            # With 承包期限 over 起 and 止, two rows may score less than one, yet the second row is no record.
+            if score > best_score or (score >= best_score - 1 > 0 and _is_deeper(grid, heading, best)):
+                best, best_score = heading, score
+    for depth in (3, 4):
+        for row in range(min(len(grid.rows), within)):
+            heading = heading_at(grid, row, depth) if _is_tall(grid, row, depth) else None
+            score = _score(heading, vocabulary)
+            is_around = best is not None and row <= best.row < best.row + best.depth <= row + depth
+            if score > best_score or (is_around and score >= max(best_score - bool(grid.merges), 1)):
+                best, best_score = heading, score
+    return (best, best_score) if best_score >= _LEAST_MATCHES else (None, 0)
+
+
+def find_headings(grid: Grid, vocabulary: Vocabulary) -> list[Heading]:
+    """Return the best heading among the first rows, then every later heading that resembles it."""
+    best, best_score = best_heading(grid, vocabulary)
+    best = best or _unknown_heading(grid, vocabulary)
+    if best is None:
+        return []
+    found = [_with_numbers(grid, best)]
+    row = best.row + found[0].depth
+    while row < len(grid.rows):
+        repeated = _repeated_heading(grid, row, best, best_score, vocabulary)
+        if repeated is not None:
+            found.append(_with_numbers(grid, repeated))
+            row += found[-1].depth
+        else:
+            row += 1
+    return found
+
+
+def _unknown_heading(grid: Grid, vocabulary: Vocabulary) -> Heading | None:
+    """Return a row of words above a row with figures, of which one is known: enough to ask about the rest."""
+    least = _LEAST_MATCHES + bool(vocabulary.sides)
+    for row in range(min(len(grid.rows) - 1, _SEARCHED_ROWS)):
+        heading = heading_at(grid, row, 1)
+        if heading is None or len(set(heading.texts)) < least or any(map(read_amount, heading.texts)):
+            continue
+        is_known = any(is_serial_heading(own) or vocabulary.field_of("", own.lower) for own in heading.labels)
+        if is_known and any(read_amount(cell.text) for cell in grid.rows[row + 1]):
+            return heading
+    return None
+
+
+def _with_numbers(grid: Grid, heading: Heading) -> Heading:
+    """Return ``heading`` with the row below it, if that only numbers the columns."""
+    below = heading.row + heading.depth
+    is_numbered = below < len(grid.rows) and numbers_columns(grid.rows[below], len(heading.labels))
+    return replace(heading, depth=heading.depth + 1) if is_numbered else heading
+
+
+def _is_tall(grid: Grid, row: int, depth: int) -> bool:
+    """Return whether rows are built as one heading: some column's one text stands for all of them."""
+    rows = grid.rows[row : row + depth]
+    filled = [sum(not cell.is_blank for cell in cells) for cells in rows]
+    if len(rows) < depth or filled[0] < 2 or min(filled) < (1 if grid.merges else 2):
+        return False
+    if any(read_amount(cell.text) is not None for cells in rows[1:] for cell in cells):
+        return False
+    if any(merge.top < merge.bottom for merge in grid.merges):
+        return any(merge.top == row and merge.bottom >= row + depth - 1 for merge in grid.merges)
+    return any(not top.is_blank and all(c.is_blank for c in rest) for top, *rest in zip(*rows, strict=True))
+
+
+def _is_deeper(grid: Grid, heading: Heading | None, best: Heading | None) -> bool:
+    """Return whether ``heading`` extends ``best`` by a second row into which cells are merged."""
+    if heading is None or best is None or heading.depth == 1 or heading.row != best.row:
+        return False
+    return any(merge.top == best.row and merge.bottom == best.row + 1 for merge in grid.merges)
+
+
+def heading_at(grid: Grid, row: int, depth: int) -> Heading | None:
+    """Return the candidate heading that starts at ``row``, or None where the rows cannot be one."""
+    if row + depth > len(grid.rows):
+        return None
+    # The upper rows may hold a year as a number; any other number or date marks a data row.
+    if any(cell.kind not in (Kind.TEXT, Kind.BLANK) for cell in grid.rows[row + depth - 1]):
+        return None
+    labels = []
+    for column, texts in enumerate(zip(*_tiers(grid, row, depth), strict=True)):
+        filled = [down for down, text in enumerate(texts) if text]
+        if filled:
+            labels.append(HeadingLabel(column, "".join(texts[: filled[-1]]), texts[filled[-1]], filled[-1]))
+    if depth > 1 and not any(label.upper for label in labels):
+        return None
+    # A cell merged across columns, with no labels below it, is one heading and not several.
+    distinct: list[HeadingLabel] = []
+    for label in labels:
+        is_duplicate = (
+            distinct and depth > 1 and not label.upper and _is_inside_merge(grid, row, label.column)
+        )
+        if not is_duplicate:
+            distinct.append(label)
+    return Heading(row, depth, tuple(distinct)) if distinct else None
+
+
+def _tiers(grid: Grid, row: int, depth: int) -> list[list[str]]:
+    """Return the texts of a heading's rows, an upper text repeated over all the columns that it spans."""
+    tiers = [[cell.text for cell in cells] for cells in grid.rows[row : row + depth]]
+    for down, texts in enumerate(tiers[:-1]):
+        for (_row, column), text in spread_texts(grid, row + down).items():
+            texts[column] = text
+        # A text file keeps no merges: a text spans the next columns that have only lower texts.
+        for column in range(1, grid.width) if not grid.merges else ():
+            pair = (column - 1, column)
+            is_above_both = all(any(lower[place] for lower in tiers[down + 1 :]) for place in pair)
+            is_below_same = all(upper[column] == upper[column - 1] for upper in tiers[:down])
+            if not texts[column] and is_above_both and is_below_same:
+                texts[column] = texts[column - 1]
+    return tiers
+
+
+def _is_inside_merge(grid: Grid, row: int, column: int) -> bool:
+    return any(
+        merge.top <= row <= merge.bottom and merge.left < column <= merge.right for merge in grid.merges
+    )
+
+
+def _score(heading: Heading | None, vocabulary: Vocabulary) -> int:
+    if heading is None:
+        return 0
+    found = [vocabulary.field_of(label.upper, label.lower) for label in heading.labels]
+    matches = len({field.name for field in found if field is not None})
+    named = [label for label in heading.labels if not is_village(label) and not is_serial_heading(label)]
+    # A table of income alone says 金额 where the schema has a column of its own.
+    sides = {column.name for column in vocabulary.sides.values()}
+    if matches >= _LEAST_MATCHES and sides and not any(field and field.name in sides for field in found):
+        matches += any(
+            vocabulary.is_amount(label.lower) or vocabulary.is_signed_amount(label.text)
+            for label in heading.labels
+        )
+    # Two words that happen to be headings make no heading of a table with many columns.
+    is_part = matches < len(named) and 4 * matches < len(vocabulary.schema.columns_of(()))
+    if matches <= _LEAST_MATCHES and is_part:
+        return 0
+    return matches + ({"月", "日"} <= {normalise_label(label.lower) for label in heading.labels})
+
+
+def _repeated_heading(
+    grid: Grid, row: int, first: Heading, best_score: int, vocabulary: Vocabulary
+) -> Heading | None:
+    if first.depth > 2 and not _is_tall(grid, row, first.depth):
+        return None
+    heading = heading_at(grid, row, first.depth)
+    if heading is None:
+        return None
+    if heading.texts == first.texts:
+        return heading
+    return (
+        heading if _score(heading, vocabulary) >= max(_LEAST_MATCHES, _MIN_SIMILARITY * best_score) else None
+    )
+
+
+def split_blocks(
+    heading: Heading, vocabulary: Vocabulary, width: int
+) -> list[tuple[int, int, list[HeadingLabel]]]:
+    """Return the tables that stand side by side: first column, last column, labels.
+
+    Where the first heading of the row comes again, the next table begins.
+    """
+    labels = [label for label in heading.labels if label.text]
+    starts = [0]
+    opening = vocabulary.field_of(labels[0].upper, labels[0].lower)
+    for index, label in enumerate(labels[1:], start=1):
+        found = vocabulary.field_of(label.upper, label.lower)
+        is_same = normalise_label(label.lower) == normalise_label(labels[0].lower)
+        # 收入项目、金额、支出项目、金额: the second table begins where the first field repeats.
+        is_side = found is opening and found is not None and side_in(label.text) != side_in(labels[0].text)
+        if found is not None and (is_same or (is_side and side_in(label.text))):
+            starts.append(index)
+    ends = [*starts[1:], len(labels)]
+    blocks = []
+    for number, (start, end) in enumerate(zip(starts, ends, strict=True)):
+        first = labels[start].column if number else 0
+        last = labels[end].column - 1 if end < len(labels) else width - 1
+        blocks.append((first, last, labels[start:end]))
+    return blocks
+
+
+def is_serial_heading(label: HeadingLabel) -> bool:
+    """Return whether a heading is that of mere running numbers."""
+    return without_brackets(label.lower)[0] in SERIAL
+
+
+def is_village(label: HeadingLabel) -> bool:
+    """Return whether the cells below a heading are names of villages."""
+    return normalise_label(label.lower) in VILLAGE
+
+
+def same_field_twice(columns: Sequence[MappedColumn]) -> Mapping[str, list[MappedColumn]]:
+    """Return the fields that more than one column claims, with those columns."""
+    by_name: dict[str, list[MappedColumn]] = {}
+    for column in columns:
+        by_name.setdefault(column.field.name, []).append(column)
+    return {name: found for name, found in by_name.items() if len(found) > 1}
+
+
+def numbers_columns(row: Sequence[Cell], headed: int) -> bool:
+    """Return whether a row below ``headed`` headings holds letters, then numbers that count up by one."""
+    texts = [normalise_label(cell.text) for cell in row if not cell.is_blank and not is_nothing(cell.text)]
+    letters = next((place for place, text in enumerate(texts) if not _LETTER.fullmatch(text)), len(texts))
+    matches = [_NUMBER.fullmatch(text) for text in texts[letters:]]
+    numbers = [int(match[1]) for match in matches if match]
+    if len(numbers) < len(matches) or len(texts) < 2 or 2 * len(texts) < headed:
+        return False
+    # Tables side by side each start again.
+    steps = zip([0, *numbers], numbers, strict=False)
+    if any(number not in (before + 1, 1) for before, number in steps) or numbers[:2] == [1, 1]:
+        return False
+    return bool(letters) or len(numbers) >= _LEAST_FIGURES or not all(map(str.isdigit, texts))

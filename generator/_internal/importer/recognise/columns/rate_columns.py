@@ -1,0 +1,290 @@
+"""Keeps a rate, or a sum for another span of time, from being published as a row's amount."""
+
+from __future__ import annotations
+
+import re
+from decimal import Decimal
+
+from generator._internal.formats.cells.normalise_label import normalise_label
+from generator._internal.formats.cells.units import unit_counted, unit_of_heading
+from generator._internal.importer.recognise.columns.column_plan import BlockDraft
+from generator._internal.importer.recognise.columns.header_rows import HeadingLabel
+from generator._internal.messages import _
+from generator._internal.model.item import Field
+from generator._internal.system.lazy_regex import lazy_regex
+
+_UNITS = "平方米|平米|m2|公顷|公斤|小时|工日|[亩人户台间个件套辆头株吨份次年季月日天]"
+_PER = lazy_regex(rf"(?:[/每]|(?<=/.)[·.*•]?)({_UNITS})|([人户亩月])均")
+_BY_MONTH, _STATED_RATE = lazy_regex("月(?![份数初末底度])"), lazy_regex("单位:?万?元([/每].{1,6})")
+_IN_KIND = lazy_regex(r"\([^()]*?(公?斤|千克|[吨担袋桶升株只件]|稻谷|[美港欧日]币|积分)")
+_SAME = {"平米": "平方米", "m2": "平方米"}
+_NOT_YEARLY = lazy_regex(
+    "一次性|一次[付交缴]|趸[交缴]|总[额价]|总(?:租金|承包)|[每按/][月季]|[月季][付租]|(?<![上下])半年|^(?:月度?|季度?)$"
+    "|(?<![0-9〇零二])(?:[两二三四五六七八九十2-9]|[1-9][0-9])年(?:一[付交缴]|共|合计|的?(?:租金|承包[费金款]))"
+)
+_YEARLY = lazy_regex("[每按/]年|(?<![半两二三四五六七八九十0-9])年[付租]|当年|本年|押金|保证金")
+_BY_YEAR = lazy_regex("[每按/]年|一年一|(?<![半两二三四五六七八九十0-9])年[付租交缴]")
+_YEARS = lazy_regex("(?<![0-9])(?:[2-9两二三四五六七八九十]|[1-9][0-9])年")
+_BY_SIZE = lazy_regex("(?:[/每按]|元一)(平方米|平米|公顷|[亩间台])")
+_PRICE = lazy_regex(r"(?:(?<=[亩米间台年])|(?=[0-9.]+(?:元|/)))([0-9]+(?:\.[0-9]+)?)(?![0-9年月%])")
+_MONTHLY_SUM = lazy_regex(r"月保障金额?(?:\(元\))?")
+_OF_THE_YEAR = lazy_regex("[本当]年|年度|[0-9]年")
+_REPAID = lazy_regex(
+    "已经?[归偿]?[还付收交缴]|(?<![未没不])[还结付]清|还了"
+    "|(?<![未没不应拟定划期年前将需须])(?:[归偿]还|还[本款]|收回)(?=[^,;。]{0,4}[0-9])"
+)
+_REMAINS = lazy_regex("余|尚|未|末|现")
+
+
+def place_rates(draft: BlockDraft) -> None:
+    """Move each rate that is mapped to an amount to the column of rates, or ask about it."""
+    law = draft.setting.laws.get("product", {})
+    for label, column in _money(draft):
+        pers = _open_pers(draft, label, column)
+        if not pers or _is_rate(column) or _is_answered(draft, label, pers):
+            continue
+        standard = draft.vocabulary.schema.name_of("standard")
+        has_room = law.get("is") == column.name and standard is not None and not draft.labels_of(standard)
+        if has_room and pers == {_unit_of_quantity(draft)}:
+            draft.take(label, draft.vocabulary.schema.field_named(str(standard)))
+        elif any(not _open_pers(draft, other, column) for other in draft.labels_of(column.name)):
+            draft.leave(label, _("是单价或标准，「{column}」另有一列").format(column=column.name))
+        else:
+            _doubt_rate(draft, label, column, pers)
+
+
+def _is_answered(draft: BlockDraft, label: HeadingLabel, pers: set[str]) -> bool:
+    """Return whether the clerk has mapped a rate; an answer for a month may not hold for a quarter."""
+    if draft.is_of_payments and pers & {"月", "季"}:
+        return any(normalise_label(text) in draft.setting.just_mapped for text in (label.text, label.lower))
+    return draft.vocabulary.is_confirmed(label.upper, label.lower)
+
+
+def place_monthly_sum(draft: BlockDraft) -> None:
+    """Read 月保障金 as the amount of a list for one month that has no other; ask in a longer one."""
+    label, schema = draft.in_role("standard"), draft.vocabulary.schema
+    if label is None or not draft.is_of_payments or draft.setting.span is None:
+        return
+    if draft.in_role("amount") or draft.in_role("quantity") or not _MONTHLY_SUM.fullmatch(label.text):
+        return
+    column = schema.field_named(str(schema.name_of("amount")))
+    if draft.setting.span_word != "月":
+        _doubt_rate(draft, label, column, {"月"})
+        return
+    heads = {
+        n
+        for own in draft.labels
+        if re.search("人[数口]", own.text)
+        for n in draft.cells.figures(own).values()
+    }
+    # The same figure for families of any size is a rate by the head.
+    may_be_rate = bool(heads - {1}) and len(set(draft.cells.figures(label).values())) == 1
+    if not may_be_rate and not draft.vocabulary.is_confirmed(label.upper, label.lower):
+        draft.take(label, column)
+        draft.say("sheet-heading-likely", label, column.name, column=column.name)
+
+
+def doubt_amounts(draft: BlockDraft) -> None:
+    """Ask about each amount whose meaning another column puts in doubt."""
+    _doubt_product(draft)
+    _doubt_remainder(draft)
+    _doubt_cumulative_rent(draft)
+    _doubt_repaid_in_words(draft)
+    _doubt_idle_land(draft)
+    for label, column in _money(draft):
+        if "元" not in label.text and (measure := _IN_KIND.search(label.text)):
+            _doubt(draft, label, column, _("是按{unit}算的，不是元").format(unit=measure[1]))
+        if not column.name.startswith("年租") or draft.vocabulary.is_confirmed(label.upper, label.lower):
+            continue
+        if unit := _rate_in_rows(draft, label):
+            _doubt_rate(draft, label, column, {unit})
+        elif re.search("[年月]", label.text) or _pers(label):
+            continue
+        elif word := _other_span(draft):
+            _doubt(draft, label, column, _("没有写明是一年的，表里又写着「{word}」").format(word=word))
+        elif _may_be_of_term(draft, label):
+            _doubt(draft, label, column, _("没有写明是一年的，还是整个合同期的（那是「合同总额」）"))
+        elif draft.in_role("standard") is None and label.text != column.name:
+            draft.say("sheet-heading-likely", label, column.name, column=column.name)
+
+
+def _doubt_cumulative_rent(draft: BlockDraft) -> None:
+    """Ask whether a mere 应收 or 已收 is this year's, if it exceeds the rent or stands beside a 累计."""
+    money = _money(draft)
+    rents = next((draft.cells.figures(own) for own, column in money if column.name.startswith("年租")), {})
+    for rule in draft.setting.laws.get("sums", {}).get("rules", ()) if rents else ():
+        due = [(own, column) for own, column in money if column.name in rule["of"]]
+        parts = due or [pair for pair in money if pair[1].name in (rule["is"], *rule.get("less", ()))]
+        is_said = any(
+            _OF_THE_YEAR.search(own.text) or draft.vocabulary.is_confirmed(own.upper, own.lower)
+            for own, _column in parts
+        )
+        if is_said or not parts or not rule["of"][0].startswith("本年"):
+            continue
+        figures = [draft.cells.figures(own) for own, _column in parts]
+        exceeds = any(sum(own.get(row, 0) for own in figures) > rent for row, rent in rents.items())
+        if exceeds or any("累计" in own.text for own in draft.labels):
+            _doubt(draft, *parts[0], _("没有写明是今年的，还是历年累计的"))
+
+
+def _doubt_repaid_in_words(draft: BlockDraft) -> None:
+    """Ask whether a mere 金额 is what remains, where a remark says that some of it was repaid."""
+    closing = draft.in_role("closing")
+    if closing is None or _REMAINS.search(closing.text) or draft.in_role("opening"):
+        return
+    texts = (text for own in draft.labels for text in draft.cells.texts(own).values())
+    repaid = next(filter(None, map(_REPAID.search, texts)), None)
+    if repaid and not draft.vocabulary.is_confirmed(closing.upper, closing.lower):
+        column = draft.vocabulary.schema.field_named(str(draft.vocabulary.schema.name_of("closing")))
+        _doubt(draft, closing, column, _("看不出是否已经减去表里写着「{word}」的数").format(word=repaid[0]))
+
+
+def _doubt_idle_land(draft: BlockDraft) -> None:
+    """Ask whether land that is not let is idle, where no column has what the collective uses itself."""
+    for own in draft.labels_of("闲置") if not draft.labels_of("自用") else ():
+        if "未发包" in own.text and not draft.vocabulary.is_confirmed(own.upper, own.lower):
+            _doubt(draft, own, draft.vocabulary.schema.field_named("闲置"), _("也可能是集体自己在用"))
+
+
+def _money(draft: BlockDraft) -> list[tuple[HeadingLabel, Field]]:
+    labels = {label.column: label for label in draft.labels}
+    return [(labels[own.index], own.field) for own in draft.columns if own.field.unit == "元"]
+
+
+def _is_rate(column: Field) -> bool:
+    return column.role == "standard" or re.search("每|均|标准", column.name) is not None
+
+
+def _pers(label: HeadingLabel) -> set[str]:
+    """Return what a heading counts its money by: 亩 and 年 of 元/亩/年."""
+    found = (match[1] or match[2] for match in _PER.finditer(label.text))
+    return {_SAME.get(unit, unit) for unit in found}
+
+
+def _open_pers(draft: BlockDraft, label: HeadingLabel, column: Field) -> set[str]:
+    pers = _pers(label) or _pers_around(draft, label)
+    return {unit for unit in pers if not _is_one(draft, unit, column)}
+
+
+def _pers_around(draft: BlockDraft, label: HeadingLabel) -> set[str]:
+    """Return what a column counts its money by in other ways: 月合计, or 单位：元/月 above the table."""
+    if draft.is_of_payments and _BY_MONTH.match(label.lower):
+        return {"月"}
+    if len(_money(draft)) > 1 or unit_of_heading(label.lower):
+        return set()
+    stated = filter(None, (_STATED_RATE.search(normalise_label(text)) for text in draft.above))
+    return {_SAME.get(match[1], match[1]) for unit in stated for match in _PER.finditer(unit[1]) if match[1]}
+
+
+def _is_one(draft: BlockDraft, unit: str, column: Field) -> bool:
+    """Return whether every row has just one of ``unit``, so that a rate by it is the amount."""
+    counts = [own for own in draft.labels if own.lower.startswith("数量") or f"{unit}数" in own.text]
+    if unit in ("月", "季", "年"):
+        counts = [own for own in counts if unit in own.text]
+        if column.name.startswith(("年", "本年")):
+            return unit == "年"
+        if not counts and draft.setting.span is not None:
+            return unit == draft.setting.span_word
+    elif unit == "人":
+        counts += [own for own in draft.labels if "人口" in own.text]
+    if not counts:
+        return draft.is_of_payments and unit in ("人", "户", "次")
+    return all(set(draft.cells.figures(own).values()) == {1} for own in counts)
+
+
+def _unit_of_quantity(draft: BlockDraft) -> str:
+    """Return the one unit in which the table's quantities are counted, or ""."""
+    quantity, measure = draft.in_role("quantity"), draft.in_role("measure")
+    if quantity is None:
+        return ""
+    if measure is not None:
+        units = set(draft.cells.texts(measure).values())
+        return units.pop() if len(units) == 1 else ""
+    return unit_of_heading(quantity.lower) or unit_of_heading(quantity.upper) or unit_counted(quantity.text)
+
+
+def _doubt(draft: BlockDraft, label: HeadingLabel, column: Field, doubt: str) -> None:
+    said = (remark.finding for remark in draft.plan.remarks if remark.finding.code == "sheet-amount-meaning")
+    if not any(finding.place.column == column.name for finding in said):
+        draft.say("sheet-amount-meaning", label, column.name, column=column.name, doubt=doubt)
+
+
+def _doubt_rate(draft: BlockDraft, label: HeadingLabel, column: Field, pers: set[str]) -> None:
+    _doubt(draft, label, column, _("是每{unit}的数").format(unit="、".join(sorted(pers))))
+
+
+def _doubt_product(draft: BlockDraft) -> None:
+    """Ask before an amount is reckoned from a rate and a quantity that are in different units."""
+    law, standard = draft.setting.laws.get("product"), draft.in_role("standard")
+    unit = _unit_of_quantity(draft)
+    if not law or standard is None or not unit or draft.labels_of(law["is"]):
+        return
+    column = draft.vocabulary.schema.field_named(law["is"])
+    pers = _open_pers(draft, standard, column)
+    if pers - {unit}:
+        _doubt_rate(draft, standard, column, pers)
+
+
+def _other_span(draft: BlockDraft) -> str:
+    """Return the words by which a cell or a title says that a rent is not that of one year, or ""."""
+    rows = (draft.grid.rows[row] for row in (*draft.table.title_rows, *draft.table.rows))
+    texts = (normalise_label(cell.text) for cells in rows for cell in cells)
+    found = (_NOT_YEARLY.search(text) for text in texts if not _YEARLY.search(text))
+    return next((match[0] for match in found if match), "")
+
+
+def _rate_in_rows(draft: BlockDraft, label: HeadingLabel) -> str:
+    """Return the unit by which another cell of its row says that a rent is counted, or ""."""
+    quantity = draft.in_role("quantity")
+    counts = draft.cells.figures(quantity) if quantity else {}
+    for row, figure in draft.cells.figures(label).items() if draft.in_role("standard") is None else ():
+        for text in (draft.cells.texts(own).get(row, "") for own in draft.labels if own != label):
+            # 每亩600元 beside 12000 only explains the rent.
+            prices = set(map(Decimal, _PRICE.findall(text)))
+            if (match := _BY_SIZE.search(text)) and counts.get(row) != 1 and (not prices or figure in prices):
+                return match[1]
+    return ""
+
+
+def _may_be_of_term(draft: BlockDraft, label: HeadingLabel) -> bool:
+    """Return whether a contract runs for years, and nothing in the sheet says that its rent is yearly."""
+    cells, rents = draft.cells, draft.cells.figures(label)
+    if draft.in_role("standard") or draft.labels_of("合同总额") or any(map(_BY_YEAR.search, draft.above)):
+        return False
+    of_a_year = [cells.figures(own) for own in draft.labels if re.search("[本当]年|年度", own.text)]
+    terms = [own for name in ("期限", "开始日", "到期日") for own in draft.labels_of(name)]
+    for row, rent in rents.items():
+        if any(figures.get(row) == rent for figures in of_a_year):
+            return False
+        if any(_BY_YEAR.search(cells.texts(own).get(row, "")) for own in draft.labels):
+            return False
+    return any(_runs_for_years(" ".join(cells.texts(own).get(row, "") for own in terms)) for row in rents)
+
+
+def _runs_for_years(term: str) -> bool:
+    years = [int(year) for year in re.findall("(?<![0-9])(?:19|20)[0-9]{2}", term)]
+    if len(set(years)) > 1:
+        # A year from one summer to the next has two numbers as well.
+        is_two_years = (
+            re.search("12[-./月]31", term) is not None and re.search("[-./年]0?1[-./月]", term) is not None
+        )
+        return max(years) - min(years) > 1 or is_two_years
+    return _YEARS.search(term) is not None
+
+
+def _doubt_remainder(draft: BlockDraft) -> None:
+    """Ask whether a mere 金额 beside what was repaid is the sum before or after that."""
+    schema, closing, opening = draft.vocabulary.schema, draft.in_role("closing"), draft.in_role("opening")
+    for rule in draft.setting.laws.get("sums", {}).get("rules", ()):
+        less = [label for name in rule.get("less", ()) for label in draft.labels_of(name)]
+        if rule["is"] != schema.name_of("closing") or not less:
+            continue
+        if closing is None and opening and draft.vocabulary.is_confirmed(opening.upper, opening.lower):
+            draft.plan.stated |= {name: "0" for name in rule["of"] if not draft.labels_of(name)}
+        if closing is None or opening is not None or _REMAINS.search(closing.text):
+            continue
+        is_answered = draft.vocabulary.is_confirmed(closing.upper, closing.lower)
+        if not is_answered and any(draft.cells.figures(less[0]).values()):
+            doubt = _("看不出是否已经减去「{less}」（没有减的是「{opening}」）")
+            doubt = doubt.format(less=draft.heading(less[0]), opening=schema.name_of("opening"))
+            _doubt(draft, closing, schema.field_named(rule["is"]), doubt)

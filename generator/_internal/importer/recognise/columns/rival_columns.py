@@ -1,0 +1,301 @@
+"""Decides between columns that may be one field: by the sheet's own arithmetic, or else by asking."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from generator._internal.formats.cells.grid import column_name, text_cell
+from generator._internal.formats.cells.header_names import side_in
+from generator._internal.formats.cells.normalise_label import without_brackets
+from generator._internal.importer.recognise.columns.column_contents import take_turns
+from generator._internal.importer.recognise.columns.column_plan import BlockDraft
+from generator._internal.importer.recognise.columns.column_sums import is_in_ratio, is_product, sums_to
+from generator._internal.importer.recognise.columns.header_rows import HeadingLabel
+from generator._internal.importer.recognise.columns.heading_hints import (
+    ADDED,
+    DEDUCTED,
+    DUE,
+    OTHER_TIME,
+    OWN_COST,
+    PAID,
+    PART,
+    TOTAL,
+    counts_things,
+    is_money_column,
+)
+from generator._internal.importer.recognise.columns.twin_columns import are_twins
+from generator._internal.messages import _
+from generator._internal.model.item import Field
+from generator._internal.system.lazy_regex import lazy_regex
+
+# A bank's own summary says how the money went, and the remark beside it what for.
+_WAY_OF_PAYING = lazy_regex(
+    "(?:网银|跨行|行内|超网|电子|手机)?(?:转[存支账入出]|汇[入出款兑]|[来往]账|现[存支]|代[发付扣收])"
+)
+_SUM_PAID = lazy_regex(
+    r"(?:.*[合小总共]计|总[金]?额|总数|.*(?:[补津]贴|补[助偿]|奖补|发放).*)(?:金额)?(?:\(.*\))?"
+)
+_MEASURED = lazy_regex("(?:种植|补贴|补助|面积|亩数|数量|标准|金额|资金)+$")
+
+
+def settle_rivals(draft: BlockDraft) -> None:
+    """Leave each field one column at most."""
+    # The amount comes first, since quantities are judged by it.
+    for column in sorted(draft.vocabulary.schema.fields, key=lambda column: column.role != "amount"):
+        claims = draft.labels_of(column.name)
+        if any(mapped.shared for mapped in draft.columns if mapped.field is column):
+            continue
+        if column.role in ("quantity", "standard"):
+            claims = _without_parts(draft, claims)
+        if len(claims) > 1:
+            claims = _without_idle(draft, column, claims)
+        if column.is_numeric:
+            _settle_figures(draft, column, claims)
+        elif len(claims) > 1:
+            _settle_texts(draft, column, claims)
+    _spare_standard(draft)
+
+
+def _without_parts(draft: BlockDraft, claims: Sequence[HeadingLabel]) -> list[HeadingLabel]:
+    """Leave out the quantities and rates of parts of the amount: 水稻面积 beside the money for all crops."""
+    amount, cells = draft.in_role("amount"), draft.cells
+    if amount is None or not draft.is_of_payments:
+        return list(claims)
+    stems = {label: _MEASURED.sub("", without_brackets(label.text)[0]) for label in draft.labels}
+    money = [own for own in draft.labels if stems[own] and is_money_column(own, cells, cells.figures(amount))]
+    sums = (signs for signs in sums_to(amount, money, cells) if len(signs) > 1 and min(signs.values()) > 0)
+    parts = {stems[own] for own in next(sums, {})}
+    of_parts = [label for label in draft.labels if stems[label] in parts and counts_things(label)]
+    if len({stems[label] for label in of_parts}) < 2:
+        return list(claims)
+    for label in (*claims, *draft.unplaced):
+        if stems[label] in parts:
+            draft.leave(label, _("只是其中一项的数，金额是几项的合计"))
+    return [label for label in claims if stems[label] not in parts]
+
+
+def _without_idle(draft: BlockDraft, column: Field, claims: Sequence[HeadingLabel]) -> list[HeadingLabel]:
+    """Leave out the rivals of a column that the clerk has chosen, and rivals that are empty."""
+    chosen = [label for label in claims if draft.vocabulary.is_confirmed(label.upper, label.lower)]
+    filled = [
+        label
+        for label in claims
+        if any(not draft.grid.rows[r][label.column].is_blank for r in draft.table.rows)
+    ]
+    kept = chosen or filled or [claims[0]]
+    for label in claims:
+        if label not in kept:
+            draft.leave(label, _instead(kept[0], column) if chosen else _("有表头，没有内容"))
+    return kept
+
+
+def _instead(taken: HeadingLabel, column: Field) -> str:
+    return _("「{column}」取的是 {letters} 列").format(column=column.name, letters=column_name(taken.column))
+
+
+def _keep(draft: BlockDraft, column: Field, taken: HeadingLabel, rivals: Sequence[HeadingLabel]) -> None:
+    if taken not in draft.labels_of(column.name):
+        draft.take(taken, column)
+    for label in rivals:
+        if label != taken:
+            draft.leave(label, _instead(taken, column))
+
+
+def _ask(draft: BlockDraft, column: Field, claims: Sequence[HeadingLabel]) -> None:
+    """Ask once, at the second column: to take it or to leave it out are both answers."""
+    headings = "、".join(f"{column_name(label.column)} {draft.heading(label)}" for label in claims)
+    _keep(draft, column, claims[0], claims[2:])
+    draft.ask("sheet-heading-twice", claims[1], column=column.name, headings=headings)
+
+
+def _settle_figures(draft: BlockDraft, column: Field, claims: list[HeadingLabel]) -> None:
+    cells, vocabulary = draft.cells, draft.vocabulary
+    if len(claims) == 1 and vocabulary.is_confirmed(claims[0].upper, claims[0].lower):
+        return
+    is_open = column.role in ("amount", "quantity") and draft.is_of_payments
+    if len(claims) < 2 and not (is_open and draft.unplaced):
+        return
+    others = [label for label in draft.unplaced if cells.figures(label) and not OTHER_TIME.search(label.text)]
+    amount = draft.in_role("amount")
+    amounts = cells.figures(amount) if amount else {}
+    money = [label for label in others if is_money_column(label, cells, amounts)]
+    paid_out = [label for label in money if not OWN_COST.search(label.text)]
+    if column.role == "quantity":
+        taken = _by_product(draft, column, claims, [label for label in others if label not in money])
+    else:
+        taken = _by_sum(draft, claims, paid_out if is_open else others, is_open=is_open)
+    if taken is None and claims and are_twins(draft, claims):
+        taken = claims[0]
+    if taken is None and len(claims) > 1 and column.role != "quantity":
+        taken = _by_product(draft, column, claims, ())
+    if taken is not None:
+        _keep(draft, column, taken, claims)
+    elif len(claims) > 1:
+        _ask(draft, column, claims)
+
+
+def _by_sum(
+    draft: BlockDraft, claims: Sequence[HeadingLabel], others: Sequence[HeadingLabel], *, is_open: bool
+) -> HeadingLabel | None:
+    """Return the column that is worked out from the others: what was paid, or the total of parts.
+
+    应发 ＝ 扣款 ＋ 实发 holds as well as 合计 ＝ 甲 ＋ 乙, so the words must say which way a sum runs. With
+    ``is_open`` the column may be one of ``others``, whose headings name no field.
+    """
+    cells = draft.cells
+    terms = [*claims, *others]
+    candidates = [label for label in (terms if is_open else claims) if not DEDUCTED.search(label.lower)]
+    for label in sorted(candidates, key=lambda label: (not PAID.search(label.lower), -label.column)):
+        for signs in sums_to(label, terms, cells):
+            less = [term for term, sign in signs.items() if sign < 0]
+            rivals = [claim for claim in claims if claim != label]
+            if len(signs) == 1 and (label not in claims or not TOTAL.search(label.lower)):
+                continue
+            if less and (PAID.search(label.lower) or all(DEDUCTED.search(term.lower) for term in less)):
+                if not any(PAID.search(rival.lower) for rival in rivals):
+                    _explain(draft, label, list(signs))
+                    return label
+            elif not less and _is_total(draft, label, list(signs), rivals):
+                _explain(draft, label, list(signs))
+                return label
+    return None
+
+
+def _is_total(
+    draft: BlockDraft, label: HeadingLabel, parts: Sequence[HeadingLabel], rivals: Sequence[HeadingLabel]
+) -> bool:
+    """Return whether a sum of ``parts`` is the figure that counts, and none of the ``rivals`` is."""
+    if any(PAID.search(other.lower) or DEDUCTED.search(other.lower) for other in (*parts, *rivals)):
+        return False
+    is_paid_now = PAID.search(label.lower) is not None
+    if not is_paid_now and any(draft.is_of_other_period(p) and not ADDED.search(p.text) for p in parts):
+        return False  # 第三季度 ＋ 第四季度 in the list of one quarter
+    whole = draft.cells.figures(label)
+    if any(
+        figure > whole.get(row, 0) for rival in rivals for row, figure in draft.cells.figures(rival).items()
+    ):
+        return False
+    is_named = draft.vocabulary.field_of(label.upper, label.lower) is not None
+    if draft.is_of_payments and not (is_named or is_paid_now or _SUM_PAID.fullmatch(label.lower)):
+        return False  # 总费用 may be what a thing cost, of which only one part was paid out
+    if is_paid_now or (TOTAL.search(label.lower) and (is_named or not rivals)):
+        return True
+    if TOTAL.search(label.lower):
+        # It displaces a column that is called the amount only by what was plainly paid with it.
+        return all(part in rivals or ADDED.search(part.lower) or PART.search(part.lower) for part in parts)
+    # What is worked out stands right of its terms; what stands left of them may be due and not paid.
+    is_last = all(part.column < label.column for part in parts)
+    are_parts = all(part.upper or PART.search(part.lower) for part in parts)
+    return is_named and (is_last or (are_parts and not rivals and not DUE.search(label.lower)))
+
+
+def _explain(draft: BlockDraft, result: HeadingLabel, terms: Sequence[HeadingLabel]) -> None:
+    why = _("逐行核对过，已算在 {letters} 列里").format(letters=column_name(result.column))
+    for label in terms:
+        if label in draft.unplaced:
+            draft.leave(label, why)
+
+
+def _by_product(
+    draft: BlockDraft, column: Field, claims: Sequence[HeadingLabel], others: Sequence[HeadingLabel]
+) -> HeadingLabel | None:
+    """Return the column with which the item's product holds, or which has one rate in all rows."""
+    law = draft.setting.laws.get("product")
+    if not law or column.name not in (*law["of"], law["is"]) or not claims:
+        return None
+    cells = draft.cells
+    fitting = []
+    for label in (*claims, *others):
+        found = {
+            name: cells.figures(own) for name in (*law["of"], law["is"]) for own in draft.labels_of(name)[:1]
+        }
+        found[column.name] = cells.figures(label)
+        factors = [found[name] for name in law["of"] if name in found]
+        if law["is"] not in found or not factors:
+            return None
+        if len(factors) == len(law["of"]):
+            fits = is_product(found[law["is"]], factors)
+        else:
+            fits = column.role == "quantity" and is_in_ratio(found[law["is"]], found[column.name])
+        if fits:
+            fitting.append(label)
+    # A heading that names the field comes before one that does not.
+    fitting = [label for label in fitting if label in claims] or fitting
+    return fitting[0] if fitting and are_twins(draft, fitting) else None
+
+
+def _spare_standard(draft: BlockDraft) -> None:
+    """Leave out a rate that makes the sum due: beside the sum paid it would be a false product."""
+    found = [draft.in_role(role) for role in ("amount", "quantity", "standard")]
+    amount, quantity, standard = found
+    if amount is None or quantity is None or standard is None or not draft.is_of_payments:
+        return
+    mapped = {column.index for column in draft.columns}
+    others = [label for label in draft.labels if label.column not in mapped and label not in draft.unplaced]
+    others = [label for label in others if not draft.vocabulary.personal_kind(label.upper, label.lower)]
+    if not others:
+        return
+    cells = draft.cells
+    factors = [cells.figures(quantity), cells.figures(standard)]
+    if is_product(cells.figures(amount), factors):
+        return
+    due = next((label for label in others if is_product(cells.figures(label), factors)), None)
+    if due is not None:
+        why = _("按这个标准算出的是 {letters} 列，不是实际发的数")
+        draft.leave(standard, why.format(letters=column_name(due.column)))
+
+
+def _settle_texts(draft: BlockDraft, column: Field, claims: list[HeadingLabel]) -> None:
+    mapped = [own for own in draft.columns if own.field is column]
+    if column.role == "lead" and take_turns(draft.grid, draft.table.rows, mapped):
+        return
+    if column.role == "lead" and draft.vocabulary.sides:
+        _report_two_entries(draft, claims)
+    if column.constraints.get("enum") and column.role != "account":
+        taken = next((label for label in claims if _says_all(draft, column, label, claims)), None)
+        if taken is None:
+            _ask(draft, column, claims)
+        else:
+            _keep(draft, column, taken, claims)
+        return
+    # The field's own name wins (摘要 over 项目), else the first heading (交易日期, 入账日期).
+    taken = next((label for label in claims if label.text == column.name), claims[0])
+    texts = draft.cells.texts(taken)
+    if column.role == "lead" and all(_WAY_OF_PAYING.fullmatch(text) for text in texts.values()):
+        taken = next(label for label in claims if label != taken)
+        for row in texts.keys() - draft.cells.texts(taken).keys():
+            draft.plan.cells[row, taken.column] = text_cell(texts[row])
+    _keep(draft, column, taken, claims)
+    for label in claims:
+        if label != taken:
+            draft.say_left(label)
+
+
+def _report_two_entries(draft: BlockDraft, claims: Sequence[HeadingLabel]) -> None:
+    """Report the first row that has a 收入项目 and a 支出项目: as one record, it would lose one of them."""
+    by_side = {side_in(label.text): draft.cells.texts(label).keys() for label in claims}
+    amounts = [draft.cells.figures(own) for role in ("income", "expense") if (own := draft.in_role(role))]
+    for row in sorted(set(by_side.get("income", ())) & set(by_side.get("expense", ()))):
+        if len(amounts) == 2 and all(figures.get(row) for figures in amounts):
+            draft.plan.remarks.append(draft.reporter.remark("sheet-two-entries", row))
+            return
+
+
+def _says_all(draft: BlockDraft, column: Field, label: HeadingLabel, claims: Sequence[HeadingLabel]) -> bool:
+    """Return whether a column of enum values is nowhere contradicted by a rival that is as plain.
+
+    出租 is a value and prevails over 正常使用, which only spells one; 闲置 beside 自用 is a question.
+    """
+    allowed = column.constraints["enum"]
+
+    def meant(text: str) -> tuple[int, str]:
+        word = text if text in allowed else draft.setting.spellings.get((column.name, text), "")
+        return (2 if word and word in text else 1 if word else 0), word
+
+    own = draft.cells.texts(label)
+    for rival in claims:
+        for row, text in draft.cells.texts(rival).items():
+            (plainness, word), (rivals, other) = meant(own.get(row, "")), meant(text)
+            if word != other and plainness <= rivals:
+                return False
+    return True

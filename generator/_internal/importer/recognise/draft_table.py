@@ -1,0 +1,287 @@
+"""Turns one table of a sheet into drafts, with the account of its cells."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from decimal import Decimal
+from string import ascii_letters
+
+from generator._internal.formats.cells.cell_parser import ParseOptions
+from generator._internal.formats.cells.grid import Grid
+from generator._internal.formats.cells.header_names import Vocabulary
+from generator._internal.formats.cells.normalise_label import normalise_label
+from generator._internal.importer.account.cell_fates import CellSpan, account_for, without_fate
+from generator._internal.importer.cell_findings import CellFinding, FindingFactory, SkippedCells
+from generator._internal.importer.recognise.columns.added_columns import widened
+from generator._internal.importer.recognise.columns.column_plan import TableSetting
+from generator._internal.importer.recognise.columns.map_columns import ColumnPlan, plan_table
+from generator._internal.importer.recognise.filling.ditto_marks import without_ditto_marks
+from generator._internal.importer.recognise.filling.fill_categories import CategorySources
+from generator._internal.importer.recognise.filling.fill_gaps import Surroundings, fill_gaps, told_by_titles
+from generator._internal.importer.recognise.filling.group_names import group_as_entity
+from generator._internal.importer.recognise.filling.ledger_order import days_turning_back
+from generator._internal.importer.recognise.filling.short_days import with_whole_days
+from generator._internal.importer.recognise.identity.other_books import other_body, other_book, other_list
+from generator._internal.importer.recognise.identity.sheet_units import settle_unit
+from generator._internal.importer.recognise.identity.table_identity import (
+    TableTime,
+    UnidentifiedTableError,
+    said_of,
+    time_of,
+    village_of,
+    villages_in,
+    years_in,
+)
+from generator._internal.importer.recognise.identity.table_period import first_period, require_kind
+from generator._internal.importer.recognise.identity.title_dates import DateMentions
+from generator._internal.importer.recognise.import_context import ImportContext, SheetContext
+from generator._internal.importer.recognise.join_tables import closings_before
+from generator._internal.importer.recognise.layouts.month_sections import ask_about_months
+from generator._internal.importer.recognise.layouts.section_labels import with_told_cells
+from generator._internal.importer.recognise.layouts.subtotal_names import name_rows_by_totals
+from generator._internal.importer.recognise.meanings.debt_sides import ask_about_tenants, settle_debt_sides
+from generator._internal.importer.recognise.meanings.household_rows import ListRows, ask_about_households
+from generator._internal.importer.recognise.meanings.minus_payments import (
+    with_plain_payments,
+    with_signed_balances,
+)
+from generator._internal.importer.recognise.meanings.red_figures import meant_figures
+from generator._internal.importer.recognise.meanings.unread_remarks import unread_remarks
+from generator._internal.importer.recognise.parsed_table import (
+    NoDraftError,
+    ParsedTable,
+    TableContext,
+    drafts_of,
+)
+from generator._internal.importer.recognise.rows.row_answers import RowAnswers
+from generator._internal.importer.recognise.rows.row_records import Record, TableRows
+from generator._internal.importer.recognise.rows.sheet_reader import read_sheet_table
+from generator._internal.importer.recognise.rows.stated_figures import opening_in
+from generator._internal.importer.recognise.split_tables import SheetTable, is_export
+from generator._internal.importer.recognise.value_aliases import spellings_for, suggested_words
+from generator._internal.messages import _
+from generator._internal.model.item import DisclosureItem
+from generator._internal.model.village import Village
+
+
+@dataclass(slots=True)
+class RecognisedWorkbook:
+    """The drafts of a workbook, the findings and skipped rows that belong to none, and every cell's fate."""
+
+    drafts: list[ParsedTable] = field(default_factory=list)
+    remarks: list[CellFinding] = field(default_factory=list)
+    skipped: list[SkippedCells] = field(default_factory=list)
+    account: list[CellSpan] = field(default_factory=list)
+
+
+def draft_table(
+    grid: Grid,
+    table: SheetTable,
+    tables: Sequence[SheetTable],
+    place: tuple[str, str],
+    sheet: SheetContext,
+    result: RecognisedWorkbook,
+) -> None:
+    """Add the drafts of one of a sheet's ``tables`` to ``result``; raises UnidentifiedTableError."""
+    county_index, given, first = sheet.context.directory, sheet.asked, tables[0]
+    name, slug = place
+    latest = county_index.items[name][-1]
+    titles = table.titles or first.titles
+    if table is not first and not any(
+        mention.spans or mention.parts or mention.years for mention in map(said_of, titles)
+    ):
+        titles = [*titles, *first.titles]  # 二、支出 takes the month stated above 一、收入
+    name_dates = [said_of(grid.name), said_of(sheet.stem, sheet.name)]
+    years = [] if table is first else years_in(first.titles)
+    if years:
+        # Later tables take only the year from the first table's titles.
+        name_dates = [DateMentions(years=tuple(years))]
+    time = time_of(latest, given, [said_of(text) for text in titles], name_dates)
+    item = latest if time.period is None else county_index.governing(name, time.period)
+    if item is None:
+        assert time.period is not None
+        raise UnidentifiedTableError("schema-not-valid", item=latest.title, period=time.period.title)
+    if book := other_book(item, titles, (grid.name, sheet.stem)):
+        raise UnidentifiedTableError("sheet-other-book", book=book)
+    if body := other_body(item, titles):
+        raise UnidentifiedTableError("sheet-other-body", body=body)
+    if word := other_list(item, titles):
+        raise UnidentifiedTableError("sheet-other-list", word=word)
+    require_kind(item, time)
+    village, village_error = _village_of_table(sheet, table, first, grid)
+    confirmed = sheet.context.confirmed(village, name)
+    vocabulary = Vocabulary(item.schema, confirmed.columns, of_persons=item.is_private)
+    reporter = FindingFactory(sheet.file, grid.name, sheet.context.hides, hides_all=item.is_private)
+    nearby_texts = (*titles, grid.name, sheet.stem)
+    said = sheet.context.rows.get((sheet.file, grid.name), {})
+    setting = setting_of(sheet.context, item, village, time, titles, said)
+    plan = plan_table(grid, table, vocabulary, confirmed, reporter, (grid.name, sheet.stem), setting)
+    all_rows = rows_of(table)
+    table = replace(table, rows=[row for row in table.rows if row not in plan.passed])
+    has_villages = bool(plan.villages) or all(block.village_column is not None for block in plan.blocks)
+    if village is None and not has_villages:
+        assert village_error is not None
+        raise village_error
+    if village is not None and village.kind not in item.applies_to and not has_villages:
+        raise UnidentifiedTableError("item-not-applicable", village=village.name, item=item.title)
+    unit = settle_unit(
+        grid, [other for other in tables if other.heading != table.heading], table, plan, reporter
+    )
+    options = ParseOptions(
+        factor=unit.factor,
+        year=time.year,
+        first_day=time.period.start if time.period else None,
+        counts_from_1904=grid.counts_from_1904,
+        keeps_plain=is_export(grid, table, item.schema),
+        spellings=spellings_for(item.schema, confirmed, sheet.context.renamed),
+        suggested=suggested_words(item),
+    )
+    account = _account_in_titles(plan, item, nearby_texts, options.spellings)
+    account |= group_as_entity(plan, item, titles, grid.name)
+    plan.remarks += [
+        reporter.remark(
+            "sheet-column-filled", None, place, under=name, column=name, source=_("标题"), value=word
+        )
+        for name, word in account.items()
+        for place in [place for place, column in plan.added.items() if column.name == name][:1]
+    ]
+    constants = {**confirmed.constants, **account}
+    filled = with_told_cells(widened(grid.with_cells(plan.cells), plan.added), plan)
+    span = (time.period.start, time.period.end) if time.period else time.span
+    filled = without_ditto_marks(filled, table.rows, plan.blocks)
+    if span is not None:
+        filled = with_whole_days(filled, table.rows, plan.blocks, span)
+    if "running_balance" in item.laws:
+        filled, of_minuses = with_plain_payments(filled, table.rows, plan.blocks, reporter)
+        filled = with_signed_balances(filled, table.rows, plan.blocks, (*titles, *table.heading.texts))
+        plan.remarks += of_minuses
+    filled, of_signs = meant_figures(filled, table.rows, plan.blocks, reporter)
+    plan.remarks += of_signs
+    last_closings = closings_before(result.drafts, sheet.context.closings)
+
+    def closings_for(records: Sequence[Record]) -> Mapping[tuple[str, ...], Decimal]:
+        period = time.period or first_period(records, item)
+        return last_closings(village, item, period) if village is not None and period else {}
+
+    headings = frozenset(map(normalise_label, confirmed.columns))
+    answers = RowAnswers(said, sheet.context.answers(village, item.name), headings)
+    reading = read_sheet_table(
+        filled, table, plan, item, options, constants, reporter, closings_for, answers, unit.rows
+    )
+    fates = _account(grid, all_rows, plan, reading)
+    result.account += fates
+    reading.remarks += without_fate(fates, reading.remarks, reporter)
+    listed = ListRows(grid, table.heading.labels, plan, reading.records, setting.answered, reporter)
+    name_rows_by_totals(listed, reading, item, setting)
+    closings = closings_for(reading.records)
+    earlier: Sequence[Mapping[str, str]] = ()
+    if village is not None and (period := time.period or first_period(reading.records, item)):
+        earlier = sheet.context.earlier(village, item, period)
+    heading = table.heading.row + table.heading.depth - 1
+    opening = reading.opening
+    sources = CategorySources(filled, table, sheet.context.answers(village, item.name))
+    usual = sheet.context.usual(village, item.name)
+    surroundings = Surroundings(nearby_texts, closings, opening, earlier, sources, usual, confirmed.constants)
+    fill_gaps(reading, plan, item, surroundings, options.spellings, heading, reporter)
+    listed = replace(listed, records=reading.records)
+    if time.period is None and "running_balance" in item.laws:
+        turned = list(days_turning_back(grid, reading.records, plan, item, reporter))
+        reading.remarks += turned or ask_about_months(listed, reading.dividers, item)
+    if not options.keeps_plain:  # the rows of our own export are records already
+        reading.remarks += ask_about_households(listed, item.schema, slug)
+        reading.remarks += unread_remarks(listed, item, earlier)
+    reading.remarks += settle_debt_sides(listed, item.schema, titles, village.name if village else "")
+    reading.remarks += ask_about_tenants(listed, village.name if village and not options.keeps_plain else "")
+    origin = TableContext(item, village, time, slug, heading, opening, unit.name, nearby_texts)
+    try:
+        result.drafts.extend(
+            drafts_of(reading, plan, origin, county_index, given, reporter, sheet.context.earlier)
+        )
+    except NoDraftError as nothing:
+        result.remarks.extend(nothing.remarks)
+        result.skipped.extend(nothing.skipped)
+
+
+def _account_in_titles(
+    plan: ColumnPlan, item: DisclosureItem, texts: Sequence[str], spellings: Mapping[tuple[str, str], str]
+) -> dict[str, str]:
+    """Return the account named in the titles of a sheet without that column: 现金日记账 means cash.
+
+    This account overrides a constant that was saved for another sheet of the village.
+    """
+    account = next((column for column in plan.added.values() if column.role == "account"), None)
+    if account is not None and any(account.name in told for told in plan.told.values()):
+        return {}
+    word = told_by_titles(account, texts, spellings) if account is not None else ""
+    return {account.name: word} if account is not None and word else {}
+
+
+def _village_of_table(
+    sheet: SheetContext, table: SheetTable, first: SheetTable, grid: Grid
+) -> tuple[Village | None, UnidentifiedTableError | None]:
+    """Return a table's village, or the error to raise unless the table has a column of villages."""
+    county_index = sheet.context.directory
+    titles = " ".join(table.titles)
+    texts = [titles] if villages_in(county_index, titles) and table is not first else []
+    if not texts:
+        texts = [titles, " ".join(first.titles), grid.name, sheet.stem]
+    try:
+        return village_of(county_index, sheet.asked, texts), None
+    except UnidentifiedTableError as error:
+        if error.code == "sheet-village-conflict":
+            raise
+        return None, error
+
+
+def rows_of(table: SheetTable) -> list[int]:
+    """Return every row that belongs to a table, its titles and headings included."""
+    heading = range(table.heading.row, table.heading.row + table.heading.depth)
+    return [*table.title_rows, *heading, *table.repeated, *table.rows]
+
+
+def _account(grid: Grid, rows: Sequence[int], plan: ColumnPlan, reading: TableRows) -> list[CellSpan]:
+    """Return the fate of each cell of a table, as it stands in the clerk's sheet."""
+    fields = []
+    for block in plan.blocks:
+        places = {column.index: column.field.name for column in reversed(block.columns)}
+        if block.split_date is not None:
+            places |= dict.fromkeys(
+                (block.split_date.month, block.split_date.day), block.split_date.field.name
+            )
+        if block.village_column is not None:
+            places[block.village_column] = _("哪个村")
+        if block.sides is not None:
+            places[block.sides] = _("收入还是支出")
+        fields.append(places)
+    taken: dict[int, list[Mapping[int, str]]] = {}
+    for record in reading.records:
+        block = plan.blocks[record.block]
+        # An opening's label and amount may stand in any column.
+        whole = dict.fromkeys(range(block.first, block.last + 1), _("上期结转")) if record.is_opening else {}
+        taken.setdefault(record.row, []).append(whole or fields[record.block])
+    return account_for(grid, rows, taken, reading.skipped)
+
+
+def setting_of(
+    context: ImportContext,
+    item: DisclosureItem,
+    village: Village | None,
+    time: TableTime,
+    titles: Sequence[str],
+    answered: Iterable[str] = (),
+) -> TableSetting:
+    """Return the setting of a table; last period's records are read only if a column needs them."""
+
+    def openings() -> list[Decimal]:
+        if (stated := opening_in(titles)) is not None:
+            return [stated]
+        if village is None or time.period is None:
+            return []
+        return list(context.closings(village, item, time.period).values())
+
+    spellings = spellings_for(item.schema, context.confirmed(village, item.name), context.renamed)
+    span = (time.period.start, time.period.end) if time.period else time.span
+    rows = {int(cell.lstrip(ascii_letters)) - 1 for cell in answered}
+    mapped = set(map(normalise_label, context.confirmed(None, item.name).columns))
+    return TableSetting(item.laws, spellings, context.directory, village, span, openings, rows, mapped)

@@ -1,0 +1,1 @@
+"""Fills the cells that a sheet leaves empty: days, groups, categories, amounts and numbers."""

@@ -1,0 +1,165 @@
+"""Which category the words of a summary or of a counter account tell, and which they only suggest."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import dataclass
+
+from generator._internal.formats.cells.normalise_label import normalise_label
+from generator._internal.system.lazy_regex import lazy_regex
+
+Keywords = Mapping[str, Sequence[str]]
+# Words that say that somebody was paid, and not who.
+PAY_WORDS = ("工资", "报酬", "绩效", "薪酬", "薪金", "津贴", "奖金", "劳务", "工钱", "人工")
+_GENERAL = frozenset((*PAY_WORDS, "补贴", "补助", "劳务费", "人工费", "用工", "务工", "餐费", "伙食"))
+# A villager reads the sums of these categories as a reproach.
+_ACCUSING = lazy_regex("干部|误工|报酬|招待|接待")
+_CADRE_PAY = lazy_regex(
+    "(?:干部|书记(?!员)|支书|主任|村长|[两三]委|村委(?!会)|支委|委员|组长|社长|文书|会计|出纳|报账员|[三四五]职|专干)"
+    ".{0,16}(?:工资|报酬|绩效|薪|津贴|补贴|奖金)"
+    "|(?:工资|报酬|绩效|津贴)[-—:(]+村?(?:干部|书记|支书|主任|两委|组长|文书|会计)"
+)
+# Beside these words, an office may only say who handed the money on.
+_OTHER_PAYEES = lazy_regex(
+    "保洁|清洁|环卫|护林|护路|水管|管水|管护|门卫|保安|炊事|[民小零普电瓦木雇用]工|工人|临时|师傅|公益性?岗|非村?干部|垫|经手|代[领发付理]|转[发付]"
+)
+_RUNNING = ("误工补贴", "水电费", "维修养护", "环境卫生", "会议学习", "福利慰问")
+_NOT_FOR_CADRES = (*_RUNNING, "办公费", "工程建设", "公益事业")
+# The accounts of the rules for collective economic organisations (2004 and 2023): the category that each
+# means where the summary tells no more ("" for none), then the others that it spans.
+_ACCOUNTS: Mapping[str, Mapping[str, tuple[str, ...]]] = {
+    "income": {
+        "经营收入": ("经营收入", "发包收入", "租赁收入"),
+        "发包及上交收入": ("发包收入", "租赁收入"),
+        "补助收入": ("财政补助",),
+        "专项应付款": ("", "财政补助"),
+        "公积公益金": ("", "社会捐赠", "财政补助"),
+        "其他收入": ("其他收入", "利息", "社会捐赠", "租赁收入"),
+    },
+    "expense": {
+        "管理费用": ("", *_RUNNING, "干部报酬", "办公费"),
+        "公益支出": ("公益事业", *_RUNNING, "工程建设"),
+        "经营支出": ("", *_NOT_FOR_CADRES),
+        "应付劳务费": ("", *_NOT_FOR_CADRES),
+        "应付福利费": ("福利慰问", "公益事业", "环境卫生"),
+        "在建工程": ("工程建设",),
+        "其他支出": ("其他支出", *_NOT_FOR_CADRES),
+    },
+}
+# Accounts that span several categories and mean none by themselves.
+WIDE_ACCOUNTS = tuple(name for side in _ACCOUNTS.values() for name, kinds in side.items() if not kinds[0])
+_TRANSFER = "内部转账"
+_FIXED_DEPOSIT = lazy_regex("[转存]入?.{0,4}定期|定期(?:存款)?(?:到期|转|支取)|定期存款$")
+_PAID_IN = lazy_regex("存入|缴存|存现")
+_LOAN = lazy_regex("[借贷]款|还[贷本]|付息")
+# Money that the village only holds, or hands on, is not what its other words say.
+_HELD = lazy_regex("(?<!质量)保证金|押金|征[地收用]|拆迁|代[收缴扣]|暂[收存付]")
+# 退回多缴电费 is no grant of whoever returns it; 上缴医保款 and 水电站入股款 buy nothing.
+_NO_FLOW = {
+    "income": lazy_regex("退[回还款来]|(?:借|贷款|周转金)(?!.*息)|上[缴解]|代办|转交"),
+    "expense": lazy_regex("上[缴交解]|入股|投资|出资|股金"),
+}
+# What follows a keyword that is only part of the payee's name: 水电站, 卫生院, 养老服务中心.
+_OF_A_NAME = lazy_regex("(?:服务|管理|有限)?(?:[站院所厂店局]|中心|公司|协会|合作社)")
+_OF_INTEREST = lazy_regex("(?<![及和与、本])[利贴]息")
+_CADRE_INSURANCE = lazy_regex("(?:干部|书记|支书|主任|两委).{0,8}(?:保险|社保|医保|养老金)")
+_AND = lazy_regex("[及和与、]")
+_PARTS = lazy_regex(r"[\W\d_]+")
+
+
+@dataclass(frozen=True, slots=True)
+class CategorySpan:
+    """The categories that a counter account leaves, and the one that it means by itself ("" for none)."""
+
+    categories: tuple[str, ...]
+    usual: str = ""
+
+
+def accuses(category: str) -> bool:
+    """Return whether an entry that is wrongly put into ``category`` would cast suspicion on somebody."""
+    return _ACCUSING.search(category) is not None
+
+
+def telling_words(category: str, words: Sequence[str]) -> Sequence[str]:
+    """Return the keywords that may decide for ``category``; a county's own list may hold general ones."""
+    return [word for word in words if word not in _GENERAL] if accuses(category) else words
+
+
+def told_category(summary: str, keywords: Keywords, among: Collection[str] | None = None) -> str:
+    """Return the category with the longest keyword in ``summary``, "" if it has none.
+
+    Of equally long keywords the later wins: 村办公室电费.
+    """
+    text = normalise_label(summary)
+    cadres = next((kind for kind in keywords if "干部" in kind), "")
+    found = [
+        (len(word), text.rfind(word), kind)
+        for kind, words in keywords.items()
+        for word in words
+        if word in text and telling_words(kind, [word])
+    ]
+    if cadres and (pay := _CADRE_PAY.search(text)):
+        others = [hit for hit in found if hit[2] != cadres and hit[1] >= pay.start()]
+        found += [] if others else [(len(pay[0]), pay.start(), cadres)]
+    if _TRANSFER in keywords and not found and _FIXED_DEPOSIT.search(text):
+        found = [(0, 0, _TRANSFER)]
+    if _OTHER_PAYEES.search(text):
+        found = [hit for hit in found if hit[2] != cadres]
+    found = [hit for hit in found if among is None or hit[2] in among]
+    return max(found, key=lambda hit: hit[:2])[2] if found else ""
+
+
+def doubtful_category(summary: str, keywords: Keywords, side: str) -> str:
+    """Return the best guess for a summary that speaks of two categories at once, else ""."""
+    text = normalise_label(summary)
+    if (pay := _CADRE_PAY.search(text)) and _AND.search(text[: pay.end()]) and _OTHER_PAYEES.search(text):
+        return category_of_the_rest(keywords)  # 村干部及保洁员工资
+    is_loan = _LOAN.search(text) and not (side == "income" and _OF_INTEREST.search(text))
+    is_insurance = side == "expense" and _CADRE_INSURANCE.search(text)
+    is_held = _HELD.search(text) or _NO_FLOW[side].search(text)
+    if (is_loan or is_insurance or is_held) and told_category(text, keywords):
+        # 归还修路借款 mends no road, and a cadre's pension is no gift to the old.
+        return category_of_the_rest(keywords)
+    if side == "income" and _PAID_IN.search(text) and told_category(text, keywords) == _TRANSFER:
+        # Rent that a tenant pays in at the bank is income, unless the cash book shows the other half.
+        return told_category(text, {kind: words for kind, words in keywords.items() if kind != _TRANSFER})
+    return ""
+
+
+def without_names(text: str, keywords: Keywords) -> str:
+    """Return ``text`` without the keywords that begin the name of a firm or an office."""
+    for name in reversed(list(_OF_A_NAME.finditer(text))):
+        before = text[: name.start()]
+        word = max(
+            (w for words in keywords.values() for w in words if before.endswith(w)), key=len, default=""
+        )
+        text = before.removesuffix(word) + text[name.start() :]
+    return text
+
+
+def category_of_the_rest(keywords: Keywords) -> str:
+    """Return the category without keywords, which takes whatever no other does."""
+    return next((kind for kind, words in keywords.items() if not words and not accuses(kind)), "")
+
+
+def side_of_account(account: str) -> str:
+    """Return "income" for an account of income such as 补助收入, "expense" for one of costs, else ""."""
+    name = next(filter(None, _PARTS.split(account.replace("其它", "其他"))), "")
+    is_flow = name.endswith(("收入", "支出", "费用"))
+    return next((side for side, accounts in _ACCOUNTS.items() if is_flow and name in accounts), "")
+
+
+def span_of(account: str, side: str, keywords: Keywords, spelt: Mapping[str, str]) -> CategorySpan | None:
+    """Return what a counter account such as 5201 管理费用—办公费 leaves open; None if it tells nothing.
+
+    ``spelt`` gives categories by their other spellings.
+    """
+    parts = [part for part in _PARTS.split(account.replace("其它", "其他")) if part]
+    for number, part in reversed(list(enumerate(parts))):
+        usual, *others = _ACCOUNTS[side].get(part) or (spelt.get(part, part),)
+        if number and not others and usual not in keywords:
+            usual = told_category(part, keywords)
+        categories = tuple(kind for kind in (usual, *others) if kind in keywords)
+        if categories:
+            return CategorySpan(categories, usual if usual in keywords else "")
+    return None

@@ -1,0 +1,207 @@
+"""Gives a ledger's entries their categories: the sheet's word first, then the clerk's, then a guess."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+from decimal import Decimal
+
+from generator._internal.formats.cells.grid import Grid
+from generator._internal.formats.cells.normalise_label import normalise_label, plain_heading
+from generator._internal.importer.cell_findings import CellFinding, FindingFactory
+from generator._internal.importer.recognise.answers.saved_answers import ItemAnswers, wording_of
+from generator._internal.importer.recognise.columns.header_rows import TableBlock
+from generator._internal.importer.recognise.filling.category_words import (
+    CategorySpan,
+    accuses,
+    category_of_the_rest,
+    doubtful_category,
+    span_of,
+    told_category,
+    without_names,
+)
+from generator._internal.importer.recognise.rows.row_records import Record, TableRows, opening_words
+from generator._internal.importer.recognise.split_tables import SheetTable
+from generator._internal.model.item import DisclosureItem
+from generator._internal.system.lazy_regex import lazy_regex
+
+_ACCOUNT_HEADING = lazy_regex("(?:对方|对应|总账|明细|会计|[一二三]级)*科目(?:名称|全称)?")
+_STAFF_COSTS = lazy_regex("(?:工资|薪酬|报酬)[及和与、]?福利")
+_SIDES = ("income", "expense")
+
+
+@dataclass(frozen=True, slots=True)
+class CategorySources:
+    """What tells an entry's category besides its summary: its sheet, and the clerk's answers."""
+
+    grid: Grid | None = None
+    table: SheetTable | None = None
+    answers: ItemAnswers = field(default_factory=ItemAnswers)
+
+
+def fill_categories(
+    reading: TableRows,
+    blocks: Sequence[TableBlock],
+    item: DisclosureItem,
+    sources: CategorySources,
+    spellings: Mapping[tuple[str, str], str],
+    reporter: FindingFactory,
+) -> None:
+    """Fill in each category that the sheet leaves open, and learn those that the clerk typed."""
+    kind, lead = item.schema.name_of("category"), item.schema.name_of("lead")
+    if not item.suggested or kind is None or lead is None:
+        return
+    chooser = _CategoryChooser(item, (kind, lead), blocks, sources, spellings)
+    unread = {(r.finding.place.line, r.finding.place.column) for r in reading.remarks if r.finding.is_error}
+    troubled = {line for line, _column in unread}
+    # An amount may stand under a heading that was not understood.
+    has_heading_error = bool(troubled - {record.row + 1 for record in reading.records}) and not any(
+        _side(record, item) for record in reading.records
+    )
+    day = item.schema.name_of("date") or ""
+    filled = []
+    for record in reading.records:
+        side = _side(record, item)
+        if record.cells[kind]:
+            chooser.learn_typed(record, side)
+        elif (record.row + 1, kind) in unread:
+            continue
+        elif not side and not record.cells.get(day) and record.row + 1 not in troubled:
+            continue  # no entry at all, or half of one: the checks name all that it lacks
+        elif not side:
+            # The amount is the trouble; a missing category would only distract.
+            record.cells[kind] = category_of_the_rest(item.suggested.get("expense", {}))
+            if record.row + 1 not in troubled and not has_heading_error:
+                reading.remarks.append(_sideless(record, blocks[record.block], item, reporter))
+        else:
+            record.cells[kind], is_sure = chooser.choose(record, side)
+            filled += [record] if record.cells[kind] else []
+            if record.cells[kind] and not is_sure:
+                record.inferred.add(kind)
+                facts = {"column": kind, "value": record.cells[kind]}
+                reading.remarks.append(
+                    reporter.remark(
+                        "sheet-category-unsure", record.row, chooser.place(record), under=kind, **facts
+                    )
+                )
+    if filled:
+        is_added = kind in filled[0].added.values()
+        code = "sheet-categories" if is_added else "sheet-categories-blank"
+        place = chooser.place(filled[0]) if is_added else None
+        reading.remarks.append(reporter.remark(code, None, place, under=kind, column=kind, count=len(filled)))
+
+
+def _side(record: Record, item: DisclosureItem) -> str:
+    """Return on which side of the ledger a record stands, "" for both and for none."""
+    sides = [side for side in _SIDES if Decimal(record.cells.get(item.schema.name_of(side) or "") or 0)]
+    return sides[0] if len(sides) == 1 else ""
+
+
+def _sideless(
+    record: Record, block: TableBlock, item: DisclosureItem, reporter: FindingFactory
+) -> CellFinding:
+    """Return the finding for an entry that has no amount, or one on each side."""
+    names = [item.schema.name_of(side) or "" for side in _SIDES]
+    column = block.column_of(names[0]) or block.column_of(names[1])
+    code = "sheet-amount-both" if Decimal(record.cells.get(names[0]) or 0) else "sheet-amount-absent"
+    if column is None:
+        return reporter.remark(code, record.row)
+    return reporter.remark(code, record.row, column.index, under=column.field.name)
+
+
+class _CategoryChooser:
+    """Chooses the categories of one table."""
+
+    def __init__(
+        self,
+        item: DisclosureItem,
+        names: tuple[str, str],
+        blocks: Sequence[TableBlock],
+        sources: CategorySources,
+        spellings: Mapping[tuple[str, str], str],
+    ) -> None:
+        self._item, self._blocks, self._grid = item, blocks, sources.grid
+        self._answers, self._spellings = sources.answers, spellings
+        self._kind, self._lead = names
+        self._allowed = item.schema.field_named(self._kind).constraints.get("enum", ())
+        self._spelt = {text: word for (name, text), word in spellings.items() if name == self._kind}
+        given = sources.answers.given.items()
+        self._given = {wording_of(text): word for (name, text), word in given if name == self._kind}
+        labels = sources.table.heading.labels if sources.table else ()
+        self._accounts = [
+            (label.column, "对" in label.text)
+            for label in labels
+            if _ACCOUNT_HEADING.fullmatch(plain_heading(label.text))
+        ]
+
+    def place(self, record: Record) -> int | None:
+        """Return the column of the sheet that holds a record's category."""
+        column = self._blocks[record.block].column_of(self._kind)
+        return None if column is None else column.index
+
+    def learn_typed(self, record: Record, side: str) -> None:
+        """Learn the category of a record if the clerk typed it at the desk."""
+        word = record.cells[self._kind]
+        is_typed = self._grid is not None and (record.row, self.place(record)) in self._grid.typed
+        if side and is_typed and word not in opening_words(self._item):
+            self._learn(record, side, word)
+
+    def choose(self, record: Record, side: str) -> tuple[str, bool]:
+        """Return a record's category, and whether it is more than a guess."""
+        summary, keywords = record.cells[self._lead], self._item.suggested.get(side, {})
+        wording, topic = wording_of(summary), self._topic(side)
+        if wording and (given := self._given.get(wording, "")) in self._allowed:
+            self._learn(record, side, given)
+            return given, True
+        account = self._account(record)
+        if (known := self._answers.answer(topic, f"{wording}|{account}")) in self._allowed:
+            return str(known), True
+        span = self._transfer(record) or span_of(account, side, keywords, self._spelt)
+        among = span.categories if span else None
+        known = self._answers.answer(topic, wording)
+        if known in (among or self._allowed):
+            return str(known), True
+        summary = without_names(summary, keywords) if side == "expense" else summary
+        if not (span and span.usual) and (guess := doubtful_category(summary, keywords, side)):
+            return guess, False
+        own = _STAFF_COSTS.sub("工资", self._text(record, self.place(record)))
+        told = told_category(own, keywords, among) or told_category(summary + own, keywords, among)
+        if told or (span and span.usual):
+            record.inferred.add(self._kind)
+            return told or (span.usual if span else ""), True
+        proposed = self._answers.proposal(topic, wording) or told_category(summary, keywords)
+        is_fit = proposed in keywords and not accuses(proposed)
+        return proposed if is_fit else category_of_the_rest(keywords), False
+
+    def _learn(self, record: Record, side: str, word: str) -> None:
+        wording, account = wording_of(record.cells[self._lead]), self._account(record)
+        self._answers.learn(self._topic(side), wording, word)
+        if wording and account:
+            # Only beside the same account does her answer count for more than the account.
+            self._answers.learn(self._topic(side), f"{wording}|{account}", word)
+
+    def _topic(self, side: str) -> str:
+        return f"{self._kind}:{self._item.schema.name_of(side)}"
+
+    def _account(self, record: Record) -> str:
+        """Return a record's counter account with its sub-accounts, without their numbers."""
+        block = self._blocks[record.block]
+        places = [place for place, _is_counter in self._accounts if block.first <= place <= block.last]
+        parts = "-".join(self._text(record, place) for place in places)
+        return "".join(char for char in parts if not char.isdigit()).strip("-")
+
+    def _transfer(self, record: Record) -> CategorySpan | None:
+        """Return the category of transfers if the counter account is the village's other money."""
+        name = self._item.schema.name_of("account") or ""
+        transfers = self._item.laws.get("running_balance", {}).get("transfers", {}).get(self._kind, ())
+        for place, is_counter in self._accounts if transfers and record.cells.get(name) else ():
+            text = wording_of(self._text(record, place).partition("-")[0])
+            other = text if text in ("现金", "银行") else self._spellings.get((name, text))
+            if is_counter and other not in (None, record.cells[name]):
+                return CategorySpan((transfers[0],), transfers[0])
+        return None
+
+    def _text(self, record: Record, place: int | None) -> str:
+        if self._grid is None or place is None or place >= self._grid.width:
+            return ""
+        return normalise_label(self._grid.rows[record.row][place].text)

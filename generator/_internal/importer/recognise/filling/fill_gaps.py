@@ -1,0 +1,331 @@
+"""Fills the cells that a sheet leaves empty from its titles, its summaries or the previous period."""
+
+from __future__ import annotations
+
+from collections.abc import Container, Iterable, Mapping, Sequence
+from dataclasses import dataclass, field
+from decimal import Decimal
+
+from generator._internal.formats.cells.cell_parser import ParseOptions, read_cell
+from generator._internal.formats.cells.grid import Grid, text_cell
+from generator._internal.formats.cells.normalise_label import normalise_label
+from generator._internal.importer.cell_findings import FindingFactory
+from generator._internal.importer.recognise.columns.header_rows import TableBlock
+from generator._internal.importer.recognise.columns.map_columns import ColumnPlan
+from generator._internal.importer.recognise.filling.category_words import category_of_the_rest, told_category
+from generator._internal.importer.recognise.filling.compute_amounts import reckon_amounts
+from generator._internal.importer.recognise.filling.fill_categories import CategorySources, fill_categories
+from generator._internal.importer.recognise.filling.group_names import OF_A_GROUP
+from generator._internal.importer.recognise.filling.ledger_order import put_in_order
+from generator._internal.importer.recognise.identity.title_dates import longest_names
+from generator._internal.importer.recognise.last_balances import Series, series_columns
+from generator._internal.importer.recognise.meanings.debt_sides import (
+    kind_by_side,
+    leaves_side_open,
+    side_of_debt,
+)
+from generator._internal.importer.recognise.rows.row_records import Record, TableRows, opening_words
+from generator._internal.importer.recognise.rows.row_words import Role
+from generator._internal.messages import _
+from generator._internal.model.item import DisclosureItem, Field
+from generator._internal.system.lazy_regex import lazy_regex
+
+Spellings = Mapping[tuple[str, str], str]
+_TITLES = "标题:"
+_CASH = "现金"
+_PAID_IN_CASH = lazy_regex(r"\(现金\)|现金(?:支付|付|购|发放)")
+
+
+@dataclass(frozen=True, slots=True)
+class Surroundings:
+    """The sources from which a table's empty cells can be filled.
+
+    ``texts`` are its titles and the names of its sheet and file, nearest first; ``closings`` are the previous
+    period's closing balances; ``opening`` is the balance brought forward in a title; ``earlier`` are the
+    item's existing rows. ``usual`` is what the clerk said of whole columns of earlier sheets, and
+    ``given`` are the columns that she has answered for this one.
+    """
+
+    texts: tuple[str, ...] = ()
+    closings: Mapping[Series, Decimal] = field(default_factory=dict)
+    opening: Decimal | None = None
+    earlier: Sequence[Mapping[str, str]] = ()
+    sources: CategorySources = field(default_factory=CategorySources)
+    usual: Mapping[str, str] = field(default_factory=dict)
+    given: Container[str] = ()
+
+
+def told_by_titles(column: Field, texts: Iterable[str], spellings: Spellings) -> str:
+    """Return the enum value in the first text that names any; "" for none or several."""
+    by_spelling = account_words(column, spellings)
+    for text in texts:
+        found = {by_spelling[name] for name in longest_names(text, by_spelling)}
+        if found:
+            return found.pop() if len(found) == 1 else ""
+    return ""
+
+
+def fill_gaps(
+    reading: TableRows,
+    plan: ColumnPlan,
+    item: DisclosureItem,
+    around: Surroundings,
+    spellings: Spellings,
+    heading: int,
+    reporter: FindingFactory,
+) -> None:
+    """Fill the empty cells that can be inferred; report each column that stays empty once."""
+    if not reading.records:
+        return
+    lacking = {column.name: column for column in plan.added.values()}
+    places = {column.name: place for place, column in reversed(plan.added.items())}
+    records = reading.records
+    if "running_balance" in item.laws:
+        put_in_order(reading, plan, item, reporter)
+    account = lacking.get(item.schema.name_of("account") or "") if "running_balance" in item.laws else None
+    is_assumed = account is not None and not any(record.cells[account.name] for record in records)
+    if not _opens_as_one_closed(records, item, around):
+        _fill_usual(reading, lacking, around, spellings, reporter)
+    _fill_series(records, lacking, item, around, spellings, reporter, reading)
+    _fill_usual(reading, lacking, around, spellings, reporter)
+    if account is not None and is_assumed and not is_one_book(reading, item):
+        _heed_named_accounts(reading, plan, item, account, around, spellings, reporter)
+    for column in lacking.values():
+        if column.role in ("entity", "category") and "running_balance" not in item.laws:
+            _fill_constant(records, column, around, spellings, reporter, reading)
+    fill_categories(reading, plan.blocks, item, around.sources, spellings, reporter)
+    on_sheet = {column.field.name for block in plan.blocks for column in block.columns} - set(lacking)
+    reading.remarks += [
+        reporter.remark("sheet-amount-reckoned", None, places.get(name), under=name, column=name)
+        for name in reckon_amounts(records, item, on_sheet)
+    ]
+    computed = item.schema.name_of("balance") if "running_balance" in item.laws else None
+    # An opening balance that cannot be read might have told whose account this is.
+    unread = {(r.finding.place.line, r.finding.place.column) for r in reading.remarks if r.finding.is_error}
+    undecided = series_columns(item) if computed and (records[0].row + 1, computed) in unread else ()
+    for name in lacking:
+        if name not in (computed, *undecided) and not any(record.cells[name] for record in records):
+            facts = {"column": name}
+            reading.remarks.append(
+                reporter.remark("sheet-column-missing", heading, places[name], under=name, **facts)
+            )
+
+
+def _opens_as_one_closed(records: Sequence[Record], item: DisclosureItem, around: Surroundings) -> bool:
+    """Return whether the opening balance is the closing balance of exactly one account."""
+    opening = _opening_amount(records, item) or around.opening
+    return bool(opening) and sum(closing == opening for closing in around.closings.values()) == 1
+
+
+def _heed_named_accounts(
+    reading: TableRows,
+    plan: ColumnPlan,
+    item: DisclosureItem,
+    column: Field,
+    around: Surroundings,
+    spellings: Spellings,
+    reporter: FindingFactory,
+) -> None:
+    """Replace an account assumed from earlier months by those that the rows name; where in doubt, by none."""
+    name, words, grid = column.name, account_words(column, spellings), around.sources.grid
+    assumed = reading.records[0].cells[name]
+    in_rows = accounts_in_rows(reading.records, grid, plan.blocks, words) if grid else []
+    rows = list(zip(reading.records, in_rows, strict=False))
+    named = [word for record, word in rows if word or not record.is_opening]
+    is_opened = _opens_as_one_closed(reading.records, item, around)
+    titled = set() if is_opened else accounts_in_titles(around.texts, words)
+    if {*named, *titled} <= {"", assumed} or not (assumed or all(named)):
+        return
+    # Where only the exceptions are marked, the other rows are of the usual account.
+    rest = assumed if any(named) and assumed not in named else ""
+    if not (rest and not all(named)):
+        reading.remarks[:] = [
+            remark
+            for remark in reading.remarks
+            if (remark.finding.code, remark.finding.place.column) != ("sheet-column-filled", name)
+        ]
+    for record in reading.records:
+        record.cells[name] = assumed if record.is_opening and is_opened and any(named) else rest
+    for word in sorted(set(named) - {""}):
+        own = [record for record, said in rows if said == word]
+        _fill(own, name, word, _("各行写的"), reporter, reading)
+
+
+def _fill_usual(
+    reading: TableRows,
+    lacking: Mapping[str, Field],
+    around: Surroundings,
+    spellings: Spellings,
+    reporter: FindingFactory,
+) -> None:
+    """Fill the columns that the clerk answered for earlier sheets, unless this one's titles tell more."""
+    answers = around.sources.answers
+    for name, column in lacking.items():
+        titled, topic = told_by_titles(column, around.texts, spellings), f"{_TITLES}{name}"
+        stated = {record.cells[name] for record in reading.records}
+        if titled and len(stated) == 1 and name in around.given and stated.isdisjoint(("", titled)):
+            # A title may name the committee that posts the collective's ledger, and will again.
+            answers.learn(topic, titled, *stated)
+        if name not in around.usual or "" not in stated:
+            continue
+        usual = read_cell(text_cell(around.usual[name]), column, ParseOptions(spellings=spellings))
+        word = titled if titled and answers.answer(topic, titled) != usual else usual
+        if isinstance(word, str):
+            empty = [record for record in reading.records if not record.cells[name]]
+            _fill(empty, name, word, _("标题") if word == titled else _("上次的回答"), reporter, reading)
+
+
+def _fill_series(
+    records: Sequence[Record],
+    lacking: Mapping[str, Field],
+    item: DisclosureItem,
+    around: Surroundings,
+    spellings: Spellings,
+    reporter: FindingFactory,
+    reading: TableRows,
+) -> None:
+    """Fill in the entity and the account, from the balance brought forward or from the titles."""
+    names = series_columns(item)
+    empty = [name for name in names if name in lacking and not any(r.cells[name] for r in records)]
+    if not empty:
+        return
+    stated = {name: {r.cells[name] for r in records} for name in names if name not in empty}
+    fitting = [
+        series
+        for series in around.closings
+        if all(stated.get(name, {word}) == {word} for name, word in zip(names, series, strict=True))
+    ]
+    told_apart = {tuple(record.cells[name] for name in stated) for record in records}
+    if _count_openings(records, item) > len(told_apart):
+        return  # several accounts in one table: only a column or a label can tell them apart
+    opening = _opening_amount(records, item)
+    opening = around.opening if opening is None else opening
+    exact = [series for series in fitting if opening and around.closings[series] == opening]
+    if any(told_by_titles(lacking[name], around.texts, spellings) == OF_A_GROUP for name in empty):
+        # The committee posts the collective's ledger under its own name, but never under a group's.
+        fitting = [series for series in fitting if OF_A_GROUP in series]
+    if len(exact) == 1 or (len(fitting) == 1 and opening is None):
+        found = dict(zip(names, (exact or fitting)[0], strict=True))
+        for name in empty:
+            _fill(records, name, found[name], _("上期的余额"), reporter, reading)
+        return
+    for name in empty:
+        word = told_by_titles(lacking[name], around.texts, spellings)
+        if word:
+            _fill(records, name, word, _("标题"), reporter, reading)
+
+
+def _fill_constant(
+    records: Sequence[Record],
+    column: Field,
+    around: Surroundings,
+    spellings: Spellings,
+    reporter: FindingFactory,
+    reading: TableRows,
+) -> None:
+    """Fill a missing column with one value, taken from the titles or from the earlier tables."""
+    name = column.name
+    if any(record.cells[name] for record in records):
+        return
+    before = {row.get(name, "") for row in around.earlier}
+    if word := told_by_titles(column, around.texts, spellings) or kind_by_side(column, around.texts):
+        if not leaves_side_open(word, around.texts):
+            _fill(records, name, word, _("标题"), reporter, reading)
+    elif len(before) == 1 and (word := before.pop()) and not side_of_debt(word):
+        _fill(records, name, word, _("上期的表"), reporter, reading)
+
+
+def _fill(
+    records: Sequence[Record],
+    name: str,
+    word: str,
+    source: str,
+    reporter: FindingFactory,
+    reading: TableRows,
+) -> None:
+    for record in records:
+        record.cells[name] = word
+    facts = {"column": name, "source": source, "value": word}
+    reading.remarks.append(
+        reporter.remark("sheet-column-filled", None, _added_place(records[0], name), under=name, **facts)
+    )
+
+
+def _added_place(record: Record, name: str) -> int | None:
+    """Return the index of the added column ``name``, or None if the sheet has that column itself."""
+    return next((place for place, added in record.added.items() if added == name), None)
+
+
+def _count_openings(records: Sequence[Record], item: DisclosureItem) -> int:
+    kind = item.schema.name_of("category")
+    return sum(bool(kind) and record.cells[kind or ""] in opening_words(item) for record in records)
+
+
+def _opening_amount(records: Sequence[Record], item: DisclosureItem) -> Decimal | None:
+    """Return the opening balance of a table, or None where the table states none."""
+    schema = item.schema
+    balance, kind = schema.name_of("balance"), schema.name_of("category")
+    income, expense = schema.name_of("income"), schema.name_of("expense")
+    if balance is None or income is None or expense is None:
+        return None
+    openings = [r for r in records if kind and r.cells[kind] in opening_words(item)]
+    first = openings[0] if openings else records[0]
+    if openings and not first.cells[balance]:
+        return _amount(first, income) or None
+    if not first.cells[balance]:
+        return None
+    return _amount(first, balance) - _amount(first, income) + _amount(first, expense)
+
+
+def _amount(record: Record, name: str) -> Decimal:
+    return Decimal(record.cells[name] or 0)
+
+
+def category_for(summary: str, suggested: Mapping[str, Sequence[str]]) -> tuple[str, bool]:
+    """Return the category that ``summary`` tells and True, or the category without keywords and False."""
+    told = told_category(summary, suggested)
+    return told or category_of_the_rest(suggested), bool(told)
+
+
+def account_words(column: Field, spellings: Mapping[tuple[str, str], str]) -> dict[str, str]:
+    """Return each value of ``column`` by every way of writing it."""
+    words = {normalise_label(str(word)): str(word) for word in column.constraints.get("enum", ())}
+    return words | {spelling: word for (name, spelling), word in spellings.items() if name == column.name}
+
+
+def is_one_book(reading: TableRows, item: DisclosureItem) -> bool:
+    """Return whether balances tie all entries to one account, whatever the means of payment."""
+    balance = item.schema.name_of("balance") or ""
+    return any(record.cells.get(balance) for record in reading.records if not record.is_opening) or any(
+        claim.role is Role.CLOSING for claim in reading.claims
+    )
+
+
+def accounts_in_rows(
+    records: Sequence[Record], grid: Grid, blocks: Sequence[TableBlock], words: Mapping[str, str]
+) -> list[str]:
+    """Return the account that each record names in a note or in a column that is not taken; "" for none."""
+    found = []
+    for record in records:
+        block = blocks[record.block]
+        taken = {column.index: column.field.role for column in block.columns if column.field.role}
+        named = set()
+        for place, cell in enumerate(grid.rows[record.row][block.first : block.last + 1], block.first):
+            text = normalise_label(cell.text)
+            if place not in taken and text in words and not _is_other_side(grid, records[0].row, place):
+                named.add(words[text])
+            elif taken.get(place, "lead") == "lead" and _CASH in words and _PAID_IN_CASH.search(text):
+                named.add(_CASH)
+        found.append(named.pop() if len(named) == 1 else "")
+    return found
+
+
+def _is_other_side(grid: Grid, first: int, place: int) -> bool:
+    """Return whether a column is headed 对方科目 or the like: it names where the money went."""
+    return any(word in row[place].text for row in grid.rows[:first] for word in ("对方", "对应", "科目"))
+
+
+def accounts_in_titles(texts: Sequence[str], words: Mapping[str, str]) -> set[str]:
+    """Return every account that the titles mention."""
+    known = {**words, "备用金": _CASH} if _CASH in words else words
+    return {known[name] for text in texts for name in longest_names(text, known)}

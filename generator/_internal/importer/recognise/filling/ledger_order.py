@@ -1,0 +1,115 @@
+"""Puts a ledger's records in order: oldest first, each with its day, the opening before them."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from datetime import date
+from itertools import pairwise
+
+from generator._internal.formats.cells.grid import Grid
+from generator._internal.importer.cell_findings import CellFinding, FindingFactory
+from generator._internal.importer.recognise.columns.header_rows import BY_CAPTION
+from generator._internal.importer.recognise.columns.map_columns import ColumnPlan
+from generator._internal.importer.recognise.last_balances import series_columns
+from generator._internal.importer.recognise.rows.row_records import Record, TableRows
+from generator._internal.model.item import DisclosureItem
+from generator._internal.model.period import Period
+
+# No entry is booked so many days late: without a month of its own, and with one.
+_DAYS_LATE, _MONTHS_LATE = 10, 200
+
+
+def put_in_order(
+    reading: TableRows, plan: ColumnPlan, item: DisclosureItem, reporter: FindingFactory
+) -> None:
+    """Date every record, turn a ledger round that runs newest first, and put a lone opening on top."""
+    day, records = item.schema.name_of("date"), reading.records
+    if day is None:
+        return
+    _fill_days(reading, day, reporter)
+    before = list(records)
+    if reading.is_backwards:
+        records.reverse()
+        reading.remarks.append(reporter.remark("sheet-newest-first"))
+    openings = [record for record in records if record.is_opening]
+    accounts = {tuple(r.cells[name] for name in series_columns(item)) for r in records if not r.is_opening}
+    if len(openings) == 1 and len(accounts) == 1:
+        is_moved = records[0] is not openings[0]
+        records.sort(key=lambda record: not record.is_opening)
+        openings[0].cells.update(_lacking_account(openings[0], records[-1], item))
+        if is_moved:
+            openings[0].cells[day] = ""
+    _date_openings(records, day, item)
+    serial = plan.serial
+    # Income and expense that are listed apart are each numbered from 1.
+    is_apart = len(plan.blocks) > 1 or plan.blocks[0].sides == BY_CAPTION
+    is_moved = any(one is not other for one, other in zip(before, records, strict=True))
+    if serial is not None and (is_apart or is_moved):
+        numbers = [record.cells[serial.name] for record in records]
+        if not all(map(str.isdecimal, numbers)) or any(int(a) >= int(b) for a, b in pairwise(numbers)):
+            for record in records:
+                record.cells[serial.name] = ""
+
+
+def days_turning_back(
+    grid: Grid, records: Sequence[Record], plan: ColumnPlan, item: DisclosureItem, reporter: FindingFactory
+) -> Iterator[CellFinding]:
+    """Yield a finding where the dates that sort a ledger into periods have lost a new year or month."""
+    day, income = item.schema.name_of("date") or "", item.schema.name_of("income") or ""
+    entries = [record for record in records if record.cells.get(day) and not record.is_opening]
+    names = series_columns(item)
+    turns = sum(
+        bool(one.cells.get(income)) != bool(other.cells.get(income)) for one, other in pairwise(entries)
+    )
+    for one, other in pairwise(entries):
+        if (one.block, [one.cells[name] for name in names]) != (
+            other.block,
+            [other.cells[name] for name in names],
+        ):
+            continue
+        before, after = (date.fromisoformat(record.cells[day]) for record in (one, other))
+        is_run = other.has_balance or bool(one.cells.get(income)) == bool(other.cells.get(income))
+        split = plan.blocks[other.block].split_date
+        lacks_month = split is not None and grid.rows[other.row][split.month].is_blank
+        # Where income and expense are listed apart, the days begin anew once.
+        if (is_run or turns > 1) and (before - after).days > (_DAYS_LATE if lacks_month else _MONTHS_LATE):
+            column = plan.blocks[other.block].column_of(day)
+            place = split.day if split else column.index if column else None
+            yield reporter.remark(
+                "sheet-days-turn-back", other.row, place, under=day, before=before, after=after
+            )
+            return
+
+
+def _lacking_account(opening: Record, entry: Record, item: DisclosureItem) -> dict[str, str]:
+    return {name: entry.cells[name] for name in series_columns(item) if not opening.cells[name]}
+
+
+def _date_openings(records: list[Record], day: str, item: DisclosureItem) -> None:
+    """Give an opening without a date the first day of the period of the entry that follows it."""
+    following = ""
+    for record in reversed(records):
+        if record.is_opening and not record.cells[day] and following and item.period_kind:
+            record.cells[day] = Period.holding(
+                date.fromisoformat(following), item.period_kind
+            ).start.isoformat()
+        following = record.cells[day] or following
+
+
+def _fill_days(reading: TableRows, day: str, reporter: FindingFactory) -> None:
+    """Copy each date down to the following rows of its block that have none."""
+    unread = {r.finding.place.line for r in reading.remarks if r.finding.place.column == day}
+    last: dict[int, str] = {}
+    filled = 0
+    for record in reading.records:
+        if record.is_opening:
+            # The balance brought forward is dated the first day, which says nothing of the next entry.
+            last[record.block] = ""
+        elif record.cells[day]:
+            last[record.block] = record.cells[day]
+        elif last.get(record.block) and record.row + 1 not in unread:
+            record.cells[day] = last[record.block]
+            filled += 1
+    if filled:
+        facts = {"column": day, "count": filled}
+        reading.remarks.append(reporter.remark("sheet-group-continued", None, under=day, **facts))

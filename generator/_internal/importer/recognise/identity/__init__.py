@@ -1,0 +1,1 @@
+"""Finds what a table is: its item, village, period and unit."""

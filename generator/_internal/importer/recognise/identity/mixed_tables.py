@@ -1,0 +1,119 @@
+"""Detects sheets that put two accounts or two subsidies, each a table of its own, under one heading."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Sequence
+
+from generator._internal.formats.cells.amounts import read_amount
+from generator._internal.formats.cells.grid import Grid, Kind
+from generator._internal.formats.cells.header_names import Vocabulary
+from generator._internal.formats.cells.normalise_label import normalise_label, without_brackets
+from generator._internal.importer.cell_findings import CellFinding, FindingFactory
+from generator._internal.importer.recognise.columns.column_contents import figure_in
+from generator._internal.importer.recognise.columns.header_rows import Heading, HeadingLabel, heading_at
+from generator._internal.importer.recognise.columns.heading_hints import OTHER_TIME
+from generator._internal.importer.recognise.identity.recognise_item import TITLE_ROWS
+from generator._internal.system.lazy_regex import lazy_regex
+
+_SUBSIDY = lazy_regex("..+(?:补贴|津贴|补助|直补)(?:资?金|款|金额)?")
+_TOTAL = lazy_regex("[合小总共]计")
+_MONEY = ("income", "expense", "balance")
+_OUTLINE = r"(?:\(?[一二三四五六七八九十0-9]{1,2}[、.)])?"
+_SUMS = [
+    re.compile(rf"{_OUTLINE}(?:本[月期季]度?)?(?:总|各项)?{side}(?:[合总小]计|总额)?:?")
+    for side in ("收入", "支出")
+]
+_DAY = lazy_regex(r"[0-9]{1,4}[-/年月][0-9]{1,2}|日期|时间|^日$")
+_MOST_ROWS = 100
+
+
+def mixed_columns(
+    grid: Grid, headings: Sequence[Heading], vocabulary: Vocabulary, reporter: FindingFactory
+) -> list[CellFinding]:
+    """Return a finding at each heading of an account or a subsidy that shares its table with another."""
+    remarks = category_sums(grid, headings, vocabulary, reporter)
+    for heading in headings:
+        for account, label in _accounts(grid, heading, vocabulary).items():
+            remarks.append(
+                reporter.remark("sheet-accounts-mixed", heading.row, label.column, account=account)
+            )
+    for row in range(min(len(grid.rows), TITLE_ROWS)) if not remarks else ():
+        for depth in (1, 2):
+            found = _subsidies(grid, heading_at(grid, row, depth), vocabulary)
+            if found:
+                last = row + depth - 1
+                return [reporter.remark("sheet-subsidies-mixed", last, label.column) for label in found]
+    return remarks
+
+
+def _accounts(grid: Grid, heading: Heading, vocabulary: Vocabulary) -> dict[str, HeadingLabel]:
+    """Return the first column of each account that has its own amounts; {} for fewer than two accounts."""
+    account = vocabulary.schema.name_of("account")
+    if account is None or vocabulary.schema.name_of("balance") is None:
+        return {}
+    words = [str(word) for word in vocabulary.schema.field_named(account).constraints.get("enum", ())]
+    found: dict[str, HeadingLabel] = {}
+    for label in heading.labels:
+        column = vocabulary.field_of(label.upper, label.lower)
+        if column is not None and column.name == account:
+            return {}
+        is_money = column.role in _MONEY if column is not None else _has_amounts(grid, heading, label)
+        if not is_money or vocabulary.is_left_out(label.upper, label.lower):
+            continue
+        # The accounts may stand in a row of their own above the heading.
+        above = grid.rows[heading.row - 1][label.column].text if heading.row else ""
+        named = [word for word in words if word in above + label.text]
+        if len(named) == 1:
+            found.setdefault(named[0], label)
+    return found if len(found) > 1 else {}
+
+
+def _subsidies(grid: Grid, heading: Heading | None, vocabulary: Vocabulary) -> list[HeadingLabel]:
+    """Return the amount columns that are each named after a subsidy; [] for fewer than two."""
+    schema = vocabulary.schema
+    if heading is None or schema.name_of("person") is None or schema.name_of("amount") is None:
+        return []
+    columns = {label.column: vocabulary.field_of(label.upper, label.lower) for label in heading.labels}
+    roles = {column.role for column in columns.values() if column is not None}
+    found = [
+        label
+        for label in heading.labels
+        if columns[label.column] is None
+        and _SUBSIDY.fullmatch(without_brackets(label.lower)[0])
+        and not OTHER_TIME.search(label.text)
+        and _has_amounts(grid, heading, label)
+        and not vocabulary.is_left_out(label.upper, label.lower)
+    ]
+    if any(_TOTAL.fullmatch(without_brackets(label.lower)[0]) for label in heading.labels):
+        return []  # parts of one sum, if the rows bear that out
+    return found if len(found) > 1 and "person" in roles and "amount" not in roles else []
+
+
+def _has_amounts(grid: Grid, heading: Heading, label: HeadingLabel) -> bool:
+    cells = [row[label.column] for row in grid.rows[heading.row + heading.depth :]]
+    return any(cell.number is not None or read_amount(cell.text) is not None for cell in cells)
+
+
+def category_sums(
+    grid: Grid, headings: Sequence[Heading], vocabulary: Vocabulary, reporter: FindingFactory
+) -> list[CellFinding]:
+    """Return the one finding for such a sheet: its sums, dated by us, would be entries that never were."""
+    if not vocabulary.sides or len(grid.rows) > _MOST_ROWS:
+        return []
+    labels = [label for heading in headings for label in heading.labels]
+    columns = [vocabulary.field_of(label.upper, label.lower) for label in labels]
+    if any(column is not None and column.role in ("date", "voucher") for column in columns):
+        return []
+    found: dict[int, int] = {}
+    for number, row in enumerate(grid.rows):
+        filled = [cell for cell in row if not cell.is_blank]
+        if len(filled) < 2 or all(figure_in(cell) is None for cell in filled):
+            continue
+        texts = [normalise_label(cell.text) for cell in filled]
+        if any(cell.kind is Kind.DAY for cell in filled) or any(map(_DAY.match, texts)):
+            return []
+        for side, pattern in enumerate(_SUMS):
+            if any(map(pattern.fullmatch, texts)):
+                found.setdefault(side, number)
+    return [reporter.remark("sheet-category-sums", min(found.values()))] if len(found) == len(_SUMS) else []

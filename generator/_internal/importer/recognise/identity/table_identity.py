@@ -1,0 +1,270 @@
+"""Determines a table's item, village and period from the options, titles, sheet name and file name."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass
+from datetime import date
+from functools import cached_property
+
+from generator._internal.formats.cells.normalise_label import normalise_label
+from generator._internal.importer.recognise.identity.title_dates import (
+    DateMentions,
+    find_dates,
+    longest_names,
+    times_of,
+)
+from generator._internal.model.item import DisclosureItem
+from generator._internal.model.period import Period
+from generator._internal.model.village import Village
+from generator._internal.system.lazy_regex import lazy_regex
+
+_EXPORTED = lazy_regex(
+    r"(?:(?P<item>[a-z0-9-]+?)-)?(?P<period>[12]\d{3}(?:-\d{2}(?:-\d{2})?|[qh][1-4])?)(?:--?(?P<slug>[a-z0-9][a-z0-9-]*))?",
+    re.IGNORECASE,
+)
+_SOME_VILLAGE = lazy_regex(r"[\u4e00-\u9fff]{2,6}?(?:村|社区)(?=民?委员会|[^民务级集]|$)")
+_IN_VILLAGE = lazy_regex(
+    r"(.{2,}?(?:村|社区))(?:村?民?委员?会|居民?委员?会|[-/,、]?.{1,8}[组社队屯](?<!合作社)(?:[0-9]+号)?)?"
+)
+# Layouts that show the state on one day: 截至2026年12月31日 means the period that contains the day.
+_POINT_IN_TIME_LAYOUTS = ("register", "project", "statement")
+
+
+@dataclass(frozen=True, slots=True)
+class GivenIdentity:
+    """The identity that the caller gives a sheet; empty values are read from the sheet."""
+
+    item: str = ""
+    village: Village | None = None
+    period: Period | None = None
+    slug: str = ""
+    sheet: str = ""
+
+
+@dataclass(frozen=True)
+class CountyIndex:
+    """A county's items, each with its versions, and its villages and offices."""
+
+    items: Mapping[str, tuple[DisclosureItem, ...]]
+    villages: tuple[Village, ...]
+
+    @cached_property
+    def called(self) -> dict[str, list[Village]]:
+        """Return the villages by name; several villages may share one."""
+        found: dict[str, list[Village]] = {}
+        for village in self.villages:
+            found.setdefault(normalise_label(village.name), []).append(village)
+        return found
+
+    def villages_called(self, text: str) -> list[Village]:
+        """Return the villages that a cell may name: 石桥, 石桥村委会, 白云镇石桥村一组."""
+        words = normalise_label(text)
+        plain = words.removesuffix("民委员会").removesuffix("委会")
+        if found := [*self.called.get(plain, ()), *self.called.get(f"{plain}村", ())]:
+            return found
+        match = _IN_VILLAGE.fullmatch(words)
+        place = match[1] if match else ""
+        for start in range(len(place)):
+            if (start == 0 or place[start - 1] in "县区市镇乡道") and (
+                found := self.called.get(place[start:], [])
+            ):
+                if len(found) == 1:
+                    return found
+                return [village for village in villages_in(self, place) if village in found]
+        return []
+
+    def is_like_village(self, text: str) -> bool:
+        """Return whether a text is shaped like the name of a village, with or without a group."""
+        return _IN_VILLAGE.fullmatch(normalise_label(text)) is not None
+
+    def governing(self, name: str, period: Period) -> DisclosureItem | None:
+        """Return the version of an item that is valid for ``period``."""
+        return next((item for item in self.items[name] if item.is_valid_on(period.end)), None)
+
+
+class UnidentifiedTableError(Exception):
+    """A table cannot be identified; carries the code and facts of the finding."""
+
+    def __init__(self, code: str, **facts: object) -> None:
+        super().__init__(code)
+        self.code, self.facts = code, facts
+
+
+@dataclass(frozen=True, slots=True)
+class TableFileName:
+    """The parts of a file name that cunwu wrote: finance-2026-03.csv, 2026Q1--farmland.csv."""
+
+    item: str = ""
+    period: Period | None = None
+    slug: str = ""
+
+
+def read_file_name(stem: str, county_index: CountyIndex) -> TableFileName:
+    """Return the parts of ``stem``, all empty for a name that a clerk made up."""
+    match = _EXPORTED.fullmatch(stem)
+    if match is None:
+        return TableFileName()
+    try:
+        period = Period.parse(match["period"].upper())
+    except ValueError:
+        return TableFileName()
+    wanted = (match["item"] or "").lower()
+    item = next(
+        (name for name in county_index.items if name.replace("_", "-") == wanted.replace("_", "-")), ""
+    )
+    if wanted and not item:
+        return TableFileName()
+    return TableFileName(item, period, match["slug"] or "")
+
+
+def item_of(county_index: CountyIndex, texts: Iterable[str]) -> tuple[str, str]:
+    """Return the item and slug that titles name; raises UnidentifiedTableError."""
+    named: dict[str, set[tuple[str, str]]] = {}
+    for name, versions in county_index.items.items():
+        for version in versions:
+            named.setdefault(version.title, set()).add((name, ""))
+            for slug, scheme in version.schemes.items():
+                named.setdefault(scheme, set()).add((name, slug))
+    for text in texts:
+        found = {place for title in longest_names(text, named) for place in named[title]}
+        slugged = {place for place in found if place[1]}
+        if slugged and len({name for name, _slug in found}) == 1:
+            found = slugged
+        if len(found) == 1:
+            return next(iter(found))
+        if found:
+            titles = "、".join(county_index.items[name][-1].title for name, _slug in sorted(found))
+            raise UnidentifiedTableError("sheet-item-several", titles=titles)
+    raise UnidentifiedTableError("sheet-item-unknown")
+
+
+def village_of(county_index: CountyIndex, given: GivenIdentity, texts: Sequence[str]) -> Village:
+    """Return the given or named village; raises UnidentifiedTableError for none or a contradiction."""
+    chosen = given.village
+    for text in texts:
+        found = villages_in(county_index, text)
+        if chosen is None and (other := foreign_namesake(county_index, text, found)):
+            raise UnidentifiedTableError("sheet-village-unknown", name=other)
+        if chosen is None and len(found) > 1:
+            raise UnidentifiedTableError(
+                "sheet-village-several", names="、".join(village.name for village in found)
+            )
+        if chosen is None:
+            chosen = found[0] if found else None
+        elif _contradicts(found, chosen):
+            raise UnidentifiedTableError("sheet-village-conflict", one=chosen.name, other=found[0].name)
+    if chosen is not None:
+        return chosen
+    for text in texts:
+        unknown = _SOME_VILLAGE.search(normalise_label(text))
+        if unknown is not None:
+            raise UnidentifiedTableError("sheet-village-unknown", name=unknown[0])
+    raise UnidentifiedTableError("sheet-village-absent")
+
+
+def foreign_namesake(county_index: CountyIndex, text: str, found: Sequence[Village]) -> str:
+    """Return what ``text`` calls a village that is not the one ``found`` in it; "" if nothing says so.
+
+    大王庄村 is not 王庄村, and 白云乡王庄村 is not the 王庄村 of another township.
+    """
+    words = normalise_label(text)
+    offices = [office for office in county_index.villages if office.kind == "township"]
+    names = longest_names(text, (office.name for office in offices))
+    townships = {office.township: office.name for office in offices if office.name in names}
+    for village in (village for village in found if village.kind in ("village", "community")):
+        if longer := re.search(f"[大小东西南北前后新老上中下]{re.escape(village.name)}", words):
+            return longer[0]
+        if townships and village.township not in townships:
+            return f"{min(townships.values())}{village.name}"
+    return ""
+
+
+def _contradicts(found: Sequence[Village], chosen: Village) -> bool:
+    """Return whether villages are named and none is the chosen one; offices never contradict."""
+    is_of_villages = chosen.kind in ("village", "community")
+    others = [village for village in found if village.kind in ("village", "community")]
+    return is_of_villages and bool(others) and chosen not in found
+
+
+def villages_in(county_index: CountyIndex, text: str) -> list[Village]:
+    """Return the villages that a text names, else the office; a named township decides among namesakes."""
+    names = longest_names(text, (village.name for village in county_index.villages))
+    named = [village for village in county_index.villages if village.name in names]
+    villages = [village for village in named if village.kind in ("village", "community")]
+    if not villages:
+        return named if len(named) <= 1 else [min(named, key=lambda office: office.kind == "county")]
+    townships = {office.township for office in named if office.kind == "township"}
+    in_township = [village for village in villages if village.township in townships]
+    return in_township or villages
+
+
+@dataclass(frozen=True, slots=True)
+class TableTime:
+    """The time of a table: one ``period``, or a wider ``span`` whose rows are split by their dates.
+
+    ``other`` is the period that the titles name where the item has periods of another kind.
+    """
+
+    period: Period | None
+    span: tuple[date, date] | None
+    year: int | None
+    other: Period | None = None
+
+
+def time_of(
+    item: DisclosureItem, given: GivenIdentity, titles: Sequence[DateMentions], around: Sequence[DateMentions]
+) -> TableTime:
+    """Return the given or stated time of a table; raises UnidentifiedTableError for a contradiction.
+
+    ``titles`` come from above the table, ``around`` from the names of sheet and file.
+    """
+    kind = item.period_kind
+    in_titles = times_of(titles, kind)
+    in_all = times_of([*titles, *around], kind)
+    fitting = in_titles.fitting or in_all.fitting
+    if kind is not None and item.layout in _POINT_IN_TIME_LAYOUTS:
+        spans = [span for mention in titles for span in mention.spans]
+        # A later day may be that on which the sheet was made; an earlier one is that of its figures.
+        days = [last for first, last in spans if not fitting or first == last < fitting[0].start]
+        fitting = tuple(dict.fromkeys((*fitting, *(Period.holding(day, kind) for day in days))))
+    if given.period is not None:
+        others = [period for period in fitting if kind is not None and period != given.period]
+        if others:
+            raise UnidentifiedTableError(
+                "sheet-period-conflict", one=given.period.title, other=others[0].title
+            )
+        return TableTime(given.period, None, given.period.start.year)
+    # A month or quarter without a year (4月) takes the year that the other texts name.
+    named = times_of(around, kind, year=in_all.year).fitting
+    stated = [*in_titles.fitting, *(period for period in named if kind is not None)]
+    if kind is not None and len(set(stated)) > 1:
+        raise UnidentifiedTableError("sheet-period-conflict", one=stated[0].title, other=stated[-1].title)
+    if len(fitting) == 1:
+        return TableTime(fitting[0], None, fitting[0].start.year)
+    if len(fitting) > 1:
+        raise UnidentifiedTableError("sheet-period-conflict", one=fitting[0].title, other=fitting[1].title)
+    wider = in_titles.wider or in_all.wider
+    spans = [span for mention in titles for span in mention.spans if span[0].month != span[1].month]
+    if spans and "running_balance" in item.laws and not set(spans) & set(wider):
+        first, last = (day.isoformat() for day in spans[0])
+        raise UnidentifiedTableError("sheet-part-months", first=first, last=last)
+    other = next(iter(times_of([*titles, *around], None).fitting), None)
+    return TableTime(None, wider[0] if wider else None, in_all.year, other)
+
+
+def said_of(text: str, name: TableFileName | None = None) -> DateMentions:
+    """Return the period of the file ``name`` if it has one, else the dates in ``text``."""
+    if name is not None and name.period is not None:
+        return DateMentions(((name.period.start, name.period.end),))
+    return find_dates(text)
+
+
+def years_in(texts: Iterable[str]) -> list[int]:
+    """Return the years that texts name, each once."""
+    mentions = [find_dates(text) for text in texts]
+    years = [
+        year for mention in mentions for year in (*mention.years, *(span[0].year for span in mention.spans))
+    ]
+    return list(dict.fromkeys(years))

@@ -1,0 +1,66 @@
+"""The county's data that the importer consults while it recognises the tables of a sheet."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass, field
+from decimal import Decimal
+from pathlib import PurePath
+
+from generator._internal.formats.cells.header_names import ColumnMapping
+from generator._internal.importer.cell_findings import FindingFactory
+from generator._internal.importer.recognise.answers.saved_answers import ItemAnswers
+from generator._internal.importer.recognise.identity.table_identity import (
+    CountyIndex,
+    GivenIdentity,
+    TableFileName,
+    read_file_name,
+)
+from generator._internal.importer.recognise.rows.row_words import Role
+from generator._internal.model.item import DisclosureItem
+from generator._internal.model.period import Period
+from generator._internal.model.village import Village
+
+
+@dataclass(frozen=True, slots=True)
+class ImportContext:
+    """The county's index, confirmed mappings, former account names and the test for personal data.
+
+    ``closings`` returns a village's closing balances of the previous period, ``earlier`` the existing rows of
+    an item up to a period. ``answers`` are a clerk's on wordings, ``usual`` those on whole columns.
+    ``rows`` is what she says of rows in this import, by file and sheet, then by cell.
+    """
+
+    directory: CountyIndex
+    confirmed: Callable[[Village | None, str], ColumnMapping] = lambda _village, _item: ColumnMapping()
+    renamed: Mapping[str, str] = field(default_factory=dict)
+    hides: Callable[[str], bool] = lambda _text: False
+    closings: Callable[[Village, DisclosureItem, Period], Mapping[tuple[str, ...], Decimal]] = (
+        lambda _village, _item, _period: {}
+    )
+    earlier: Callable[[Village, DisclosureItem, Period], Sequence[Mapping[str, str]]] = (
+        lambda _village, _item, _period: ()
+    )
+    answers: Callable[[Village | None, str], ItemAnswers] = lambda _village, _item: ItemAnswers()
+    usual: Callable[[Village | None, str], Mapping[str, str]] = lambda _village, _item: {}
+    rows: Mapping[tuple[str, str], Mapping[str, Role]] = field(default_factory=dict)
+
+
+@dataclass(frozen=True, slots=True)
+class SheetContext:
+    """The values shared by all tables of one sheet."""
+
+    file: str
+    asked: GivenIdentity
+    context: ImportContext
+    reporter: FindingFactory
+
+    @property
+    def stem(self) -> str:
+        """Return the file's name without its suffix."""
+        return PurePath(self.file).stem
+
+    @property
+    def name(self) -> TableFileName:
+        """Return the item, period and slug in the file's name, if cunwu named the file."""
+        return read_file_name(self.stem, self.context.directory)

@@ -1,0 +1,246 @@
+"""Joins the tables that make up one period: cash book and bank book, or income and expense."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import replace
+from decimal import Decimal
+from itertools import pairwise
+
+from generator._internal.formats.cells.amounts import written
+from generator._internal.formats.cells.header_names import is_serial
+from generator._internal.importer.cell_findings import CellFinding
+from generator._internal.importer.recognise.filling.number_records import renumbered
+from generator._internal.importer.recognise.last_balances import (
+    Closings,
+    Series,
+    closings_of,
+    period_before,
+    series_columns,
+)
+from generator._internal.importer.recognise.pair_transfers import with_paired_transfers
+from generator._internal.importer.recognise.parsed_table import ParsedTable, date_field
+from generator._internal.importer.recognise.rows.row_records import Record, opening_words
+from generator._internal.importer.recognise.rows.row_words import Role
+from generator._internal.model.finding import Finding, Place
+from generator._internal.model.item import DisclosureItem, Field
+from generator._internal.model.period import Period
+from generator._internal.model.village import Village
+from generator._internal.system.lazy_regex import lazy_regex
+
+_ZERO = Decimal(0)
+_SIGNED = lazy_regex("(?:人|长|日期|时间)[:：]")
+_COUNTING = lazy_regex(r"[\W\da-zA-Z_]|工作表|村民小|[第一二三四五六七八九十组社队页续]")
+
+
+def joined_tables(
+    found: Sequence[tuple[str, ParsedTable]],
+    closings: Closings,
+    carried: Callable[[Sequence[ParsedTable]], Closings] | None = None,
+) -> list[tuple[str, ParsedTable]]:
+    """Return the tables with their files, after joining those that are parts of one period.
+
+    Balances that no sheet states are then computed from the balance brought forward. Given the tables
+    of earlier periods, ``carried`` says which of the ``closings`` may be brought forward.
+    """
+    result: list[tuple[str, ParsedTable]] = []
+    for file, draft in found:
+        for place, (first_file, first) in enumerate(result):
+            if _is_same_target(first, draft) and completes(first, draft):
+                result[place] = (first_file, _joined(first_file, first, file, draft))
+                break
+        else:
+            result.append((file, draft))
+    done: list[ParsedTable] = []
+    for place in sorted(range(len(result)), key=lambda place: result[place][1].period.start):
+        file, draft = result[place]
+        latest = closings_of(done, closings)
+        draft = with_paired_transfers(file, draft)
+        done.append(_with_balances(file, draft, carried(done) if carried else latest, latest))
+        result[place] = (file, done[-1])
+    return result
+
+
+def closings_before(found: Sequence[ParsedTable], closings: Closings) -> Closings:
+    """Return a lookup like ``closings`` that knows the earlier periods among the unfinished ``found``."""
+
+    def before(village: Village, item: DisclosureItem, period: Period) -> Mapping[Series, Decimal]:
+        copies = [
+            ("", replace(draft, records=tuple(replace(r, cells=dict(r.cells)) for r in draft.records)))
+            for draft in found
+            if series_columns(item)
+            and (draft.village, draft.item.name) == (village, item.name)
+            and draft.period.end < period.start
+        ]
+        finished = [draft for _file, draft in joined_tables(copies, closings)]
+        return closings_of(finished, closings)(village, item, period)
+
+    return before
+
+
+def _is_same_target(first: ParsedTable, second: ParsedTable) -> bool:
+    places = [(draft.village.slug, draft.item.name, draft.stem) for draft in (first, second)]
+    return places[0] == places[1]
+
+
+def completes(one: ParsedTable, other: ParsedTable) -> bool:
+    """Return whether two tables of one period are parts of it, and not two versions of the same."""
+    item = one.item
+    if not one.records or not other.records or _contents(one) & _contents(other):
+        return False
+    if item.schema.name_of("income") and item.schema.name_of("expense") and "running_balance" in item.laws:
+        accounts = [_cells(draft, series_columns(item)) for draft in (one, other)]
+        if accounts[0].isdisjoint(accounts[1]):
+            return True
+        sides = [_sides(draft) for draft in (one, other)]
+        return sides[0].isdisjoint(sides[1]) or _are_consecutive(one, other)
+    person, group = item.schema.name_of("person"), item.schema.name_of("group")
+    if person is None or group is None:
+        return False
+    people = [_cells(draft, (group, person)) for draft in (one, other)]
+    return people[0].isdisjoint(people[1]) and _subject(one, group) == _subject(other, group)
+
+
+def _subject(draft: ParsedTable, group: str) -> set[str]:
+    """Return what tells a list from one of another subsidy, and is the same on all its parts."""
+    if draft.slug in draft.item.schemes:
+        return set()
+    text = " ".join(name for name in draft.names if not _SIGNED.search(name))
+    for (name,) in sorted(_cells(draft, (group,)), key=lambda cells: -len(cells[0])):
+        text = text.replace(name, "")
+    return set(_COUNTING.sub(" ", text).split())
+
+
+def _cells(draft: ParsedTable, names: Sequence[str]) -> set[tuple[str, ...]]:
+    return {tuple(record.cells[name] for name in names) for record in draft.records}
+
+
+def _contents(draft: ParsedTable) -> set[tuple[str, ...]]:
+    """Return the cells of the records, without their running numbers."""
+    names = [column.name for column in draft.item.schema.fields if not is_serial(column)]
+    return _cells(draft, names)
+
+
+def _sides(draft: ParsedTable) -> set[str]:
+    schema = draft.item.schema
+    names = [name for role in ("income", "expense") if (name := schema.name_of(role))]
+    return {name for name in names for record in draft.records if Decimal(record.cells[name] or 0)}
+
+
+def _are_consecutive(first: ParsedTable, second: ParsedTable) -> bool:
+    """Return whether all days of one table lie before those of the other."""
+    column = date_field(first.item)
+    if column is None:
+        return False
+    days = [sorted(record.cells[column.name] for record in draft.records) for draft in (first, second)]
+    return days[0][-1] < days[1][0] or days[1][-1] < days[0][0]
+
+
+def _joined(first_file: str, first: ParsedTable, file: str, draft: ParsedTable) -> ParsedTable:
+    shift = len(first.columns)
+    records = [*first.records, *(replace(record, block=record.block + shift) for record in draft.records)]
+    column = date_field(first.item)
+    names = series_columns(first.item)
+    if column is not None and names and not _cells(first, names).isdisjoint(_cells(draft, names)):
+        # Income and expense of one account, each in the order of its days.
+        kind, openings = first.item.schema.name_of("category") or "", opening_words(first.item)
+        records.sort(key=lambda r: (r.cells[column.name], r.cells.get(kind) not in openings))
+    serial = next((column for column in first.item.schema.fields if is_serial(column)), None)
+    if serial is not None:
+        records = list(renumbered(records, serial))
+    parts = first.parts or ((first_file, first.sheet),)
+    remarks = [*first.remarks, *(replace(remark, file=remark.file or file) for remark in draft.remarks)]
+    if not first.parts:
+        facts = {"period": first.period.title}
+        remarks.append(CellFinding(Finding.of("sheet-joined", Place(file), **facts), first.sheet))
+    return replace(
+        first,
+        records=tuple(records),
+        columns=(*first.columns, *draft.columns),
+        footer=first.footer.over(draft.footer),
+        remarks=tuple(remarks),
+        added=(*first.added, *draft.added),
+        opening=first.opening if draft.opening is None else draft.opening,
+        parts=(*parts, (file, draft.sheet)),
+        claims=(*first.claims, *draft.claims),
+    )
+
+
+def _with_balances(file: str, draft: ParsedTable, closings: Closings, latest: Closings) -> ParsedTable:
+    """Return ``draft`` with its missing balances computed."""
+    item, schema = draft.item, draft.item.schema
+    names = [schema.name_of(role) for role in ("income", "expense", "balance")]
+    if "running_balance" not in item.laws or None in names or not draft.records:
+        return draft
+    income, expense, balance = (schema.field_named(str(name)) for name in names)
+    unread = {remark.cell for remark in draft.remarks if remark.finding.place.column == balance.name}
+    if unread or all(record.cells[balance.name] for record in draft.records):
+        return draft
+    draft = _in_order_of_days(draft, balance)
+    last = closings(draft.village, item, draft.period)
+    accounts: dict[Series, list[Record]] = {}
+    for record in draft.records:
+        key = tuple(record.cells[name] for name in series_columns(item))
+        accounts.setdefault(key, []).append(record)
+    if any(not name for series in accounts for name in series):
+        return draft  # the clerk is asked for the account, which may give the opening balance
+    for series, records in accounts.items():
+        opening = draft.opening if draft.opening is not None and len(accounts) == 1 else last.get(series)
+        opening = _stated_opening(draft, records[0]) if len(accounts) > 1 and opening is None else opening
+        if not _fill_balances(records, item, (income, expense, balance), opening):
+            place = Place(file, None, balance.name)
+            finding = Finding.of("sheet-opening-unknown", place, column=balance.name)
+            if not last and series in latest(draft.village, item, draft.period):
+                finding = Finding.of("sheet-period-skipped", place, period=period_before(draft.period).title)
+            heading = str(draft.added[0].heading + 1) if draft.added else ""
+            return replace(draft, remarks=(*draft.remarks, CellFinding(finding, draft.sheet, heading)))
+    finding = Finding.of("sheet-balance-reckoned", Place(file, None, balance.name), column=balance.name)
+    return replace(draft, remarks=(*draft.remarks, CellFinding(finding, draft.sheet)))
+
+
+def _stated_opening(draft: ParsedTable, record: Record) -> Decimal | None:
+    """Return the one opening that stands in the titles or notes of a record's own sheet."""
+    own = (claim for claim in draft.claims if (claim.file, claim.sheet) == (record.file, record.sheet))
+    stated = {claim.amount for claim in own if claim.role is Role.OPENING}
+    return stated.pop() if len(stated) == 1 else None
+
+
+def _in_order_of_days(draft: ParsedTable, balance: Field) -> ParsedTable:
+    """Return ``draft`` sorted by date if its income and its expense are listed apart, without balances."""
+    column = date_field(draft.item)
+    entries = [record for record in draft.records if not record.is_opening]
+    if column is None or any(record.cells[balance.name] for record in entries):
+        return draft
+    income = draft.item.schema.name_of("income") or ""
+    turns = sum(bool(one.cells[income]) != bool(other.cells[income]) for one, other in pairwise(entries))
+    days = [record.cells[column.name] for record in entries]
+    if days == sorted(days) or (len(draft.columns) < 2 and turns != 1):
+        return draft
+    records = sorted(draft.records, key=lambda record: (not record.is_opening, record.cells[column.name]))
+    serial = next((column for column in draft.item.schema.fields if is_serial(column)), None)
+    return replace(draft, records=tuple(renumbered(records, serial) if serial else records))
+
+
+def _fill_balances(
+    records: Sequence[Record],
+    item: DisclosureItem,
+    columns: tuple[Field, Field, Field],
+    before: Decimal | None,
+) -> bool:
+    """Fill in the balances of one account; return False if its opening balance is unknown."""
+    income, expense, balance = columns
+    kind = item.schema.name_of("category") or ""
+    first = records[0].cells
+    if first.get(kind) in opening_words(item) and not first[balance.name] and before is not None:
+        first[balance.name] = written(before, balance) or ""
+    flows = [Decimal(r.cells[income.name] or 0) - Decimal(r.cells[expense.name] or 0) for r in records]
+    first_stated = next((place for place, record in enumerate(records) if record.cells[balance.name]), None)
+    if first_stated is not None:
+        before = Decimal(records[first_stated].cells[balance.name]) - sum(flows[: first_stated + 1], _ZERO)
+    if before is None:
+        return False
+    for record, flow in zip(records, flows, strict=True):
+        stated = record.cells[balance.name]
+        before = Decimal(stated) if stated else before + flow
+        record.cells[balance.name] = stated or written(before, balance) or ""
+    return True

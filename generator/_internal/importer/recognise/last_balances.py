@@ -1,0 +1,134 @@
+"""Looks up a village's closing balances and rows of earlier periods."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping, Sequence
+from datetime import timedelta
+from decimal import Decimal
+
+from generator._internal.checks.arithmetic.derived_amounts import closing_amounts
+from generator._internal.checks.calendar.obligations import NOTHING_TO_REPORT
+from generator._internal.importer.recognise.parsed_table import EarlierRows, ParsedTable
+from generator._internal.model.item import DisclosureItem
+from generator._internal.model.period import Period
+from generator._internal.model.resource import Package
+from generator._internal.model.village import Village
+
+Series = tuple[str, ...]
+# Returns each account's balance before a period, given village, ledger and period.
+Closings = Callable[[Village, DisclosureItem, Period], Mapping[Series, Decimal]]
+
+
+def series_columns(item: DisclosureItem) -> tuple[str, ...]:
+    """Return the columns by which a ledger keeps its balances apart."""
+    by = item.laws.get("running_balance", {}).get("by", ())
+    return tuple(name for name in by if isinstance(name, str))
+
+
+def closings_after(found: Sequence[tuple[str, ParsedTable]], closings: Closings) -> Closings:
+    """Return a lookup like ``closings`` that includes the tables ``found`` so far for the same period."""
+
+    def after(village: Village, item: DisclosureItem, period: Period) -> Mapping[Series, Decimal]:
+        balances = dict(closings(village, item, period))
+        balance = item.schema.name_of("balance")
+        for _file, draft in found:
+            place = (draft.village, draft.item.name, draft.period)
+            if balance is None or place != (village, item.name, period):
+                continue
+            for record in draft.records:
+                if record.cells[balance]:
+                    series = tuple(record.cells[name] for name in series_columns(item))
+                    balances[series] = Decimal(record.cells[balance])
+        return balances
+
+    return after
+
+
+def closings_of(finished: Sequence[ParsedTable], closings: Closings) -> Closings:
+    """Return a lookup like ``closings`` that prefers a table of this import for the period just before."""
+
+    def latest(village: Village, item: DisclosureItem, period: Period) -> Mapping[Series, Decimal]:
+        balance, names = item.schema.name_of("balance") or "", series_columns(item)
+        found = {
+            tuple(record.cells[name] for name in names): Decimal(record.cells[balance])
+            for draft in finished
+            if names
+            and (draft.village, draft.item.name) == (village, item.name)
+            and (period.start - draft.period.end).days == 1
+            for record in draft.records
+            if record.cells.get(balance)
+        }
+        return found or closings(village, item, period)
+
+    return latest
+
+
+def period_before(period: Period) -> Period:
+    """Return the period of the same kind that ends the day before ``period`` begins."""
+    return Period.holding(period.start - timedelta(days=1), period.kind)
+
+
+def carried_over(finished: Sequence[ParsedTable], read: Callable[[Village], Package]) -> Closings:
+    """Return a lookup of the balances that a period may open with: none where a period before is missing.
+
+    Periods declared 本期无, in the register or among the ``finished`` tables, leave them as they are.
+    """
+
+    def stored(village: Village, item: DisclosureItem, period: Period) -> Mapping[Series, Decimal]:
+        ends = {resource.period.end for resource in read(village).of_item(item.name)}
+        return closings_in(read)(village, item, period) if period_before(period).end in ends else {}
+
+    def carried(village: Village, item: DisclosureItem, period: Period) -> Mapping[Series, Decimal]:
+        own = [draft for draft in finished if (draft.village, draft.item.name) == (village, item.name)]
+        lines = [line for line in read(village).publications if line.item in (item.name, item.title)]
+        empty = {line.stem for line in lines if line.kind == NOTHING_TO_REPORT}
+        empty |= {draft.stem for draft in own if draft.says_nothing}
+        while not (found := closings_of(own, stored)(village, item, period)):
+            period = period_before(period)
+            if period.text not in empty:
+                break
+        return found
+
+    return carried
+
+
+def rows_in(read: Callable[[Village], Package]) -> EarlierRows:
+    """Return a lookup of an item's existing rows up to and including a period.
+
+    Ledgers and lists of persons have no such rows: only balances are carried over.
+    """
+
+    def rows(village: Village, item: DisclosureItem, period: Period) -> list[Mapping[str, str]]:
+        if item.is_private or "running_balance" in item.laws:
+            return []
+        tables = [
+            existing.table
+            for existing in read(village).of_item(item.name)
+            if existing.period.end <= period.end
+        ]
+        return [
+            {name: str(texts[row]) for name, texts in table.texts.items()}
+            for table in tables
+            for row in range(len(table))
+        ]
+
+    return rows
+
+
+def closings_in(read: Callable[[Village], Package]) -> Closings:
+    """Return a lookup of the closing balances of the latest existing period before a given one."""
+
+    def closings(village: Village, item: DisclosureItem, period: Period) -> Mapping[Series, Decimal]:
+        balances: dict[Series, Decimal] = {}
+        if not series_columns(item) or item.is_private:
+            return balances
+        earlier = [
+            existing for existing in read(village).of_item(item.name) if existing.period.end < period.start
+        ]
+        last = max((resource.period.end for resource in earlier), default=None)
+        for resource in earlier:
+            if resource.period.end == last and "running_balance" in resource.item.laws:
+                balances |= closing_amounts(resource)
+        return balances
+
+    return closings

@@ -1,0 +1,1 @@
+"""Turns the layouts of account books and lists into one plain table."""

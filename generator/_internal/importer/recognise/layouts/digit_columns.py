@@ -1,0 +1,68 @@
+"""Joins the amounts of an account book's page, which gives each digit a column: 万 千 百 十 元 角 分."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from decimal import Decimal
+
+from generator._internal.formats.cells.grid import BLANK, Cell, Grid, Kind, text_cell
+from generator._internal.formats.cells.normalise_label import normalise_label
+from generator._internal.system.lazy_regex import lazy_regex
+
+_PLACES = "千百十亿千百十万千百十元角分"
+_CAPITALS = str.maketrans("仟佰拾圆", "千百十元")
+_LEAST_PLACES = 4
+_DIGITS = lazy_regex(r"_*(?:¥_*)?(-?)([0-9]+)([0-9]{2}|__)")
+
+
+def with_joined_digits(grid: Grid) -> Grid:
+    """Return ``grid`` with each such amount in the first of its columns, and the others empty."""
+    changed: dict[tuple[int, int], Cell] = {}
+    spans: list[range] = []
+    for number, row in enumerate(grid.rows):
+        if found := list(_spans(row)):
+            spans = found
+            # The heading above the places names the column; 元 keeps the two rows one heading.
+            changed |= {(number, place): BLANK for span in spans for place in span}
+            changed |= {(number, span[0]): text_cell("(元)") for span in spans}
+            continue
+        for span in spans:
+            if (amount := _amount([row[place] for place in span])) is not None:
+                changed |= {(number, place): BLANK for place in span} | {(number, span[0]): amount}
+    if not changed:
+        return grid
+    inner = {place for span in spans for place in span[1:]}
+    merges = tuple(m for m in grid.merges if not (m.left + 1 in inner and m.right in inner))
+    return replace(grid.with_cells(changed), merges=merges)
+
+
+def _spans(row: Sequence[Cell]) -> Iterator[range]:
+    """Yield the columns of each run of places that ends in 分."""
+    for end, cell in enumerate(row):
+        if cell.text.strip() != "分":
+            continue
+        length = 0
+        while length <= min(end, len(_PLACES) - 1) and _place(row[end - length]) == _PLACES[-1 - length]:
+            length += 1
+        if length >= _LEAST_PLACES:
+            yield range(end + 1 - length, end + 1)
+
+
+def _place(cell: Cell) -> str:
+    """Return the place that a heading names: 十 of 十万."""
+    return normalise_label(cell.text).translate(_CAPITALS)[:1]
+
+
+def _amount(cells: Sequence[Cell]) -> Cell | None:
+    """Return the amount that digits make; None where there are none, or the first cell says it all."""
+    texts = [normalise_label(cell.text) for cell in cells]
+    if not any(text.lstrip("¥-").isdigit() for text in texts) or (len(texts[0]) > 1 and not any(texts[1:])):
+        return None
+    if "." in texts[0]:  # typed over the digits, to correct them
+        return cells[0]
+    match = _DIGITS.fullmatch("".join(text or "_" for text in texts))
+    if match is None or any(len(text.lstrip("¥-")) > 1 for text in texts):
+        return text_cell(" ".join(text or "□" for text in texts))
+    number = Decimal(f"{match[1]}{match[2]}.{match[3].replace('_', '0')}")
+    return Cell(Kind.NUMBER, f"{number:f}", number=number)

@@ -1,0 +1,138 @@
+"""Holds the dates that sort a ledger into months against the months into which the sheet itself sorts it."""
+
+from __future__ import annotations
+
+import re
+from bisect import bisect_left
+from collections import Counter, defaultdict
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
+
+from generator._internal.formats.cells.normalise_label import normalise_label
+from generator._internal.importer.cell_findings import CellFinding
+from generator._internal.importer.recognise.identity.title_dates import find_dates
+from generator._internal.importer.recognise.last_balances import series_columns
+from generator._internal.importer.recognise.meanings.household_rows import ListRows
+from generator._internal.importer.recognise.rows.row_records import Divider, Record
+from generator._internal.messages import _
+from generator._internal.model.item import DisclosureItem
+from generator._internal.system.lazy_regex import lazy_regex
+
+_OF_ONE_MONTH = lazy_regex("[本当]月|^月[计结]")
+_OF_SEVERAL = lazy_regex("[0-9一二三四五六七八九十]月?[-—~至到、]")
+_MONTH_HEADING = re.compile("(?:期间|账期|月份|年月|月度|^月)$")
+_ONLY_MONTH = lazy_regex(r"(?:[12][0-9]{3}[年./-]?第?)?(0?[1-9]|1[0-2])期?")
+
+
+@dataclass(frozen=True, slots=True, eq=False)
+class _DatedEntry:
+    """An entry with the month of its date, its account, and the side that it is on."""
+
+    record: Record
+    month: str
+    account: tuple[str, ...]
+    is_income: bool
+
+
+# An entry that the sheet puts in another month than its date does, and the row that says so.
+_Misplaced = tuple[_DatedEntry, int]
+
+
+def ask_about_months(rows: ListRows, dividers: Sequence[Divider], item: DisclosureItem) -> list[CellFinding]:
+    """Return a question wherever a month made by the dates would not be the sheet's own."""
+    day, income = item.schema.name_of("date") or "", item.schema.name_of("income") or ""
+    names = series_columns(item)
+    found: list[_Misplaced] = []
+    for number in range(len(rows.plan.blocks)):
+        entries = [
+            _DatedEntry(
+                r, r.cells[day][:7], (r.village, *(r.cells[n] for n in names)), bool(r.cells.get(income))
+            )
+            for r in sorted(rows.records, key=lambda record: record.row)
+            if r.block == number and r.cells.get(day) and not r.is_opening
+        ]
+        own = [divider for divider in dividers if divider.block == number]
+        found += [*_against_columns(rows, entries), *_against_totals(entries, own)] or _across(entries, own)
+    asked: dict[_DatedEntry, CellFinding] = {}
+    for entry, row in found:
+        if entry.record.row not in rows.answered and entry not in asked:
+            source = _("这一行写的月份") if row == entry.record.row else _("第 {line} 行的合计或结余")
+            facts = {"month": int(entry.month[5:]), "source": source.format(line=row + 1)}
+            asked[entry] = rows.ask("sheet-month-differs", entry.record, day, **facts)
+    return list(asked.values())
+
+
+def _month_in(text: str) -> int | None:
+    """Return the one month that a label or a cell names."""
+    if bare := _ONLY_MONTH.fullmatch(text):
+        return int(bare[1])
+    said = find_dates(text)
+    months = {day.month for span in said.spans for day in span}
+    months |= {int(part[1:]) for part in said.parts if part[0] == "-"}
+    return months.pop() if len(months) == 1 else None
+
+
+def _against_columns(rows: ListRows, entries: Sequence[_DatedEntry]) -> Iterator[_Misplaced]:
+    """Yield the entries whose own row names another month: 会计期间, or 月 without 日."""
+    for entry in entries:
+        split = rows.plan.blocks[entry.record.block].split_date
+        texts = list(rows.texts(entry.record, _MONTH_HEADING).values())
+        texts += [normalise_label(rows.grid.rows[entry.record.row][split.month].text)] if split else []
+        if any(text and _month_in(text) not in (None, int(entry.month[5:])) for text in texts):
+            yield entry, entry.record.row
+
+
+def _against_totals(entries: Sequence[_DatedEntry], dividers: Sequence[Divider]) -> Iterator[_Misplaced]:
+    """Yield the entries of other months that a month's total counts, and those of its own that it lacks."""
+    by_row = {entry.record.row: entry for entry in entries}
+    by_month: dict[str, list[_DatedEntry]] = defaultdict(list)
+    for entry in entries:
+        by_month[entry.month].append(entry)
+    totals = [d for d in dividers if "月" in d.label and not _OF_SEVERAL.search(d.label)]
+    for total in totals:
+        counted = [by_row[row] for row in total.counted if row in by_row]
+        named = _month_in(total.label)
+        if not counted or not (named or _OF_ONE_MONTH.search(total.label)):
+            continue
+        month = _main_month(counted)
+        if odd := [entry for entry in counted if int(entry.month[5:]) != (named or int(month[5:]))]:
+            yield from ((entry, total.row) for entry in odd)
+            continue
+        kinds, inside = {(entry.account, entry.is_income) for entry in counted}, set(counted)
+        lacking = (e for e in by_month[month] if e not in inside and (e.account, e.is_income) in kinds)
+        yield from ((entry, total.row) for entry in lacking)
+
+
+def _main_month(entries: Sequence[_DatedEntry]) -> str:
+    """Return the month of most entries; of two, the later, since entries are booked late and never early."""
+    counts = Counter(entry.month for entry in entries)
+    return max(counts, key=lambda month: (counts[month], month))
+
+
+def _across(entries: Sequence[_DatedEntry], dividers: Sequence[Divider]) -> list[_Misplaced]:
+    """Return the entries that reach over a total or a balance into the month on its other side.
+
+    This needs no words: a section may hold whole months, or a part of one, but not both.
+    """
+    rows = sorted(divider.row for divider in dividers)
+    sections: dict[tuple[str, ...], dict[int, list[_DatedEntry]]] = defaultdict(lambda: defaultdict(list))
+    for entry in entries:
+        sections[entry.account][bisect_left(rows, entry.record.row)].append(entry)
+    return [found for own in sections.values() for found in _shared_months(own, rows)]
+
+
+def _shared_months(
+    sections: Mapping[int, Sequence[_DatedEntry]], rows: Sequence[int]
+) -> Iterator[_Misplaced]:
+    sides = {number: {entry.is_income for entry in entries} for number, entries in sections.items()}
+    # Income and expense that are listed apart each run through all months.
+    is_apart = all(len(own) == 1 for own in sides.values())
+    holders: dict[tuple[str, bool], set[int]] = defaultdict(set)
+    for number, entries in sections.items():
+        for entry in entries:
+            holders[entry.month, is_apart and entry.is_income].add(number)
+    for number, entries in sections.items():
+        if len({entry.month for entry in entries}) > 1:
+            for entry in entries:
+                if others := holders[entry.month, is_apart and entry.is_income] - {number}:
+                    yield entry, rows[number - 1 if min(others) < number else number]

@@ -1,0 +1,157 @@
+"""Gives rows what the total that adds them up calls them: 应付款合计, 现金小计, 二组小计, 青石村小计."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+
+from generator._internal.formats.cells.normalise_label import normalise_label
+from generator._internal.importer.cell_findings import CellFinding
+from generator._internal.importer.recognise.columns.column_plan import TableSetting
+from generator._internal.importer.recognise.filling.group_names import is_place_name
+from generator._internal.importer.recognise.layouts.section_labels import SIDES, VILLAGE, named_by
+from generator._internal.importer.recognise.meanings.debt_sides import side_of_debt
+from generator._internal.importer.recognise.meanings.household_rows import ListRows
+from generator._internal.importer.recognise.meanings.open_meanings import says_unpaid
+from generator._internal.importer.recognise.rows.report_summaries import answer_place
+from generator._internal.importer.recognise.rows.row_records import Subtotal, TableRows
+from generator._internal.importer.recognise.rows.row_words import without_sum_words
+from generator._internal.importer.recognise.split_tables import whole_row_text
+from generator._internal.messages import _
+from generator._internal.model.item import DisclosureItem
+
+
+def name_rows_by_totals(
+    rows: ListRows, reading: TableRows, item: DisclosureItem, setting: TableSetting
+) -> None:
+    """Fill in what each total's label says of its rows; ask where the sheet says otherwise as well."""
+    _TotalNames(rows, reading, item, setting).apply()
+
+
+class _TotalNames:
+    """The records of a table, and the values that they had before any total named them."""
+
+    def __init__(
+        self, rows: ListRows, reading: TableRows, item: DisclosureItem, setting: TableSetting
+    ) -> None:
+        self._rows, self._reading, self._item, self._setting = rows, reading, item, setting
+        self._records = reading.records
+        self._places = {(record.row, record.block): place for place, record in enumerate(self._records)}
+        self._before: dict[str, list[str]] = {}
+        self._named: set[tuple[int, str]] = set()
+
+    def apply(self) -> None:
+        """Take the smallest totals first: 应收款小计 says more than the 债权合计 around it."""
+        ends = []
+        for total in sorted(self._reading.subtotals, key=lambda total: len(total.rows)):
+            places, words = self._places_of(total), total.name
+            if not places:
+                continue
+            name, value = self._meaning(words)
+            if name is None:
+                self._reading.remarks += self._report_unread(total, places, words)
+            elif not any(self._has_own(place, name) for place in places) or value in SIDES.values():
+                self._name(total, places, name, value)
+                ends.append((total, places[-1], name))
+        for total, last, name in ends:
+            if self._runs_on(total, last, name):
+                self._ask(total, _("说这一段完了，下面各行却没有自己的小标题"))
+
+    def _places_of(self, total: Subtotal) -> list[int]:
+        """Return the places of a total's records, with the opening that stands just above them."""
+        places = sorted(
+            self._places[key] for row in total.rows if (key := (row, total.block)) in self._places
+        )
+        has_opening = bool(places) and places[0] > 0 and self._records[places[0] - 1].is_opening
+        return [places[0] - 1, *places] if has_opening else places
+
+    def _meaning(self, words: str) -> tuple[str | None, str]:
+        schema, is_ledger = self._item.schema, "running_balance" in self._item.laws
+        for text in (words, without_sum_words(words)):
+            name, value = named_by(text, schema, self._setting, is_ledger=is_ledger)
+            # In a register, another village may be the other party.
+            if name is not None and (name != VILLAGE or schema.name_of("person")):
+                return name, value
+        group = schema.name_of("group") if schema.name_of("person") else None
+        return (group, words) if group and is_place_name(words) else (None, "")
+
+    def _has_own(self, place: int, name: str) -> bool:
+        """Return whether a row has the value in a cell of its own, which outranks any label."""
+        record = self._records[place]
+        block = self._rows.plan.blocks[record.block]
+        if name == VILLAGE:
+            return block.village_column is not None
+        column = block.column_of(name)
+        is_on_sheet = column is not None and column.index <= block.last
+        return bool(column and is_on_sheet and not self._rows.grid.rows[record.row][column.index].is_blank)
+
+    def _earlier(self, name: str) -> list[str]:
+        """Return each record's value by the titles, headings and rows above it."""
+        if name not in self._before:
+            own = self._setting.village.name if self._setting.village else ""
+            villages = self._rows.plan.villages
+            self._before[name] = [
+                villages.get(record.row, own) if name == VILLAGE else record.cells[name]
+                for record in self._records
+            ]
+        return self._before[name]
+
+    def _name(self, total: Subtotal, places: Sequence[int], name: str, value: str) -> None:
+        before, first = self._earlier(name), places[0]
+        is_headed = bool(before[first]) and (first == 0 or before[first - 1] != before[first])
+        if is_headed and not self._has_own(first, name) and not self._agree(name, before[first], value):
+            self._ask(total, _("和上面的标题写的不一样"))
+            return
+        for place in places:
+            record = self._records[place]
+            is_kept = (place, name) in self._named or self._has_own(place, name)
+            self._named.add((place, name))
+            if name == VILLAGE:
+                if not is_kept and not self._agree(name, before[place], value):
+                    self._rows.plan.villages[record.row] = value
+                    self._records[place] = replace(record, village=value)
+                continue
+            # Whether a kind is on the side that its total names is judged with the headings' sides.
+            told = self._rows.plan.told.setdefault(
+                (record.row, self._rows.plan.blocks[record.block].first), {}
+            )
+            told[name] = value
+            if not is_kept and not self._agree(name, record.cells[name], value):
+                record.cells[name] = value
+
+    def _agree(self, name: str, one: str, other: str) -> bool:
+        if name == VILLAGE and one and (directory := self._setting.directory):
+            return one == other or bool([v for v in directory.villages_called(other) if v.name == one])
+        if {one, other} & set(SIDES.values()):
+            return side_of_debt(one) == side_of_debt(other)
+        return one.removeprefix("第") == other.removeprefix("第")
+
+    def _runs_on(self, total: Subtotal, last: int, name: str) -> bool:
+        """Return whether a heading above reaches past the total that ends its section."""
+        before, below = self._earlier(name), last + 1
+        if below == len(before) or total.row < self._records[last].row or name == VILLAGE:
+            return False
+        record = self._records[below]
+        if record.block != total.block or (below, name) in self._named or self._has_own(below, name):
+            return False
+        has_heading = any(whole_row_text(self._rows.grid, row) for row in range(total.row + 1, record.row))
+        return bool(before[below]) and before[below] == before[last] and not has_heading
+
+    def _report_unread(self, total: Subtotal, places: Sequence[int], words: str) -> Iterator[CellFinding]:
+        """Yield a finding where words that are not understood set some rows apart from the others."""
+        rest, grid = without_sum_words(words), self._rows.grid
+        first = self._records[places[0]].row
+        if says_unpaid(self._item, words):
+            self._ask(total, _("说的像是没有实际收付的钱"))
+        elif len(places) < len(self._records) and total.row not in self._rows.answered:
+            texts = (normalise_label(whole_row_text(grid, row)) for row in (first - 1, first))
+            if not any(rest in text for text in texts):
+                yield self._rows.reporter.remark("sheet-total-words", total.row, total.column)
+
+    def _ask(self, total: Subtotal, doubt: str) -> None:
+        if total.row not in self._rows.answered:
+            reporter = self._rows.reporter
+            cell = answer_place(reporter.sheet, total.row, total.column)
+            self._reading.remarks.append(
+                reporter.remark("sheet-total-name", total.row, total.column, doubt=doubt, cell=cell)
+            )

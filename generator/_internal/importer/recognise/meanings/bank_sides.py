@@ -1,0 +1,117 @@
+"""Decides whether 借 and 贷 are meant as in the village's book or as on a bank's statement."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from generator._internal.formats.cells.header_names import side_in
+from generator._internal.formats.cells.quoting import typed
+from generator._internal.importer.prove.balance_chain import follow_balances
+from generator._internal.importer.recognise.columns.header_rows import TableBlock
+from generator._internal.importer.recognise.columns.map_columns import ColumnPlan
+from generator._internal.importer.recognise.filling.category_words import side_of_account
+from generator._internal.importer.recognise.rows.figure_line import FigureLine, TableFacts
+from generator._internal.importer.recognise.rows.row_answers import RowAnswers
+from generator._internal.importer.recognise.rows.row_records import ReadContext
+from generator._internal.importer.recognise.rows.row_words import side_by_verb
+from generator._internal.importer.recognise.split_tables import SheetTable
+from generator._internal.messages import _
+from generator._internal.model.item import DisclosureItem
+from generator._internal.system.lazy_regex import lazy_regex
+
+_BANK = lazy_regex("交易明细|对账单|账户明细|银行流水|户名|对方账[号户]|交易日期|交易时间|对手|附言|交易渠道")
+_BOOK = lazy_regex("日记账|明细账|现金|凭证|科目")
+
+
+def settle_sides(
+    context: ReadContext,
+    table: SheetTable,
+    plan: ColumnPlan,
+    lines: Sequence[FigureLine],
+    facts: TableFacts,
+    answers: RowAnswers,
+) -> TableBlock | None:
+    """Return the block with income and expense swapped where that is meant; ask where nothing tells.
+
+    The balances decide, but not against both the kind of form and the words of the summaries. Without
+    balances, these two must not disagree.
+    """
+    block = plan.blocks[0]
+    pair = [column for column in block.columns if column.field.name in (facts.sides or ())]
+    if len(pair) != 2 or not all(c.heading[:1] in "借贷" and not side_in(c.heading) for c in pair):
+        return None
+    income = next(column for column in pair if column.field.role == "income")
+    debit, credit = pair if pair[0].heading.startswith("借") else pair[::-1]
+    # Each vote is 1 for the sides as they are mapped, -1 for swapped sides, 0 for no opinion.
+    as_mapped, swapped = (len(follow_balances(lines, facts, sign).moving) for sign in (1, -1))
+    texts = "".join([*table.titles, *table.heading.texts, *plan.around])
+    is_book, bank_signs = (
+        bool(_BOOK.search("".join([*table.titles, *plan.around]))),
+        set(_BANK.findall(texts)),
+    )
+    form = (is_book or bool(_BOOK.search(texts) and len(bank_signs) < 2)) - (
+        not is_book and len(bank_signs) > 1
+    )
+    form *= 1 if income is debit else -1
+    words = _by_words(lines, context.item)
+    subjects = _by_subjects(context, table, lines) if words else 0
+    subjects = subjects if subjects == words else 0
+    is_answered = bool(answers.headings & {column.heading for column in pair})
+    if form == words and form * (as_mapped - swapped) < 0:
+        vote = int(is_answered)  # a deficit without its sign runs like the bank's balance
+    elif as_mapped != swapped:
+        vote = as_mapped - swapped
+    elif form == words != 0:
+        vote = form
+    elif is_answered:
+        vote = 1
+    else:
+        vote = subjects or (0 if form and words else form or words)
+    if not vote and any(line.flow for line in lines):
+        headings = {"debit": typed(debit.heading), "credit": typed(credit.heading)}
+        row = table.heading.row + table.heading.depth - 1
+        context.reading.remarks += [
+            context.reporter.remark("sheet-sides-open", row, column.index, **headings) for column in pair
+        ]
+    if vote >= 0:
+        return None
+    if income is debit and subjects and as_mapped == swapped:
+        context.reading.remarks.append(context.reporter.remark("sheet-subject-sides"))
+    elif income is debit:
+        reason = _("余额") if as_mapped != swapped else _("表的样子和摘要")
+        context.reading.remarks.append(context.reporter.remark("sheet-bank-sides", reason=reason))
+    other = {pair[0].index: pair[1].field, pair[1].index: pair[0].field}
+    columns = tuple(replace(column, field=other.get(column.index, column.field)) for column in block.columns)
+    return replace(block, columns=columns)
+
+
+def _by_subjects(context: ReadContext, table: SheetTable, lines: Sequence[FigureLine]) -> int:
+    """Return 1 or -1 like ``_by_words`` if every entry's 科目 is one of income or costs, and all agree."""
+    places = [label.column for label in table.heading.labels if "科目" in label.text]
+    votes = set()
+    for line in lines:
+        if line.flow and line.worded is None:
+            sides = (side_of_account(context.grid.rows[line.row][place].text) for place in places)
+            side = next(filter(None, sides), "")
+            votes.add(0 if not side else 1 if (line.flow > 0) == (side == "income") else -1)
+    return votes.pop() if len(votes) == 1 else 0
+
+
+def _by_words(lines: Sequence[FigureLine], item: DisclosureItem) -> int:
+    """Return 1 if the summaries speak for the sides as they are, -1 if against them, else 0."""
+    votes = []
+    for line in lines:
+        side = side_by_verb(line.label)
+        if not side:
+            named = [
+                name
+                for name, kinds in item.suggested.items()
+                if any(word in line.label for words in kinds.values() for word in words)
+            ]
+            side = named[0] if len(named) == 1 else ""
+        if side and line.flow and line.worded is None:
+            votes.append(1 if (line.flow > 0) == (side == "income") else -1)
+    lead = sum(votes)
+    # A refund or a misread word may dissent: three of four must agree.
+    return 0 if not votes or 2 * abs(lead) < len(votes) else 1 if lead > 0 else -1

@@ -1,0 +1,116 @@
+"""Keeps a claim of the village from being published as its debt, and a debt as a claim."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Sequence
+
+from generator._internal.importer.cell_findings import CellFinding
+from generator._internal.importer.recognise.layouts.section_labels import SIDES
+from generator._internal.importer.recognise.meanings.household_rows import ListRows
+from generator._internal.importer.recognise.rows.row_records import Record
+from generator._internal.messages import _
+from generator._internal.model.item import Field, TableSchema
+
+_LOAN, _OTHER_CLAIM, _OTHER_PARTY = "借款", "其他债权", "对方"
+_KIND, _TENANT = "种类", "承包方"
+_OWN_BODY = re.compile("(?:村?民?委员?会|居民?委员?会|村?集体|村部)?")
+_IS_CLAIM = {"应收款": True, _OTHER_CLAIM: True, _LOAN: False, "应付款": False, "其他债务": False}
+_SIDE = re.compile("(债权|债务)([人方户]|单位)?")
+_OTHER_SIDE = {"债权": "债务", "债务": "债权"}
+_OF_DIRECTION = re.compile("方向|借.?贷|债权.?债务|应收.?应付|性质")
+_ANY_HEADING = re.compile("")
+_LENT = re.compile(
+    "借给(?!本?村(?!民)|集体)|借出|出借|[借预]支|借走|[欠借]用?本?村(?!民)|[向从找]本?村(?!民).{0,3}借"
+)
+_PARTY = re.compile("(?:欠款|借款|债务|债权|出借|贷款)[人户方]")
+_DEBTOR = re.compile("^(?:欠款|借款|债务)[人户方]$")
+_CREDITOR, _OWING = re.compile("^(?:债权|借出|出借)"), re.compile("^(?:债务|借入|欠款|借款)[人户方单]")
+_DIRECTIONS = {
+    **dict.fromkeys(("借", "借方", "借出", "应收", "债权"), True),
+    **dict.fromkeys(("贷", "贷方", "借入", "应付", "债务"), False),
+}
+
+
+def settle_debt_sides(
+    rows: ListRows, schema: TableSchema, titles: Sequence[str], village: str = ""
+) -> Iterator[CellFinding]:
+    """Make a loan in the section of claims a claim; ask about any other kind that the sheet contradicts."""
+    kind = schema.name_of("category")
+    if kind is None or _OTHER_CLAIM not in schema.field_named(kind).constraints.get("enum", ()):
+        return
+    for record in rows.records:
+        word = record.cells.get(kind, "")
+        if word not in _IS_CLAIM or record.row in rows.answered:
+            continue
+        if village and record.cells.get(_OTHER_PARTY) in (village, "本村"):
+            yield rows.ask("sheet-party-is-village", record, _OTHER_PARTY)
+            continue
+        section = rows.plan.told.get((record.row, rows.plan.blocks[record.block].first), {}).get(kind, "")
+        if word == _LOAN and _IS_CLAIM.get(section):
+            # 借款 is the word for money lent as well as borrowed.
+            word = record.cells[kind] = _OTHER_CLAIM
+            yield rows.ask("sheet-loan-is-claim", record, kind)
+        sides = (*_sides(rows, record, section, titles), *_own_sides(rows, record, village))
+        if source := next((own for own, is_claim in sides if is_claim != _IS_CLAIM[word]), ""):
+            means = _("别人欠村里的") if _IS_CLAIM[word] else _("村里欠别人的")
+            yield rows.ask("sheet-debt-side", record, kind, kind=word, means=means, source=source)
+
+
+def ask_about_tenants(rows: ListRows, village: str) -> Iterator[CellFinding]:
+    """Ask about each contract in which the village itself rents: its rent would be published as income."""
+    for record in rows.records if village else ():
+        tenant = record.cells.get(_TENANT, "").removeprefix(village).removeprefix("本村")
+        is_itself = record.cells.get(_TENANT) and _OWN_BODY.fullmatch(tenant)
+        if is_itself and record.row not in rows.answered:
+            yield rows.ask("sheet-party-is-village", record, _TENANT)
+
+
+def side_of_debt(kind: str) -> str:
+    """Return whether a kind is a claim or a debt of the village, in a word; "" for any other kind."""
+    return "" if kind not in _IS_CLAIM else _("债权") if _IS_CLAIM[kind] else _("债务")
+
+
+def kind_by_side(column: Field, titles: Sequence[str]) -> str:
+    """Return the general kind of claim or debt where the titles name only one side: 债务明细表."""
+    named = [SIDES[side] for side in _sides_named(titles)]
+    return named[0] if len(named) == 1 and named[0] in column.constraints.get("enum", ()) else ""
+
+
+def _sides_named(titles: Sequence[str]) -> list[str]:
+    """Return 债权, 债务 or both, as the titles have them: a list of 债权人 is one of the village's debts."""
+    found = (match for title in titles for match in _SIDE.finditer(title))
+    return sorted({match[1] if not match[2] else _OTHER_SIDE[match[1]] for match in found})
+
+
+def leaves_side_open(kind: str, titles: Sequence[str]) -> bool:
+    """Return whether titles that name a kind do not say who owes: 农户借款明细表."""
+    return kind == _LOAN and not any(word in title for title in titles for word in ("贷款", "银行", "债务"))
+
+
+def _own_sides(rows: ListRows, record: Record, village: str) -> Iterator[tuple[str, bool]]:
+    """Yield each heading under which the village itself stands, and whether that makes it the creditor."""
+    for heading, is_claim in ((_CREDITOR, True), (_OWING, False)):
+        for label, text in rows.texts(record, heading).items():
+            if village and text.startswith((village, "本村")):
+                yield _("这一行的「{word}」").format(word=label.text), is_claim
+
+
+def _sides(rows: ListRows, record: Record, section: str, titles: Sequence[str]) -> Iterator[tuple[str, bool]]:
+    """Yield each part of the sheet that says who owes, and whether it makes the row a claim."""
+    for text in rows.texts(record, _OF_DIRECTION).values():
+        if text in _DIRECTIONS:
+            yield _("这一行的「{word}」").format(word=text), _DIRECTIONS[text]
+    if lent := _LENT.search(" ".join(rows.texts(record, _ANY_HEADING).values())):
+        yield _("这一行的「{word}」").format(word=lent[0]), True
+    debtors = {bool(_DEBTOR.search(label.text)) for label, text in rows.texts(record, _PARTY).items() if text}
+    if debtors == {True}:
+        yield _("表头"), True
+    named = _sides_named(titles)
+    if section in _IS_CLAIM:
+        yield _("上面的小标题"), _IS_CLAIM[section]
+    elif len(named) == 1:
+        yield _("标题"), _DIRECTIONS[named[0]]
+    elif record.block and _KIND in record.added.values():
+        # One answer for the whole sheet cannot say what stands on either side of it.
+        yield from ((_("左右两栏若一边是债权、一边是债务，这一栏"), is_claim) for is_claim in (True, False))

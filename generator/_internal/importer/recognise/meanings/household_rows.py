@@ -1,0 +1,185 @@
+"""Asks about the rows of a list that are not one household each: the pages count rows as households."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from dataclasses import dataclass
+
+from generator._internal.formats.cells.grid import Grid
+from generator._internal.formats.cells.normalise_label import normalise_label
+from generator._internal.importer.cell_findings import CellFinding, FindingFactory
+from generator._internal.importer.recognise.columns.column_plan import ColumnPlan
+from generator._internal.importer.recognise.columns.header_rows import HeadingLabel
+from generator._internal.importer.recognise.rows.report_summaries import answer_place
+from generator._internal.importer.recognise.rows.row_records import Record
+from generator._internal.messages import _
+from generator._internal.model.item import TableSchema
+from generator._internal.privacy.detectors.person_names import SURNAMES
+from generator._internal.system.lazy_regex import lazy_regex
+
+_COUNT = "[0-9一二两三四五六七八九十百]+"
+_MANY = lazy_regex(
+    rf"..等(?:{_COUNT}[户人名家]?|农?户|人)?\)?$|(?<![0-9一])(?!1户|一户){_COUNT}户\)?$|^(?:全[村组]|其[他余它]|各农?户)"
+)
+_OF_COUNT, _SEVERAL = re.compile("户数"), lazy_regex("(?:[2-9]|[1-9][0-9]+)户?")
+_BRACKETED, _BETWEEN_NAMES = lazy_regex("[(（][^)）]*[)）]?"), lazy_regex(r"[、,，/／;；&＆+\s和及与]+")
+_OF_REMARKS = re.compile("备注|说明")
+_SAYS_SEVERAL = lazy_regex("(?<!第)(?:[两二三四五六七八九2-9]|[1-9][0-9])户|同一?户|一家人")
+_GROUP = lazy_regex(rf"(?:.*村)?第?{_COUNT}[社队]|.+(?:组|生产队)")
+_COLLECTIVE = lazy_regex(
+    "集体|[村居]民?委|[村组]部$|本[村组]|经济(?:合作|联合)?社|经联社|机动[地田]|公[用共有]|未[分确承发]|^无主|待定"
+    "|^.{3,}村$|社区$|^村|林场$|[小中]学$|[养敬]老院$"
+)
+_MONEY_ENDING = lazy_regex("[金额余息存支项税出入]$")
+_MONEY_WORD = lazy_regex("..[费款]$|^(?:余[额款]|利息|[结节剩]余)")
+_OF_HOUSEHOLD = re.compile("^(?:家庭|低保|农)?户编?号")
+_OF_KINSHIP = re.compile("关系|称谓|成员身份")
+# Who fetched the money, or looks after the person, is no row of the list.
+_OF_A_PROXY = lazy_regex("代|领[取款]|监护|联系|照料|干部|持卡|开户")
+_KIN = lazy_regex("配偶|[夫妻子女儿媳婿孙父母兄弟姐妹]|成员|家属")
+_IDENTIFIES = re.compile("身份证|证件号|[账帐卡折]号|一[卡折]通|户号|户编[号码]")
+_MASKED = lazy_regex("[*×]|某$")
+# These are paid to a person, whoever heads the household.
+_PERSONAL_SCHEMES = ("elderly",)
+
+
+@dataclass(frozen=True, slots=True)
+class ListRows:
+    """The records of a list with the sheet they are from; the clerk has confirmed those ``answered``."""
+
+    grid: Grid
+    labels: Sequence[HeadingLabel]
+    plan: ColumnPlan
+    records: Sequence[Record]
+    answered: Collection[int]
+    reporter: FindingFactory
+
+    def texts(self, record: Record, heading: re.Pattern[str]) -> dict[HeadingLabel, str]:
+        """Return what the sheet says of a record under each heading that matches."""
+        block, cells = self.plan.blocks[record.block], self.grid.rows[record.row]
+        own = (label for label in self.labels if block.first <= label.column <= block.last)
+        return {
+            label: normalise_label(cells[label.column].text) for label in own if heading.search(label.text)
+        }
+
+    def ask(self, code: str, record: Record, name: str, **facts: object) -> CellFinding:
+        """Return a question at a record's cell in the column ``name``, or at its first if that was added."""
+        block = self.plan.blocks[record.block]
+        column = block.column_of(name)
+        place = column.index if column is not None and column.index <= block.last else block.first
+        cell = answer_place(self.reporter.sheet, record.row, place)
+        return self.reporter.remark(code, record.row, place, under=None, cell=cell, **facts)
+
+
+def ask_about_households(rows: ListRows, schema: TableSchema, scheme: str) -> list[CellFinding]:
+    """Return a question for the members of families, for each row of many, and for each repeated name."""
+    person = schema.name_of("person")
+    if person is None or schema.name_of("amount") is None:
+        return []
+    measure = schema.name_of("measure") or ""
+    members = [r for r in rows.records if r.cells.get(measure) != "人" and _is_member(rows, r)]
+    if scheme in _PERSONAL_SCHEMES or any(record.row in rows.answered for record in members):
+        members = []
+    doubts = dict(_repeated(rows, schema, person))
+    doubts |= {} if scheme in _PERSONAL_SCHEMES else dict(_of_one_household(rows, schema))
+    groups = []
+    is_numbered = 2 * sum(_has_number(rows, record) for record in rows.records) > len(rows.records)
+    for record in rows.records:
+        name = normalise_label(record.cells.get(person, ""))
+        if _GROUP.fullmatch(name):
+            groups.append(record)
+        elif _COLLECTIVE.search(name):
+            doubts[_place(record)] = _("这一行写的是集体，不是农户")
+        elif _is_no_person(name, lacks_number=is_numbered and not _has_number(rows, record)):
+            doubts[_place(record)] = _("这一行写的不像是人名")
+        elif _is_of_several(rows, record, person):
+            doubts[record.row, record.block] = _("这一行写的像是好几户")
+    if members:
+        doubts = {
+            _place(members[0]): _("这一行是户主的家人（这样的共 {count} 行）").format(count=len(members))
+        }
+    if groups and not any(record.row in rows.answered for record in groups):
+        doubts = {key: doubt for key, doubt in doubts.items() if key not in set(map(_place, groups))}
+        doubts[_place(groups[0])] = _("这一行写的是组，不是户主（这样的共 {count} 行）").format(
+            count=len(groups)
+        )
+    return [
+        rows.ask("sheet-not-household", record, person, doubt=doubts[_place(record)])
+        for record in rows.records
+        if _place(record) in doubts and record.row not in rows.answered
+    ]
+
+
+def _place(record: Record) -> tuple[int, int]:
+    return record.row, record.block
+
+
+def _has_number(rows: ListRows, record: Record) -> bool:
+    cells = rows.grid.rows[record.row]
+    return any(not cells[place].is_blank for place in rows.plan.blocks[record.block].serials)
+
+
+def _is_no_person(name: str, *, lacks_number: bool) -> bool:
+    """Return whether a row names money and no person: 工作经费, 结余. A rare surname alone is no sign."""
+    words = _BRACKETED.sub("", name)
+    if not words or "某" in words:
+        return False
+    signs = (lacks_number, words[:1] not in SURNAMES, _MONEY_ENDING.search(words) is not None)
+    return sum(signs) > 1 or _MONEY_WORD.search(words) is not None
+
+
+def _is_of_several(rows: ListRows, record: Record, person: str) -> bool:
+    """Return whether a row stands for several households, by its name, a count or a remark."""
+    # The record has lost the space between two names.
+    column = rows.plan.blocks[record.block].column_of(person)
+    cells = rows.grid.rows[record.row]
+    name = cells[column.index].text if column and column.index < len(cells) else record.cells.get(person, "")
+    names = _BETWEEN_NAMES.split(_BRACKETED.sub("", name).strip())
+    return bool(
+        sum(len(one) > 1 for one in names) > 1
+        or _MANY.search(normalise_label(name))
+        or any(map(_SEVERAL.fullmatch, rows.texts(record, _OF_COUNT).values()))
+        or any(map(_SAYS_SEVERAL.search, rows.texts(record, _OF_REMARKS).values()))
+    )
+
+
+def _is_member(rows: ListRows, record: Record) -> bool:
+    texts = rows.texts(record, _OF_KINSHIP)
+    return any(_KIN.search(text) for label, text in texts.items() if not _OF_A_PROXY.search(label.text))
+
+
+def _repeated(rows: ListRows, schema: TableSchema, person: str) -> Iterator[tuple[tuple[int, int], str]]:
+    """Yield each row that repeats the name of an earlier one, unless the sheet tells the two apart."""
+    apart = [name for role in ("group", "category") if (name := schema.name_of(role))]
+    seen: dict[tuple[str, ...], list[Record]] = {}
+    for record in rows.records:
+        name = _BRACKETED.sub("", normalise_label(record.cells.get(person, "")))
+        if not name or _MASKED.search(name):
+            continue
+        village = record.village or rows.plan.villages.get(record.row, "")
+        earlier = seen.setdefault((name, village, *(record.cells.get(own, "") for own in apart)), [])
+        numbers = rows.texts(record, _IDENTIFIES) if earlier else {}
+        same = next((r for r in earlier if not _differ(numbers, rows.texts(r, _IDENTIFIES))), None)
+        if same is None:
+            earlier.append(record)
+        else:
+            yield _place(record), _("这一行和第 {line} 行是同一个姓名").format(line=same.row + 1)
+
+
+def _of_one_household(rows: ListRows, schema: TableSchema) -> Iterator[tuple[tuple[int, int], str]]:
+    """Yield each row that repeats the number of a household in its group."""
+    group, measure = (schema.name_of(role) or "" for role in ("group", "measure"))
+    first: dict[tuple[str, ...], Record] = {}
+    for record in rows.records:
+        number = "".join(rows.texts(record, _OF_HOUSEHOLD).values())
+        if number and not _MASKED.search(number) and record.cells.get(measure) != "人":
+            village = record.village or rows.plan.villages.get(record.row, "")
+            earlier = first.setdefault((number, village, record.cells.get(group, "")), record)
+            if earlier is not record:
+                yield _place(record), _("这一行和第 {line} 行是同一个户号").format(line=earlier.row + 1)
+
+
+def _differ(one: Mapping[HeadingLabel, str], other: Mapping[HeadingLabel, str]) -> bool:
+    pairs = [pair for pair in zip(one.values(), other.values(), strict=False) if all(pair)]
+    return bool(pairs) and all(left != right for left, right in pairs)

@@ -1,0 +1,102 @@
+"""Asks about rows whose remark says that they are gone, or that their figure means something else."""
+
+from __future__ import annotations
+
+from decimal import Decimal
+
+from generator._internal.importer.recognise.columns.column_plan import BlockDraft
+from generator._internal.importer.recognise.columns.header_rows import HeadingLabel
+from generator._internal.system.lazy_regex import lazy_regex
+
+REMARKS = ("备注", "说明")
+# 租金已付清 and 部分已出售 leave the row in the register.
+_GONE = lazy_regex(
+    r"(?:^|[,;。(]|[年月日])((?:已经?)?(?:全部|提前)?(?:出售|[变拍]卖|卖[掉出给]|报废|处置|核销|下账|解除|终止|拆除|[丢灭]失|被盗|划[转拨]给)"
+    r"|已经?(?:全部)?(?:[还收]清|收回|调出|征[收用]|被征))(?![^,;。]*[0-9](?:元|万|台|亩))"
+)
+_NO_LONGER_OWED = lazy_regex(
+    "(已经?(?:全[部额])?[归偿支]?[还付收交缴结免核抵]|[还付结两]清|[付收]讫|放弃|不[用再需必][还付交要]|[豁减]免|免[除去])"
+)
+_OF_A_PART = lazy_regex("[0-9](?:元|万|千|$|[,;。)])|部分|一半|息|[余剩尚]|[未没拟待应]|前|计划")
+_POINTS_AT_FIGURE = lazy_regex(
+    "(?:^|[,;。(])((?:此|该|所[填列]|表[中内列])?(?:数[额字据]?|金额|面积|租金)[均都]?[为系是指]|此[为系是])"
+)
+_COUNTED_OTHERWISE = lazy_regex(
+    "半年|[0-9两二三四五六七八九十]个?[年月季]|[每单全]|月|季|累计|[万千美港][元币]|预[计算估]|[估暂]|[应欠]"
+)
+_RENT_OF_SPAN = lazy_regex(
+    "((?:(?<![上下])半年|(?<![0-9〇零二])(?:[两二三四五六七八九十2-9]|[1-9][0-9])个?[年月]|(?<![0-9一二三四])(?:每?月|每?季度?))"
+    "(?:的?(?:租金?|承包[费金款])|共计?|合计|总[额价共])):?([0-9.]*)(?![付交缴收])"
+)
+_MONEY = lazy_regex(
+    r"(?:(?<=[付欠收还发退扣余剩了])|(?<![0-9.])(?=[0-9.]+[万千元块]))([0-9]+(?:\.[0-9]+)?)([万千]?)(?:元|块)?"
+    r"(?![0-9.]*[年月日号户人个笔次期季批亩台斤吨%瓦米方])"
+)
+_FACTORS = {"万": 10_000, "千": 1000}
+_INCLUDED = lazy_regex("(?:(?<!不)含|包括|其中|已扣|押金|保证金|利息|全年|最[大小多少高低])[^,;。]*$")
+_REMAINDER, _RATE = (
+    lazy_regex("[余尚剩末]|[还仍下]欠|未[还付收]"),
+    lazy_regex("[每/×*]|[月年]租|标准|单价|按"),
+)
+
+
+def report_remarks(draft: BlockDraft, label: HeadingLabel) -> None:
+    """Report each row with a figure that the remark under ``label`` calls gone, or gives another meaning."""
+    closing = draft.in_role("closing")
+    fields = {own.index: own.field for own in draft.columns if own.field.unit in ("元", "亩")}
+    figured = [own for own in draft.labels if own.column in fields and closing in (None, own)]
+    rents = [draft.cells.figures(own) for own in figured if fields[own.column].name.startswith("年租")]
+    is_register = not draft.is_of_payments and not draft.vocabulary.sides
+    for row, text in draft.cells.texts(label).items():
+        if row in draft.setting.answered or not any(draft.cells.figures(own).get(row) for own in figured):
+            continue
+        is_owed = closing is not None and not _OF_A_PART.search(text)
+        if is_register and (gone := _GONE.search(text) or (is_owed and _NO_LONGER_OWED.search(text))):
+            _ask(draft, "sheet-row-ended", row, label, gone[1])
+        elif word := _other_rent(text, [own.get(row) for own in rents]) or _other_meaning(draft, text):
+            _ask(draft, "sheet-remark-meaning", row, label, word)
+        elif (closing or draft.vocabulary.sides) and (stray := _stray_sum(draft, row, text)):
+            # What is owed changes with every payment; in a ledger a remark's sum is seldom the row's own.
+            if closing is not None:
+                _ask(draft, "sheet-remark-meaning", row, label, stray)
+            elif not any(r.finding.place.line == row + 1 and r.finding.is_error for r in draft.plan.remarks):
+                draft.plan.remarks.append(
+                    draft.reporter.remark("sheet-remark-sum", row, label.column, sum=stray)
+                )
+
+
+def _stray_sum(draft: BlockDraft, row: int, text: str) -> str:
+    """Return a remark's last sum of money, unless one of its sums is a figure of the row, or a rate of it."""
+    found = [match for match in _MONEY.finditer(text) if not _INCLUDED.search(text, 0, match.start())]
+    if not found:
+        return ""
+    figures = [figure for own in draft.labels if (figure := draft.cells.figures(own).get(row))]
+    closing = draft.in_role("closing")
+    if closing is not None and _REMAINDER.search(closing.text):
+        found = [match for match in found if _REMAINDER.search(text, 0, match.start())]
+    for match in found:
+        amount = Decimal(match[1]) * _FACTORS.get(match[2], 1)
+        is_rate = closing is None and bool(_RATE.search(text))
+        if is_rate or any(amount == abs(figure) for figure in figures):
+            return ""
+    return found[-1][0] if found else ""
+
+
+def _other_rent(text: str, rents: list[Decimal | None]) -> str:
+    """Return 半年租金 or 月租, unless another figure follows: 月租1000 only explains a rent of 12000."""
+    match = _RENT_OF_SPAN.search(text) if rents else None
+    figure = match[2].strip(".") if match else ""
+    is_of_rent = match and (not figure.replace(".", "", 1).isdigit() or Decimal(figure) in rents)
+    return match[1] if match and is_of_rent else ""
+
+
+def _other_meaning(draft: BlockDraft, text: str) -> str:
+    """Return the word by which 此为… or 金额系… counts a figure otherwise, in any table but a ledger."""
+    points = None if draft.vocabulary.sides else _POINTS_AT_FIGURE.search(text)
+    counted = _COUNTED_OTHERWISE.search(text, points.end()) if points else None
+    return f"{points[1]}…{counted[0]}" if points and counted else ""
+
+
+def _ask(draft: BlockDraft, code: str, row: int, label: HeadingLabel, state: str) -> None:
+    cell = draft.answer_place(row, label)
+    draft.plan.remarks.append(draft.reporter.remark(code, row, label.column, state=state, cell=cell))

@@ -1,0 +1,271 @@
+"""Splits the records of a sheet's table into drafts, one for each village and period."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field
+from datetime import date
+from decimal import Decimal
+
+from generator._internal.formats.cells.header_names import digits_asked, is_serial
+from generator._internal.formats.cells.normalise_label import normalise_label
+from generator._internal.importer.cell_findings import CellFinding, FindingFactory, SkippedCells
+from generator._internal.importer.prove.claim import Claim
+from generator._internal.importer.recognise.columns.added_columns import AddedColumns
+from generator._internal.importer.recognise.columns.contract_terms import WORDS
+from generator._internal.importer.recognise.columns.map_columns import ColumnPlan
+from generator._internal.importer.recognise.filling.number_records import (
+    is_numbered_by_section,
+    numbered_records,
+)
+from generator._internal.importer.recognise.footers import Footer
+from generator._internal.importer.recognise.identity.table_identity import (
+    CountyIndex,
+    GivenIdentity,
+    TableTime,
+)
+from generator._internal.importer.recognise.rows.row_records import Record, TableRows
+from generator._internal.importer.recognise.rows.row_words import Role
+from generator._internal.model.item import DisclosureItem, Field, TableSchema
+from generator._internal.model.period import Period
+from generator._internal.model.village import Village
+
+# Returns the rows up to a period, oldest first, given village, item and period.
+EarlierRows = Callable[[Village, DisclosureItem, Period], Sequence[Mapping[str, str]]]
+
+
+@dataclass(frozen=True, slots=True)
+class ParsedTable:
+    """The draft of one record file; it is not written while ``remarks`` holds an error.
+
+    ``columns`` gives each field's sheet column, from 0, for each block; ``added`` are the columns that the
+    sheet lacks. ``opening`` is the balance brought forward that a title states. ``parts`` are the file and
+    sheet of each joined table. A draft that ``says_nothing`` has no records and becomes only a register line.
+    ``claims`` and ``ends_early`` are those of ``TableRows``; ``unit`` is the sheet's unless it is 元.
+    ``names`` are its titles and the names of its sheet and file.
+    """
+
+    sheet: str
+    item: DisclosureItem
+    village: Village
+    period: Period
+    slug: str
+    records: tuple[Record, ...]
+    columns: tuple[Mapping[str, int], ...]
+    footer: Footer = field(default_factory=Footer)
+    remarks: tuple[CellFinding, ...] = ()
+    skipped: tuple[SkippedCells, ...] = ()
+    added: tuple[AddedColumns, ...] = ()
+    opening: Decimal | None = None
+    parts: tuple[tuple[str, str], ...] = ()
+    says_nothing: bool = False
+    claims: tuple[Claim, ...] = ()
+    ends_early: int | None = None
+    unit: str = ""
+    names: tuple[str, ...] = ()
+
+    @property
+    def stem(self) -> str:
+        """Return the name of the file without its suffix."""
+        return f"{self.period.text}--{self.slug}" if self.slug else self.period.text
+
+    @property
+    def is_sound(self) -> bool:
+        """Return whether the draft has no errors and may be written."""
+        return not any(remark.finding.is_error for remark in self.remarks)
+
+    @property
+    def rows(self) -> list[tuple[str, ...]]:
+        """Return the cells of each record in the schema's order."""
+        names = [column.name for column in self.item.schema.fields]
+        return [tuple(record.cells[name] for name in names) for record in self.records]
+
+
+@dataclass(frozen=True, slots=True)
+class TableContext:
+    """The identity of a table, the row of its heading, and the opening and the unit that it states."""
+
+    item: DisclosureItem
+    village: Village | None
+    time: TableTime
+    slug: str
+    heading: int = 0
+    opening: Decimal | None = None
+    unit: str = ""
+    names: tuple[str, ...] = ()
+
+
+def drafts_of(
+    reading: TableRows,
+    plan: ColumnPlan,
+    origin: TableContext,
+    county_index: CountyIndex,
+    given: GivenIdentity,
+    reporter: FindingFactory,
+    earlier: EarlierRows = lambda village, item, period: (),
+) -> Iterator[ParsedTable]:
+    """Yield a draft for each village and period among the records of one table."""
+    places = tuple(
+        {column.field.name: column.index for column in block.columns if column.shared != WORDS}
+        for block in plan.blocks
+    )
+    remarks = list(reading.remarks)
+    groups: dict[tuple[str, str], list[Record]] = {}
+    villages: dict[str, Village] = {}
+    periods: dict[str, Period] = {}
+    for record in reading.records:
+        village = _village(record, plan, origin, county_index, given, reporter, remarks)
+        period = origin.time.period or _period(record, plan, origin, reporter, remarks)
+        if village is not None and period is not None:
+            villages[village.slug], periods[period.text] = village, period
+            groups.setdefault((village.slug, period.text), []).append(record)
+    if len(periods) > 1 or (origin.time.period is None and periods):
+        titles = "、".join(periods[text].title for text in sorted(periods))
+        remarks.append(reporter.remark("sheet-by-dates", periods=titles))
+    says_nothing = reading.says_nothing and not reading.records
+    if not groups:
+        if not says_nothing and not any(remark.finding.is_error for remark in remarks):
+            remarks.append(reporter.remark("rows-missing"))
+        if origin.village is not None and origin.time.period is not None:
+            groups[origin.village.slug, origin.time.period.text] = []
+            villages[origin.village.slug] = origin.village
+            periods[origin.time.period.text] = origin.time.period
+    numbered = _column_to_number(plan, reading.records, origin.item.schema)
+    if numbered is not None:
+        code = "sheet-renumbered" if digits_asked(numbered) else "sheet-numbers-open"
+        code = "sheet-numbered" if plan.numbered is not None else code
+        remarks.append(reporter.remark(code, column=numbered.name))
+    shared = tuple(remarks)
+    for number, ((slug, text), records) in enumerate(groups.items()):
+        group = records
+        if numbered is not None:
+            rows = earlier(villages[slug], origin.item, periods[text])
+            group = list(numbered_records(group, numbered, origin.item.schema, periods[text], rows))
+        yield ParsedTable(
+            sheet=reporter.sheet,
+            item=origin.item,
+            village=villages[slug],
+            period=periods[text],
+            slug=origin.slug,
+            records=tuple(group),
+            columns=places,
+            footer=reading.footer,
+            remarks=shared,
+            skipped=tuple(reading.skipped) if number == 0 else (),
+            added=_added(plan, origin, reporter),
+            opening=origin.opening if number == 0 else None,
+            says_nothing=says_nothing,
+            claims=_claims(reading.claims, group, is_first=number == 0, is_last=number == len(groups) - 1),
+            ends_early=reading.ends_early,
+            unit=origin.unit,
+            names=origin.names,
+        )
+    if not groups:
+        raise NoDraftError(shared, tuple(reading.skipped))
+
+
+def _claims(
+    claims: Sequence[Claim], records: Sequence[Record], *, is_first: bool, is_last: bool
+) -> tuple[Claim, ...]:
+    """Return the claims that speak of ``records``, one of the periods into which a table is split."""
+    rows = {record.row for record in records}
+    return tuple(
+        claim
+        for claim in claims
+        if (
+            claim.after in rows
+            if claim.after is not None
+            else is_first
+            if claim.role is Role.OPENING
+            else is_last
+        )
+    )
+
+
+def _added(plan: ColumnPlan, origin: TableContext, reporter: FindingFactory) -> tuple[AddedColumns, ...]:
+    if not plan.added:
+        return ()
+    return (AddedColumns(reporter.file, reporter.sheet, origin.heading, plan.added),)
+
+
+class NoDraftError(Exception):
+    """A table gave no draft; carries its findings and skipped rows."""
+
+    def __init__(self, remarks: Sequence[CellFinding], skipped: Sequence[SkippedCells]) -> None:
+        super().__init__()
+        self.remarks, self.skipped = remarks, skipped
+
+
+def _village(
+    record: Record,
+    plan: ColumnPlan,
+    origin: TableContext,
+    county_index: CountyIndex,
+    given: GivenIdentity,
+    reporter: FindingFactory,
+    remarks: list[CellFinding],
+) -> Village | None:
+    column = plan.blocks[record.block].village_column
+    text = record.village or plan.villages.get(record.row, "")
+    is_own = origin.village is not None and origin.village.kind in origin.item.applies_to
+    if column is None and not text and (is_own or not plan.villages):
+        return origin.village
+    name = normalise_label(text)
+    found = county_index.villages_called(name)
+    if len(found) != 1:
+        code = "sheet-village-unknown" if name else "sheet-village-absent"
+        remarks.append(reporter.remark(code, record.row, column, name=reporter.village(text)))
+        return None
+    if found[0].kind not in origin.item.applies_to:
+        facts = {"village": found[0].name, "item": origin.item.title}
+        remarks.append(reporter.remark("item-not-applicable", record.row, column, **facts))
+        return None
+    if given.village is not None and found[0] != given.village:
+        facts = {"one": given.village.name, "other": found[0].name}
+        remarks.append(reporter.remark("sheet-village-conflict", record.row, column, **facts))
+        return None
+    return found[0]
+
+
+def date_field(item: DisclosureItem) -> Field | None:
+    """Return the column that dates a record, or None; a due date does not count."""
+    due = {rule["due"] for rule in item.laws.get("ageing", {}).get("rules", ())}
+    days = [column for column in item.schema.fields if column.type == "date" and column.name not in due]
+    return next((c for c in days if c.role == "date"), days[0] if len(days) == 1 else None)
+
+
+def _period(
+    record: Record,
+    plan: ColumnPlan,
+    origin: TableContext,
+    reporter: FindingFactory,
+    remarks: list[CellFinding],
+) -> Period | None:
+    column, kind = date_field(origin.item), origin.item.period_kind
+    assert column is not None  # the caller has refused tables without a time and without dates
+    assert kind is not None
+    text = record.cells.get(column.name, "")
+    place = next((c.index for c in plan.blocks[record.block].columns if c.field is column), None)
+    if not text:
+        if not any(remark.finding.place.line == record.row + 1 for remark in remarks):
+            remarks.append(reporter.remark("sheet-period-row", record.row, place, under=column.name))
+        return None
+    day = date.fromisoformat(text)
+    span = origin.time.span
+    if span is not None and not span[0] <= day <= span[1]:
+        facts = {"first": span[0].isoformat(), "last": span[1].isoformat()}
+        remarks.append(reporter.remark("sheet-date-outside", record.row, place, under=column.name, **facts))
+        return None
+    return Period.holding(day, kind)
+
+
+def _column_to_number(plan: ColumnPlan, records: Sequence[Record], schema: TableSchema) -> Field | None:
+    """Return the column of running numbers if the sheet lacks it, leaves gaps or begins again at 1."""
+    if plan.numbered is not None and records:
+        return plan.numbered
+    key = next((column for column in schema.fields if schema.primary_key == (column.name,)), None)
+    serial = key if key is not None and is_serial(key) else plan.serial
+    if serial is None or not records:
+        return None
+    has_gaps = any(not record.cells[serial.name] for record in records)
+    return serial if has_gaps or is_numbered_by_section(records, serial, schema) else None

@@ -1,0 +1,192 @@
+"""Turns a clerk's workbook into draft tables, with a finding for everything that is unclear."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import Any
+
+from generator._internal.formats.cells.grid import Grid, Workbook
+from generator._internal.formats.cells.header_names import Vocabulary, side_in
+from generator._internal.importer.account.cell_fates import Fate, account_for, whole_sheet
+from generator._internal.importer.account.hidden_cells import hidden_parts
+from generator._internal.importer.cell_findings import FindingFactory, SkippedCells
+from generator._internal.importer.read.open_file import holds_anything
+from generator._internal.importer.recognise.columns.header_rows import find_headings
+from generator._internal.importer.recognise.draft_table import RecognisedWorkbook, draft_table, rows_of
+from generator._internal.importer.recognise.identity.mixed_tables import mixed_columns
+from generator._internal.importer.recognise.identity.recognise_item import (
+    TITLE_ROWS,
+    likely_items,
+    recognise_item,
+)
+from generator._internal.importer.recognise.identity.table_identity import (
+    CountyIndex,
+    GivenIdentity,
+    UnidentifiedTableError,
+    item_of,
+    said_of,
+    time_of,
+    village_of,
+    villages_in,
+)
+from generator._internal.importer.recognise.identity.table_period import require_kind
+from generator._internal.importer.recognise.import_context import ImportContext, SheetContext
+from generator._internal.importer.recognise.layouts.digit_columns import with_joined_digits
+from generator._internal.importer.recognise.parsed_table import ParsedTable
+from generator._internal.importer.recognise.skipped_sheets import reason_to_pass, row_of_nothing
+from generator._internal.importer.recognise.split_tables import cut_tables, row_texts
+from generator._internal.messages import _
+from generator._internal.model.village import Village
+from generator._internal.system.lazy_regex import lazy_regex
+
+__all__ = ["RecognisedWorkbook", "recognise_tables"]
+_HEADING_CELLS = 4
+_LABEL_OR_DATE = lazy_regex("[0-9:：]|(?:村|社区|委会|委员会|合作社)$")
+
+
+def recognise_tables(book: Workbook, given: GivenIdentity, context: ImportContext) -> RecognisedWorkbook:
+    """Return the drafts in ``book``."""
+    result = RecognisedWorkbook()
+    names = [grid.name for grid in book.grids]
+    if given.sheet and given.sheet not in names:
+        reporter = FindingFactory(book.file, given.sheet, context.hides)
+        result.remarks.append(reporter.remark("sheet-absent", names="、".join(names)))
+        return result
+    for grid in book.grids:
+        reporter = FindingFactory(book.file, grid.name, context.hides)
+        why = reason_to_pass(book, grid, given)
+        if why:
+            result.skipped.append(SkippedCells(grid.name, None, None, why))
+            result.account += whole_sheet(grid, Fate.LEFT_OUT, why)
+            if grid.is_hidden and not given.sheet and holds_anything(grid):
+                result.remarks.append(reporter.remark("sheet-hidden"))
+            continue
+        result.remarks.extend(hidden_parts(grid, reporter))
+        accounted = len(result.account)
+        _recognise_sheet(with_joined_digits(grid), SheetContext(book.file, given, context, reporter), result)
+        if len(result.account) == accounted:
+            result.account += whole_sheet(grid, Fate.OPEN)
+    return result
+
+
+def _recognise_sheet(grid: Grid, sheet: SheetContext, result: RecognisedWorkbook) -> None:
+    county_index = sheet.context.directory
+    opening = _opening_texts(grid)
+    village = _village_so_far(sheet, opening, grid)
+    try:
+        name, slug = _item(sheet, opening, grid, village)
+    except UnidentifiedTableError as error:
+        likely = "、".join(likely_items(county_index, grid, village)) or _("看不出来")
+        facts: dict[str, Any] = {"items": likely, **error.facts}
+        result.remarks.append(sheet.reporter.remark(error.code, **facts))
+        return
+    latest = county_index.items[name][-1]
+    if latest.is_document:
+        result.remarks.append(sheet.reporter.remark("sheet-item-document", item=latest.title))
+        return
+    confirmed = sheet.context.confirmed(village, name)
+    vocabulary = Vocabulary(latest.schema, confirmed.columns, of_persons=latest.is_private)
+    headings = find_headings(grid, vocabulary)
+    if mixed := mixed_columns(grid, headings, vocabulary, sheet.reporter):
+        result.remarks.extend(mixed)
+        return
+    if not headings and (row := row_of_nothing(grid)) is not None:
+        try:
+            result.drafts.append(_empty_period(grid, row, (name, slug), village, sheet))
+            result.account += account_for(grid, range(len(grid.rows)), {}, result.drafts[-1].skipped)
+        except UnidentifiedTableError as error:
+            missing: dict[str, Any] = error.facts
+            result.remarks.append(sheet.reporter.remark(error.code, row, **missing))
+        return
+    if not headings:
+        names = "、".join(column.name for column in latest.schema.filled_in)
+        result.remarks.append(sheet.reporter.remark("sheet-header-absent", item=latest.title, columns=names))
+        return
+    tables = cut_tables(grid, headings, lambda before, now: _starts_table(county_index, before, now))
+    if any(row in grid.noted_rows for table in tables for row in table.rows):
+        result.remarks.append(sheet.reporter.remark("sheet-notes"))
+    for table in tables:
+        try:
+            draft_table(grid, table, tables, (name, slug), sheet, result)
+        except UnidentifiedTableError as error:
+            row = table.heading.row if len(tables) > 1 else None
+            unplaced: dict[str, Any] = error.facts
+            result.remarks.append(sheet.reporter.remark(error.code, row, **unplaced))
+            result.account += account_for(grid, rows_of(table), {}, ())
+
+
+def _empty_period(
+    grid: Grid, row: int, place: tuple[str, str], village: Village | None, sheet: SheetContext
+) -> ParsedTable:
+    """Return the empty draft of a sheet that has no table and declares 本期无."""
+    item = sheet.context.directory.items[place[0]][-1]
+    titles = [text for above in range(row) for text in row_texts(grid, above)]
+    name_dates = [said_of(grid.name), said_of(sheet.stem, sheet.name)]
+    time = time_of(item, sheet.asked, [said_of(text) for text in titles], name_dates)
+    require_kind(item, time)
+    if village is None:
+        village = village_of(sheet.context.directory, sheet.asked, [" ".join(titles), grid.name, sheet.stem])
+    if time.period is None:
+        raise UnidentifiedTableError("sheet-header-absent", item=item.title, columns="")
+    skipped = [
+        SkippedCells(
+            grid.name, number + 1, None, _("标题") if number < row else _("写明本期无"), is_understood=True
+        )
+        for number in range(len(grid.rows))
+        if row_texts(grid, number)
+    ]
+    return ParsedTable(
+        grid.name, item, village, time.period, place[1], (), (), skipped=tuple(skipped), says_nothing=True
+    )
+
+
+def _item(
+    sheet: SheetContext, opening: Sequence[str], grid: Grid, village: Village | None
+) -> tuple[str, str]:
+    county_index, given = sheet.context.directory, sheet.asked
+    if given.item:
+        try:
+            name, slug = item_of(county_index, [*opening, grid.name, sheet.stem])
+        except UnidentifiedTableError:
+            name, slug = given.item, ""
+        title_slug = slug if name == given.item else ""
+        return given.item, given.slug or title_slug or sheet.name.slug
+    if sheet.name.item:
+        return sheet.name.item, given.slug or sheet.name.slug
+    name, slug = recognise_item(county_index, [*opening, grid.name, sheet.stem], grid, village)
+    return name, given.slug or slug
+
+
+def _opening_texts(grid: Grid) -> list[str]:
+    """Return the texts above the first row that is wide enough to be a heading."""
+    texts: list[str] = []
+    for row in range(min(len(grid.rows), TITLE_ROWS)):
+        found = row_texts(grid, row)
+        # A narrow heading has words alone; a title of three cells has a label or a date among them.
+        is_narrow = len(set(found)) == _HEADING_CELLS - 1 and not any(map(_LABEL_OR_DATE.search, found))
+        if len(set(found)) >= _HEADING_CELLS or (is_narrow and row > 0 and texts):
+            break
+        texts.extend(found)
+    return texts
+
+
+def _village_so_far(sheet: SheetContext, opening: Sequence[str], grid: Grid) -> Village | None:
+    try:
+        return village_of(sheet.context.directory, sheet.asked, [" ".join(opening), grid.name, sheet.stem])
+    except UnidentifiedTableError:
+        return sheet.asked.village
+
+
+def _starts_table(county_index: CountyIndex, before: Sequence[str], now: Sequence[str]) -> bool:
+    """Return whether titles that come later state another time, village or side than those before."""
+    if not now or list(now) == list(before):
+        return False
+    # 二、支出 above the same heading starts the table of expenses.
+    if {side for text in now if (side := side_in(text))} - {side_in(text) for text in before}:
+        return True
+    earlier, later = ([said_of(text) for text in texts] for texts in (before, now))
+    stated = {(mention.spans, mention.parts) for mention in later if mention.spans or mention.parts}
+    stated_before = {(mention.spans, mention.parts) for mention in earlier if mention.spans or mention.parts}
+    villages = {village.slug for village in villages_in(county_index, " ".join(now))}
+    villages_before = {village.slug for village in villages_in(county_index, " ".join(before))}
+    return bool(stated - stated_before) or bool(villages - villages_before)

@@ -1,0 +1,85 @@
+"""A row of a table as arithmetic sees it: its figures, and the signs of what it is."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from decimal import Decimal
+from enum import IntEnum
+
+from generator._internal.importer.recognise.rows.row_words import Role
+
+# Sums that a ledger's total may state besides its columns: income less expense, and both added up.
+NET, GROSS = "net", "gross"
+Amounts = Mapping[str, Decimal]
+
+
+class Likeness(IntEnum):
+    """How much a row looks like an entry."""
+
+    NONE = 0
+    WORDS = 1  # 付电费, a person's name
+    CELLS = 2  # a voucher number, or the further cells that entries fill
+
+
+@dataclass(slots=True, eq=False)
+class FigureLine:
+    """One row of one block; ``row`` and ``column``, that of its main ``figure``, count from 0.
+
+    ``amounts`` are its figures in the columns that add up, ``flow`` is income less expense. ``as_total``
+    lists what it would state as a total, likeliest first. ``worded`` is the role that an unmistakable word
+    or the clerk gives it, ``hint`` the role that its words only suggest. A bare line lacks the date or
+    number that entries have; ``lacks_mark`` is the same for a voucher or a group. A summary has a formula
+    over its column, the name of a group, or no label. ``slack`` is what its format rounds away at most.
+    A line that is only numbered like a part ``may_be_entry``.
+    """
+
+    row: int
+    block: int
+    column: int
+    label: str
+    amounts: Amounts
+    as_total: tuple[Amounts, ...]
+    figure: Decimal | None = None
+    flow: Decimal = Decimal(0)
+    balance: Decimal | None = None
+    series: tuple[str, ...] = ()
+    day: str = ""
+    section: tuple[str, ...] = ()
+    worded: Role | None = None
+    hint: Role | None = None
+    likeness: Likeness = Likeness.NONE
+    is_bare: bool = False
+    lacks_mark: bool = False
+    is_summary: bool = False
+    slack: Decimal = Decimal(0)
+    may_be_entry: bool = False
+    voucher: str = ""
+
+    @property
+    def sole_figure(self) -> Decimal | None:
+        """Return the one figure that the line would state as an opening or a closing."""
+        if self.balance is not None and (self.balance or not self.figure):
+            return self.balance
+        return self.figure if sum(map(bool, self.amounts.values())) <= 1 else None
+
+
+@dataclass(frozen=True, slots=True)
+class TableFacts:
+    """What is known of a table besides its lines.
+
+    ``names`` are the columns that add up, ``money`` those that a proof must cover, ``sides`` a ledger's
+    income and expense. ``opening`` and ``stated_closings`` stand outside the lines, ``closings`` are the
+    last period's.
+    Without ``is_searched`` only words make a total: a statement keeps its sums as records.
+    """
+
+    names: tuple[str, ...]
+    money: tuple[str, ...]
+    sides: tuple[str, str] | None = None
+    opening: Decimal | None = None
+    closings: tuple[Decimal, ...] = ()
+    first_day: str = ""
+    last_day: str = ""
+    is_searched: bool = True
+    stated_closings: tuple[Decimal, ...] = ()

@@ -1,0 +1,173 @@
+"""Collects the figures that stand in titles, notes and summary rows, so that each is checked."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+from decimal import Decimal
+
+from generator._internal.formats.cells.date_parser import read_day
+from generator._internal.formats.cells.grid import BLANK, Cell
+from generator._internal.importer.recognise.columns.header_rows import TableBlock
+from generator._internal.importer.recognise.rows.figure_line import Amounts, FigureLine
+from generator._internal.importer.recognise.rows.make_lines import (
+    SheetRow,
+    ledger_sides,
+    money_names,
+    total_readings,
+)
+from generator._internal.importer.recognise.rows.row_answers import RowAnswers
+from generator._internal.importer.recognise.rows.row_kinds import RowKind
+from generator._internal.importer.recognise.rows.row_records import ReadContext
+from generator._internal.importer.recognise.rows.row_words import Role
+from generator._internal.importer.recognise.rows.stated_figures import (
+    StatedFigure,
+    has_unread_figure,
+    stated_figures,
+)
+from generator._internal.importer.recognise.split_tables import row_texts
+
+_SUMMARY_ROWS = 3
+# Any leap year serves to test whether a text is a date.
+_SOME_YEAR = 2024
+_CHECKED = (Role.OPENING, Role.CLOSING, Role.BALANCE, Role.TOTAL)
+
+
+class LooseFigures:
+    """The figures outside a table's entries.
+
+    ``totals`` are lines for the search; ``balances`` and ``unknown`` figures wait for the finished table,
+    as do those that a note has only ``mentioned``.
+    ``table_above`` are rows above the heading that look like a table of their own.
+    ``unread`` are the cells with a figure that cannot be read to its end.
+    """
+
+    def __init__(self, context: ReadContext, answers: RowAnswers) -> None:
+        self._context, self.answers = context, answers
+        self._sides = ledger_sides(context.item)
+        self._month = context.options.first_day.month if context.options.first_day else None
+        self.lines: list[FigureLine] = []
+        self.balances: list[tuple[int, StatedFigure]] = []
+        self.unknown: list[tuple[int, StatedFigure]] = []
+        self.mentioned: list[tuple[int, StatedFigure]] = []
+        self.table_above: list[int] = []
+        self.unread: set[tuple[int, int]] = set()
+        self.rows: set[int] = set()
+
+    @property
+    def opening(self) -> Decimal | None:
+        """Return the balance brought forward, if the texts state exactly one."""
+        stated = {figure.amount for _row, figure in self.balances if figure.role is Role.OPENING}
+        return stated.pop() if len(stated) == 1 else None
+
+    @property
+    def closings(self) -> tuple[Decimal, ...]:
+        """Return the figures that are called the closing balance."""
+        return tuple(figure.amount for _row, figure in self.balances if figure.role is Role.CLOSING)
+
+    def read_titles(self, rows: Sequence[int]) -> None:
+        """Take the figures above the heading: a few are a summary, many are a table of their own."""
+        grid = self._context.grid
+        figures = {row: self._figures(row) for row in rows}
+        unknown = [row for row in rows if any(one.is_cell and one.role is None for one in figures[row])]
+        wide = [row for row in rows if len(set(row_texts(grid, row))) > _SUMMARY_ROWS]
+        wide = [row for row in wide if not any(one.role for one in figures[row])]
+        counted = sorted({*unknown, *wide}) if len(wide) > _SUMMARY_ROWS else unknown
+        if len(counted) > _SUMMARY_ROWS or any(_begins_with_day(grid.rows[row]) for row in counted):
+            self.table_above = counted
+        for row in rows:
+            if row not in self.table_above:
+                self._take(row, figures[row], asks=True)
+                self._note_unread(row)
+
+    def read_text(self, found: SheetRow, block: TableBlock) -> None:
+        """Take the figures of a note, a footer or a lone cell."""
+        if found.kind in (RowKind.NOTE, RowKind.FOOTER, RowKind.LONE):
+            figures = self._figures(found.row, block)
+            self._take(found.row, figures, asks=found.kind is not RowKind.NOTE)
+            self._note_unread(found.row)
+
+    def read_statement(self, found: SheetRow, block: TableBlock) -> bool:
+        """Take a row whose figures stand beside labels and not in their columns; False for any other."""
+        line = found.line
+        assert line is not None
+        numeric = (
+            column.field.name
+            for column in block.columns
+            if column.field.is_numeric and column.index not in self._context.added
+        )
+        has_own = bool(line.amounts) or (
+            found.record is not None and any(map(found.record.cells.get, numeric))
+        )
+        if (line.day and (has_own or not line.worded)) or not (line.worded or line.hint or found.problems):
+            return False
+        if self.answers.of_row(line.row, block) is Role.ENTRY:
+            return False
+        figures = self._figures(line.row, block)
+        in_words = [figure for figure in figures if figure.is_in_words]
+        stating = [figure for figure in figures if figure.role in _CHECKED and not figure.is_in_words]
+        is_beside = bool(self._sides) and not has_own and any(one.is_cell and one.label for one in figures)
+        if len(stating) > has_own or (is_beside and len(figures) == 1 and not line.day):
+            self._take(line.row, figures, asks=True)
+            self._note_unread(line.row)
+            return True
+        own = (*line.amounts.values(), line.balance)
+        # An amount in capitals beside its figure is checked like the figure, unless it only repeats it.
+        others = [
+            replace(figure, role=figure.role or Role.TOTAL)
+            for figure in in_words
+            if figure.amount not in own and (line.worded or line.hint)
+        ]
+        self._take(line.row, others, asks=True)
+        return bool(others) and not has_own
+
+    def _note_unread(self, row: int) -> None:
+        for column, cell in enumerate(self._context.grid.rows[row]):
+            if has_unread_figure(cell, self._month) and self.answers.of_cell(row, column) is not Role.OTHER:
+                self.unread.add((row, column))
+
+    def _figures(self, row: int, block: TableBlock | None = None) -> list[StatedFigure]:
+        """Return the figures that ``block`` has in a row; above the heading, labels may stand over them."""
+        rows = self._context.grid.rows
+        cells, above = rows[row], rows[row - 1] if row and block is None else ()
+        if block is not None:
+            numbered = (place for place in block.serials if cells[place].text.isdigit())
+            own = set(range(block.first, block.last + 1)) - {block.sides, *numbered}
+            cells = [cell if column in own else BLANK for column, cell in enumerate(cells)]
+        return list(stated_figures(cells, above, self._context.options.factor, self._month))
+
+    def _take(self, row: int, figures: Sequence[StatedFigure], *, asks: bool) -> None:
+        for figure in figures:
+            role = self.answers.of_cell(row, figure.column) or figure.role
+            if role is Role.TOTAL:
+                self.lines.append(self._total(row, figure))
+            elif role in _CHECKED and self._sides:
+                self.balances.append(
+                    (row, StatedFigure(figure.column, figure.label, figure.amount, role, True))
+                )
+            elif (figure.is_cell and role in (None, *_CHECKED)) or (
+                role is None and asks and figure.is_money
+            ):
+                self.unknown.append((row, figure))
+            elif role is None and figure.is_money and self._sides:
+                self.mentioned.append((row, figure))
+            if role in _CHECKED or (role is None and figure.is_cell and self._sides):
+                self.rows.add(row)
+
+    def _total(self, row: int, figure: StatedFigure) -> FigureLine:
+        names = money_names(self._context.item)
+        readings: tuple[Amounts, ...] = tuple({name: figure.amount} for name in names)
+        if self._sides:
+            readings = total_readings(figure.label, readings[0], self._sides, is_mixed=True)
+        return FigureLine(row, -1, figure.column, figure.label, {}, readings, worded=Role.TOTAL)
+
+
+def _begins_with_day(cells: Sequence[Cell]) -> bool:
+    """Return whether a row looks like a ledger entry: a date, followed by further cells."""
+    filled = [cell for cell in cells if not cell.is_blank]
+    if len(filled) <= 2:
+        return False
+    try:
+        return filled[0].day is not None or bool(read_day(filled[0].text, _SOME_YEAR))
+    except ValueError:
+        return False

@@ -1,0 +1,234 @@
+"""Reports on the figures of a table that are no entries: totals that hold or not, balances, and doubts."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from decimal import Decimal
+from typing import Any
+
+from generator._internal.formats.cells.grid import Kind, cell_name, column_name, parse_cell_name
+from generator._internal.formats.cells.quoting import typed
+from generator._internal.importer.cell_findings import CellFinding
+from generator._internal.importer.prove.claim import Claim
+from generator._internal.importer.prove.find_structure import Structure
+from generator._internal.importer.prove.likely_slip import with_likely_row
+from generator._internal.importer.prove.run_sums import Run
+from generator._internal.importer.recognise.columns.header_rows import TableBlock
+from generator._internal.importer.recognise.rows.figure_line import FigureLine, TableFacts
+from generator._internal.importer.recognise.rows.loose_figures import LooseFigures
+from generator._internal.importer.recognise.rows.make_lines import SheetRow
+from generator._internal.importer.recognise.rows.row_kinds import closing_word, shown_total, total_word
+from generator._internal.importer.recognise.rows.row_records import ReadContext
+from generator._internal.importer.recognise.rows.row_words import Role, answer_word
+from generator._internal.importer.recognise.rows.stated_figures import amount_in_words
+from generator._internal.messages import N_, _
+
+_ROUNDING = Decimal("0.01")
+_MAY_BE = {
+    Role.OPENING: N_("上期的结余"),
+    Role.CLOSING: N_("本期的结余"),
+    Role.BALANCE: N_("结余"),
+    Role.TOTAL: N_("合计或结余"),
+    Role.PART: N_("上面一笔里的一部分"),
+    Role.OTHER: N_("累计数或附注"),
+}
+
+
+def pass_summary(
+    context: ReadContext,
+    found: SheetRow,
+    block: TableBlock,
+    structure: Structure,
+    facts: TableFacts,
+    *,
+    is_last: bool,
+) -> None:
+    """Skip a row that is no entry, with its reason; report a wrong total, and keep a stated balance."""
+    line = found.line
+    assert line is not None
+    role = structure.roles[line]
+    cells = context.grid.rows[line.row][block.first : block.last + 1]
+    word = shown_total(total_word(cells) or closing_word(cells)) or _(
+        "结余" if role is Role.CLOSING else "合计"
+    )
+    is_dropped = role is Role.PART or (role is Role.OTHER and "累计" not in line.label)
+    if not is_dropped:
+        _report_unread(context, found, facts)
+    balance = line.sole_figure if role is Role.CLOSING else line.balance
+    if balance is not None and not is_dropped:
+        column = block.column_of(context.item.schema.name_of("balance") or "")
+        place = column.index if column is not None and balance == line.balance else line.column
+        _claim(context, line.row, place, Role.CLOSING, balance, line.label, word, is_last=is_last)
+    if line in structure.totals.fitting:
+        _check_other_columns(context, line, block, structure.totals.fitting[line], word)
+    if facts.sides and not is_dropped:
+        _claim_strays(context, line, block, structure)
+    stated = {name: f"{amount:f}" for name, amount in line.amounts.items()}
+    is_understood = True
+    if role is Role.PART:
+        why = _("其中的一部分，已经算在上面一行里")
+    elif role is Role.CLOSING:
+        why, stated = _("{word}：用来核对期末的结余") if balance is not None else _("{word}：没有数字"), {}
+    elif line in structure.totals.missed:
+        why = _report_total(context, line, structure, facts, word, block)
+    elif line in structure.totals.fitting:
+        is_below = (
+            structure.totals.fitting[line].size and structure.totals.fitting[line].lines[0].row > line.row
+        )
+        why = _("{word}：与下面各行核对相符") if is_below else _("{word}：与上面各行核对相符")
+    elif not line.amounts:
+        why = _("{word}：用来核对期末的结余") if balance is not None else _("{word}：没有数字")
+    else:
+        why = _("您说了这一行不收") if is_dropped else _("{word}：含表外各期，没有核对")
+        is_understood = False
+    context.skip(line.row, why.format(word=word), stated, block=block, is_understood=is_understood)
+
+
+def _check_other_columns(
+    context: ReadContext, line: FigureLine, block: TableBlock, run: Run, word: str
+) -> None:
+    """Report a total that is nearly the sum of a column which is not imported: 应发 beside 实发."""
+    rows, mapped = context.grid.rows, {column.index for column in block.columns}
+    if block.split_date is not None:
+        mapped |= {block.split_date.month, block.split_date.day}
+    for place in range(block.first, block.last + 1):
+        stated = rows[line.row][place].number
+        if stated and place not in mapped and place not in block.serials and run.size > 1:
+            counted = sum((rows[entry.row][place].number or Decimal(0) for entry in run.lines), Decimal(0))
+            if _ROUNDING * run.size < abs(stated - counted) < abs(counted) / 5:
+                facts: dict[str, Any] = {"stated": f"{stated:f}", "counted": f"{counted:f}"}
+                column = _("{column} 列").format(column=column_name(place))
+                remark = context.reporter.remark(
+                    "sheet-total", line.row, place, word=word, column=column, **facts
+                )
+                context.reading.remarks.append(remark)
+
+
+def _claim_strays(context: ReadContext, line: FigureLine, block: TableBlock, structure: Structure) -> None:
+    """Keep the figures that a ledger's total has in columns of text, unless they count its entries."""
+    run = structure.totals.fitting.get(line)
+    for column in block.columns:
+        number = context.grid.rows[line.row][column.index].number
+        is_text = column.field.type == "string" and column.index not in block.serials
+        if is_text and number and column.field.role != "voucher" and not (run and number == run.size):
+            _claim(context, line.row, column.index, None, number * context.options.factor, "", "")
+
+
+def _report_unread(context: ReadContext, found: SheetRow, facts: TableFacts) -> None:
+    """Report the figures of a total that cannot be read; its other cells need not fit their columns."""
+    assert found.line is not None
+    numeric = {*facts.names, context.item.schema.name_of("balance")}
+    for problem in found.problems:
+        name, place = problem.finding.place.column, parse_cell_name(problem.cell)
+        if name not in numeric or place is None or problem.finding.code in ("cell-required", "cell-enum"):
+            continue
+        cell = context.grid.rows[place[0]][place[1]]
+        if cell.kind is not Kind.TEXT and not cell.is_blank:
+            context.reading.remarks.append(problem)
+        elif not cell.is_blank and not (
+            total_word([cell]) or closing_word([cell]) or amount_in_words([cell])
+        ):
+            remark = context.reporter.remark("sheet-total-unread", *place, under=name, column=name)
+            context.reading.remarks.append(remark)
+
+
+def _report_total(
+    context: ReadContext,
+    line: FigureLine,
+    structure: Structure,
+    facts: TableFacts,
+    word: str,
+    block: TableBlock | None = None,
+) -> str:
+    """Report a total that fits no run, and return the reason for skipping its row."""
+    run = structure.totals.missed[line]
+    for name in run.differing():
+        column = block.column_of(name) if block is not None and len(line.amounts) > 1 else None
+        place = column.index if column is not None else line.column
+        is_own = block is not None and block.column_of(name) is not None
+        if facts.sides and not is_own and not run.counted[name]:
+            # The other side of the account may be another table of this import.
+            _claim(context, line.row, place, Role.TOTAL, run.stated[name], line.label, word, field=name)
+        elif not structure.doubts and not context.has_open_columns:
+            context.reading.remarks.append(_wrong_total(context, line, place, name, run, word))
+    return (
+        _("{word}：与上面各行不符") if any(map(run.counted.get, run.differing())) else _("{word}：用来核对")
+    )
+
+
+def _wrong_total(
+    context: ReadContext, line: FigureLine, place: int, name: str, run: Run, word: str
+) -> CellFinding:
+    facts: dict[str, Any] = {
+        "word": word,
+        "stated": f"{run.stated[name]:f}",
+        "counted": f"{run.counted[name]:f}",
+        "column": name,
+    }
+    remark = context.reporter.remark("sheet-total", line.row, place, under=name, **facts)
+    amounts = ((entry.row, entry.amounts.get(name, Decimal(0))) for entry in run.lines)
+    return with_likely_row(remark, run.stated[name] - run.counted[name], amounts)
+
+
+def _claim(
+    context: ReadContext,
+    row: int,
+    column: int,
+    role: Role | None,
+    amount: Decimal,
+    label: str,
+    word: str,
+    *,
+    is_last: bool = True,
+    field: str = "",
+) -> None:
+    reporter, records = context.reporter, context.reading.records
+    after = records[-1].row if records and not is_last else None
+    claim = Claim(reporter.file, reporter.sheet, row, column, role, amount, label, word, after, field)
+    context.reading.claims.append(claim)
+
+
+def note_loose_figures(
+    context: ReadContext, loose: LooseFigures, structure: Structure, facts: TableFacts
+) -> None:
+    """Check the totals in titles and notes, and keep their other figures for the finished table."""
+    context.reading.opening = loose.opening
+    for row, column in sorted(loose.unread):
+        context.reading.remarks.append(context.reporter.remark("sheet-figure-unread", row, column))
+    for line in loose.lines:
+        if line in structure.totals.missed:
+            _report_total(context, line, structure, facts, _("合计"))
+    for row, figure in loose.balances:
+        word = _("上期结余") if figure.role is Role.OPENING else _("本期结余")
+        _claim(context, row, figure.column, figure.role, figure.amount, figure.label, word)
+    for row, figure in loose.mentioned:
+        _claim(context, row, figure.column, None, figure.amount, figure.label, "")
+        context.reading.claims[-1] = replace(context.reading.claims[-1], is_aside=True)
+    for row, figure in loose.unknown:
+        if facts.sides:
+            _claim(context, row, figure.column, None, figure.amount, figure.label, "")
+        elif figure.is_cell:
+            context.reading.remarks.append(context.reporter.remark("sheet-above-heading", row))
+
+
+def ask_about(context: ReadContext, structure: Structure) -> None:
+    """Ask about each doubtful line; one question stands for all lines with the same label."""
+    asked = set()
+    for line, role in sorted(structure.doubts.items(), key=lambda doubt: (doubt[0].row, doubt[0].block)):
+        if line.label in asked:
+            continue
+        asked.add(line.label or str(line.row))
+        facts: dict[str, Any] = {
+            "amount": line.sole_figure or line.figure or 0,
+            "what": _(_MAY_BE[role]),
+            "cell": answer_place(context.reporter.sheet, line.row, line.column),
+            "answer": answer_word(role),
+        }
+        context.reading.remarks.append(
+            context.reporter.remark("sheet-row-doubt", line.row, line.column, **facts)
+        )
+
+
+def answer_place(sheet: str, row: int, column: int) -> str:
+    """Return how the option --row names a cell."""
+    return typed(f"{sheet}:{cell_name(row, column)}")

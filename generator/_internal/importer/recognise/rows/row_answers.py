@@ -1,0 +1,88 @@
+"""What the clerk has said of a sheet's rows and sides, now or in an earlier month."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+
+from generator._internal.formats.cells.grid import Workbook, cell_name, parse_cell_name
+from generator._internal.importer.cell_findings import CellFinding
+from generator._internal.importer.recognise.answers.saved_answers import ItemAnswers, wording_of
+from generator._internal.importer.recognise.columns.header_rows import TableBlock
+from generator._internal.importer.recognise.rows.figure_line import FigureLine, Likeness
+from generator._internal.importer.recognise.rows.row_words import ANSWERS, Role, answer_word
+from generator._internal.model.finding import Finding, Place
+
+_TOPIC = "行"
+
+
+@dataclass(frozen=True, slots=True)
+class RowAnswers:
+    """The clerk's answers for one sheet.
+
+    ``given`` is by cell (C5) or row (5), ``remembered`` by a row's label. ``headings`` are those that she
+    has mapped to a column.
+    """
+
+    given: Mapping[str, Role] = field(default_factory=dict)
+    remembered: ItemAnswers = field(default_factory=ItemAnswers)
+    headings: frozenset[str] = frozenset()
+
+    def of_cell(self, row: int, column: int) -> Role | None:
+        """Return the answer for a cell or for its whole row; both count from 0."""
+        return self.given.get(cell_name(row, column)) or self.given.get(cell_name(row, None))
+
+    def of_row(self, row: int, block: TableBlock) -> Role | None:
+        """Return the answer for any cell that ``block`` has in a row."""
+        if not self.given:
+            return None
+        found = (self.of_cell(row, column) for column in range(block.first, block.last + 1))
+        return next(filter(None, found), None)
+
+    def apply(self, line: FigureLine, block: TableBlock) -> None:
+        """Give a line the role that the clerk gave it or its label, and remember a new answer."""
+        if role := self.of_row(line.row, block):
+            line.worded = role
+            # That one payment is left out says nothing of next month's.
+            if role is Role.ENTRY or not line.likeness:
+                self.remembered.learn(_TOPIC, _wording(line), answer_word(role))
+        elif line.worded is None and (role := self._recall(line)):
+            if role is Role.ENTRY:
+                line.hint, line.likeness = None, Likeness.CELLS
+            elif role in (Role.TOTAL, Role.OPENING, Role.CLOSING) and line.likeness < Likeness.CELLS:
+                line.worded = role
+            else:
+                line.hint = role
+
+    def _recall(self, line: FigureLine) -> Role | None:
+        if not (self.remembered.learnt.get(_TOPIC) or self.remembered.saved.get(_TOPIC)):
+            return None
+        return ANSWERS.get(self.remembered.answer(_TOPIC, _wording(line)) or "")
+
+
+def answers_for(
+    book: Workbook, answers: Mapping[tuple[str, str, str], Role]
+) -> tuple[dict[tuple[str, str], dict[str, Role]], list[CellFinding]]:
+    """Return the answers about ``book`` by file and sheet, and a finding for each that names no cell of it.
+
+    An answer may leave out the sheet where only one holds anything.
+    """
+    filled = {grid.name: grid for grid in book.grids if any(not c.is_blank for row in grid.rows for c in row)}
+    found: dict[tuple[str, str], dict[str, Role]] = {}
+    unplaced = []
+    for (file, sheet, cell), role in answers.items():
+        if file != book.file:
+            continue
+        grid = filled.get(sheet or (next(iter(filled)) if len(filled) == 1 else ""))
+        place = parse_cell_name(f"A{cell}" if cell.isdigit() else cell)
+        if grid is None or place is None or place[0] >= len(grid.rows) or place[1] >= grid.width:
+            name = f"{sheet}:{cell}".lstrip(":")
+            unplaced.append(CellFinding(Finding.of("sheet-row-answer", Place(file), cell=name)))
+        else:
+            found.setdefault((file, grid.name), {})[cell] = role
+    return found, unplaced
+
+
+def _wording(line: FigureLine) -> str:
+    """Return what identifies a label from month to month; 上月 and 本月 must stay apart."""
+    return wording_of(line.label.replace("上月", "上期").replace("本月", "本期"))

@@ -1,0 +1,118 @@
+"""What the words of a row propose it to be. No list of words is complete, so arithmetic has the last say."""
+
+from __future__ import annotations
+
+from enum import StrEnum
+
+from generator._internal.system.lazy_regex import lazy_regex
+
+
+class Role(StrEnum):
+    """The part that a row with figures plays in its table."""
+
+    ENTRY = "entry"
+    OPENING = "opening"
+    CLOSING = "closing"
+    BALANCE = "balance"  # an opening or a closing: its place decides
+    TOTAL = "total"
+    PART = "part"  # 其中: explains the row above
+    CARRIED = "carried"  # 承前页, 过次页
+    OTHER = "other"  # 本年累计, or left out by the clerk
+
+
+# The answers that a clerk can give about a row.
+ANSWERS = {
+    "记录": Role.ENTRY,
+    "合计": Role.TOTAL,
+    "期初": Role.OPENING,
+    "期末": Role.CLOSING,
+    "其中": Role.PART,
+    "不收": Role.OTHER,
+}
+_LONGEST_LABEL = 20
+_INCOME_VERB = lazy_regex(r"收(?![入支款付购])|存入")
+_EXPENSE_VERB = lazy_regex(r"付(?!款|出)|支付|购|买|报销|发放|缴纳")
+_VERB = lazy_regex(
+    rf"{_INCOME_VERB.pattern}|{_EXPENSE_VERB.pattern}|缴|交|发(?!生)|拨|退|还|结[算清息]|提取|收购"
+)
+_PAYMENT = lazy_regex(r"费|款$|工资|补[贴助]|利息|结息|租金|报酬|收益|.收入$|捐|慰问|维修|分红|备用金")
+_BALANCE = lazy_regex(
+    r"余额|结[余存转]|剩|余款|滚存|(?:^|[月期季年页初底末份度账])转来|实存|余$|(?<![转缴取])存$"
+    r"|^(?:期|月|年)[初末底]数?$|^[承接]?上[月期季]$"
+)
+# Where money lies: as a summary of its own, it names a balance.
+_HOLDING = lazy_regex(r"(?<!定期)存款$|^(?:库存)?现金$|库存现金$|^存(?:信用社|银行|农商)")
+_EARLIER = lazy_regex(r"上[个一]?[月期季年]|初|前|原有|^[承接]|转来|去年")
+_LATER = lazy_regex(r"本|末|底|下|当|现有|截")
+_MONTH = lazy_regex(r"([0-9]{1,2})月")
+_YEAR_TO_DATE = lazy_regex(
+    r"(?:年|季|历).{0,4}累计|年初[至到]|年累|^本?年计|月累计.*年|[0-9][-—~至][0-9]+月累计"
+)
+_TOTAL = lazy_regex(
+    r"[小合总共累]计|[月日页]计$|^计$|总[额数共和收支]|总金额|汇总|[月日]结$|一共|发生额"
+    r"|^(?:本|当)?[月期]?共?(?:收入|支出|开支)$|^全[村组]$"
+)
+_PART = lazy_regex(r"[(]?(?:其中|内含)")
+_WHOLE = lazy_regex(r"(?:本[月期季表]|全[村月]|总)?(?:收入|支出|收支|发生额)?[合总共]计(?:\(.*\))?:?")
+_AROUND_NAME = lazy_regex(
+    r"^(?:以[上下]|[一二三四五六七八九十][、.])|(?:金额|余额)?[小合总共]计(?:金额)?|[():]"
+)
+# Words that say which figures or which days are added up, and nothing of the rows.
+_OF_THE_SUM = lazy_regex(
+    r"第?[0-9一二三四五六七八九十.~至-]+(?:月份?|季度?|年度?|[日号页户人笔项名批])|[本当全各][月期季年页日表村组社镇]度?"
+    r"|[上中下]旬|发生额?|收[入支款]|支出|开支|付款|金额|[余总]额|结余|面积|补[贴助]|[实已]?发放?|人民币|[大小]写|累计"
+    r"|[零壹贰叁肆伍陆柒捌玖拾佰仟万亿元圆角分整共及和的计月¥￥0-9.,—/-]"
+)
+
+
+def total_name(text: str) -> str:
+    """Return what a total's label calls its rows: 应付款 of 应付款合计, and "" of 本月收入合计."""
+    words = _AROUND_NAME.sub("", text)
+    return words if without_sum_words(words) else ""
+
+
+def without_sum_words(name: str) -> str:
+    """Return a total's name without the words for its figures and days: 现金 of 10月现金收入."""
+    return _OF_THE_SUM.sub("", name)
+
+
+def answer_word(role: Role) -> str:
+    """Return the word with which a clerk gives a row this role."""
+    return next((word for word, meant in ANSWERS.items() if meant is role), "期末")
+
+
+def proposed_role(label: str, month: int | None = None) -> Role | None:
+    """Return the role that a label's words suggest in a table of ``month``; None for an entry's words."""
+    if _PART.match(label):
+        return Role.PART
+    if len(label) > _LONGEST_LABEL or _VERB.match(label):
+        return None
+    if _BALANCE.search(label) or (_HOLDING.search(label) and not label.startswith(("转", "取"))):
+        return _balance_role(label, month)
+    if _YEAR_TO_DATE.search(label):
+        return Role.OTHER
+    return Role.TOTAL if _TOTAL.search(label) else None
+
+
+def _balance_role(label: str, month: int | None) -> Role:
+    named = _MONTH.search(label)
+    if named and month is not None and "初" not in label and "1日" not in label:
+        return Role.CLOSING if int(named[1]) == month else Role.OPENING
+    if _EARLIER.search(label.replace("当前", "").replace("目前", "")):
+        return Role.OPENING
+    return Role.CLOSING if _LATER.search(label) else Role.BALANCE
+
+
+def sounds_like_payment(label: str) -> bool:
+    """Return whether a label has the words of a single receipt or payment."""
+    return bool(_VERB.match(label) or _PAYMENT.search(label))
+
+
+def side_by_verb(label: str) -> str:
+    """Return "income" for 收承包费, "expense" for 付电费, else ""."""
+    return "income" if _INCOME_VERB.match(label) else "expense" if _EXPENSE_VERB.match(label) else ""
+
+
+def speaks_of_all(label: str) -> bool:
+    """Return whether a total's label claims the whole table, as 本月合计 does and 小计 does not."""
+    return _WHOLE.fullmatch(label) is not None

@@ -1,0 +1,219 @@
+"""Acts on a table's structure: entries become records, and every other row is checked, asked or skipped."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Sequence
+from dataclasses import replace
+from typing import Any
+
+from generator._internal.formats.cells.grid import Cell, Kind
+from generator._internal.formats.cells.normalise_label import normalise_label
+from generator._internal.importer.prove.find_structure import Structure
+from generator._internal.importer.prove.run_sums import Run
+from generator._internal.importer.recognise.columns.header_rows import TableBlock
+from generator._internal.importer.recognise.filling.group_names import GroupNames
+from generator._internal.importer.recognise.footers import read_footer
+from generator._internal.importer.recognise.meanings.open_meanings import is_usual_note
+from generator._internal.importer.recognise.rows.figure_line import FigureLine, TableFacts
+from generator._internal.importer.recognise.rows.loose_figures import LooseFigures
+from generator._internal.importer.recognise.rows.make_lines import SheetRow
+from generator._internal.importer.recognise.rows.report_summaries import (
+    ask_about,
+    note_loose_figures,
+    pass_summary,
+)
+from generator._internal.importer.recognise.rows.row_kinds import RowKind, is_empty, is_sentence, is_signature
+from generator._internal.importer.recognise.rows.row_records import (
+    Divider,
+    ReadContext,
+    Subtotal,
+    opening_record,
+)
+from generator._internal.importer.recognise.rows.row_words import Role, proposed_role, total_name
+from generator._internal.importer.recognise.split_tables import row_texts, whole_row_text
+from generator._internal.messages import N_, _
+from generator._internal.system.lazy_regex import lazy_regex
+
+_PASSED = {
+    RowKind.NUMBERED: N_("只有序号的空行"),
+    RowKind.CAPTION: N_("分段的小标题"),
+    RowKind.PAGE: N_("页码"),
+}
+_DIVIDING = (Role.TOTAL, Role.OPENING, Role.CLOSING, Role.BALANCE)
+_PAGES = lazy_regex("第([0-9]+)页.?共([0-9]+)页")
+
+
+def settle_rows(
+    context: ReadContext,
+    blocks: Sequence[TableBlock],
+    rows: Sequence[SheetRow],
+    loose: LooseFigures,
+    structure: Structure,
+    facts: TableFacts,
+) -> None:
+    """Fill the context's reading with the records, claims, findings and skipped rows of a table."""
+    reading = context.reading
+    reading.remarks += [context.reporter.remark("sheet-table-above", row) for row in loose.table_above]
+    for number, block in enumerate(blocks):
+        own = [row for row in rows if row.block == number]
+        groups = GroupNames(context.item.schema, context.reporter)
+        entries = [row for row in own if row.line is not None and row.line not in structure.roles]
+        first, last = (entries[0].row, entries[-1].row) if entries else (0, -1)
+        # Groups' sums stand above their households if one stands above the first.
+        heads_groups = any(row.line and row.row < first and groups.is_name(row.line.label) for row in own)
+        for found in own:
+            line = found.line
+            if line is None:
+                _pass_text(context, found, block, groups, loose, is_below=found.row > last)
+                continue
+            role = structure.roles.get(line, Role.ENTRY)
+            if facts.sides and role in _DIVIDING and "页" not in line.label:
+                run = structure.totals.fitting.get(line)
+                counted = [entry.row for entry in run.terms()] if run and "月" in line.label else []
+                reading.dividers.append(Divider(line.row, number, line.label, counted))
+            if role is Role.TOTAL and (run := structure.totals.fitting.get(line)) and run.size:
+                _note_subtotal(context, line, block, run)
+            if role is Role.ENTRY and _is_unpaid(context, line):
+                context.skip(line.row, _("金额是 0，不算一户"), block=block, is_understood=False)
+                reading.remarks.append(context.reporter.remark("sheet-unpaid-row", line.row, line.column))
+            elif role in (Role.ENTRY, Role.OPENING):
+                _take(context, found, block, groups, structure)
+            else:
+                pass_summary(context, found, block, structure, facts, is_last=found.row > last)
+            if role is Role.TOTAL and heads_groups:
+                groups.open(line.label)
+        reading.remarks.extend(groups.remarks())
+        _report_rounded(context, block, [row.row for row in entries])
+    note_loose_figures(context, loose, structure, facts)
+    ask_about(context, structure)
+    _note_last_page(context, rows)
+
+
+def _note_subtotal(context: ReadContext, line: FigureLine, block: TableBlock, run: Run) -> None:
+    """Keep a total whose words say something of its rows."""
+    cells = context.grid.rows[line.row][block.first : block.last + 1]
+    names = (total_name(normalise_label(cell.text)) for cell in cells if cell.kind is Kind.TEXT)
+    if name := next(filter(None, names), ""):
+        rows = [entry.row for entry in run.lines]
+        context.reading.subtotals.append(Subtotal(line.row, line.block, line.column, name, rows))
+
+
+def _is_unpaid(context: ReadContext, line: FigureLine) -> bool:
+    """Return whether a row of a list of persons got nothing, unless the clerk or our own export has it so."""
+    schema = context.item.schema
+    is_wanted = line.worded is Role.ENTRY or context.options.keeps_plain or not schema.name_of("person")
+    return not is_wanted and line.amounts.get(schema.name_of("amount") or "") == 0
+
+
+def _take(
+    context: ReadContext, found: SheetRow, block: TableBlock, groups: GroupNames, structure: Structure
+) -> None:
+    line, record, reading = found.line, found.record, context.reading
+    assert line is not None and record is not None
+    if _is_cut_short(context, block, found.row):
+        facts: dict[str, Any] = {"cells": context.grid.widths[found.row], "columns": _original_width(context)}
+        reading.remarks.append(context.reporter.remark("row-cells", found.row, **facts))
+        return
+    problems = found.problems
+    if line in structure.roles:
+        record, problems = opening_record(context, record, line.label, line.sole_figure, problems)
+    if line not in structure.doubts:
+        reading.remarks.extend(problems)
+    groups.fill(record.cells)
+    has_balance = line.balance is not None or (record.is_opening and line.sole_figure is not None)
+    reading.records.append(
+        replace(record, is_summed=line in structure.totals.summed, has_balance=has_balance)
+    )
+
+
+def _pass_text(
+    context: ReadContext,
+    found: SheetRow,
+    block: TableBlock,
+    groups: GroupNames,
+    loose: LooseFigures,
+    *,
+    is_below: bool,
+) -> None:
+    """Skip or report a row without figures in its columns; ``is_below`` means that no record follows."""
+    grid, reading, row, kind = context.grid, context.reading, found.row, found.kind
+    cells = grid.rows[row]
+    if kind is RowKind.FOOTER:
+        reading.footer = reading.footer.over(read_footer(row_texts(grid, row), context.options.year))
+        context.skip(row, _("表尾：制表、审核、公示期等，供公开登记簿用"), block=block)
+    elif kind is RowKind.BLANK:
+        # With two tables side by side, the other one may go on.
+        if not found.block and is_empty(cells):
+            context.skip(row, _("空行"))
+    elif row in block.captions:
+        context.skip(row, _("分段的小标题，下面各行照它填"), block=block)
+    elif kind in _PASSED:
+        context.skip(row, _(_PASSED[kind]), block=block)
+    elif kind is RowKind.NOTHING:
+        reading.says_nothing = True
+        context.skip(row, _("写明本期无"), block=block)
+    elif kind is RowKind.EXAMPLE:
+        context.skip(row, _("示例行"), block=block, is_understood=False)
+    elif row in loose.rows:
+        context.skip(row, _("写明的结余、合计，用来核对"), block=block)
+    elif loose.answers.of_row(row, block) is Role.OTHER:
+        context.skip(row, _("您说了这一行不收"), block=block, is_understood=False)
+    elif row in context.unit_rows:
+        context.skip(row, _("写明金额的单位"), block=block)
+    elif kind is RowKind.LONE and groups.opens(cells):
+        context.skip(row, _("小组的标题，下面各行是这个组的"), block=block)
+    elif kind is RowKind.LONE and _is_bare_total(cells[block.first : block.last + 1]):
+        context.skip(row, _("{word}：没有数字").format(word=_("合计")), block=block)
+    elif kind is RowKind.LONE and is_below and is_signature(cells):
+        context.skip(row, _("落款"), block=block)
+    elif kind is RowKind.NOTE or (kind is RowKind.LONE and is_below and is_sentence(cells)):
+        is_plain = is_usual_note(whole_row_text(grid, row))
+        reading.remarks.append(replace(context.reporter.remark("sheet-note", row), is_routine=is_plain))
+        context.skip(row, _("说明文字"), block=block, is_understood=False)
+    else:
+        reading.remarks.append(context.reporter.remark("sheet-row-unplaced", row))
+
+
+def _is_bare_total(cells: Sequence[Cell]) -> bool:
+    label = normalise_label("".join(cell.text for cell in cells))
+    return proposed_role(label) is Role.TOTAL and not any(map(str.isdigit, label))
+
+
+def _note_last_page(context: ReadContext, rows: Sequence[SheetRow]) -> None:
+    """Note a table that ends before its last page: with 过次页, or with 第1页 共2页."""
+    figures = [row for row in rows if row.line is not None]
+    pages = [
+        (found.row, match)
+        for found in rows
+        if found.kind is RowKind.PAGE and (match := _PAGES.search(whole_row_text(context.grid, found.row)))
+    ]
+    last = figures[-1].line if figures else None
+    if last is not None and last.worded is Role.CARRIED and re.search("[次下]页", last.label):
+        context.reading.ends_early = last.row
+    elif pages and int(pages[-1][1][1]) < int(pages[-1][1][2]) and last and last.row < pages[-1][0]:
+        context.reading.ends_early = pages[-1][0]
+
+
+def _report_rounded(context: ReadContext, block: TableBlock, rows: Sequence[int]) -> None:
+    """Report columns whose cells are displayed rounded: the imported value is not the one the clerk saw."""
+    for column in block.columns:
+        rounded = [row for row in rows if context.grid.rows[row][column.index].is_rounded]
+        if rounded and column.field.is_numeric:
+            name = column.field.name
+            facts: dict[str, Any] = {"column": name, "count": len(rounded)}
+            remark = context.reporter.remark("sheet-rounded", rounded[0], column.index, under=name, **facts)
+            context.reading.remarks.append(remark)
+
+
+def _original_width(context: ReadContext) -> int:
+    """Return how many columns the sheet has without those that were added."""
+    return min(context.added, default=context.grid.width)
+
+
+def _is_cut_short(context: ReadContext, block: TableBlock, row: int) -> bool:
+    """Return whether a CSV row has too few cells: a missing cell shifts all later ones."""
+    widths = context.grid.widths
+    if not widths or widths[row] == (width := _original_width(context)):
+        return False
+    return widths[row] <= max((column.index for column in block.columns if column.index < width), default=0)

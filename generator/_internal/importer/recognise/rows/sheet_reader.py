@@ -1,0 +1,275 @@
+"""Reads the rows of one table: each row becomes a record, a finding or a skipped row with its reason."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection, Mapping, Sequence
+from dataclasses import replace
+from decimal import Decimal
+
+from generator._internal.formats.cells.cell_parser import ParseOptions, read_cell
+from generator._internal.formats.cells.grid import Cell, Grid, text_cell
+from generator._internal.formats.cells.normalise_label import normalise_label
+from generator._internal.importer.cell_findings import FindingFactory
+from generator._internal.importer.prove.balance_chain import runs_backwards
+from generator._internal.importer.prove.claim import Claim
+from generator._internal.importer.prove.find_structure import Structure, find_structure
+from generator._internal.importer.recognise.columns.header_rows import TableBlock
+from generator._internal.importer.recognise.columns.map_columns import ColumnPlan
+from generator._internal.importer.recognise.footers import read_footer
+from generator._internal.importer.recognise.meanings.bank_sides import settle_sides
+from generator._internal.importer.recognise.meanings.open_meanings import (
+    ask_about_openings,
+    ask_about_units,
+    ask_below_notes,
+)
+from generator._internal.importer.recognise.rows.figure_line import TableFacts
+from generator._internal.importer.recognise.rows.loose_figures import LooseFigures
+from generator._internal.importer.recognise.rows.make_lines import (
+    LineMaker,
+    SheetRow,
+    ledger_sides,
+    table_facts,
+)
+from generator._internal.importer.recognise.rows.row_answers import RowAnswers
+from generator._internal.importer.recognise.rows.row_kinds import (
+    RowKind,
+    caption_side,
+    closing_word,
+    role_of,
+    says_nothing,
+)
+from generator._internal.importer.recognise.rows.row_records import (
+    ReadContext,
+    Record,
+    TableRows,
+    parse_record,
+    problem_remark,
+)
+from generator._internal.importer.recognise.rows.row_words import Role
+from generator._internal.importer.recognise.rows.settle_rows import settle_rows
+from generator._internal.importer.recognise.rows.stated_figures import stated_entries, stated_households
+from generator._internal.importer.recognise.split_tables import SheetTable, row_texts
+from generator._internal.messages import _
+from generator._internal.model.item import DisclosureItem
+from generator._internal.model.period import Period
+
+# Returns the last period's closing balances, given the records that tell the period.
+LastClosings = Callable[[Sequence[Record]], Mapping[tuple[str, ...], Decimal]]
+_NO_ANSWERS = RowAnswers()
+
+
+def read_sheet_table(
+    grid: Grid,
+    table: SheetTable,
+    plan: ColumnPlan,
+    item: DisclosureItem,
+    options: ParseOptions,
+    constants: Mapping[str, str],
+    reporter: FindingFactory,
+    closings: LastClosings = lambda _records: {},
+    answers: RowAnswers = _NO_ANSWERS,
+    unit_rows: Collection[int] = (),
+) -> TableRows:
+    """Return the records of ``table`` under the columns of ``item``."""
+    reading = TableRows(remarks=list(plan.remarks), skipped=list(plan.skipped))
+    fixed = _constants(item, options, {**plan.stated, **constants}, reporter, reading)
+    context = ReadContext(grid, item, options, fixed, plan.added, reporter, _filled_down(grid), reading)
+    context = replace(
+        context, unit_rows=unit_rows, has_open_columns=any(r.finding.is_error for r in plan.remarks)
+    )
+    _pass_titles(context, table)
+    rows, loose, facts = _read_rows(context, table, plan.blocks, closings, answers)
+    lines = [row.line for row in rows if row.line is not None]
+    if facts.sides and len(plan.blocks) == 1:
+        reading.is_backwards = runs_backwards(lines, facts)
+        in_order = lines[::-1] if reading.is_backwards else lines
+        if swapped := settle_sides(context, table, plan, in_order, facts, answers):
+            plan.blocks[0] = swapped
+            rows, loose, facts = _read_rows(context, table, plan.blocks, closings, answers)
+            lines = [row.line for row in rows if row.line is not None]
+    structure = find_structure([*(lines[::-1] if reading.is_backwards else lines), *loose.lines], facts)
+    settle_rows(context, plan.blocks, rows, loose, structure, facts)
+    ask_about_openings(context, rows, loose, structure, facts)
+    ask_about_units(context, rows, table, loose)
+    for number in range(len(plan.blocks)):
+        ask_below_notes(context, [row for row in rows if row.block == number], structure, table)
+    check_counts(context, rows, table.title_rows, structure, answers)
+    return reading
+
+
+def _pass_titles(context: ReadContext, table: SheetTable) -> None:
+    reading = context.reading
+    for row in table.title_rows:
+        context.skip(row, _("标题"))
+        reading.footer = reading.footer.over(read_footer(row_texts(context.grid, row), context.options.year))
+    for row in range(table.heading.row, table.heading.row + table.heading.depth):
+        context.skip(row, _("表头"))
+    for row in table.repeated:
+        context.skip(row, _("重复的标题或表头"))
+
+
+def _read_rows(
+    context: ReadContext,
+    table: SheetTable,
+    blocks: Sequence[TableBlock],
+    closings: LastClosings,
+    answers: RowAnswers,
+) -> tuple[list[SheetRow], LooseFigures, TableFacts]:
+    """Return the rows of all blocks, each parsed as if it were an entry, and the figures outside them."""
+    loose = LooseFigures(context, answers)
+    loose.read_titles(table.title_rows)
+    rows = [
+        row
+        for number, block in enumerate(blocks)
+        for row in _read_block(context, table, block, number, loose)
+    ]
+    for row in rows:
+        if row.line is not None:
+            answers.apply(row.line, blocks[row.block])
+    records = [
+        row.record for row in rows if row.record and row.line and row.line.worded in (None, Role.ENTRY)
+    ]
+    facts = table_facts(context, list(closings(records).values()), loose.opening)
+    facts = replace(facts, stated_closings=loose.closings)
+    days = sorted(row.line.day for row in rows if row.line and row.line.day)
+    first = context.options.first_day
+    if context.item.period_kind and (first or days):
+        period = Period.holding(first or Period.parse(days[-1]).start, context.item.period_kind)
+        facts = replace(facts, first_day=period.start.isoformat(), last_day=period.end.isoformat())
+    return rows, loose, facts
+
+
+def _read_block(
+    context: ReadContext, table: SheetTable, block: TableBlock, number: int, loose: LooseFigures
+) -> list[SheetRow]:
+    maker, rows, month, section = LineMaker(context, block), [], "", 0
+    remarks = context.reading.remarks
+    context.captions.clear()
+    for row, kind in _row_kinds(context, table, block, loose.answers).items():
+        found = SheetRow(row, number, kind)
+        rows.append(found)
+        if side := caption_side(context.grid.rows[row]):
+            context.captions.append(side)
+        if kind not in (RowKind.RECORD, RowKind.TOTAL):
+            section += kind in (RowKind.CAPTION, RowKind.LONE)
+            loose.read_text(found, block)
+            continue
+        # What cannot be read in a row matters only once the row is known to be an entry.
+        before = len(remarks)
+        record, row_month = parse_record(context, block, number, row, month)
+        month = row_month if row_month.isdigit() or len(remarks) == before else month
+        found.problems = tuple(remarks[before:])
+        del remarks[before:]
+        found.record, found.line = record, maker.line(record, kind, section)
+        if loose.read_statement(found, block):
+            found.record = found.line = None
+    maker.finish()
+    return rows
+
+
+def _constants(
+    item: DisclosureItem,
+    options: ParseOptions,
+    constants: Mapping[str, str],
+    reporter: FindingFactory,
+    reading: TableRows,
+) -> dict[str, str]:
+    """Return the constants for the columns that the sheet lacks, each parsed for its column."""
+    fixed = {}
+    for column in item.schema.fields:
+        if column.name in constants:
+            parsed = read_cell(text_cell(constants[column.name]), column, options)
+            if isinstance(parsed, str):
+                fixed[column.name] = parsed
+            else:
+                reading.remarks.append(problem_remark(reporter, parsed, column))
+    return fixed
+
+
+def _filled_down(grid: Grid) -> dict[tuple[int, int], tuple[int, int]]:
+    """Return the top cell of each vertical merge, by the positions of the cells below it."""
+    return {
+        (row, merge.left): (merge.top, merge.left)
+        for merge in grid.merges
+        for row in range(merge.top + 1, min(merge.bottom, len(grid.rows) - 1) + 1)
+    }
+
+
+def _row_kinds(
+    context: ReadContext, table: SheetTable, block: TableBlock, answers: RowAnswers
+) -> dict[int, RowKind]:
+    """Return the kind that words propose for each row of a table, top to bottom."""
+    laws = context.item.laws
+    kept_totals = {str(laws["total"].get("total", ""))} if "total" in laws else set()
+    is_ledger = "running_balance" in laws
+    kinds = {}
+    for row in table.rows:
+        cells = context.grid.rows[row][block.first : block.last + 1]
+        filled = {block.first + index for index, cell in enumerate(cells) if not cell.is_blank}
+        # Blank forms are numbered in advance, down to their last row.
+        is_figure = all(normalise_label(cell.text).isdigit() for cell in cells if not cell.is_blank)
+        if filled and is_figure and filled <= set(block.serials):
+            kinds[row] = RowKind.NUMBERED
+        elif filled and answers.of_row(row, block) is Role.ENTRY:
+            kinds[row] = RowKind.RECORD
+        elif is_ledger and (closing_word(cells) or (len(filled) > 1 and caption_side(cells))):
+            kinds[row] = RowKind.TOTAL
+        else:
+            kinds[row] = role_of(cells, len(block.columns), kept_totals)
+    counted = (RowKind.RECORD, RowKind.LONE, RowKind.NOTE)
+    if all(
+        kind not in counted or says_nothing(_besides_serials(context, block, row))
+        for row, kind in kinds.items()
+    ):
+        kinds = {row: RowKind.NOTHING if kind in counted else kind for row, kind in kinds.items()}
+    return kinds
+
+
+def _besides_serials(context: ReadContext, block: TableBlock, row: int) -> list[Cell]:
+    cells = context.grid.rows[row]
+    return [cells[place] for place in range(block.first, block.last + 1) if place not in block.serials]
+
+
+def check_counts(
+    context: ReadContext,
+    rows: Sequence[SheetRow],
+    titles: Sequence[int],
+    structure: Structure,
+    answers: RowAnswers,
+) -> None:
+    """Check the counts in a table's titles, notes and totals."""
+    others = dict.fromkeys(titles, False)
+    for found in rows:
+        if found.line is None or found.line in structure.roles:
+            others[found.row] = others.get(found.row, False) or found.kind is RowKind.TOTAL
+    sizes: dict[int, set[int]] = {}
+    for line, run in structure.totals.fitting.items():
+        sizes.setdefault(line.row, set()).add(run.size)
+    for row, is_total in others.items():
+        if sides := ledger_sides(context.item):
+            _check_entries(context, row, sides, answers)
+        elif context.item.schema.name_of("person") is not None:
+            _note_households(context, row, sizes.get(row, set()), answers, is_total=is_total)
+
+
+def _check_entries(context: ReadContext, row: int, sides: tuple[str, str], answers: RowAnswers) -> None:
+    for column, side, stated in stated_entries(context.grid.rows[row]):
+        name = sides[side == "支出"]
+        counted = sum(bool(Decimal(record.cells[name] or 0)) for record in context.reading.records)
+        # The other side may be another table.
+        if counted and counted != stated and answers.of_cell(row, column) is not Role.OTHER:
+            facts = {"side": side, "stated": str(stated), "counted": str(counted)}
+            context.reading.remarks.append(context.reporter.remark("sheet-entries", row, column, **facts))
+
+
+def _note_households(
+    context: ReadContext, row: int, sizes: set[int], answers: RowAnswers, *, is_total: bool
+) -> None:
+    """Keep a number that is not that of the rows it speaks of: other sheets may hold the rest of the list."""
+    stated = stated_households(context.grid.rows[row], is_total=is_total)
+    if stated is None or answers.of_cell(row, stated[0]) is Role.OTHER:
+        return
+    if stated[1] not in (len(context.reading.records), *sizes):
+        reporter = context.reporter
+        claim = Claim(reporter.file, reporter.sheet, row, stated[0], Role.TOTAL, Decimal(stated[1]), "", "")
+        context.reading.claims.append(claim)

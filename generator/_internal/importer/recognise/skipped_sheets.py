@@ -1,0 +1,76 @@
+"""Decides which sheets of a workbook are skipped, and why."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Sequence
+from decimal import Decimal
+
+from generator._internal.formats.cells.grid import Grid, Workbook
+from generator._internal.formats.cells.normalise_label import normalise_label
+from generator._internal.importer.cell_findings import TO_CORRECT
+from generator._internal.importer.read.open_file import holds_anything
+from generator._internal.importer.recognise.columns.column_contents import figure_in
+from generator._internal.importer.recognise.identity.recognise_item import TITLE_ROWS
+from generator._internal.importer.recognise.identity.table_identity import GivenIdentity
+from generator._internal.importer.recognise.rows.row_kinds import is_empty, says_nothing, total_word
+from generator._internal.importer.recognise.split_tables import row_texts
+from generator._internal.messages import _
+
+_AMOUNT = re.compile(r"(?:补贴|补助|发放|实发)?金额(?:\(元\))?")
+_PERSON = re.compile(".*姓名|户主|农户")
+_COUNT = re.compile(".{0,2}[户人]数(?:\\(.\\))?")
+
+
+def reason_to_pass(book: Workbook, grid: Grid, given: GivenIdentity) -> str:
+    """Return why a sheet is skipped, or ""; a sheet of plain text beside others only explains them."""
+    if reason := _own_reason(grid, given):
+        return reason
+    others = [other for other in book.grids if other is not grid and not _own_reason(other, given)]
+    if others and sums_up(grid, others):
+        return _("各组的汇总，金额与各组的名单相符")
+    is_table = any(len(row_texts(grid, row)) > 1 for row in range(len(grid.rows)))
+    if is_table or row_of_nothing(grid) is not None:
+        return ""
+    return _("只有说明文字，没有表") if others else ""
+
+
+def _own_reason(grid: Grid, given: GivenIdentity) -> str:
+    if given.sheet and grid.name != given.sheet:
+        return _("没有选这个工作表")
+    if not holds_anything(grid):
+        return _("空工作表")
+    if grid.name == TO_CORRECT:
+        return _("上次导入列的单子，不是表")
+    return _("隐藏的工作表") if grid.is_hidden and not given.sheet else ""
+
+
+def row_of_nothing(grid: Grid) -> int | None:
+    """Return the row that says 本月无收支 where nothing but titles stands above it, else None."""
+    rows = [number for number, row in enumerate(grid.rows) if not is_empty(row)]
+    return next((number for number in rows[1 : TITLE_ROWS + 1] if says_nothing(grid.rows[number])), None)
+
+
+def sums_up(grid: Grid, others: Sequence[Grid]) -> bool:
+    """Return whether a sheet counts households, names none, and has the same total as the other lists."""
+    if _heading(grid, _COUNT) is None or _heading(grid, _PERSON) is not None:
+        return False
+    lists = [other for other in others if _heading(other, _PERSON) is not None]
+    return bool(total := _total(grid)) and total == sum(map(_total, lists))
+
+
+def _heading(grid: Grid, words: re.Pattern[str]) -> tuple[int, int] | None:
+    """Return the row and column of the first heading that is ``words``, or None."""
+    for row, cells in enumerate(grid.rows[: TITLE_ROWS + 1]):
+        for column, cell in enumerate(cells):
+            if words.fullmatch(normalise_label(cell.text)):
+                return row, column
+    return None
+
+
+def _total(grid: Grid) -> Decimal:
+    """Return the sum of a sheet's amounts, leaving out the rows that are called totals."""
+    if (place := _heading(grid, _AMOUNT)) is None:
+        return Decimal(0)
+    rows = (cells for cells in grid.rows[place[0] + 1 :] if not total_word(cells))
+    return sum((figure_in(cells[place[1]]) or Decimal(0) for cells in rows), Decimal(0))

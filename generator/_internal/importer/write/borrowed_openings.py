@@ -1,0 +1,54 @@
+"""Holds back the ledgers of an import that took their opening balance from one that is held back."""
+
+from __future__ import annotations
+
+from generator._internal.importer.cell_findings import CellFinding
+from generator._internal.importer.import_results import HELD, ImportedTable, ImportReport
+from generator._internal.importer.recognise.last_balances import period_before, series_columns
+from generator._internal.importer.recognise.parsed_table import ParsedTable
+from generator._internal.importer.recognise.rows.row_words import Role
+from generator._internal.importer.write.import_target import SAME
+from generator._internal.model.finding import Finding, Place
+from generator._internal.model.period import Period
+
+WAITING = "sheet-period-skipped"
+
+
+def hold_borrowed_openings(report: ImportReport) -> None:
+    """Hold each such ledger: one unread amount would otherwise run through every later balance."""
+    unsound: dict[tuple[str, str], tuple[Period, Period]] = {}
+    for table in sorted(report.placed, key=lambda table: table.draft.period.start):
+        draft = table.draft
+        if "running_balance" not in draft.item.laws:
+            continue
+        key = (draft.village.slug, draft.item.name)
+        first, last = unsound.pop(key, (draft.period, draft.period))
+        waits = last != draft.period and _borrows(draft) and _comes_next(table, last)
+        if waits and table.is_sound and table.state != SAME:
+            table.state, table.entry, table.register, table.is_registered = HELD, None, "", False
+            table.remarks[:] = [r for r in table.remarks if r.finding.code != "sheet-register-open"]
+            finding = Finding.of(WAITING, Place(table.file), period=first.title)
+            table.remarks.append(CellFinding(finding, draft.sheet))
+        if not table.is_sound:
+            unsound[key] = (first if waits else draft.period, draft.period)
+
+
+def _borrows(draft: ParsedTable) -> bool:
+    """Return whether some account's balances rest on no figure of the sheet."""
+    if draft.opening is not None:
+        return False
+    opened = {(claim.file, claim.sheet) for claim in draft.claims if claim.role is Role.OPENING}
+    stated: dict[tuple[str, ...], bool] = {}
+    for record in draft.records:
+        account = tuple(record.cells[name] for name in series_columns(draft.item))
+        stated[account] = stated.get(account) or record.has_balance or (record.file, record.sheet) in opened
+    return not all(stated.values())
+
+
+def _comes_next(table: ImportedTable, earlier: Period) -> bool:
+    """Return whether the county has no ledger between the period ``earlier`` and that of ``table``."""
+    period = table.draft.period
+    while (period := period_before(period)).start > earlier.start:
+        if table.target.path.with_name(f"{period.text}.csv").exists():
+            return False
+    return True

@@ -1,0 +1,211 @@
+"""Computes anew the balances and sums that a village's tables take from tables that have changed."""
+
+from __future__ import annotations
+
+from collections.abc import Container, Iterator, Mapping, Sequence
+from dataclasses import replace
+from decimal import Decimal
+from itertools import groupby
+
+from generator._internal.checks.arithmetic.continuity import reaches
+from generator._internal.checks.arithmetic.derived_amounts import (
+    Key,
+    Others,
+    closing_amounts,
+    derivable_columns,
+    derive_amounts,
+)
+from generator._internal.checks.calendar.obligations import nil_lines
+from generator._internal.checks.check_context import rows_where
+from generator._internal.checks.cross_table import sums_elsewhere
+from generator._internal.formats.cells.amounts import written
+from generator._internal.importer.write.edit_csv import read_rows, written_rows
+from generator._internal.model.period import Period, read_stem
+from generator._internal.model.resource import Package, Resource
+from generator._internal.records.csv_file import read_csv
+from generator._internal.records.table_reader import TableReader
+
+# A cell by column and row.
+Spot = tuple[str, int]
+Figures = Mapping[Spot, Decimal]
+
+
+def carried_contents(
+    before: Package, after: Package, movable: Container[str], changed_items: Container[str]
+) -> dict[str, bytes]:
+    """Return by path the new bytes of each ``movable`` table that has to follow from ``before`` to ``after``.
+
+    A figure follows only if it agreed with its source before. In ``changed_items`` it also follows a source
+    that is new: the month that is handed in late.
+    """
+    sources = {table.path: known for table, known in _Chain(before).unchanged()}
+    contents = {}
+    chain = _Chain(after)
+    for table, known in chain.in_order():
+        if table.path not in movable:
+            chain.close(table, known)
+            continue
+        former = sources[table.path]
+        whole = with_missing_rows(table, former[1], known[1])
+        moved = _moved(whole, _derived(whole, *former), known, follows_new=table.item.name in changed_items)
+        content = _rewritten(whole, moved, _derived(whole, *known))
+        if content is not None:
+            contents[table.path] = content
+        chain.close(_with_figures(whole, moved), known)
+    return contents
+
+
+# What a table is computed from: the closings before it, and the tables of other items.
+Known = tuple[Mapping[Key, Decimal], Others]
+
+
+class _Chain:
+    """Walks a village's tables so that each comes after those from which it is computed."""
+
+    def __init__(self, package: Package) -> None:
+        self._package = package
+        self._closed: dict[tuple[str, str], tuple[Period, Mapping[Key, Decimal]]] = {}
+        self._others: dict[str, list[Resource]] = {}
+
+    def in_order(self) -> Iterator[tuple[Resource, Known]]:
+        """Yield each readable table; the caller closes it before asking for the next."""
+        tables = [r for r in self._package.resources if not r.is_held_back and not r.is_forgotten]
+        tables.sort(key=lambda table: "cross_total" in table.item.laws)
+        for name, group in groupby(tables, key=lambda table: table.item.name):
+            nil = frozenset(read_stem(line.stem) for line in nil_lines(self._package, name))
+            for table in group:
+                last = self._closed.get((name, table.slug))
+                opened = last[1] if last and reaches(last[0], table.period, nil, table.slug) else {}
+                yield table, (opened, self._others)
+
+    def unchanged(self) -> Iterator[tuple[Resource, Known]]:
+        """Yield each readable table, and close it as it is."""
+        for table, known in self.in_order():
+            yield table, known
+            self.close(table, known)
+
+    def close(self, table: Resource, known: Known) -> None:
+        """Keep a table's figures for the tables after it."""
+        figures = _derived(table, *known)
+        table = _with_figures(table, {spot: n for spot, n in figures.items() if _stated(table, spot) is None})
+        self._others.setdefault(table.item.name, []).append(table)
+        if _has_derived_cells(table):
+            self._closed[table.item.name, table.slug] = (table.period, {**known[0], **closing_amounts(table)})
+
+
+def _has_derived_cells(table: Resource) -> bool:
+    return not table.item.is_document and not table.item.is_private and bool(derivable_columns(table.item))
+
+
+def _derived(table: Resource, opened: Mapping[Key, Decimal], others: Others) -> Figures:
+    amounts = derive_amounts(table, opened, others) if _has_derived_cells(table) else {}
+    return {spot: amount for spot, amount in amounts.items() if amount is not None}
+
+
+def _stated(table: Resource, spot: Spot) -> Decimal | None:
+    amount: Decimal | None = table.table.column(spot[0])[spot[1]]
+    return amount
+
+
+def _with_figures(table: Resource, figures: Mapping[Spot, Decimal | None]) -> Resource:
+    if not figures:
+        return table
+    columns = {name: list(table.table.column(name)) for name in {name for name, _row in figures}}
+    for (name, row), amount in figures.items():
+        columns[name][row] = amount
+    return replace(table, table=replace(table.table, values={**table.table.values, **columns}))
+
+
+def _moved(table: Resource, was: Figures, known: Known, *, follows_new: bool) -> Figures:
+    """Return the figures of a table once it has followed; nothing if their sources say what they said."""
+    now = _derived(table, *known)
+    if now == was:
+        return {}
+    # A cell that was left empty is written out when its source is gone.
+    fixed = {spot: amount for spot, amount in was.items() if spot not in now and _stated(table, spot) is None}
+    following = [
+        spot for spot in now if (_stated(table, spot) in (None, was[spot]) if spot in was else follows_new)
+    ]
+    fixed |= _shifted_closings(table, now, following)
+    figures = _derived(_with_figures(table, {**dict.fromkeys(following), **fixed}), *known)
+    return {**{spot: figures[spot] for spot in following if spot in figures}, **fixed}
+
+
+def _shifted_closings(table: Resource, now: Figures, following: Sequence[Spot]) -> dict[Spot, Decimal]:
+    """Return the closings of a statement that no ledger gives: each moves as far as its opening."""
+    options = table.item.laws.get("period_balance", {})
+    if "kind" not in options:
+        return {}
+    keys, name = table.table.keys((*options.get("by", ()), options["label"])), options["amount"]
+    openings, closings = (
+        {keys[row]: (name, row) for row in rows_where(table.table, {options["kind"]: [options[side]]})}
+        for side in ("opening", "closing")
+    )
+    shifted = {}
+    for key, spot in closings.items():
+        if spot not in now and openings.get(key) in following:
+            opening, closing = _stated(table, openings[key]), _stated(table, spot)
+            if opening is not None and closing is not None:
+                shifted[spot] = closing + now[openings[key]] - opening
+    return shifted
+
+
+def _rewritten(table: Resource, figures: Figures, derivable: Container[Spot]) -> bytes | None:
+    """Return a table's bytes with ``figures``, or None when no cell changes; empty cells stay empty."""
+    schema = table.item.schema
+    cells = {
+        spot: written(Decimal(amount), schema.field_named(spot[0])) or f"{amount:f}"
+        for spot, amount in figures.items()
+        if (spot not in derivable if _stated(table, spot) is None else _stated(table, spot) != amount)
+    }
+    rows = read_rows(table.committed, schema) if cells and table.committed else None
+    if rows is None:
+        return None
+    lines = (
+        [cells.get((name, index), cell) for name, cell in zip(rows.header, row, strict=True)]
+        for index, row in enumerate(rows.rows)
+    )
+    return written_rows(rows, [rows.header, *lines])
+
+
+def with_missing_rows(summary: Resource, before: Others, after: Others) -> Resource:
+    """Return ``summary`` with a row of 0 above its total for each sum that only the tables ``after`` have."""
+    schema, options = summary.item.schema, summary.item.laws.get("period_balance", {})
+    missing = list(_missing(summary, before, after)) if "kind" in options else []
+    rows = read_rows(summary.committed, schema) if missing and summary.committed else None
+    if rows is None or len(schema.primary_key) != 1:
+        return summary
+    key, label = schema.primary_key[0], options["label"]
+    lines = [dict(zip(rows.header, row, strict=True)) for row in rows.rows]
+    number = max((int(line[key]) for line in lines if line[key].isdecimal()), default=0)
+    for cells in missing:
+        total = {**cells, label: options["total"]}
+        place = next((place for place, line in enumerate(lines) if total.items() <= line.items()), None)
+        if place is not None:
+            number += 1
+            lines.insert(place, {**cells, key: str(number), options["amount"]: "0"})
+    content = written_rows(
+        rows, [rows.header, *([line.get(name, "") for name in rows.header] for line in lines)]
+    )
+    table, findings = read_csv(content, summary.path, TableReader(schema))
+    if any(finding.is_error for finding in findings):
+        return summary
+    return replace(summary, table=table, committed=content)
+
+
+def _missing(summary: Resource, before: Others, after: Others) -> Iterator[Mapping[str, str]]:
+    """Yield the cells that name each missing row."""
+    kind = summary.item.laws["period_balance"]["kind"]
+    for rule in summary.item.laws.get("cross_total", {}).get("rules", ()):
+        where, by = rule.get("where", {}), tuple(rule.get("by", ()))
+        was, now = (
+            sums_elsewhere(side.get(rule["item"], ()), summary.period, rule) for side in (before, after)
+        )
+        if was is None or now is None or "other_series" in rule or len(where.get(kind, ())) != 1:
+            continue
+        present = set(summary.table.keys((kind, *by)))
+        for series, amount in now.items():
+            cells = {kind: where[kind][0], **dict(zip(by, series, strict=True))}
+            is_meant = all(cells.get(name) in words for name, words in where.items())
+            if is_meant and amount and not was.get(series) and tuple(cells.values()) not in present:
+                yield cells

@@ -1,0 +1,194 @@
+"""Adds to an import the existing tables that follow from its own, and tells the clerk of them."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Sequence
+from dataclasses import replace
+from datetime import date
+
+from generator._internal.checks.arithmetic.balances import carried_flows, series_prefix
+from generator._internal.checks.arithmetic.ledger_arithmetic import money
+from generator._internal.config.county_config import CountyConfig
+from generator._internal.importer.cell_findings import CellFinding
+from generator._internal.importer.import_results import HELD, REPLACED, ImportedTable, ImportReport
+from generator._internal.importer.prove.preview_checks import StagedTable
+from generator._internal.importer.recognise.footers import Footer
+from generator._internal.importer.recognise.parsed_table import ParsedTable
+from generator._internal.importer.write.import_target import DIFFERENT, NEW, TargetFile
+from generator._internal.importer.write.later_tables import (
+    CarriedTable,
+    Consequences,
+    consequences_of,
+    rests_on,
+)
+from generator._internal.importer.write.register_entry import (
+    CORRECTION,
+    DraftRegisterLine,
+    entry_for,
+    register_line_text,
+)
+from generator._internal.importer.write.table_csv import difference, parse_table_rows
+from generator._internal.messages import _
+from generator._internal.model.finding import Finding, Place
+from generator._internal.model.resource import Package, Resource
+from generator._internal.model.village import Village
+from generator._internal.records.csv_file import read_csv
+from generator._internal.records.table_reader import TableReader
+
+
+def follow_corrections(
+    report: ImportReport,
+    read_package: Callable[[Village], Package],
+    config: CountyConfig,
+    as_of: date,
+    *,
+    replaces: bool,
+) -> None:
+    """Fill ``report.following``, and hold back each table that would take another period off the site."""
+    for village in dict.fromkeys(table.draft.village for table in report.placed):
+        tables = [table for table in report.placed if table.draft.village == village]
+        package = read_package(village)
+        while True:
+            changed = [table for table in tables if table.state in (NEW, REPLACED)]
+            found = consequences_of(package, list(map(_staged, changed)), config, as_of)
+            if not _hold_causes(found, changed, replaces=replaces):
+                break
+        refused = [table for table in tables if table.state == DIFFERENT]
+        if refused:
+            # Nothing follows yet, but she must know it before she asks for the replacement.
+            changed += refused
+            found = consequences_of(package, list(map(_staged, changed)), config, as_of)
+        for broken in found.broken:
+            facts = {"title": broken.resource.title, "problem": broken.finding.message}
+            _tell(_causes(broken.resource, changed), "sheet-other-wrong", **facts)
+        for carried in found.carried:
+            causes = _causes(carried.resource, changed)
+            report.following.append(_following(carried, causes, package, config, is_written=replaces))
+        for table in changed:
+            own = [carried for carried in found.carried if _causes(carried.resource, changed)[-1] is table]
+            if own:
+                _tell([table], "sheet-later-follows", title=own[0].resource.title, change=_all_changes(own))
+
+
+def _all_changes(tables: Sequence[CarriedTable]) -> str:
+    """Return how the first table moves, and the titles of the rest: a year of them would bury the figures."""
+    rest = "、".join(table.resource.title for table in tables[1:])
+    text = _("{change}；这些也跟着改：{rest}") if rest else "{change}"
+    return text.format(change=change_text(tables[0]), rest=rest)
+
+
+def _staged(table: ImportedTable) -> StagedTable:
+    draft = table.draft
+    return StagedTable(draft.item, draft.period, draft.slug, table.target.shown, table.target.content)
+
+
+def _causes(resource: Resource, changed: Sequence[ImportedTable]) -> list[ImportedTable]:
+    """Return the imported tables from which ``resource`` takes a figure, oldest first."""
+    causes = [table for table in changed if rests_on(resource, [_staged(table)])]
+    return sorted(causes or changed, key=lambda table: table.draft.period.start)
+
+
+def _tell(causes: Sequence[ImportedTable], code: str, **facts: object) -> None:
+    table = causes[-1]
+    table.remarks.append(CellFinding(Finding.of(code, Place(table.file), **facts), table.draft.sheet))
+
+
+def _hold_causes(found: Consequences, changed: Sequence[ImportedTable], *, replaces: bool) -> bool:
+    """Hold back one table that cannot go in as things stand, and return whether there was one."""
+    for broken in found.broken:
+        own = [table for table in changed if table.target.shown == broken.resource.path]
+        if own:
+            own[0].remarks.append(CellFinding(broken.finding, own[0].draft.sheet))
+            return _hold(own[0])
+        if broken.is_same_item:
+            causes = _causes(broken.resource, changed)
+            _tell(causes, "sheet-later-wrong", title=broken.resource.title, problem=broken.finding.message)
+            return _hold(causes[-1])
+    if found.carried and not replaces:
+        first = found.carried[0]
+        causes = _causes(first.resource, changed)
+        titles = "、".join(carried.resource.title for carried in found.carried)
+        _tell(
+            causes, "sheet-later-differs", title=first.resource.title, change=change_text(first), all=titles
+        )
+        return _hold(causes[-1])
+    return False
+
+
+def _hold(table: ImportedTable) -> bool:
+    table.state, table.entry, table.register, table.is_registered = HELD, None, "", False
+    table.remarks[:] = [remark for remark in table.remarks if remark.finding.code != "sheet-register-open"]
+    return True
+
+
+def change_text(carried: CarriedTable) -> str:
+    """Return how the balances of a table move when it follows."""
+    return _("；").join(_moves(carried)) or _("各项合计按明细重算")
+
+
+def _moves(carried: CarriedTable) -> Iterator[str]:
+    old = carried.resource
+    # The balances of a table that leaves some of them to be derived cannot be read from it alone.
+    if "continuity" not in old.item.laws or any(
+        "" in old.table.texts.get(column.name, ()) for column in old.item.schema.fields if column.is_derived
+    ):
+        return
+    table, _findings = read_csv(carried.content, old.path, TableReader(old.item.schema))
+    for was, now in zip(carried_flows(old), carried_flows(replace(old, table=table)), strict=True):
+        ends = (
+            (_("期初 {before} → {after}"), was.opening, now.opening),
+            (_("期末 {before} → {after}"), was.closing, now.closing),
+        )
+        moves = [
+            text.format(before=money(one), after=money(other)) for text, one, other in ends if one != other
+        ]
+        if moves:
+            yield series_prefix(was.series, table.schema, old.item.laws["continuity"]) + "，".join(moves)
+
+
+def following_note(title: str) -> str:
+    """Return what the register says of a table that only follows the table called ``title``."""
+    return _("随{title}改动，结余和合计跟着改").format(title=title)
+
+
+def _following(
+    carried: CarriedTable,
+    causes: Sequence[ImportedTable],
+    package: Package,
+    config: CountyConfig,
+    *,
+    is_written: bool,
+) -> ImportedTable:
+    """Return a table that follows; it has no sheet of its own, and names those of its causes."""
+    resource, cause = carried.resource, causes[0]
+    item, signed = resource.item, cause.draft.footer
+    draft = ParsedTable(
+        sheet=cause.draft.sheet,
+        item=item,
+        village=resource.village,
+        period=resource.period,
+        slug=resource.slug,
+        records=(),
+        columns=(),
+        footer=Footer(
+            prepared_by=signed.prepared_by, reviewed_by=signed.reviewed_by, reviewed_on=signed.reviewed_on
+        ),
+        parts=tuple(sheet for table in causes for sheet in table.sheets),
+    )
+    old, new = (
+        parse_table_rows(text or b"", item.schema) or [] for text in (resource.committed, carried.content)
+    )
+    path = config.settings.content / resource.village.folder / item.name / f"{draft.stem}.csv"
+    target = TargetFile(
+        path, resource.path, carried.content, DIFFERENT, difference(item.schema, old, new, item)
+    )
+    table = ImportedTable(cause.file, draft, target, REPLACED if is_written else DIFFERENT)
+    entry = entry_for(
+        draft, package.publications, is_correction=True, config=config, hides=lambda _text: False
+    )
+    if is_written and entry is not None and entry.cells["类型"] == CORRECTION:
+        note = following_note(f"{cause.draft.period.title}{cause.draft.item.title}")
+        missing = tuple(name for name in entry.missing if name != "说明")
+        table.entry = DraftRegisterLine({**entry.cells, "说明": note}, missing)
+        table.register, table.is_registered = register_line_text(table.entry), not missing
+    return table

@@ -1,0 +1,68 @@
+"""Finds the file that a draft belongs in, and compares the draft with the existing file."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from pathlib import Path
+
+from generator._internal.config.county_config import CountyConfig
+from generator._internal.importer.recognise.parsed_table import ParsedTable
+from generator._internal.importer.write.table_csv import (
+    NO_DIFFERENCE,
+    RowsDiff,
+    csv_content,
+    difference,
+    header_of,
+    parse_table_rows,
+)
+
+NEW, SAME, DIFFERENT = "new", "same", "different"
+
+
+@dataclass(frozen=True, slots=True)
+class TargetFile:
+    """The file of a draft: absolute ``path``, ``shown`` as findings name it, its new ``content``.
+
+    ``state`` is new, same (nothing to write) or different (rows would be replaced).
+    """
+
+    path: Path
+    shown: str
+    content: bytes
+    state: str
+    difference: RowsDiff = NO_DIFFERENCE
+
+
+def path_of(draft: ParsedTable, config: CountyConfig) -> Path | None:
+    """Return the file of ``draft``; None for a list of persons in a county without a private root."""
+    settings = config.settings
+    base = settings.private_content if draft.item.is_private else settings.content
+    return None if base is None else base / draft.village.folder / draft.item.name / f"{draft.stem}.csv"
+
+
+def target_of(draft: ParsedTable, config: CountyConfig) -> TargetFile | None:
+    """Return where ``draft`` goes; None for a list of persons in a county without a private root."""
+    path = path_of(draft, config)
+    if path is None:
+        return None
+    existing = path.read_bytes() if path.is_file() else None
+    header = {name for places in draft.columns for name in places} | set(header_of(existing or b""))
+    content = csv_content(draft.item.schema, draft.rows, header)
+    shown = config.shown(path)
+    if existing is None:
+        return TargetFile(path, shown, content, NEW)
+    before = parse_table_rows(existing, draft.item.schema)
+    changes = difference(draft.item.schema, before or [], draft.rows, draft.item)
+    if before is not None and not changes:
+        return TargetFile(path, shown, content, SAME)
+    return TargetFile(path, shown, content, DIFFERENT, changes)
+
+
+def is_outside(path: Path, base: Path) -> bool:
+    """Return whether a link on the way from ``base`` to ``path`` could lead out of it."""
+    step = path
+    while step != base and step != step.parent:
+        if step.is_symlink():
+            return True
+        step = step.parent
+    return step != base

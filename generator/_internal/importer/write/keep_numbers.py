@@ -1,0 +1,169 @@
+"""Gives the rows of a period that is imported again the numbers under which they were published."""
+
+from __future__ import annotations
+
+from collections import deque
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
+from itertools import count
+
+from generator._internal.checks.arithmetic.derived_amounts import series_columns
+from generator._internal.config.county_config import CountyConfig
+from generator._internal.diff.text_table import normalise_number
+from generator._internal.importer.recognise.parsed_table import ParsedTable
+from generator._internal.importer.write.import_target import path_of
+from generator._internal.importer.write.table_csv import Row, parse_table_rows
+from generator._internal.model.item import DisclosureItem, Field
+
+_LONGEST_NUMBER = 6
+Cells = tuple[str, ...]
+# How many rows between the same neighbours are compared with each other; keeps the work linear.
+_REACH = 20
+
+
+def with_kept_numbers(draft: ParsedTable, config: CountyConfig) -> ParsedTable:
+    """Return ``draft`` with the number that each row has in the existing file; a new row gets the next.
+
+    Receipts, questions and the page of corrections all name a row by its number, so a row that is put in
+    must not shift the others.
+    """
+    schema, path = draft.item.schema, path_of(draft, config)
+    if len(schema.primary_key) != 1 or path is None or not path.is_file():
+        return draft
+    key = schema.field_named(schema.primary_key[0])
+    before, after = parse_table_rows(path.read_bytes(), schema) or [], draft.rows
+    place = schema.fields.index(key)
+    old, new = ([row[place] for row in rows] for rows in (before, after))
+    if not _are_numbers(old) or not _are_numbers(new) or not _only_counts(draft.item, key, new):
+        return draft
+    pairs = _pairs(draft.item, key, before, after)
+    if not pairs:
+        return draft
+    numbers = _numbers(old, new, pairs)
+    records = (
+        record if number == own else replace(record, cells={**record.cells, key.name: number})
+        for record, own, number in zip(draft.records, new, numbers, strict=True)
+    )
+    return replace(draft, records=tuple(records))
+
+
+def _are_numbers(cells: Sequence[str]) -> bool:
+    are_digits = all(cell.isascii() and cell.isdigit() and len(cell) <= _LONGEST_NUMBER for cell in cells)
+    return bool(cells) and are_digits and len(set(map(int, cells))) == len(cells)
+
+
+def _only_counts(item: DisclosureItem, key: Field, numbers: Sequence[str]) -> bool:
+    """Return whether a sheet's numbers merely count its rows, and mean nothing outside it."""
+    if key.name in series_columns(item) or (item.things is not None and item.things.key == key.name):
+        return False
+    # A book that is numbered through the year, such as that of the seal, does not begin at 1.
+    rules = item.laws.get("continuous", {}).get("rules", ())
+    return all(rule["column"] != key.name for rule in rules) or min(map(int, numbers)) == 1
+
+
+def _pairs(item: DisclosureItem, key: Field, before: Sequence[Row], after: Sequence[Row]) -> dict[int, int]:
+    schema = item.schema
+    said = [
+        column
+        for column in schema.fields
+        if column is not key and not (column.is_optional or column.is_derived or column.role == "balance")
+    ]
+    places = [(schema.fields.index(column), column.is_numeric) for column in said]
+
+    def contents(rows: Sequence[Row]) -> list[Cells]:
+        return [
+            tuple(normalise_number(row[place]) if is_number else row[place] for place, is_number in places)
+            for row in rows
+        ]
+
+    telling = [place for place, column in enumerate(said) if "enum" not in column.constraints]
+    named = [place for role in ("person", "lead") for place, column in enumerate(said) if column.role == role]
+    return matched_rows(contents(before), contents(after), named[0] if named else None, telling)
+
+
+def _numbers(old: Sequence[str], new: Sequence[str], pairs: Mapping[int, int]) -> list[str]:
+    """Return each row's number; that of a row taken out is not given to another."""
+    last = max(map(int, old))
+    width = min(map(len, old))
+    own = {index: text for index, text in enumerate(new) if index not in pairs and int(text) > last}
+    used = set(map(int, own.values()))
+    free = (str(number).zfill(width) for number in count(last + 1) if number not in used)
+    return [
+        old[pairs[index]] if index in pairs else own.get(index) or next(free) for index in range(len(new))
+    ]
+
+
+def matched_rows(
+    old: Sequence[Cells], new: Sequence[Cells], name: int | None, telling: Sequence[int]
+) -> dict[int, int]:
+    """Return the old index of each new row that the old version has, changed or not.
+
+    ``name`` is the column that says who or what a row is about; ``telling`` are the columns in which two
+    different rows seldom agree.
+    """
+    pairs: dict[int, int] = {}
+    columns = range(len(new[0]) if new else 0)
+    _pair_equal(old, new, columns, pairs)
+    if name is not None:
+        for changed in columns:
+            if changed != name:
+                _pair_equal(old, new, [column for column in columns if column != changed], pairs)
+    _pair_in_place(old, new, telling, pairs)
+    if name is not None:
+        _pair_equal(old, new, [name], pairs)
+    return pairs
+
+
+def _pair_equal(
+    old: Sequence[Cells], new: Sequence[Cells], columns: Sequence[int], pairs: dict[int, int]
+) -> None:
+    """Pair the rows left over that agree in ``columns``; equal rows are taken in their order."""
+    taken = set(pairs.values())
+    waiting: dict[Cells, deque[int]] = {}
+    for index, row in enumerate(old):
+        if index not in taken:
+            waiting.setdefault(tuple(row[column] for column in columns), deque()).append(index)
+    for index, row in enumerate(new):
+        if index not in pairs and (equal := waiting.get(tuple(row[column] for column in columns))):
+            pairs[index] = equal.popleft()
+
+
+def _pair_in_place(
+    old: Sequence[Cells], new: Sequence[Cells], telling: Sequence[int], pairs: dict[int, int]
+) -> None:
+    """Pair the rows left over that follow the same row and agree in at least half of what tells."""
+    taken = set(pairs.values())
+    candidates = [
+        (-share, index, former)
+        for index, formers in _neighbours(len(old), len(new), pairs)
+        for former in formers
+        if 2 * (share := _agreement(old[former], new[index], telling)) >= 1
+    ]
+    for _share, index, former in sorted(candidates):
+        if index not in pairs and former not in taken:
+            pairs[index] = former
+            taken.add(former)
+
+
+def _neighbours(old: int, new: int, pairs: dict[int, int]) -> Iterator[tuple[int, list[int]]]:
+    """Yield each new row left over, with the old ones left over that stood about where it stands."""
+    taken = set(pairs.values())
+    gaps: dict[int, list[int]] = {}
+    above = -1
+    for former in range(old):
+        if former in taken:
+            above = former
+        else:
+            gaps.setdefault(above, []).append(former)
+    above, step = -1, 0
+    for index in range(new):
+        if index in pairs:
+            above, step = pairs[index], 0
+        else:
+            yield index, gaps.get(above, [])[max(0, step - _REACH) : step + _REACH]
+            step += 1
+
+
+def _agreement(one: Cells, other: Cells, columns: Sequence[int]) -> float:
+    filled = [column for column in columns if one[column] or other[column]]
+    return sum(one[column] == other[column] for column in filled) / len(filled) if filled else 0

@@ -1,0 +1,158 @@
+"""Works out what a change of some tables does to the other tables of their village."""
+
+from __future__ import annotations
+
+import hashlib
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass, replace
+from datetime import date
+
+from generator._internal.checks.check_village import check_village
+from generator._internal.config.county_config import CountyConfig
+from generator._internal.importer.prove.preview_checks import StagedTable
+from generator._internal.importer.write.carry_forward import carried_contents
+from generator._internal.model.finding import Finding
+from generator._internal.model.item import DisclosureItem
+from generator._internal.model.resource import Package, Resource
+from generator._internal.records.csv_file import read_csv
+from generator._internal.records.table_reader import TableReader
+
+
+@dataclass(frozen=True, slots=True)
+class CarriedTable:
+    """An existing table, and its bytes once its balances and sums have followed."""
+
+    resource: Resource
+    content: bytes
+
+
+@dataclass(frozen=True, slots=True)
+class BrokenTable:
+    """A table that would be held back, with its first error; ``is_same_item`` as a changed table."""
+
+    resource: Resource
+    finding: Finding
+    is_same_item: bool
+
+
+@dataclass(frozen=True, slots=True)
+class Consequences:
+    """The tables that follow a change, and those that are wrong after it all the same."""
+
+    carried: tuple[CarriedTable, ...] = ()
+    broken: tuple[BrokenTable, ...] = ()
+
+
+def consequences_of(
+    package: Package, changes: Sequence[StagedTable], config: CountyConfig, as_of: date
+) -> Consequences:
+    """Return what follows when ``changes`` are put into ``package``; a change without bytes is a removal."""
+    changes = [change for change in changes if _is_table(change.item)]
+    paths = {change.shown for change in changes}
+    if not any(r.path not in paths and rests_on(r, changes) for r in package.resources):
+        return Consequences()
+    before = _related(package, changes)
+    sound = {r.path: r for r in before.resources if r.path not in paths}
+    for path in _errors(before, config, as_of):
+        sound.pop(path, None)
+    items = {change.item.name for change in changes}
+    after = _with_changes(before, changes)
+    contents = carried_contents(before, after, sound, items)
+    while True:
+        carried = [CarriedTable(sound[path], content) for path, content in contents.items()]
+        errors = _errors(_with_changes(after, map(staged_table, carried)), config, as_of)
+        broken = [
+            BrokenTable(resource, finding, resource.item.name in items)
+            for path, (resource, finding) in errors.items()
+            if path in sound or (path in paths and finding.code in ("continuity", "cross-total"))
+        ]
+        # A summary that is wrong even so stays as its author wrote it, and so do those after it.
+        left = [
+            table.resource for table in broken if not table.is_same_item and table.resource.path in contents
+        ]
+        if not left:
+            return Consequences(tuple(carried), tuple(broken))
+        contents = {
+            path: content
+            for path, content in contents.items()
+            if sound[path].item.name != left[0].item.name or sound[path].period < left[0].period
+        }
+
+
+def broken_by(
+    package: Package, changes: Sequence[StagedTable], config: CountyConfig, as_of: date
+) -> list[BrokenTable]:
+    """Return the tables that ``changes`` alone, with nothing following, would cut off from their sources."""
+    changes = [change for change in changes if _is_table(change.item)]
+    before = _related(package, changes)
+    paths, items = {change.shown for change in changes}, {change.item.name for change in changes}
+    wrong = _errors(before, config, as_of)
+    return [
+        BrokenTable(resource, finding, resource.item.name in items)
+        for path, (resource, finding) in _errors(_with_changes(before, changes), config, as_of).items()
+        if (finding.code == "continuity" if path in paths else path not in wrong)
+    ]
+
+
+def rests_on(table: Resource, changes: Iterable[StagedTable]) -> bool:
+    """Return whether a table takes a figure from one of ``changes``, be it through other periods."""
+    return any(
+        change.item.name in _sources(table.item)
+        and change.shown != table.path
+        and change.period.start <= table.period.end
+        for change in changes
+    )
+
+
+def staged_table(table: CarriedTable) -> StagedTable:
+    """Return a table that follows as one more change."""
+    resource = table.resource
+    return StagedTable(resource.item, resource.period, resource.slug, resource.path, table.content)
+
+
+def _is_table(item: DisclosureItem) -> bool:
+    return not item.is_document and not item.is_private
+
+
+def _sources(item: DisclosureItem) -> set[str]:
+    """Return the items with whose figures those of ``item`` must agree."""
+    names = {rule["item"] for rule in item.laws.get("cross_total", {}).get("rules", ())}
+    return names | {item.name} if "continuity" in item.laws else names
+
+
+def _related(package: Package, changes: Sequence[StagedTable]) -> Package:
+    """Return the village without the items that the changes cannot touch: checking takes time."""
+    items = [change.item for change in changes]
+    items += [resource.item for resource in package.resources if rests_on(resource, changes)]
+    names = {name for item in items for name in (item.name, *_sources(item))}
+    return replace(package, resources=tuple(r for r in package.resources if r.item.name in names))
+
+
+def _with_changes(package: Package, changes: Iterable[StagedTable]) -> Package:
+    resources = {resource.path: resource for resource in package.resources}
+    for change in changes:
+        resources.pop(change.shown, None)
+        if change.content:
+            table, findings = read_csv(change.content, change.shown, TableReader(change.item.schema))
+            resources[change.shown] = Resource(
+                village=package.village,
+                item=change.item,
+                period=change.period,
+                slug=change.slug,
+                path=change.shown,
+                sha256=hashlib.sha256(change.content).hexdigest(),
+                table=table,
+                findings=tuple(findings),
+                committed=change.content,
+            )
+    ordered = sorted(resources.values(), key=lambda r: (r.item.name, r.period, r.slug))
+    return replace(package, resources=tuple(ordered))
+
+
+def _errors(package: Package, config: CountyConfig, as_of: date) -> Mapping[str, tuple[Resource, Finding]]:
+    """Return by path each table that is held back, with its first error."""
+    return {
+        resource.path: (resource, error)
+        for resource in check_village(package, config, as_of).package.resources
+        if (error := next((finding for finding in resource.findings if finding.is_error), None))
+    }

@@ -1,0 +1,54 @@
+"""Puts drafts into their masked wording, where the clerk asks for it."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import replace
+from datetime import date
+from itertools import groupby
+
+from generator._internal.config.county_config import CountyConfig
+from generator._internal.formats.cells.grid import cell_name
+from generator._internal.formats.cells.quoting import quoted
+from generator._internal.importer.cell_findings import HIDDEN, CellFinding
+from generator._internal.importer.recognise.parsed_table import ParsedTable
+from generator._internal.importer.write.import_target import path_of
+from generator._internal.messages import _
+from generator._internal.model.finding import Finding, Place
+from generator._internal.privacy.allowlist import load_allowances
+from generator._internal.privacy.detectors.detect_personal_data import detect
+from generator._internal.privacy.detectors.named_facts import IsAllowed, masked_cells
+
+
+def with_masked_names(draft: ParsedTable, config: CountyConfig, day: date) -> ParsedTable:
+    """Return a table in its masked wording, with a remark at each cell that says how it now reads."""
+    path = path_of(draft, config)
+    is_allowed = load_allowances(config.root).of_file(config.shown(path) if path else "", day)
+    records, remarks = [], list(draft.remarks)
+    for record in draft.records:
+        cells = dict(zip(record.cells, masked_cells(list(record.cells.items()), is_allowed), strict=True))
+        records.append(replace(record, cells=cells))
+        for column in (name for name in cells if cells[name] != record.cells[name]):
+            cell = cell_name(record.row, draft.columns[record.block].get(column))
+            finding = masked_finding(cells[column], Place("", record.row + 1, column))
+            remarks.append(CellFinding(finding, record.sheet or draft.sheet, cell, record.file))
+    return replace(draft, records=tuple(records), remarks=tuple(remarks))
+
+
+def masked_fields(fields: Mapping[str, str], is_allowed: IsAllowed) -> dict[str, str]:
+    """Return the fields of a document's form in their masked wording; each row of a list is one record."""
+    masked = dict(fields)
+    for _row, group in groupby(sorted(fields, key=_row_of), key=_row_of):
+        names = list(group)
+        cells = [(name.rpartition(".")[2], fields[name]) for name in names]
+        masked.update(zip(names, masked_cells(cells, is_allowed), strict=True))
+    return masked
+
+
+def masked_finding(text: str, place: Place) -> Finding:
+    """Return the reminder that a text now reads as ``text``."""
+    return Finding.of("sheet-names-masked", place, text=_(HIDDEN) if detect(text) else quoted(text))
+
+
+def _row_of(name: str) -> str:
+    return name.rpartition(".")[0]

@@ -1,0 +1,133 @@
+"""Builds the line of publications.csv from a sheet's footer, and appends it."""
+
+from __future__ import annotations
+
+import csv
+import io
+from collections.abc import Callable, Iterable, Sequence
+from dataclasses import dataclass
+from datetime import date
+from pathlib import Path
+
+from generator._internal.config.county_config import CountyConfig
+from generator._internal.formats.cells.damaged_text import harmless
+from generator._internal.importer.recognise.parsed_table import ParsedTable
+from generator._internal.messages import _
+from generator._internal.model.finding import Finding, Place
+from generator._internal.model.item import TableSchema
+from generator._internal.model.resource import Publication
+
+FIRST, CORRECTION, NIL = "公开", "更正", "本期无"
+
+
+@dataclass(frozen=True, slots=True)
+class DraftRegisterLine:
+    """A register line, by column; a line with ``missing`` columns is only proposed, not written."""
+
+    cells: dict[str, str]
+    missing: tuple[str, ...]
+
+    @property
+    def is_complete(self) -> bool:
+        """Return whether all required columns are filled."""
+        return not self.missing
+
+
+def register_path(draft: ParsedTable, config: CountyConfig) -> Path:
+    """Return the register of a draft's village."""
+    return config.settings.content / draft.village.folder / "publications.csv"
+
+
+def entry_for(
+    draft: ParsedTable,
+    lines: Sequence[Publication],
+    *,
+    is_correction: bool,
+    config: CountyConfig,
+    hides: Callable[[str], bool],
+) -> DraftRegisterLine | None:
+    """Return the register line for a draft, or None when the draft is registered already.
+
+    A location that ``hides`` finds personal is left empty.
+    """
+    existing = [line for line in lines if (line.item, line.stem) == (draft.item.name, draft.stem)]
+    if existing and not is_correction:
+        return None
+    footer = draft.footer
+    cells = {
+        "项目": draft.item.title,
+        "期间": draft.stem,
+        "次": str(max((line.attempt for line in existing), default=0) + 1),
+        "类型": NIL if draft.says_nothing else CORRECTION if existing else FIRST,
+        "编制": footer.prepared_by,
+        "审核": footer.reviewed_by,
+        "审核日": _iso(footer.reviewed_on),
+        "张贴起": _iso(footer.posted_from),
+        "张贴止": _iso(footer.posted_to),
+        "地点": "" if hides(footer.location) else footer.location,
+        "说明": "",
+    }
+    columns = config.catalogue.register.schema.columns_of(())
+    required = [column.name for column in columns if column.is_required]
+    missing = [name for name in required if not cells.get(name)]
+    if existing and not draft.says_nothing:
+        # Only a person can give the reason for a correction.
+        missing.append("说明")
+    return DraftRegisterLine({column.name: cells.get(column.name, "") for column in columns}, tuple(missing))
+
+
+def _iso(day: date | None) -> str:
+    return day.isoformat() if day else ""
+
+
+def register_line_text(entry: DraftRegisterLine) -> str:
+    """Return the line as CSV, without a line ending."""
+    return _csv_line(entry.cells.values())
+
+
+def proposed_line(entry: DraftRegisterLine) -> str:
+    """Return a line that is complete: the usual words stand in for what only a person can tell."""
+    usual = {"编制": "报账员", "审核": "村务监督委员会", "说明": _("这里写为什么更正")}
+    return _csv_line(
+        cell or (usual.get(name, "") if name in entry.missing else "") for name, cell in entry.cells.items()
+    )
+
+
+def _csv_line(cells: Iterable[str]) -> str:
+    buffer = io.StringIO(newline="")
+    csv.writer(buffer, lineterminator="").writerow(map(harmless, cells))
+    return buffer.getvalue()
+
+
+def open_finding(entry: DraftRegisterLine, path: str) -> Finding:
+    """Return the finding that proposes a line and names its missing columns."""
+    missing = "、".join(entry.missing)
+    return Finding.of(
+        "sheet-register-open", Place(path), missing=missing, path=path, line=register_line_text(entry)
+    )
+
+
+def with_line(before: bytes | None, line: str, schema: TableSchema) -> bytes | None:
+    """Return the register with ``line`` appended, or None when its header does not fit ``schema``."""
+    header = ",".join(column.name for column in schema.columns_of(()))
+    line = _csv_line(next(csv.reader([line])))
+    if before is None or not before.strip():
+        return f"{header}\n{line}\n".encode()
+    try:
+        text = before.decode("utf-8-sig")
+    except UnicodeDecodeError:
+        return None
+    first = text.splitlines()[0]
+    if first != header:
+        names = first.split(",")
+        if names != [column.name for column in schema.columns_of(names)]:
+            return None
+        line = _widened(line, header.split(","), names)
+    end = "\r\n" if "\r\n" in text else "\n"
+    return before + (b"" if text.endswith("\n") else end.encode()) + f"{line}{end}".encode()
+
+
+def _widened(line: str, header: Sequence[str], names: Sequence[str]) -> str:
+    """Return a line with an empty cell for each optional column that the register has."""
+    cells = dict(zip(header, next(csv.reader([line])), strict=True))
+    return _csv_line(cells.get(name, "") for name in names)

@@ -1,0 +1,27 @@
+"""Tells once that a table has more rows than the county's schema has running numbers for."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from generator._internal.formats.cells.header_names import is_serial
+from generator._internal.importer.cell_findings import CellFinding
+from generator._internal.importer.recognise.parsed_table import ParsedTable
+from generator._internal.model.finding import Finding, Place
+from generator._internal.system.lazy_regex import lazy_regex
+
+_NUMBERS_END = lazy_regex(r"\[0-9\]\{(?:[0-9]+,)?([0-9])\}$")
+
+
+def with_row_limit(draft: ParsedTable, file: str) -> ParsedTable:
+    """Return ``draft`` with one error in place of one for each row whose number is too long."""
+    schema = draft.item.schema
+    for column in schema.fields:
+        digits = _NUMBERS_END.search(str(column.constraints.get("pattern", "")))
+        is_counter = schema.primary_key == (column.name,) and is_serial(column)
+        if digits and is_counter and len(draft.records) > (limit := 10 ** int(digits[1]) - 1):
+            facts = {"rows": len(draft.records), "limit": limit, "column": column.name}
+            finding = Finding.of("sheet-too-many-rows", Place(file), source=draft.item.source, **facts)
+            others = (remark for remark in draft.remarks if remark.finding.place.column != column.name)
+            return replace(draft, remarks=(*others, CellFinding(finding, draft.sheet)))
+    return draft

@@ -1,0 +1,38 @@
+"""Empties the cells whose values can be derived from other cells."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator
+
+from generator._internal.checks.arithmetic.derived_cells import redundant_cells
+from generator._internal.config.county_config import CountyConfig
+from generator._internal.importer.write.edit_csv import read_rows, written_rows
+from generator._internal.model.item import TableSchema
+from generator._internal.records.find_files import walk_county
+from generator._internal.records.package_reader import PackageReader
+
+
+def shorten_table(content: bytes, schema: TableSchema, cells: Collection[tuple[str, int]]) -> bytes:
+    """Return a table's bytes with ``cells`` (column, row) emptied; a malformed table stays unchanged."""
+    rows = read_rows(content, schema) if cells else None
+    if rows is None:
+        return content
+    shorter = (
+        ["" if (name, index) in cells else cell for name, cell in zip(rows.header, row, strict=True)]
+        for index, row in enumerate(rows.rows)
+    )
+    return written_rows(rows, [rows.header, *shorter])
+
+
+def shorten_county(config: CountyConfig) -> Iterator[tuple[str, bytes]]:
+    """Yield the path and shortened bytes of each public table that has redundant cells."""
+    reader = PackageReader(config)
+    for village in walk_county(config).villages:
+        package = reader.read_package(village)
+        cells = redundant_cells(package)
+        for resource in package.resources:
+            before = resource.committed
+            if before is not None and not resource.is_held_back and cells.get(resource.path):
+                after = shorten_table(before, resource.item.schema, cells[resource.path])
+                if after != before:
+                    yield resource.path, after

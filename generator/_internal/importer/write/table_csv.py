@@ -1,0 +1,123 @@
+"""Converts between rows and the bytes of a record file, and compares two versions of the rows."""
+
+from __future__ import annotations
+
+import csv
+import io
+from collections.abc import Container, Sequence
+from dataclasses import dataclass, replace
+
+from generator._internal.diff.manual_changes import MONEY_ROLES, entered_of
+from generator._internal.diff.table_diff import TableDiff, compare_tables
+from generator._internal.diff.text_table import CompareProblem, TextTable, table_of
+from generator._internal.model.item import DisclosureItem, TableSchema
+
+Row = tuple[str, ...]
+
+
+@dataclass(frozen=True, slots=True)
+class RowsDiff:
+    """The difference of two versions: added and removed rows, changed pairs, or only a new order.
+
+    In the pairs that ``followed`` only a balance or a total differs, as a result of other rows.
+    """
+
+    added: tuple[Row, ...] = ()
+    removed: tuple[Row, ...] = ()
+    changed: tuple[tuple[Row, Row], ...] = ()
+    is_reordered: bool = False
+    followed: tuple[tuple[Row, Row], ...] = ()
+
+    def __bool__(self) -> bool:
+        return bool(self.added or self.removed or self.changed or self.followed or self.is_reordered)
+
+
+NO_DIFFERENCE = RowsDiff()
+
+
+def csv_content(schema: TableSchema, rows: Sequence[Row], header: Container[str] = ()) -> bytes:
+    """Return the bytes of a table: UTF-8, LF, the schema's columns, minimal quoting.
+
+    ``rows`` have a cell for each column of the schema. An optional column is written when ``header`` names it
+    or any row fills it.
+    """
+    places = [
+        place
+        for place, column in enumerate(schema.fields)
+        if not column.is_optional or column.name in header or any(row[place] for row in rows)
+    ]
+    buffer = io.StringIO(newline="")
+    writer = csv.writer(buffer, lineterminator="\n")
+    writer.writerow([schema.fields[place].name for place in places])
+    is_whole = len(places) == len(schema.fields)
+    writer.writerows(rows if is_whole else ([row[place] for place in places] for row in rows))
+    return buffer.getvalue().encode("utf-8")
+
+
+def parse_table_rows(content: bytes, schema: TableSchema) -> list[Row] | None:
+    """Return the rows that a table's bytes hold, or None when it is no readable table of ``schema``.
+
+    A row has a cell for each column of the schema, an empty one for those that the table does not have.
+    """
+    try:
+        found = [tuple(row) for row in csv.reader(io.StringIO(content.decode("utf-8-sig"), newline=""))]
+    except (UnicodeDecodeError, csv.Error):
+        return None
+    header = found[0] if found else ()
+    if not header or header != tuple(column.name for column in schema.columns_of(header)):
+        return None
+    rows = [row for row in found[1:] if row]
+    if any(len(row) != len(header) for row in rows):
+        return None
+    if len(header) == len(schema.fields):
+        return rows
+    places = [header.index(column.name) if column.name in header else None for column in schema.fields]
+    return [tuple("" if place is None else row[place] for place in places) for row in rows]
+
+
+def header_of(content: bytes) -> Row:
+    """Return the first row of a table's bytes, () where it cannot be read."""
+    try:
+        return tuple(next(csv.reader(io.StringIO(content.decode("utf-8-sig"), newline="")), ()))
+    except (UnicodeDecodeError, csv.Error):
+        return ()
+
+
+def difference(
+    schema: TableSchema, before: Sequence[Row], after: Sequence[Row], item: DisclosureItem | None = None
+) -> RowsDiff:
+    """Return the difference of two versions; 8 equals 8.00, and a new order of rows is a change.
+
+    If a key occurs twice, whole rows are compared: pairing them by key would be a guess. The checks of
+    ``item`` say which cells merely follow.
+    """
+    names = [column.name for column in schema.fields]
+    old, new = table_of(names, before), table_of(names, after)
+    found = compare_tables(old, new, schema)
+    if isinstance(found, CompareProblem):
+        found = compare_tables(old, new, schema, key=())
+    assert not isinstance(found, CompareProblem), "a schema names each column once"
+    followed = _followed_lines(found, old, new, item) if item is not None and found.changed else set()
+    changes = RowsDiff(
+        added=tuple(row.cells for row in found.added),
+        removed=tuple(row.cells for row in found.removed),
+        changed=tuple(
+            (row.before.cells, row.after.cells) for row in found.changed if row.after.line not in followed
+        ),
+        followed=tuple(
+            (row.before.cells, row.after.cells) for row in found.changed if row.after.line in followed
+        ),
+    )
+    return replace(changes, is_reordered=found.is_reordered and not changes)
+
+
+def _followed_lines(found: TableDiff, old: TextTable, new: TextTable, item: DisclosureItem) -> set[int]:
+    """Return the lines of the rows that differ only as a result of others; a new opening is a change."""
+    entered = entered_of(found, old, new, item.schema, item)
+    told = {row.after.line for row in entered.changed}
+    if "running_balance" in item.laws:
+        flows = [place for place, column in enumerate(item.schema.fields) if column.role in MONEY_ROLES]
+        told |= {row.after.line for row in found.changed if not any(row.after.cells[at] for at in flows)}
+    if not told and not entered:
+        told = {found.changed[0].after.line}
+    return {row.after.line for row in found.changed} - told

@@ -1,0 +1,150 @@
+"""Keeps a period's ledger whole: one book for each account, and no part lost to another part."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass
+from decimal import Decimal, InvalidOperation
+from pathlib import Path
+
+from generator._internal.config.county_config import CountyConfig
+from generator._internal.importer.import_results import ImportedTable
+from generator._internal.importer.recognise.last_balances import Series, series_columns
+from generator._internal.importer.recognise.parsed_table import ParsedTable
+from generator._internal.importer.write.import_target import DIFFERENT, NEW
+from generator._internal.importer.write.table_csv import parse_table_rows
+from generator._internal.model.finding import Finding, Place
+from generator._internal.model.item import DisclosureItem
+
+Cells = Mapping[str, str]
+
+
+@dataclass(frozen=True, slots=True)
+class _Movement:
+    """One receipt or payment; ``side`` is the name of its column."""
+
+    series: Series
+    side: str
+    day: str
+    summary: str
+    amount: Decimal
+
+
+def _is_cash_book(item: DisclosureItem) -> bool:
+    """Return whether an item is a ledger of money that is kept by accounts."""
+    roles = ("account", "date", "lead", "income", "expense")
+    return "running_balance" in item.laws and all(map(item.schema.name_of, roles))
+
+
+def rival_book(table: ImportedTable, others: Iterable[ImportedTable]) -> ImportedTable | None:
+    """Return another table of the import that keeps one of the same accounts with other entries."""
+    draft = table.draft
+    for other in others if _is_cash_book(draft.item) else ():
+        if other.target.path.parent != table.target.path.parent or other.draft.period != draft.period:
+            continue
+        if other.target.path != table.target.path and NEW not in (other.target.state, table.target.state):
+            continue  # books that stand side by side already can still be corrected
+        own, its = (_movements(draft.item, _cells(one)) for one in (draft, other.draft))
+        is_version = other.target.path == table.target.path and bool(_recurring(its, own))
+        if not is_version and _shared(draft, _cells(other.draft)):
+            return other
+    return None
+
+
+def twice_finding(table: ImportedTable, other: ImportedTable) -> Finding:
+    """Return the finding on ``table`` that ``other`` keeps the same account."""
+    return _twice(table, _cells(other.draft), f"{other.file} {other.draft.sheet}".strip())
+
+
+def clash_with_records(table: ImportedTable, config: CountyConfig) -> Finding | None:
+    """Return why a table would be an account's second book, or would wipe out another part of its period."""
+    draft, path = table.draft, table.target.path
+    if not _is_cash_book(draft.item):
+        return None
+    if table.target.state == NEW:
+        for other in sorted(path.parent.glob("*.csv")):
+            is_of_period = other.stem.partition("--")[0] == draft.period.text
+            if is_of_period and _shared(draft, rows := _stored(other, draft.item)):
+                return _twice(table, rows, config.shown(other))
+    elif table.target.state == DIFFERENT and (lost := _lost(draft, _stored(path, draft.item))):
+        part = "、".join(dict.fromkeys(" ".join((*move.series, move.side)) for move in lost))
+        facts = {"period": draft.period.title, "part": part, "count": len(lost)}
+        return Finding.of("sheet-part-lost", Place(table.file), **facts)
+    return None
+
+
+def _lost(draft: ParsedTable, stored: Sequence[Cells]) -> list[_Movement]:
+    """Return the stored entries of an account, a side or a stretch of days of which ``draft`` is silent."""
+    old, new = _movements(draft.item, stored), _movements(draft.item, _cells(draft))
+    kept = _recurring(old, new)
+    gone = [move for move in old if move not in kept]
+    accounts = _accounts(draft.item, _cells(draft))
+    sides = {move.side for move in new} | {name for places in draft.columns for name in places}
+    if new and len(gone) == len(old) and not any(record.is_opening for record in draft.records):
+        # Nothing in common and no beginning of its own: an empty column, or an empty week, says nothing.
+        sides = {move.side for move in new}
+        if len(old) > 1 and max(move.day for move in old) < min(move.day for move in new):
+            return gone
+    # Entries that turn up under another account or side were moved there: that is a correction.
+    moved = {(move.series, move.side) for move in kept}
+    return [
+        move
+        for move in gone
+        if (move.series not in accounts or move.side not in sides) and (move.series, move.side) not in moved
+    ]
+
+
+def _recurring(old: Iterable[_Movement], new: Iterable[_Movement]) -> set[_Movement]:
+    """Return the ``old`` entries that are among the ``new``, with at most one thing about them changed."""
+
+    def marks(move: _Movement) -> set[tuple[object, ...]]:
+        # The two halves of a transfer differ in both account and side, and are two entries.
+        parts = (move.series, move.side, move.day, move.summary, move.amount)
+        return {(*parts[:place], None, *parts[place + 1 :]) for place in range(len(parts))}
+
+    known = {mark for move in new for mark in marks(move)}
+    return {move for move in old if not known.isdisjoint(marks(move))}
+
+
+def _twice(table: ImportedTable, rows: Sequence[Cells], other: str) -> Finding:
+    account = "、".join(" ".join(series) for series in sorted(_shared(table.draft, rows)))
+    facts = {"period": table.draft.period.title, "account": account, "other": other}
+    return Finding.of("sheet-account-twice", Place(table.file), **facts)
+
+
+def _shared(draft: ParsedTable, rows: Sequence[Cells]) -> set[Series]:
+    return set(filter(all, _accounts(draft.item, _cells(draft)) & _accounts(draft.item, rows)))
+
+
+def _accounts(item: DisclosureItem, rows: Sequence[Cells]) -> set[Series]:
+    names = series_columns(item)
+    return {tuple(row[name] for name in names) for row in rows}
+
+
+def _cells(draft: ParsedTable) -> list[Cells]:
+    return [record.cells for record in draft.records]
+
+
+def _stored(path: Path, item: DisclosureItem) -> list[Cells]:
+    names = [column.name for column in item.schema.fields]
+    rows = parse_table_rows(path.read_bytes(), item.schema) if path.is_file() else None
+    return [dict(zip(names, row, strict=True)) for row in rows or ()]
+
+
+def _movements(item: DisclosureItem, rows: Sequence[Cells]) -> list[_Movement]:
+    day, lead, *sides = (item.schema.name_of(role) or "" for role in ("date", "lead", "income", "expense"))
+    names = series_columns(item)
+    return [
+        _Movement(tuple(row[name] for name in names), side, row[day], row[lead], amount)
+        for row in rows
+        for side in sides
+        if (amount := _amount(row[side]))
+    ]
+
+
+def _amount(text: str) -> Decimal:
+    try:
+        amount = Decimal(text or 0)
+    except InvalidOperation:
+        return Decimal(0)  # a stored table may have been spoilt by hand
+    return amount if amount.is_finite() else Decimal(0)

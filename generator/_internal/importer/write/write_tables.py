@@ -1,0 +1,36 @@
+"""Writes the sound tables of an import, their lines of the register and the clerk's answers."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from generator._internal.config.county_config import CountyConfig
+from generator._internal.importer.import_results import EmptyPeriod, ImportedTable, ImportReport
+from generator._internal.importer.write.import_target import SAME
+from generator._internal.importer.write.register_entry import register_path, with_line
+from generator._internal.records.publications_file import kept_register
+from generator._internal.system.atomic_write import write_atomic
+
+
+def write_tables(report: ImportReport, config: CountyConfig) -> None:
+    """Write what ``report`` has found sound."""
+    sound = [table for table in (*report.placed, *report.following) if table.is_sound]
+    for table in sound:
+        if table.state != SAME:
+            write_atomic(table.target.path, table.target.content)
+    write_register_lines([*sound, *report.nothing], config)
+    for path, content in report.confirmed.items():
+        write_atomic(path, content)
+
+
+def write_register_lines(tables: Sequence[ImportedTable | EmptyPeriod], config: CountyConfig) -> None:
+    """Append the complete lines of ``tables``; one that its register cannot take stays unregistered."""
+    for imported in tables:
+        if imported.is_registered:
+            path = register_path(imported.draft, config)
+            before = kept_register(path.read_bytes(), config.catalogue) if path.is_file() else None
+            text = with_line(before, imported.register, config.catalogue.register.schema)
+            if text is None:
+                imported.is_registered = False
+            else:
+                write_atomic(path, text)

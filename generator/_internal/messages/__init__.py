@@ -1,0 +1,29 @@
+"""Every text that a person reads, its translation, and the wording of each finding.
+
+Chinese is the source language; ``generator/locale/cunwu.pot`` is extracted from the ``_`` calls.
+"""
+
+from generator._internal.messages.findings.arithmetic_findings import ARITHMETIC_WORDING
+from generator._internal.messages.findings.import_findings import SHEETS
+from generator._internal.messages.findings.legal_findings import STATUTES
+from generator._internal.messages.findings.permission_findings import PERMISSIONS
+from generator._internal.messages.findings.privacy_findings import PRIVACY
+from generator._internal.messages.findings.receipt_findings import ATTACHING, RECEIPTS
+from generator._internal.messages.findings.record_findings import RECORDS
+from generator._internal.messages.findings.verification_findings import VERIFICATION
+from generator._internal.messages.translate import (
+    N_,
+    Wording,
+    _,
+    ngettext,
+    translate_again,
+    translate_term,
+    use_language,
+)
+
+WORDING: dict[str, Wording] = {
+    **(RECORDS | ARITHMETIC_WORDING | STATUTES | PRIVACY | SHEETS),
+    **(RECEIPTS | ATTACHING | VERIFICATION | PERMISSIONS),
+}
+
+__all__ = ["N_", "WORDING", "Wording", "_", "ngettext", "translate_again", "translate_term", "use_language"]

@@ -1,0 +1,1 @@
+"""The wording of each finding, by the part of the program that reports it."""

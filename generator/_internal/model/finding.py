@@ -1,0 +1,96 @@
+"""A finding says what is wrong, where, and what to write instead."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from enum import StrEnum
+
+from generator._internal.messages import WORDING, _, translate_again
+
+
+class Severity(StrEnum):
+    """Whether a finding holds its resource back (error, 错误) or only asks for attention (warning, 提醒)."""
+
+    ERROR = "error"
+    WARNING = "warning"
+
+
+@dataclass(frozen=True, slots=True)
+class Place:
+    """A spot in a content file: path below the root, line as a spreadsheet counts it, Chinese column."""
+
+    file: str
+    line: int | None = None
+    column: str | None = None
+
+    @property
+    def sort_key(self) -> tuple[str, int, str]:
+        """Return a key that puts places in reading order."""
+        return (self.file, self.line or 0, self.column or "")
+
+
+@dataclass(frozen=True, slots=True)
+class Finding:
+    """One thing that is wrong with the records, in words that a clerk understands.
+
+    ``facts`` are the values filled into the wording; they allow translating the finding later.
+    """
+
+    code: str
+    place: Place
+    message: str
+    hint: str
+    severity: Severity
+    facts: Mapping[str, object] = field(default_factory=dict, compare=False, repr=False)
+
+    @classmethod
+    def of(cls, code: str, place: Place, **facts: object) -> Finding:
+        """Return the finding ``code`` at ``place``, its wording filled with ``facts``."""
+        wording = WORDING[code]
+        return cls(
+            code=code,
+            place=place,
+            message=_(wording.message).format_map(facts),
+            hint=_(wording.hint).format_map(facts),
+            severity=Severity(wording.severity),
+            facts=facts,
+        )
+
+    def told(self) -> tuple[str, str]:
+        """Return the message and the hint in the current language."""
+        wording = WORDING.get(self.code)
+        if wording is None or not self.facts:
+            return _(self.message), _(self.hint)
+        facts = {name: translate_again(fact) for name, fact in self.facts.items()}
+        return _(wording.message).format_map(facts), _(wording.hint).format_map(facts)
+
+    @property
+    def is_error(self) -> bool:
+        """Return whether this finding holds its resource back."""
+        return self.severity is Severity.ERROR
+
+
+class FindingError(Exception):
+    """Raised for unacceptable input, with the ``code`` and ``facts`` of the finding that explains it."""
+
+    def __init__(self, code: str, **facts: object) -> None:
+        super().__init__(code)
+        self.code, self.facts = code, facts
+
+
+class SetupError(Exception):
+    """The configuration (schema, statute, profile, settings, template) is broken, so nothing can run.
+
+    ``problem`` is Chinese; ``file``, ``line`` and ``key`` say where, as far as it is known.
+    """
+
+    def __init__(self, problem: str, *, file: str = "", line: int | None = None, key: str = "") -> None:
+        self.problem, self.file, self.line, self.key = problem, file, line, key
+        parts = (file, _("第 {line} 行").format(line=line) if line else "", key)
+        where = _("，").join(part for part in parts if part)
+        super().__init__(_("{where}：{problem}").format(where=where, problem=problem) if where else problem)
+
+
+class HaltError(SetupError):
+    """The configuration is fine, but the machine stops the run: a full disk, a held lock."""

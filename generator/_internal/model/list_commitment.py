@@ -1,0 +1,118 @@
+"""The totals and salted hash that remain of a list of persons after it expires."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from decimal import Decimal
+from hashlib import sha256
+from json.encoder import encode_basestring
+
+from generator._internal.model.merkle import leaf_of, root_over
+from generator._internal.model.table import ZERO, Table
+
+_BLOCK = 64  # bytes of one block of SHA-256, to which HMAC fills up its key
+_INNER_PAD, _OUTER_PAD = bytes(code ^ 0x36 for code in range(256)), bytes(code ^ 0x5C for code in range(256))
+COUNTED_UNITS = ("人", "户")
+# The total of fewer households would reveal what one of them was paid.
+_FEWEST_HOUSEHOLDS = 5
+
+
+@dataclass(frozen=True, slots=True)
+class ListCommitment:
+    """A list's number of ``rows``, its column totals, and the salted hash of its rows.
+
+    ``root`` is the hex root of a Merkle tree with salted leaves. Alone it reveals nothing about any row; with
+    the list and its salt it proves which rows were displayed. ``standard`` is the common rate by unit, and
+    ``groups`` the total of each group; version 0.1 wrote neither. ``written`` is the source file, which is
+    published unchanged because the log records its digest.
+    """
+
+    rows: int
+    totals: Mapping[str, Decimal]
+    root: str
+    written: bytes = field(default=b"", compare=False, repr=False)
+    standard: Mapping[str, Decimal] = field(default_factory=dict)
+    groups: Mapping[str, Decimal] = field(default_factory=dict)
+
+    def binds(self, table: Table, salt: str) -> bool:
+        """Return whether this commits to ``table`` under ``salt``, in the current format or that of 0.1."""
+        whole = commitment_of(table, salt)
+        return self in (whole, replace(whole, standard={}, groups={}))
+
+
+def commitment_of(table: Table, salt: str) -> ListCommitment:
+    """Return the commitment to ``table`` under ``salt`` (64 hexadecimal digits)."""
+    return ListCommitment(
+        rows=len(table),
+        totals=totals_of(table),
+        root=root_of(table, bytes.fromhex(salt)),
+        standard=standard_of(table),
+        groups=group_totals_of(table),
+    )
+
+
+def totals_of(table: Table) -> dict[str, Decimal]:
+    """Return the sums of the columns that can be added up: amounts, and counts of people and households."""
+    columns = [f for f in table.schema.fields if f.is_numeric]
+    summed = [f for f in columns if f.role == "amount" or f.unit in COUNTED_UNITS]
+    return {f.name: sum(map(Decimal, table.amounts(f.name)), ZERO) for f in summed}
+
+
+def standard_of(table: Table) -> dict[str, Decimal]:
+    """Return the rate that all rows share, by unit ({亩: 110.00}); empty if their rates differ."""
+    standard, measure = table.schema.name_of("standard"), table.schema.name_of("measure")
+    if standard is None or measure is None:
+        return {}
+    rates = set(zip(table.column(measure), table.column(standard), strict=True))
+    return dict(rates) if len(rates) == 1 and not any(None in pair for pair in rates) else {}
+
+
+def group_totals_of(table: Table) -> dict[str, Decimal]:
+    """Return the total of each group, or nothing if any group is small enough to expose a household.
+
+    Omitting only the small group would not help: its total follows from the grand total.
+    """
+    group, person, money = map(table.schema.name_of, ("group", "person", "amount"))
+    if group is None or person is None or money is None or table.schema.field_named(group).privacy:
+        return {}
+    totals: dict[str, Decimal] = {}
+    households: dict[str, set[str]] = {}
+    for name, head, value in zip(
+        table.column(group), table.column(person), table.amounts(money), strict=True
+    ):
+        totals[name] = totals.get(name, ZERO) + value
+        households.setdefault(name, set()).add(head)
+    is_safe = None not in totals and all(len(heads) >= _FEWEST_HOUSEHOLDS for heads in households.values())
+    return totals if is_safe else {}
+
+
+def root_of(table: Table, salt: bytes) -> str:
+    """Return the root over all rows in their order, each cell as written."""
+    names = [field.name for field in table.schema.fields if field.name in table.texts]
+    rows = list(zip(*(table.texts[name] for name in names), strict=True)) if names else []
+    return root_over(_leaves(salt, _json_rows(rows)), empty=salt)
+
+
+def _leaves(salt: bytes, rows: Iterable[bytes]) -> Iterator[bytes]:
+    """Yield the hash of each row under its own salt: HMAC-SHA-256 of its index, keyed with ``salt``."""
+    # HMAC is written out for speed, as a county has 100,000 rows: hmac.digest sets up its key on every call,
+    # while copying a started hash costs half as much as a new one.
+    key = (salt if len(salt) <= _BLOCK else sha256(salt).digest()).ljust(_BLOCK, b"\0")
+    new_inner, new_outer = sha256(key.translate(_INNER_PAD)).copy, sha256(key.translate(_OUTER_PAD)).copy
+    for index, row in enumerate(rows):
+        inner, row_salt = new_inner(), new_outer()
+        inner.update(index.to_bytes(8, "big"))
+        row_salt.update(inner.digest())
+        yield leaf_of(row_salt.digest() + row)
+
+
+def _json_rows(rows: Sequence[Sequence[str]]) -> list[bytes]:
+    """Return each row as the compact JSON that json.dumps would write, but faster."""
+    joined = list(map('","'.join, rows))
+    whole = "".join(joined)
+    # Among printable characters, JSON escapes only the backslash and the quote.
+    quotes = 2 * sum(map(len, rows)) - 2 * len(rows)
+    if whole.isprintable() and "\\" not in whole and whole.count('"') == quotes:
+        return [f'["{text}"]'.encode() for text in joined]
+    return [f"[{','.join(map(encode_basestring, row))}]".encode() for row in rows]

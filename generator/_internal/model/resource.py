@@ -1,0 +1,111 @@
+"""A resource is one file of one item and period; a package is all resources of a village."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from datetime import date
+
+from generator._internal.messages import _, translate_term
+from generator._internal.messages.translate import cached_per_language
+from generator._internal.model.finding import Finding
+from generator._internal.model.item import DisclosureItem
+from generator._internal.model.list_commitment import ListCommitment
+from generator._internal.model.period import Period
+from generator._internal.model.table import Table
+from generator._internal.model.village import Village
+
+# In the register, for who prepared or reviewed an old table whose sheet names nobody.
+UNSTATED = "原表未注明"
+
+
+@dataclass(frozen=True, slots=True)
+class Resource:
+    """One file of records, read and checked.
+
+    ``path`` is relative to the root folder. ``table`` holds the rows (for a document, its head as one row),
+    ``parts`` a document's lists. ``committed`` is None for a private resource, whose bytes never leave the
+    private root; its list commitment (``seal``) is stored in the public root, its ``salt`` beside its rows.
+    Of an expired list (``is_forgotten``) only the commitment remains. Of one that ``is_masked`` cells and
+    bytes are in their masked wording, and ``sha256`` is still that of the stored file.
+    """
+
+    village: Village
+    item: DisclosureItem
+    period: Period
+    slug: str
+    path: str
+    sha256: str
+    table: Table
+    parts: Mapping[str, Table] = field(default_factory=dict)
+    findings: tuple[Finding, ...] = ()
+    committed: bytes | None = None
+    seal: ListCommitment | None = None
+    salt: str = ""
+    is_forgotten: bool = False
+    is_masked: bool = False
+
+    @property
+    def stem(self) -> str:
+        """Return the file name without its suffix: the period, and the slug when there is one."""
+        return f"{self.period.text}--{self.slug}" if self.slug else self.period.text
+
+    @property
+    def is_held_back(self) -> bool:
+        """Return whether an error keeps this resource off the pages."""
+        # Fast path: this runs a dozen times per resource, and few resources have findings.
+        return bool(self.findings) and any(finding.is_error for finding in self.findings)
+
+    @property
+    def scheme(self) -> str:
+        """Return the title of the scheme that the slug names, or ""."""
+        return translate_term(self.item.schemes.get(self.slug, self.slug)) if self.slug else ""
+
+    @property
+    def title(self) -> str:
+        """Return what a villager calls this page: period, scheme or item."""
+        return _titled(self.period.title, self.scheme or translate_term(self.item.title))
+
+
+@cached_per_language(4_096)
+def _titled(period: str, what: str) -> str:
+    return _("{period} {what}").format(period=period, what=what)
+
+
+@dataclass(frozen=True, slots=True)
+class Publication:
+    """One line of the village's register of publications (publications.csv).
+
+    ``receipts`` is the cell that names the receipts of the whole period, as it is written.
+    """
+
+    item: str
+    stem: str
+    attempt: int
+    kind: str
+    prepared_by: str
+    reviewed_by: str
+    reviewed_on: date | None
+    posted_from: date | None
+    posted_to: date | None
+    location: str
+    note: str
+    line: int
+    receipts: str = ""
+
+
+@dataclass(frozen=True, slots=True)
+class Package:
+    """All resources and publications of one village, read and checked."""
+
+    village: Village
+    resources: tuple[Resource, ...]
+    publications: tuple[Publication, ...]
+    findings: tuple[Finding, ...]
+    publications_path: str = ""
+    # The register's bytes, which its history is compared with.
+    register: bytes = field(default=b"", repr=False, compare=False)
+
+    def of_item(self, item: str) -> list[Resource]:
+        """Return the item's resources, oldest first."""
+        return [r for r in self.resources if r.item.name == item]

@@ -1,0 +1,54 @@
+"""Permanent references to pages and rows, short enough to say on the telephone."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Sequence
+
+from generator._internal.model.item import TableSchema
+from generator._internal.model.resource import Resource
+from generator._internal.model.table import Table
+
+# A key that can be spoken and used in a URL; names and amounts do not match.
+_KEY = "[A-Za-z0-9]{1,12}+(?:-[A-Za-z0-9]{1,12}+){0,3}+"
+_KEYS = re.compile(rf"{_KEY}(?:\n{_KEY})*+")
+
+
+def reference_of(resource: Resource) -> str:
+    """Return the reference of a resource: village, item and stem, as its address has them, in one word."""
+    return reference_in(resource.village.slug, resource.item.name, resource.stem)
+
+
+def reference_in(village: str, item: str, stem: str = "") -> str:
+    """Return the reference of a file of an item, or of the item itself."""
+    words = [village, item, stem] if stem else [village, item]
+    return "-".join(words).replace("_", "-").replace("--", "-")
+
+
+def row_keys(table: Table, schema: TableSchema) -> Sequence[str]:
+    """Return each row's reference: its key if that is one short column, else its number from 1.
+
+    A column about persons is never used.
+    """
+    if len(schema.primary_key) == 1:
+        field = schema.field_named(schema.primary_key[0])
+        keys = table.texts[field.name]
+        is_sayable = not field.privacy and field.role != "person" and _are_sayable(keys)
+        if is_sayable and len(set(keys)) == len(keys):
+            return keys
+    return [str(number) for number in range(1, len(table) + 1)]
+
+
+def spoken_row(key: str) -> str:
+    """Return the number of a row as one says it: 42 for 042."""
+    return key.lstrip("0") if key.strip("0").isdecimal() else key
+
+
+def is_sayable(key: str) -> bool:
+    """Return whether a key can be said on the telephone and used in a URL."""
+    return re.fullmatch(_KEY, key) is not None
+
+
+def _are_sayable(keys: Sequence[str]) -> bool:
+    lines = "\n".join(keys)
+    return not keys or (lines.count("\n") == len(keys) - 1 and _KEYS.fullmatch(lines) is not None)

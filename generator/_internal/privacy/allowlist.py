@@ -1,0 +1,118 @@
+"""The leaks that a county allows, each with a reason and a responsible role."""
+
+from __future__ import annotations
+
+import hashlib
+import re
+from collections.abc import Callable, Iterable, Iterator
+from dataclasses import dataclass, field
+from datetime import date
+from functools import lru_cache
+from pathlib import Path
+
+from generator._internal.config.config_reader import load_section
+from generator._internal.messages import _
+from generator._internal.messages.findings.privacy_findings import KINDS
+from generator._internal.model.finding import Severity
+from generator._internal.privacy.leaks import UNUSED, Leak
+
+FILE = "site_config/privacy_allow.yaml"
+_WORD = re.compile(r"[^*?/.]")
+
+
+@dataclass(frozen=True, slots=True)
+class AllowlistEntry:
+    """Allows one kind of leak in some files, with reason, responsible role and last day.
+
+    ``file`` is a pattern (``*`` within a folder, ``**`` across folders); it never holds the value itself.
+    """
+
+    file: str
+    kind: str
+    reason: str
+    role: str
+    column: str | None = None
+    until: date | None = None
+
+    def covers(self, leak: Leak, file: str, day: date) -> bool:
+        """Return whether this entry allows ``leak`` on ``day``; ``file`` is its path in the county."""
+        return (
+            leak.kind == self.kind
+            and (self.column is None or leak.column == self.column)
+            and (self.until is None or day <= self.until)
+            and _pattern(self.file).fullmatch(file) is not None
+        )
+
+
+@dataclass(slots=True)
+class Allowlist:
+    """A county's allowlist; records which entries were used."""
+
+    entries: tuple[AllowlistEntry, ...] = ()
+    _used: set[int] = field(default_factory=set)
+
+    def keep(self, leaks: Iterable[Leak], day: date, *, named: Callable[[str], str] = str) -> Iterator[Leak]:
+        """Yield the leaks that no entry allows; ``named`` says how the county names a leak's file."""
+        for leak in leaks:
+            file = named(leak.file) if leak.file else ""
+            covering = [number for number, entry in enumerate(self.entries) if entry.covers(leak, file, day)]
+            self._used.update(covering)
+            if not covering:
+                yield leak
+
+    def of_file(self, file: str, day: date) -> Callable[[str, str], bool]:
+        """Return a test of whether a column of ``file`` may hold a kind of leak on ``day``."""
+        return lambda column, kind: (
+            not any(self.keep([Leak(file, kind, Severity.WARNING, column=column or None)], day))
+        )
+
+    def unused(self) -> Iterator[Leak]:
+        """Yield a warning for each unused entry, which could let a future leak through."""
+        for number in range(len(self.entries)):
+            if number not in self._used:
+                yield Leak(FILE, UNUSED, Severity.WARNING, where=f"entry:{number + 1}")
+
+
+def load_allowances(root: Path) -> Allowlist:
+    """Return the allowlist of the county at ``root``; raises SetupError at the first mistake."""
+    path = root / FILE
+    if not path.is_file():
+        return Allowlist()
+    section = load_section(path, root)
+    entries = []
+    for entry in section.sections("allow"):
+        file = entry.text("file")
+        if not _WORD.search(file):
+            entry.fail(_("不能放行全部文件，请写明文件夹或文件名"), "file")
+        entries.append(
+            AllowlistEntry(
+                file,
+                entry.choice("kind", tuple(KINDS)),
+                entry.text("reason"),
+                entry.text("role"),
+                entry.text("column", "") or None,
+                entry.day("until"),
+            )
+        )
+        entry.close()
+    section.close()
+    return Allowlist(tuple(entries))
+
+
+@lru_cache(maxsize=1_024)
+def _pattern(file: str) -> re.Pattern[str]:
+    """Return the expression for a pattern of paths."""
+    parts = re.split(r"(\*\*/?|\*|\?)", file)
+    words = {"**/": "(?:.*/)?", "**": ".*", "*": "[^/]*", "?": "[^/]"}
+    return re.compile("".join(words.get(part, re.escape(part)) for part in parts), re.DOTALL)
+
+
+def ruleset_hash(phones: Iterable[str], allowances: Allowlist, day: date) -> str:
+    """Return the SHA-256 of the detectors' source, the office ``phones`` and the allowlist on ``day``."""
+    digest = hashlib.sha256()
+    folders = (Path(__file__).parent, Path(__file__).parents[1] / "formats")
+    for path in sorted(file for one in folders for end in ("*.py", "*.txt") for file in one.rglob(end)):
+        digest.update(hashlib.sha256(path.read_bytes()).digest())
+    allowed = [entry for entry in allowances.entries if entry.until is None or day <= entry.until]
+    digest.update(f"{sorted(phones)!r}\0{allowed!r}".encode())
+    return digest.hexdigest()

@@ -1,0 +1,128 @@
+"""Detects bank cards, accounts of 一卡通 and passbooks, and social-security cards."""
+
+from __future__ import annotations
+
+from generator._internal.privacy.detectors.check_digits import is_card, is_credit_code, is_own_card
+from generator._internal.privacy.detectors.digit_runs import NEAR, WEAK
+from generator._internal.privacy.detectors.false_positives import (
+    is_coordinate,
+    is_dated_serial,
+    is_invoice_number,
+    is_quantity,
+)
+from generator._internal.privacy.detectors.identity_numbers import Numbers
+from generator._internal.privacy.detectors.number_labels import NumberLabel
+from generator._internal.system.lazy_regex import lazy_regex
+
+_NO_CARD = (NumberLabel.DOCUMENT, NumberLabel.CREDIT, NumberLabel.PLACE)
+_LABELLED = {NumberLabel.ACCOUNT: "account", NumberLabel.SOCIAL: "social-card"}
+_FIRST = frozenset("234569")
+_BARE = range(15, 22)
+_ACCOUNT = lazy_regex("[账帐][号户]|卡|折|[转打汇]入|ACCOUNT|CARD")
+
+
+def claim_card(numbers: Numbers, at: int) -> bool:
+    """Claim a number whose issuer, length and check digit are those of a bank card."""
+    if numbers.joined.digits[at] not in _FIRST:
+        return False
+    for length in (19, 18, 17, 16):
+        digits = numbers.marks(at, length)
+        if len(digits) < length or not digits.isdigit() or not _is_issued(numbers, at, digits):
+            continue
+        gap = numbers.gap(at, length)
+        is_shaped = gap == NEAR or (gap == WEAK and _is_card_shape(numbers.joined.shape(at, length)))
+        if is_shaped and not _is_in_letters(numbers, at, length):
+            return numbers.take("bank-card", at, length)
+    return False
+
+
+def _is_issued(numbers: Numbers, at: int, digits: str) -> bool:
+    if numbers.label(at) in _NO_CARD:
+        # One document number in a thousand passes as a card, so require the form that villagers' cards have.
+        return digits.startswith("62") and len(digits) in (16, 19) and is_own_card(digits)
+    return is_own_card(digits) or (
+        is_card(digits) and not is_dated_serial(digits) and not is_credit_code(digits)
+    )
+
+
+def _is_card_shape(shape: tuple[int, ...]) -> bool:
+    if set(shape) == {1}:
+        return True
+    # Two pieces of seven or eight are two telephones.
+    return len(shape) <= 6 and min(shape[:-1]) >= 3 and max(shape) != 8
+
+
+def claim_account(numbers: Numbers, at: int) -> bool:
+    """Claim a number that its label calls an account, or a bare one that is as long as an account."""
+    length = numbers.run_length(at)
+    if length < 4:
+        return False
+    label = numbers.label(at)
+    kind = _LABELLED.get(label)
+    groups = _fours(numbers, at) if length == 4 else 0
+    if is_invoice_number(numbers.marks(at, groups or length)) and not _is_called_account(numbers, at):
+        numbers.release(at, groups or length)
+        return False
+    if groups and label not in _NO_CARD:
+        return numbers.take(kind or "account", at, groups)
+    if numbers.gap(at, length) != NEAR or _is_in_letters(numbers, at, length):
+        return False
+    if kind is not None:
+        return _is_labelled(numbers, at, length) and numbers.take(kind, at, length)
+    return label not in _NO_CARD and _is_bare(numbers, at, length) and numbers.take("account", at, length)
+
+
+def _is_called_account(numbers: Numbers, at: int) -> bool:
+    """Return whether a number is called an account, and not only written after a payee or a bank."""
+    start = numbers.joined.span(at, 1)[0]
+    before = numbers.text[max(0, start - 24) : start]
+    if numbers.near(at) is NumberLabel.NONE:
+        return numbers.heading in _LABELLED
+    return numbers.near(at) in _LABELLED and _ACCOUNT.search(before) is not None
+
+
+def _is_labelled(numbers: Numbers, at: int, length: int) -> bool:
+    start, end = numbers.joined.span(at, length)
+    is_column = numbers.near(at) is NumberLabel.NONE and not (
+        numbers.text[:start].strip() or numbers.text[end:].strip()
+    )
+    if not (6 if is_column else 8) <= length <= 30:
+        return False
+    is_timestamp = not is_column and length in (8, 14) and is_dated_serial(numbers.marks(at, length))
+    return not is_timestamp and not is_quantity(numbers.text, start, end)
+
+
+def _is_bare(numbers: Numbers, at: int, length: int) -> bool:
+    digits = numbers.marks(at, length)
+    if length not in _BARE or is_dated_serial(digits) or is_credit_code(digits):
+        return False
+    start, end = numbers.joined.span(at, length)
+    return numbers.text[max(0, start - 1) : start] != "." and not is_coordinate(
+        numbers.text, start, end, NumberLabel.NONE
+    )
+
+
+def _fours(numbers: Numbers, at: int) -> int:
+    """Return how many digits stand in four or more groups of four, as on cards; years do not count."""
+    joined, length = numbers.joined, 0
+    while (
+        length < 20
+        and numbers.gap(at + length, 4) == NEAR
+        and (length == 0 or joined.gaps[at + length] == WEAK)
+    ):
+        if numbers.marks(at + length, 2) in ("19", "20"):
+            return 0
+        length += 4
+    digits = numbers.marks(at, length)
+    if length < 16 or not digits.isdigit():
+        return 0
+    return length if length > 16 or digits.startswith("62") or numbers.label(at) in _LABELLED else 0
+
+
+def _is_in_letters(numbers: Numbers, at: int, length: int) -> bool:
+    start, end = numbers.joined.span(at, length)
+    before, after = numbers.text[max(0, start - 4) : start], numbers.text[end : end + 1]
+    is_after_letter = (
+        before[-1:].isascii() and before[-1:].isalpha() and not before.endswith(("CARD", "NO", "ZH"))
+    )
+    return is_after_letter or (after.isascii() and after.isalpha())

@@ -1,0 +1,242 @@
+"""Runs all detectors of personal data on a text or on a row of cells."""
+
+from __future__ import annotations
+
+import re
+from bisect import bisect_right
+from collections.abc import Callable, Iterator, Sequence
+from functools import lru_cache
+from itertools import accumulate, pairwise
+
+from generator._internal.privacy.detectors.bank_cards import claim_account, claim_card
+from generator._internal.privacy.detectors.check_digits import (
+    is_citizen_id,
+    is_mobile,
+    is_old_citizen_id,
+    is_own_card,
+)
+from generator._internal.privacy.detectors.digit_runs import CELL, FAR, WIDE
+from generator._internal.privacy.detectors.fact_words import NAMED_KINDS
+from generator._internal.privacy.detectors.false_positives import is_part_of_date_or_amount, without_codes
+from generator._internal.privacy.detectors.id_documents import paper_hits, plate_hits
+from generator._internal.privacy.detectors.identity_numbers import Numbers, claim_identity
+from generator._internal.privacy.detectors.masked_values import MaskStyles, mask_hits
+from generator._internal.privacy.detectors.named_facts import Cells, hits_beside, named_hits
+from generator._internal.privacy.detectors.normalise import normalise
+from generator._internal.privacy.detectors.number_labels import FREE_HEADING, NumberLabel, label_of_heading
+from generator._internal.privacy.detectors.person_names import is_person, is_person_heading
+from generator._internal.privacy.detectors.personal_facts import people_hits
+from generator._internal.privacy.detectors.prefilter import is_suspicious, may_match
+from generator._internal.privacy.detectors.telephones import claim_landline, claim_mobile
+from generator._internal.privacy.leaks import Match, error
+
+__all__ = ["MaskStyles", "Match", "detect", "detect_row", "is_suspicious", "office_lines"]
+
+_CLAIMS: tuple[Callable[[Numbers, int], bool], ...] = (
+    claim_identity,
+    claim_card,
+    claim_mobile,
+    claim_landline,
+    claim_account,
+)
+_LABELLED = frozenset(
+    {NumberLabel.ID, NumberLabel.SOCIAL, NumberLabel.ACCOUNT, NumberLabel.PASSPORT, NumberLabel.PHONE}
+)
+_DIGITS = re.compile(r"(?:\d\D{0,4}){3}[\dXx]|[*＊]")
+_SENSITIVE_HEADING = re.compile(
+    "出生|(?<![产发])生日|出世|年龄|岁数|班级|年级|就读|学校|住址|家庭|现住|居住|户籍|门牌|地址"
+)
+_MOBILE_SHAPES = ((3, 4, 4), (3, 8), (7, 4))
+_CARD_SHAPES = frozenset(
+    {
+        (4, 4, 4, 4),
+        (4, 4, 4, 4, 1),
+        (4, 4, 4, 4, 2),
+        (4, 4, 4, 4, 3),
+        (6, 10),
+        (6, 13),
+        (8, 8),
+        (8, 11),
+        (4, 12),
+        (4, 15),
+        (10, 9),
+        (6, 6, 4),
+        (6, 6, 7),
+    }
+)
+_PIECES = re.compile(r"[0-9][ \x1f]+[0-9Xx×]")
+Row = Sequence[tuple[str, str]]
+
+
+def office_lines(phones: Sequence[str]) -> frozenset[str]:
+    """Return office telephone numbers as bare digits, the form that ``offices`` arguments take."""
+    return frozenset(digits for phone in phones if (digits := re.sub("[^0-9]", "", normalise(phone))))
+
+
+def detect(
+    text: str, heading: str = "", *, offices: frozenset[str] = frozenset(), beside: Cells = ()
+) -> list[Match]:
+    """Return what is personal in ``text``, in reading order.
+
+    ``heading`` is its column or key; ``offices`` are public telephones, as :func:`office_lines` puts them.
+    ``beside`` are the other fields of its record.
+    """
+    named = hits_beside(text, heading, beside)
+    if not _needs_detectors(heading, text):
+        return named
+    hits = _detect(text, heading, offices, has_person=is_person_heading(heading))
+    if not named:
+        return hits
+    return sorted([*named, *(hit for hit in hits if hit.kind not in NAMED_KINDS)], key=lambda hit: hit.start)
+
+
+def detect_row(
+    cells: Sequence[tuple[str, str]], *, offices: frozenset[str] = frozenset()
+) -> list[tuple[int, Match]]:
+    """Return what is personal in a row of (heading, text), each hit with the index of its cell.
+
+    A number that is cut over neighbouring cells is a hit in each of them.
+    """
+    row = CELL.join(text for _, text in cells)
+    is_sensitive = any(_is_sensitive_by_heading(heading, text) for heading, text in cells)
+    named = named_hits(cells)
+    if not is_sensitive and not may_match(row):
+        return named
+    has_person = any(is_person_heading(heading) and is_person(text) for heading, text in cells)
+    found: list[tuple[int, Match]] = []
+    for index, (heading, text) in enumerate(cells):
+        if (has_person and text) or _needs_detectors(heading, text):
+            hits = _detect(text, heading, offices, has_person=has_person or is_person_heading(heading))
+            found.extend((index, hit) for hit in hits)
+    told = {index for index, _hit in named}
+    found = [*named, *(one for one in found if one[0] not in told or one[1].kind not in NAMED_KINDS)]
+    whole = {index for index, hit in found if hit.is_error}
+    found.extend((index, hit) for index, hit in split_hits(cells, offices) if index not in whole)
+    return sorted(found, key=lambda place: (place[0], place[1].start))
+
+
+@lru_cache(maxsize=4096)
+def _heading_sensitivity(heading: str) -> tuple[bool, bool]:
+    """Return whether a heading makes the numbers below it personal, and whether it makes any text so."""
+    return label_of_heading(heading) in _LABELLED, bool(_SENSITIVE_HEADING.search(heading))
+
+
+def _is_sensitive_by_heading(heading: str, text: str) -> bool:
+    """Return whether the column alone is reason enough to look at a text."""
+    of_numbers, of_all = _heading_sensitivity(heading)
+    return (of_all and bool(text)) or (of_numbers and bool(_DIGITS.search(text)))
+
+
+def _needs_detectors(heading: str, text: str) -> bool:
+    """Return whether a cell needs the detectors; most are too short or ruled out by the prefilter."""
+    if len(text) < 6 and text.isascii():
+        return _is_sensitive_by_heading(heading, text)
+    return _is_sensitive_by_heading(heading, text) or may_match(text)
+
+
+def _detect(text: str, heading: str, offices: frozenset[str], *, has_person: bool) -> list[Match]:
+    normalised = without_codes(normalise(text))
+    label = label_of_heading(heading)
+    return _without_overlaps(_all_hits(normalised, heading, label, offices, has_person=has_person))
+
+
+def _all_hits(
+    normalised: str, heading: str, label: NumberLabel, offices: frozenset[str], *, has_person: bool
+) -> Iterator[Match]:
+    numbers = Numbers.of(normalised, label, offices)
+    for claim in _CLAIMS:
+        numbers.claim(claim)
+    yield from numbers.hits
+    yield from paper_hits(normalised, label)
+    yield from plate_hits(normalised)
+    yield from mask_hits(normalised, heading, label)
+    yield from people_hits(normalised, heading, has_person=has_person)
+
+
+def _without_overlaps(hits: Iterator[Match]) -> list[Match]:
+    """Return hits in reading order, dropping those that overlap a more severe or an earlier hit."""
+    disjoint: list[Match] = []
+    end = -1
+    for hit in sorted(hits, key=lambda hit: (hit.start, not hit.is_error, -hit.end)):
+        if hit.start >= end:
+            disjoint.append(hit)
+            end = hit.end
+        elif hit.is_error and not disjoint[-1].is_error:
+            disjoint[-1] = hit
+            end = hit.end
+    return disjoint
+
+
+def split_hits(cells: Row, offices: frozenset[str]) -> Iterator[tuple[int, Match]]:
+    """Yield, for each piece of a number that neighbouring cells make up, its cell and its hit there."""
+    starts = [0, *accumulate(len(text) + 1 for _, text in cells)]
+    row = without_codes(normalise(CELL.join(text for _, text in cells)))
+    if not _PIECES.search(row):
+        return
+    numbers = Numbers.of(row, NumberLabel.NONE, offices)
+    headings = [label_of_heading(heading) for heading, _ in cells]
+    is_free = [bool(FREE_HEADING.fullmatch(heading.strip().upper())) for heading, _ in cells]
+    for at in numbers.joined.starts:
+        found = _split_at(numbers, at)
+        if found is None:
+            continue
+        kind, length = found
+        runs = numbers.joined.runs_within(at, length)
+        places = [bisect_right(starts, run.start) - 1 for run in runs]
+        if kind not in ("citizen-id", "residence-permit"):
+            wanted = {
+                "mobile": NumberLabel.PHONE,
+                "bank-card": NumberLabel.ACCOUNT,
+                "citizen-id-15": NumberLabel.ID,
+            }[kind]
+            labels = {numbers.near(at), *(headings[place] for place in places)}
+            has_zero = any(numbers.joined.digits[run.at] == "0" for run in runs[1:])
+            is_likely = kind != "citizen-id-15" and (has_zero or all(is_free[place] for place in places))
+            if wanted not in labels and not is_likely:
+                continue
+        numbers.release(at, length)
+        for place in dict.fromkeys(places):
+            here = [run for run, other in zip(runs, places, strict=True) if other == place]
+            yield place, error(kind, here[0].start - starts[place], here[-1].end - starts[place])
+
+
+def _split_at(numbers: Numbers, at: int) -> tuple[str, int] | None:
+    """Return the kind and the length of the number that begins at ``at`` and crosses a border of cells."""
+    if numbers.taken[at]:
+        return None
+    for length in (18, 11, 19, 17, 16, 15):
+        if numbers.gap(at, length) != WIDE or not _crosses(numbers, at, length):
+            continue
+        digits, shape = numbers.marks(at, length), numbers.joined.shape(at, length)
+        if (
+            length == 18
+            and digits[:17].isdigit()
+            and max(shape) >= 6
+            and len(shape) <= 5
+            and is_citizen_id(digits)
+        ):
+            return "citizen-id", length
+        if length == 11 and shape in _MOBILE_SHAPES and is_mobile(digits) and digits not in numbers.offices:
+            return "mobile", length
+        if digits.isdigit() and shape in _CARD_SHAPES and is_own_card(digits):
+            return "bank-card", length
+        if (
+            length == 15
+            and digits.isdigit()
+            and shape in ((6, 6, 3), (6, 9), (12, 3))
+            and is_old_citizen_id(digits)
+        ):
+            return "citizen-id-15", length
+    return None
+
+
+def _crosses(numbers: Numbers, at: int, length: int) -> bool:
+    """Return whether the only wide gaps are borders of cells, and no piece is a date or an amount."""
+    joined, text = numbers.joined, numbers.text
+    runs = joined.runs_within(at, length)
+    for before, after in pairwise(runs):
+        if joined.gaps[after.at] == FAR or (
+            joined.gaps[after.at] == WIDE and CELL not in text[before.end : after.start]
+        ):
+            return False
+    return not is_part_of_date_or_amount(text, runs)

@@ -1,0 +1,242 @@
+"""Finds a name that stands with an illness, with welfare or with a child, and gives the masked wording."""
+
+from __future__ import annotations
+
+from bisect import bisect_left
+from collections.abc import Callable, Iterator, Sequence
+from dataclasses import dataclass
+from functools import lru_cache
+
+from generator._internal.model.finding import Severity
+from generator._internal.privacy.detectors.fact_words import (
+    NAMED_KINDS,
+    WELFARE,
+    may_state_facts,
+    stated_facts,
+)
+from generator._internal.privacy.detectors.find_names import Span, find_names
+from generator._internal.privacy.detectors.normalise import normalise
+from generator._internal.privacy.detectors.person_names import is_person, is_person_heading
+from generator._internal.privacy.leaks import Match
+from generator._internal.system.lazy_regex import lazy_regex
+
+# Not 李某某: in a village a surname and an illness are enough to tell who is meant. Both are stored in
+# records, which are Chinese in every language of a site.
+NO_NAME, NO_FACT = "某某", "（不公开）"
+Cells = Sequence[tuple[str, str]]
+# Whether the county lets a kind stand in a column of one file.
+IsAllowed = Callable[[str, str], bool]
+
+# Columns of fixed words, and columns that say who acted in office.
+_FIXED = lazy_regex("(?:类别|类型|种类|方式|形式|渠道|途径|状态|主体|账户|组|项目|期间)$")
+_IN_OFFICE = lazy_regex(
+    "经办|经手|批准|审[核批定计]|复核|核[实对]|编制|制表|保管|主[持讲任办]|讲课|召集|牵头|承办|责任|负责|联系|"
+    "调解员|网格长|候选人|书记|领导|干部|代表人|捐赠方|提[出议]|发布|监督|担任|施工|咨询"
+)
+_OFFICE = (
+    "主任|书记|支书|委员|会计|出纳|文书|[组站所镇乡县村校院局队]长|干部|医生|村医|大夫|护士|老师|律师|警官|"
+    "民警|师傅|老板|经理|网格员|社工|志愿者"
+)
+_OFFICE_BEFORE = lazy_regex(
+    rf"(?:{_OFFICE}|(?:经办|经手|审核|审批|批准|联系|负责|责任|主持|记录|证明|监督|制表|捐[款赠]|主讲)[人员]?|"
+    r"[家商]|乡贤|爱心人士|由)[: (]{0,2}$"
+)
+_OFFICE_AFTER = lazy_regex(
+    rf"{_OFFICE}|等?(?:带队|带领|一行|陪同|入户|上门|(?:到|赴|前往)(?!.{0, 4}医院))|"
+    r"等?(?:走访|看望|探望|慰问|资助|帮扶|照[顾料护])"
+    r"(?![金品费款物资])[^,;。()0-9]{2}|捐(?![肾肝])|垫付|主持|主讲|讲|介绍|汇报|通报|传达|宣[读讲布]|提[出议]|建议|负责|"
+    r"经办|打印|印[制刷]|制作|运送|搬运"
+)
+# 付张三修五保户房屋, 张三为困难户捐款: the fact is of those whom the named person serves.
+_SERVES = lazy_regex("维?修|[运拉]送?|接送|护送")
+_SERVICE = lazy_regex(".{1,2}(?:修|捐|送|买|建房|理发|服务)")
+_JOINER = lazy_regex(r"(?:\([^()]{0,12}\))?[、,和与及 \n]{1,3}")
+_AFTER_NAME = lazy_regex("[(、,/0-9]")
+_LONG_NAME = lazy_regex("[\u3400-\u9fff]{4,6}(?<![村组社会户民司厂场店站所心校院])")
+# Paid to everybody of an age, by a list that has no column for it.
+_FOR_ALL = {(WELFARE, "高龄补贴"), (WELFARE, "高龄津贴")}
+_STOP = lazy_regex("[。;!?\n]")
+_GOES_ON = lazy_regex(r"\s*(?:[其该他她因患系现属是为]|家|本人|身患|确诊|长期|目前|今年|[0-9]{1,2}周?岁)")
+_LIST_FOLLOWS = lazy_regex(r"(?::|如下[:。]?|名单[:。]?)\s*(?:[0-9]{1,2}[.、] ?)?$")
+# A word within this many characters of a name, in its sentence, is taken to be about that person.
+_BESIDE = 40
+# A cell up to this length is one statement, which its neighbours complete.
+_SHORT = 40
+_ATTACHED = 2
+# The traditional forms of the commonest characters of these words, and of names.
+_SIMPLIFIED = str.maketrans(
+    "殘傷療癱聾貧兒歲難術癲結腎腦發級學養對問戶領張劉陳楊黃趙吳孫馬羅鄭謝許"
+    "韓馮鄧蕭葉蘇呂盧鍾譚陸賈韋鄒龍萬錢嚴國華偉東軍強麗鳳蘭紅雲榮貴興義順慶寶豔",
+    "残伤疗瘫聋贫儿岁难术癫结肾脑发级学养对问户领张刘陈杨黄赵吴孙马罗郑谢许"
+    "韩冯邓萧叶苏吕卢钟谭陆贾韦邹龙万钱严国华伟东军强丽凤兰红云荣贵兴义顺庆宝艳",
+)
+
+
+@dataclass(frozen=True, slots=True)
+class _Statement:
+    """What a text holds: its facts, each name with the kind that the text gives it or ""."""
+
+    facts: tuple[Match, ...]
+    names: tuple[tuple[Span, str], ...]
+
+
+def named_hits(cells: Cells) -> list[tuple[int, Match]]:
+    """Return what must be masked in a row of (heading, text), each hit with the index of its cell.
+
+    That is the name. Where the row is a line of a list of persons, whose name is meant to be read, it is
+    the whole cell that tells the fact, except welfare that the row's own category states: the law has that
+    posted.
+    """
+    if not any(may_state_facts(text) and not _is_fixed(heading) for heading, text in cells):
+        return []
+    is_listed = any(_lists(heading, text) for heading, text in cells)
+    free = [
+        (index, heading, text, _read(text))
+        for index, (heading, text) in enumerate(cells)
+        if not text.isascii() and not _is_fixed(heading, is_listed) and not _lists(heading, text)
+    ]
+    subject = _subject(cells) if is_listed else set()
+    found: list[tuple[int, Match]] = []
+    for index, heading, text, reading in free:
+        said_here = _fact_words(text) if is_listed else set()
+        if kind := _first([kind for kind, _word in said_here - subject]):
+            found.append((index, _hit(kind, (0, len(text)), NO_FACT)))
+            continue
+        beside = [
+            fact.kind
+            for other, _heading, said, theirs in free
+            if other != index and not _IN_OFFICE.search(heading) and _completes(said, theirs, text)
+            for fact in theirs.facts
+        ]
+        for span, own in reading.names:
+            if kind := own or _first(beside):
+                found.append((index, _hit(kind, span, NO_NAME)))
+    return found
+
+
+def hits_beside(text: str, heading: str, beside: Cells = ()) -> list[Match]:
+    """Return what must be masked in one value, whose neighbours in its record are ``beside``."""
+    return [hit for index, hit in named_hits([(heading, text), *beside]) if index == 0]
+
+
+def masked_cells(cells: Cells, is_allowed: IsAllowed = lambda heading, kind: False) -> list[str]:
+    """Return the texts of a row in their masked wording, but for what ``is_allowed`` in a column."""
+    texts = [text for _heading, text in cells]
+    # From the right, so that the places of the others stay true.
+    for index, hit in reversed(named_hits(cells)):
+        if not is_allowed(cells[index][0], hit.kind):
+            texts[index] = texts[index][: hit.start] + hit.mask + texts[index][hit.end :]
+    return texts
+
+
+def masked_text(text: str) -> str:
+    """Return a text that stands alone, such as a reason, in its masked wording."""
+    return masked_cells([("", text)])[0]
+
+
+def telling_cells(cells: Cells) -> set[int]:
+    """Return the cells of a row that hold either half, the name or the fact, of what must be masked."""
+    named = {index for index, _hit in named_hits(cells)}
+    return named and named | {
+        index for index, (heading, text) in enumerate(cells) if not _is_fixed(heading) and _read(text).facts
+    }
+
+
+def plain_text(text: str) -> str:
+    """Return a text as the words and names are searched in it, with its length unchanged."""
+    return normalise(text).translate(_SIMPLIFIED)
+
+
+def _hit(kind: str, span: Span, mask: str) -> Match:
+    return Match(kind, Severity.WARNING, *span, mask)
+
+
+def _first(kinds: Sequence[str]) -> str:
+    return next((kind for kind in NAMED_KINDS if kind in kinds), "")
+
+
+def _fact_words(text: str) -> set[tuple[str, str]]:
+    plain = plain_text(text)
+    return {(fact.kind, plain[fact.start : fact.end]) for fact in _read(text).facts}
+
+
+def _subject(cells: Cells) -> set[tuple[str, str]]:
+    """Return the welfare that a row of a list is about: what its columns of fixed words state."""
+    fixed = (text for heading, text in cells if _is_fixed(heading, is_listed=True))
+    return _FOR_ALL | {fact for text in fixed for fact in _fact_words(text) if fact[0] == WELFARE}
+
+
+def _lists(heading: str, text: str) -> bool:
+    """Return whether a cell is the whole name of the person that its row is about."""
+    return is_person_heading(heading) and _is_name(text) and "*" not in text and not text.endswith("某")
+
+
+def _is_name(text: str) -> bool:
+    """Return whether a cell below a heading of persons is a name, also a spread, long or annotated one."""
+    first = _AFTER_NAME.split("".join(plain_text(text).split()))[0]
+    return is_person(text) or (
+        (is_person(first) or bool(_LONG_NAME.fullmatch(first))) and not _read(text).facts
+    )
+
+
+@lru_cache(maxsize=4_096)
+def _is_fixed(heading: str, is_listed: bool = False) -> bool:
+    # 项目 is a free text in most tables; in a list it names the scheme.
+    return bool(_FIXED.search(heading)) and (is_listed or not heading.endswith("项目"))
+
+
+def _completes(said: str, reading: _Statement, text: str) -> bool:
+    """Return whether the facts of the cell ``said`` are about those whom its neighbour ``text`` names."""
+    return bool(reading.facts) and min(len(said), len(text)) <= _SHORT
+
+
+@lru_cache(maxsize=8_192)
+def _read(original: str) -> _Statement:
+    text = plain_text(original)
+    facts = tuple(stated_facts(text))
+    starts = [fact.start for fact in facts]
+    spans = find_names(text, [(fact.start, fact.end) for fact in facts])
+    names: list[tuple[Span, str]] = []
+    for group in _groups(text, spans):
+        start, end = group[0][0], group[-1][1]
+        near = facts[bisect_left(starts, start - 2 * _BESIDE) : bisect_left(starts, end + _BESIDE)]
+        if _OFFICE_BEFORE.search(text, max(0, start - 8), start) or _OFFICE_AFTER.match(text, end):
+            near = tuple(fact for fact in near if _is_own(text, start, end, fact))
+            if not near:
+                continue
+        kind = _first([fact.kind for fact in near if _is_about(text, start, end, fact)])
+        names += [(span, kind) for span in group]
+    # Who is named once with a fact is the same person in the next sentence.
+    kinds = {text[start:end]: kind for (start, end), kind in names if kind}
+    return _Statement(facts, tuple((span, kind or kinds.get(text[slice(*span)], "")) for span, kind in names))
+
+
+def _groups(text: str, spans: Sequence[Span]) -> Iterator[list[Span]]:
+    """Yield the names that are listed one after the other: what is said of one is said of all."""
+    group: list[Span] = []
+    for span in spans:
+        if group and not _JOINER.fullmatch(text, group[-1][1], span[0]):
+            yield group
+            group = []
+        group.append(span)
+    if group:
+        yield group
+
+
+def _is_own(text: str, start: int, end: int, fact: Match) -> bool:
+    """Return whether a fact is said of somebody in office, and not of those whom they look after."""
+    if fact.end <= start:
+        return start - fact.end <= _ATTACHED and not _OFFICE_BEFORE.search(text, max(0, start - 8), start)
+    between = text[end : fact.start]
+    return (len(between) <= _ATTACHED + 2 and not _OFFICE_AFTER.match(text, end)) or between[-1:] == "因"
+
+
+def _is_about(text: str, start: int, end: int, fact: Match) -> bool:
+    if fact.start >= start:
+        stops = list(_STOP.finditer(text, end, max(end, fact.start)))
+        is_served = _SERVES.fullmatch(text, end, fact.start)
+        if is_served or (text[end : fact.start] in ("为", "给", "向") and _SERVICE.match(text, fact.end)):
+            return False
+        return all(_GOES_ON.match(text, stop.end()) for stop in stops)
+    between = text[fact.end : start]
+    return bool(_LIST_FOLLOWS.search(between)) or (len(between) <= _BESIDE and not _STOP.search(between))

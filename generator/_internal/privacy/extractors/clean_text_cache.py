@@ -1,0 +1,111 @@
+"""Remembers clean text, so that markup repeated on thousands of pages is scanned once."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Sequence
+from itertools import pairwise
+
+from generator._internal.formats.text_piece import IsClean, never_clean
+from generator._internal.system.lazy_regex import lazy_regex
+
+# The start of a fragment that is scanned by itself: a table row, a paragraph, a menu entry.
+_FRAGMENT_START = lazy_regex(
+    r"(?=<(?:tr|p|li|h[1-6]|nav|aside|section|header|footer|table|thead|tbody|div|ul|ol|dl|dt|dd|figure|main"
+    r"|head|body|meta|link|script|details|summary|label|form|svg|g|text)\b)"
+)
+_OPEN_ROW, _LINES = re.compile(r"<(?:tr|td|th)\b[^>]*>\s*\n"), 20
+_IN_TABLE = re.compile("</?t[dr]", re.IGNORECASE)
+# Each page carries its own digest, which is no personal number. A manifest's digests have no label; four
+# letters distinguish them from a run of digits.
+_DIGEST = lazy_regex(r"sha256[\"': -]{0,4}[0-9a-f]{64}(?![0-9a-f])")
+_BARE_DIGEST = lazy_regex(r'"(?=(?:[0-9]*[a-f]){4})[0-9a-f]{64}"')
+_TABLE_HASH = lazy_regex(r"sha256:(?=(?:[0-9]*[a-f]){4})[0-9a-f]{64}")
+_MAX_HASHES, _BATCH_SIZE = 1_000_000, 12
+
+
+class CleanTextCache:
+    """The hashes of the markup fragments and whole texts that were found clean.
+
+    Table headings are scanned with any of their cells, to which they give meaning. ``may_say`` is the
+    prefilter for a fragment; ``is_clean`` knows the single values that the scan has passed.
+    """
+
+    def __init__(self, may_say: Callable[[str], bool], is_clean: IsClean = never_clean) -> None:
+        self._prefilter = may_say
+        self._has_passed = is_clean
+        self._clean: set[int] = set()
+        self._pending: list[int] = []
+
+    def may_hold(self, text: str, suffix: str) -> bool:
+        """Return whether a text may hold personal data, ignoring its digests.
+
+        False for a text already found clean under the same ``suffix``: a download
+        repeats the files beside it.
+        """
+        text_hash = hash((suffix, text))
+        if text_hash in self._clean:
+            return False
+        self._pending.append(text_hash)
+        return self._prefilter(_BARE_DIGEST.sub("", _DIGEST.sub("", text)))
+
+    def is_clean(self, column: str | None, text: str) -> bool:
+        """Return whether a value needs no scan: it has passed one, or is a data package's hash of a table."""
+        return self._has_passed(column, text) or (column == "hash" and bool(_TABLE_HASH.fullmatch(text)))
+
+    def strange(self, text: str) -> str:
+        """Return the text without cached and ruled-out fragments, keeping its line numbers."""
+        text = _DIGEST.sub("", text)
+        # Where every row of a table has a line of its own, lines are found many times faster.
+        is_by_line = text.count("\n") > _LINES and _OPEN_ROW.search(text) is None
+        fragments = text.splitlines(keepends=True) if is_by_line else _FRAGMENT_START.split(text)
+        hashes = list(map(hash, fragments))
+        fresh = [number for number, own in enumerate(hashes) if own not in self._clean]
+        self._pending += [hashes[number] for number in fresh]
+        headings, below = self._tables(fragments) if "<t" in text else (set(), set())
+        rest = [number for number in fresh if number not in headings and number not in below]
+        to_scan = below.union(self._suspicious(fragments, rest))
+        has_cells = any(_IN_TABLE.search(fragments[number]) for number in to_scan)
+        if has_cells or not headings.isdisjoint(fresh) or any("<td" in fragments[one] for one in headings):
+            to_scan |= headings
+        kept, start = [], 0
+        for number in sorted(to_scan):
+            kept += ["\n" * "".join(fragments[start:number]).count("\n"), fragments[number]]
+            start = number + 1
+        return "".join(kept)
+
+    def _tables(self, fragments: Sequence[str]) -> tuple[set[int], set[int]]:
+        """Return the fragments that open or head a table, and the rows below a heading like 年龄.
+
+        There even a bare number is personal, also if the same row was harmless in another table.
+        """
+        headings = [number for number, own in enumerate(fragments) if "<th" in own or "<table" in own]
+        below: set[int] = set()
+        is_sensitive = False
+        for number, end in pairwise([*headings, len(fragments)]):
+            fragment = fragments[number]
+            is_sensitive = is_sensitive and "<table" not in fragment
+            is_sensitive = is_sensitive or ("<th" in fragment and self._prefilter(fragment))
+            if is_sensitive:
+                below.update(row for row in range(number + 1, end) if "<td" in fragments[row])
+        return set(headings), below
+
+    def _suspicious(self, fragments: Sequence[str], numbers: Sequence[int]) -> Sequence[int]:
+        """Return the fragments that the prefilter matches; they are tested in groups, as most are clean.
+
+        When only a group of fragments matches, the whole group is returned.
+        """
+        suspicious: list[int] = []
+        for start in range(0, len(numbers), _BATCH_SIZE):
+            batch = numbers[start : start + _BATCH_SIZE]
+            if self._prefilter("".join([fragments[number] for number in batch])):
+                suspicious += [number for number in batch if self._prefilter(fragments[number])] or batch
+        if suspicious or len(numbers) <= _BATCH_SIZE:
+            return suspicious
+        return numbers if self._prefilter("".join([fragments[number] for number in numbers])) else ()
+
+    def settle(self, *, is_clean: bool) -> None:
+        """Cache the texts seen since the last call, if their file was clean."""
+        if is_clean and len(self._clean) < _MAX_HASHES:
+            self._clean.update(self._pending)
+        self._pending = []

@@ -1,0 +1,202 @@
+"""Picks the extractor for a file by its content, whatever its name claims."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Iterator
+
+from generator._internal.config.yaml_document import YamlText, read_yaml
+from generator._internal.formats.csv_text import read_csv_cells, read_masks
+from generator._internal.formats.decode_text import decode_or_none, mended, raw_runs
+from generator._internal.formats.text_piece import (
+    ENCODING,
+    FORMAT,
+    TOO_LARGE,
+    Extracted,
+    IsClean,
+    Limits,
+    lines_of,
+    never_clean,
+    unreadable,
+    with_place,
+)
+from generator._internal.privacy.detectors.name_prefilter import may_name
+from generator._internal.privacy.detectors.prefilter import is_suspicious, may_match
+from generator._internal.privacy.extractors.clean_text_cache import CleanTextCache
+from generator._internal.privacy.extractors.html_text import hides_numbers, read_markup
+from generator._internal.privacy.extractors.json_text import (
+    hides_letters,
+    read_json,
+    unescaped,
+    without_repeats,
+)
+from generator._internal.privacy.extractors.markdown_text import read_markdown
+from generator._internal.privacy.extractors.yaml_text import read_yaml_masks, read_yaml_text
+
+_OLE = b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1"
+_ZIP = (b"PK\x03\x04", b"PK\x05\x06", b"PK\x07\x08")
+_GZIP = b"\x1f\x8b"
+_SQLITE, _CHANGE_COUNTER = b"SQLite format 3\0", slice(24, 28)
+_IMAGES = (b"\xff\xd8\xff", b"\x89PNG\r\n\x1a\n", b"GIF8", b"II*\0", b"MM\0*", b"BM")
+_PHOTO_BOX, _READABLE_BRANDS = b"ftyp", (b"avif", b"avis")
+# Fonts, which hold no personal data.
+_FONTS = (b"wOF2", b"wOFF", b"OTTO", b"\0\1\0\0\0", b"true\0")
+_PDF, _PDF_WINDOW = b"%PDF-", 1_024
+_MARKUP = ("html", "htm", "xhtml", "xml", "svg", "rss", "atom", "xsl", "xsd", "vml", "kml", "gpx", "j2")
+_JSON = ("json", "geojson", "webmanifest", "jsonl", "ipynb", "map")
+_MARKDOWN = ("md", "markdown")
+# The SHA-256 of a list commitment or a salt, which the detectors blank out too. Four letters distinguish a
+# digest from a run of digits.
+_DIGEST = re.compile(r"^(?:root: )?(?=(?:[0-9]*[a-f]){4})[0-9a-f]{64}$", re.MULTILINE)
+
+
+def read_file(
+    name: str,
+    content: bytes,
+    limits: Limits | None = None,
+    *,
+    familiar: CleanTextCache | None = None,
+    parse_yaml: Callable[[str], YamlText] = read_yaml,
+) -> Iterator[Extracted]:
+    """Yield the pieces of a file that may hold personal data, and notices of unreadable parts.
+
+    Text that the cache ``familiar`` knows to be clean is skipped.
+    """
+    yield from _Reading(limits or Limits(), familiar, parse_yaml).read(name, content, 0)
+
+
+class _Reading:
+    """Extracts a file and the files nested inside it, to a limited depth."""
+
+    def __init__(
+        self, limits: Limits, familiar: CleanTextCache | None, parse_yaml: Callable[[str], YamlText]
+    ) -> None:
+        self._limits = limits
+        self._clean_cache = familiar
+        self._parse_yaml = parse_yaml
+
+    def read(self, name: str, content: bytes, depth: int) -> Iterator[Extracted]:
+        limits = self._limits
+        if len(content) > limits.file_bytes or depth > limits.depth:
+            yield unreadable(TOO_LARGE)
+            yield from raw_runs(content[: limits.file_bytes])
+            return
+
+        def read_member(inner: str, inside: bytes) -> Iterator[Extracted]:
+            return self.read(inner, inside, depth + 1)
+
+        if content.startswith(_ZIP):
+            from generator._internal.formats.office.office_zip import read_package
+
+            yield from read_package(content, limits, read_member)
+        elif content.startswith(_OLE):
+            from generator._internal.formats.office.ole_file import read_ole
+
+            yield from read_ole(content, limits)
+        elif _is_pdf(content):
+            from generator._internal.privacy.extractors.pdf_text import read_pdf
+
+            yield from read_pdf(content, limits, read_member)
+        elif _is_image(content):
+            from generator._internal.privacy.extractors.image_metadata import read_image
+
+            yield from read_image(content, limits)
+        elif _is_fresh_database(content):
+            from generator._internal.privacy.extractors.sqlite_text import read_database
+
+            yield from read_database(content)
+        elif content.startswith(_GZIP):
+            yield from self._gunzip(name, content, depth)
+        elif not content.startswith(_FONTS):
+            yield from self._text(name, content)
+
+    def _gunzip(self, name: str, content: bytes, depth: int) -> Iterator[Extracted]:
+        from generator._internal.formats.office.zip_reader import UnpackError, gunzipped
+
+        try:
+            inside = gunzipped(content, self._limits)
+        except UnpackError as problem:
+            yield unreadable(problem.reason)
+            return
+        yield from with_place("member", self.read(name.removesuffix(".gz"), inside, depth + 1))
+
+    def _text(self, name: str, content: bytes) -> Iterator[Extracted]:
+        text = decode_or_none(content)
+        if text is None:
+            text = None if b"\0" in content else mended(content)
+            yield unreadable(FORMAT if text is None else ENCODING)
+            yield from lines_of(text) if text is not None else raw_runs(content)
+            return
+        cache = self._clean_cache
+        if cache is None:
+            yield from extract_text(name, text, self._parse_yaml)
+        elif _suffix(name) in _MARKUP:
+            yield from extract_text(name, cache.strange(text), self._parse_yaml)
+        elif cache.may_hold(text, _suffix(name)):
+            yield from extract_text(name, text, self._parse_yaml, cache.is_clean)
+
+
+def extract_text(
+    name: str, text: str, parse_yaml: Callable[[str], YamlText] = read_yaml, is_clean: IsClean = never_clean
+) -> Iterator[Extracted]:
+    """Yield the pieces of a text that may hold personal data; the suffix of ``name`` picks the parser."""
+    suffix = _suffix(name)
+    if suffix in _JSON:
+        if _is_worth_reading(unescaped(text) if hides_letters(text) else text):
+            yield from read_json(without_repeats(text, is_suspicious), is_clean)
+        return
+    is_markup = suffix in _MARKUP or text[:200].lstrip().lower().startswith(
+        ("<?xml", "<!doctype", "<html", "<svg")
+    )
+    if is_markup or suffix in _MARKDOWN:
+        if _is_worth_reading(text) or hides_numbers(text):
+            yield from read_markup(text) if is_markup else read_markdown(text)
+        return
+    is_table = suffix in ("csv", "tsv")
+    hits = may_match(text if is_table else _without_digests(text)) or may_name(text, is_table=is_table)
+    if suffix in ("yaml", "yml"):
+        if hits or "\\" in text:
+            yield from read_yaml_text(text, parse_yaml)
+        elif "*" in text:
+            yield from read_yaml_masks(text)
+    elif is_table:
+        if hits or "*" in text:
+            yield from (read_csv_cells if hits else read_masks)(text, is_tsv=suffix == "tsv")
+    elif hits or "*" in text:
+        yield from lines_of(text)
+
+
+def _without_digests(text: str) -> str:
+    """Return ``text`` without the digest lines of salts and list commitments."""
+    return _DIGEST.sub("\x1e", text)
+
+
+def _is_fresh_database(content: bytes) -> bool:
+    """Return whether this is an SQLite file that was written once; in others deleted rows may linger."""
+    return content.startswith(_SQLITE) and int.from_bytes(content[_CHANGE_COUNTER]) == 1
+
+
+def _is_pdf(content: bytes) -> bool:
+    """Return whether this is a PDF; other bytes may precede the signature, unless the file is text."""
+    if content[: len(_PDF)] == _PDF:
+        return True
+    return _PDF in content[:_PDF_WINDOW] and decode_or_none(content) is None
+
+
+def _suffix(name: str) -> str:
+    return name.rpartition(".")[2].lower() if "." in name else ""
+
+
+def may_say(text: str) -> bool:
+    """Return whether a text may hold more than masked names, even split by tags or written as escapes."""
+    return may_match(text) or hides_numbers(text) or hides_letters(text)
+
+
+def _is_worth_reading(text: str) -> bool:
+    return "*" in text or may_match(text)
+
+
+def _is_image(content: bytes) -> bool:
+    if content.startswith(_IMAGES) or (content.startswith(b"RIFF") and content[8:12] == b"WEBP"):
+        return not content.startswith(b"BM") or content[6:10] == b"\0\0\0\0"
+    return content[4:8] == _PHOTO_BOX and content[8:12] in _READABLE_BRANDS

@@ -1,0 +1,45 @@
+"""Extracts Markdown line by line, without emphasis, and its tables cell by cell."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from generator._internal.formats.text_piece import Extracted, Piece, Row
+from generator._internal.privacy.extractors.html_text import hides_numbers, read_markup
+from generator._internal.system.lazy_regex import lazy_regex
+
+# One pair of marks around a stretch of one line; stars that mask a number stand four together and stay.
+_EMPHASIS = lazy_regex(
+    r"(?<!\*)(\*\*?)(?!\*)([^*\n]+)(?<!\*)\1(?!\*)|(?<!_)(__?)(?!_)([^_\n]+)(?<!_)\3(?!_)|`([^`\n]+)`|~~([^~\n]+)~~"
+)
+_RULER = lazy_regex(r"\s*+\|?\s*+:?-++:?\s*+(?:\|\s*+:?-++:?\s*+)*+\|?\s*+$")
+
+
+def read_markdown(text: str) -> Iterator[Extracted]:
+    """Yield the lines of a Markdown text; one with tags in it is read as markup as well."""
+    if "<!--" in text or "</" in text or hides_numbers(text):
+        yield from read_markup(_without_emphasis(text))
+        return
+    lines = text.split("\n")
+    headings: list[str] = []
+    for number, line in enumerate(lines, start=1):
+        if "|" not in line:
+            headings = []
+            if line.strip():
+                yield Piece(_without_emphasis(line), number)
+            continue
+        cells = [_without_emphasis(cell.strip()) for cell in line.strip().strip("|").split("|")]
+        is_heading = number < len(lines) and "-" in lines[number] and _RULER.match(lines[number]) is not None
+        names = [] if is_heading else headings
+        yield Row(
+            tuple(
+                Piece(cell, number, (names[column] or None) if column < len(names) else None)
+                for column, cell in enumerate(cells)
+            )
+        )
+        if is_heading:
+            headings = cells
+
+
+def _without_emphasis(text: str) -> str:
+    return _EMPHASIS.sub(lambda match: match[2] or match[4] or match[5] or match[6], text)

@@ -1,0 +1,235 @@
+"""Extracts the text, properties, notes, form fields and attachments of a PDF with pypdf."""
+
+from __future__ import annotations
+
+import io
+import logging
+import math
+import unicodedata
+from collections.abc import Callable, Iterator, Sequence
+from itertools import pairwise
+from typing import Any
+
+from pypdf import PageObject, PdfReader
+from pypdf.generic import DictionaryObject, IndirectObject, StreamObject
+
+from generator._internal.formats.decode_text import raw_runs
+from generator._internal.formats.ocr.reader import codes_drawn, why_not
+from generator._internal.formats.ocr.text_lines import Box, Corner, Shape
+from generator._internal.formats.text_piece import (
+    DAMAGED,
+    ENCRYPTED,
+    FORMAT,
+    NO_TEXT,
+    TOO_LARGE,
+    UNSEEN,
+    Extracted,
+    Limits,
+    Notice,
+    Piece,
+    unreadable,
+    with_place,
+)
+from generator._internal.model.finding import SetupError
+from generator._internal.privacy.extractors.image_metadata import read_packet
+from generator._internal.privacy.extractors.picture_text import code_pieces, read_shown_text
+from generator._internal.privacy.scan.joined_numbers import rejoined_lines
+
+_GARBLED_SHARE = 0.3
+_CORNERS_OF_CODE = 80
+# Many fonts give a character as the radical that looks the same, which no label would match.
+_RADICALS = {code: unicodedata.normalize("NFKC", chr(code)) for code in range(0x2F00, 0x2FD6)} | {
+    0x2EA0: "民"
+}
+_ANNOTATION_KEYS = ("/Contents", "/T", "/V", "/DV", "/RC", "/Subj", "/TU", "/NM")
+_FILLS = (b"f", b"F", b"f*", b"B", b"B*", b"b", b"b*")
+_STROKES = (b"S", b"s")
+_COLOURS = (b"g", b"rg", b"k", b"sc", b"scn")
+_MOST_SHAPES = 50_000
+# pypdf logs every oddity of a file to the terminal, values included.
+logging.getLogger("pypdf").setLevel(logging.CRITICAL)
+
+
+def read_pdf(
+    content: bytes, limits: Limits, read_member: Callable[[str, bytes], Iterator[Extracted]]
+) -> Iterator[Extracted]:
+    """Yield the pieces of a PDF; a page whose text cannot be read is named."""
+    try:
+        reader = PdfReader(io.BytesIO(content), strict=False)
+        if reader.is_encrypted and not reader.decrypt(""):
+            yield unreadable(ENCRYPTED)
+            return
+        yield from _document(reader, limits, read_member)
+    except SetupError:
+        raise  # a broken model is no fault of the file
+    except Exception as error:  # pypdf meets a broken file with whatever exception its part runs into
+        yield unreadable(ENCRYPTED if "crypt" in f"{type(error).__name__} {error}".lower() else DAMAGED)
+    yield from raw_runs(content)
+
+
+def _document(
+    reader: PdfReader, limits: Limits, read_member: Callable[[str, bytes], Iterator[Extracted]]
+) -> Iterator[Extracted]:
+    for name, value in (reader.metadata or {}).items():
+        yield Piece(str(value), where=f"property:{str(name).lstrip('/')}")
+    packet = _resolved(reader.root_object.get("/Metadata"))
+    if isinstance(packet, StreamObject):
+        yield from read_packet(packet.get_data())
+    pages = len(reader.pages)
+    for number, page in enumerate(reader.pages[: limits.pages], start=1):
+        place = f"page:{number}"
+        drawn = PageShapes()
+        text = page.extract_text(visitor_operand_before=None if why_not() else drawn.visit)
+        is_readable = _is_readable(text)
+        if is_readable:
+            lines = rejoined_lines(text.translate(_RADICALS))
+            yield from (Piece(line, line_number, where=place) for line_number, line in lines)
+        yield from with_place(place, _shown(page, is_readable=is_readable))
+        yield from with_place(place, _drawn_codes(page, drawn.shapes))
+        for note in _resolved(page.get("/Annots")) or ():
+            yield from with_place(place, _annotation(_resolved(note)))
+    if pages > limits.pages:
+        yield unreadable(TOO_LARGE)
+    for name, field in (reader.get_fields() or {}).items():
+        yield Piece(f"{name} {_resolved(field.get('/V', ''))}", where="form-field")
+    for bookmark in _titles(reader.outline):
+        yield Piece(bookmark, where="bookmark")
+    for name, files in reader.attachments.items():
+        yield Piece(name, where="member-name")
+        for attached in files:
+            yield from with_place(f"member:{name}", read_member(name, attached))
+
+
+def _shown(page: PageObject, *, is_readable: bool) -> Iterator[Extracted]:
+    """Yield the text in the pictures of a page; on a scanned one there is nothing else."""
+    is_scan = not is_readable and "/Contents" in page
+    pictures = list(page.images.keys())
+    if why_not() or not pictures:
+        if is_scan:
+            yield unreadable(NO_TEXT)
+        elif pictures:
+            yield Notice(UNSEEN, "")
+        return
+    for name in pictures:
+        try:
+            content = page.images[name].data
+        except Exception:  # pypdf meets an odd picture with whatever exception its part runs into
+            yield unreadable(FORMAT)
+        else:
+            yield from read_shown_text(content)
+
+
+def _drawn_codes(page: PageObject, shapes: Sequence[Shape]) -> Iterator[Extracted]:
+    box = Box(*map(float, page.mediabox))
+    corners = sum(len(outline) for shape in shapes for outline in shape.outlines)
+    if corners >= _CORNERS_OF_CODE and min(box.width, box.height) > 0:
+        yield from code_pieces(codes_drawn(shapes, box), lambda _code: "")
+
+
+def scanned_pages(content: bytes, most: int) -> list[bytes]:
+    """Return the largest picture on each of the first ``most`` pages; none for an encrypted PDF."""
+    try:
+        reader = PdfReader(io.BytesIO(content), strict=False)
+        if reader.is_encrypted and not reader.decrypt(""):
+            return []
+        pictures = ([image.data for image in page.images] for page in reader.pages[:most])
+        return [max(found, key=len) for found in pictures if found]
+    except Exception:  # pypdf meets a broken file with whatever exception its part runs into
+        return []
+
+
+def _is_readable(text: str) -> bool:
+    """Return whether a page's text is text, and not what a font without a table of characters leaves."""
+    solid = text.strip()
+    if not solid:
+        return False
+    garbled = sum(1 for char in solid if char == "\ufffd" or "\ue000" <= char <= "\uf8ff" or char < "\t")
+    return garbled <= _GARBLED_SHARE * len(solid)
+
+
+def _annotation(note: Any) -> Iterator[Extracted]:
+    if not isinstance(note, DictionaryObject):
+        return
+    for key in _ANNOTATION_KEYS:
+        value = _resolved(note.get(key))
+        if isinstance(value, (str, bytes)):
+            yield Piece(
+                value if isinstance(value, str) else value.decode("utf-8", "replace"), where="comment"
+            )
+    action = _resolved(note.get("/A"))
+    if isinstance(action, DictionaryObject) and "/URI" in action:
+        yield Piece(str(_resolved(action["/URI"])), where="link")
+
+
+def _titles(outline: Any) -> Iterator[str]:
+    for entry in outline:
+        if isinstance(entry, list):
+            yield from _titles(entry)
+        elif entry.title:
+            yield str(entry.title)
+
+
+def _resolved(value: Any) -> Any:
+    return value.get_object() if isinstance(value, IndirectObject) else value
+
+
+class PageShapes:
+    """The shapes of one page in the order of painting, gathered while its text is extracted."""
+
+    def __init__(self) -> None:
+        self.shapes: list[Shape] = []
+        self._path: list[list[Corner]] = []
+        # Whether fill and stroke are dark, and the width of a stroke.
+        self._states = [(True, True, 1.0)]
+
+    def visit(self, operator: bytes, operands: Sequence[Any], matrix: Sequence[float], _text: Any) -> None:
+        """Take one operation of the page's content, under the transformation ``matrix``."""
+        numbers = [float(one) for one in operands if isinstance(one, int | float)] if operands else []
+        fill, stroke, width = self._states[-1]
+        if operator == b"q":
+            self._states.append(self._states[-1])
+        elif operator == b"Q" and len(self._states) > 1:
+            self._states.pop()
+        elif operator.lower() in _COLOURS and numbers:
+            is_dark = _is_dark(numbers)
+            self._states[-1] = (is_dark, stroke, width) if operator.islower() else (fill, is_dark, width)
+        elif operator == b"w" and numbers:
+            self._states[-1] = (fill, stroke, numbers[0])
+        elif operator == b"re" and len(numbers) == 4:
+            x, y, wide, high = numbers
+            corners = ((x, y), (x + wide, y), (x + wide, y + high), (x, y + high))
+            self._path.append([_placed(corner, matrix) for corner in corners])
+        elif operator == b"m" and len(numbers) == 2:
+            self._path.append([_placed(numbers, matrix)])
+        elif operator in (b"l", b"c", b"v", b"y") and self._path and len(numbers) >= 2:
+            self._path[-1].append(_placed(numbers[-2:], matrix))
+        elif operator in (*_FILLS, *_STROKES, b"n"):
+            if operator in _FILLS and len(self.shapes) < _MOST_SHAPES:
+                self.shapes.append(Shape(tuple(tuple(part) for part in self._path if len(part) > 2), fill))
+            elif operator in _STROKES and len(self.shapes) < _MOST_SHAPES:
+                half = width * math.hypot(matrix[0], matrix[1]) / 2
+                lines = (line for part in self._path for line in pairwise(part) if line[0] != line[1])
+                self.shapes += (Shape((_stroked(*line, half),), stroke) for line in lines)
+            self._path = []
+
+
+def _is_dark(colour: Sequence[float]) -> bool:
+    if len(colour) == 4:
+        return sum(colour[:3]) / 3 + colour[3] > 0.4
+    return sum(colour) / len(colour) < 0.6
+
+
+def _placed(point: Sequence[float], matrix: Sequence[float]) -> Corner:
+    x, y = point
+    return x * matrix[0] + y * matrix[2] + matrix[4], x * matrix[1] + y * matrix[3] + matrix[5]
+
+
+def _stroked(start: Corner, end: Corner, half: float) -> tuple[Corner, ...]:
+    share = half / math.dist(start, end)
+    x, y = (start[1] - end[1]) * share, (end[0] - start[0]) * share
+    return (
+        (start[0] + x, start[1] + y),
+        (end[0] + x, end[1] + y),
+        (end[0] - x, end[1] - y),
+        (start[0] - x, start[1] - y),
+    )

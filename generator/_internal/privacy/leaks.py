@@ -1,0 +1,82 @@
+"""The kind and position of personal data in a text or a file, never its value."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from dataclasses import dataclass
+
+from generator._internal.model.finding import Severity
+
+UNREADABLE = "unreadable"
+UNUSED = "allowance-unused"
+
+
+@dataclass(frozen=True, slots=True)
+class Match:
+    """A span of a text that looks personal, with its kind and severity.
+
+    A match carries no value, so that no message, log or report can repeat one. ``mask`` is what stands in
+    its place in the masked wording; only a name with an illness, with welfare or with a child has one. It is
+    an error where it comes in, and a warning where it is stored already and shown masked.
+    """
+
+    kind: str
+    severity: Severity
+    start: int
+    end: int
+    mask: str = ""
+
+    @property
+    def is_error(self) -> bool:
+        """Return whether this hit is an identifier, and not only something that a person must confirm."""
+        return self.severity is Severity.ERROR
+
+
+@dataclass(frozen=True, slots=True)
+class Leak:
+    """Personal data in a file: its position, kind and severity.
+
+    A leak in a commit message has no file. A file name or heading that itself holds a value is redacted.
+    """
+
+    file: str
+    kind: str
+    severity: Severity
+    line: int | None = None
+    column: str | None = None
+    cell: str | None = None
+    sheet: str | None = None
+    where: str | None = None
+
+    @property
+    def is_error(self) -> bool:
+        """Return whether this stops a commit, a push and a build."""
+        return self.severity is Severity.ERROR
+
+    def facts(self) -> dict[str, str | int | None]:
+        """Return the leak as reports write it; keys are always the same."""
+        return {
+            "file": self.file or None,
+            "line": self.line,
+            "column": self.column,
+            "cell": self.cell,
+            "sheet": self.sheet,
+            "where": self.where,
+            "kind": self.kind,
+            "severity": self.severity.value,
+        }
+
+
+def has_errors(leaks: Iterable[Leak]) -> bool:
+    """Return whether any of the leaks is an error."""
+    return any(leak.is_error for leak in leaks)
+
+
+def error(kind: str, start: int, end: int) -> Match:
+    """Return an identifier's hit."""
+    return Match(kind, Severity.ERROR, start, end)
+
+
+def warning(kind: str, start: int, end: int) -> Match:
+    """Return a match that a responsible person must confirm or remove."""
+    return Match(kind, Severity.WARNING, start, end)

@@ -1,0 +1,1 @@
+"""Takes personal data out: masks names, cleans receipts, and deletes expired lists."""

@@ -1,0 +1,128 @@
+"""Writes the commitments of lists of persons, and deletes the lists when their display has ended."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator
+from dataclasses import dataclass
+from datetime import date
+from pathlib import Path
+
+from generator._internal.checks.calendar.obligations import NOTHING_TO_REPORT
+from generator._internal.checks.check_village import check_village
+from generator._internal.config.county_config import CountyConfig
+from generator._internal.model.list_commitment import commitment_of
+from generator._internal.model.resource import Package, Resource
+from generator._internal.model.village import Village
+from generator._internal.records.commitment_file import commitment_text
+from generator._internal.records.find_files import County
+from generator._internal.records.package_reader import PackageReader
+from generator._internal.records.source_file import SALT_SUFFIX, SEAL_SUFFIX
+
+
+@dataclass(frozen=True, slots=True)
+class SealedList:
+    """A list whose commitment was written to ``path`` (below the content root)."""
+
+    title: str
+    path: str
+    rows: int
+
+
+@dataclass(frozen=True, slots=True)
+class DeletedList:
+    """A deleted list, with its number of rows and its last day of display."""
+
+    title: str
+    path: str
+    rows: int
+    shown_until: date
+
+
+def commit_to_lists(
+    config: CountyConfig, county: County, new_salt: Callable[[], str]
+) -> Iterator[SealedList]:
+    """Write a commitment for each readable private list that lacks a matching one; yield each such list.
+
+    ``new_salt`` returns 64 random hexadecimal digits; a list keeps its salt when it is corrected.
+    """
+    package_reader = PackageReader(config)
+    for village in county.villages:
+        for resource in package_reader.read_package(village).resources:
+            if resource.item.is_private and not resource.is_forgotten and not resource.is_held_back:
+                sealed = _write_commitment(config, village, resource, new_salt)
+                if sealed is not None:
+                    yield sealed
+
+
+def _write_commitment(
+    config: CountyConfig, village: Village, resource: Resource, new_salt: Callable[[], str]
+) -> SealedList | None:
+    if resource.seal is not None and resource.salt and resource.seal.binds(resource.table, resource.salt):
+        return None
+    salt = resource.salt or new_salt()
+    seal = commitment_of(resource.table, salt)
+    if not resource.salt:
+        # The salt is written first: a commitment without its salt proves nothing.
+        _private_file(config, village, resource, SALT_SUFFIX).write_bytes(f"{salt}\n".encode("ascii"))
+    path = config.settings.content / village.folder / resource.item.name / f"{resource.stem}{SEAL_SUFFIX}"
+    path.parent.mkdir(parents=True, exist_ok=True)
+    path.write_bytes(commitment_text(seal).encode())
+    return SealedList(f"{village.name} {resource.title}", config.shown(path), seal.rows)
+
+
+def expire_lists(
+    config: CountyConfig, county: County, as_of: date, *, keeps_files: bool = False
+) -> Iterator[DeletedList]:
+    """Delete the rows and the salt of each committed list whose display has ended; yield each such list.
+
+    A list stays if its schema keeps masked names, if it has no matching commitment, or if it was never
+    displayed; ``cunwu check`` reports on those. ``keeps_files`` makes this a dry run.
+    """
+    package_reader = PackageReader(config)
+    for village in county.villages:
+        package = check_village(package_reader.read_package(village), config, as_of).package
+        for resource in package.resources:
+            until = _shown_until(package, resource, as_of)
+            if until is None or not _may_be_dropped(resource):
+                continue
+            for suffix in () if keeps_files else (".csv", SALT_SUFFIX):
+                _private_file(config, village, resource, suffix).unlink()
+            title = f"{village.name} {resource.title}"
+            yield DeletedList(title, resource.path, len(resource.table), until)
+
+
+def last_days_of_files(config: CountyConfig, county: County) -> Iterator[tuple[Path, date]]:
+    """Yield each file that ``expire_lists`` will delete some day, with its list's last day of display."""
+    package_reader = PackageReader(config)
+    for village in county.villages:
+        package = package_reader.read_package(village)
+        for resource in filter(_may_be_dropped, package.resources):
+            until = _shown_until(package, resource, date.max)
+            if until is not None and resource.seal and resource.seal.binds(resource.table, resource.salt):
+                for suffix in (".csv", SALT_SUFFIX):
+                    yield _private_file(config, village, resource, suffix), until
+
+
+def _may_be_dropped(resource: Resource) -> bool:
+    expires = resource.item.is_private and resource.item.names_after == "totals"
+    is_bound = resource.seal is not None and bool(resource.salt) and not resource.is_held_back
+    return expires and is_bound and not resource.is_forgotten
+
+
+def _shown_until(package: Package, resource: Resource, as_of: date) -> date | None:
+    """Return a list's last day of display, if the register shows that all its displays have ended."""
+    lines = [
+        line
+        for line in package.publications
+        if (line.item, line.stem) == (resource.item.name, resource.stem) and line.kind != NOTHING_TO_REPORT
+    ]
+    ends = [line.posted_to for line in lines]
+    if not ends or any(end is None or end >= as_of for end in ends):
+        return None
+    return max(end for end in ends if end is not None)
+
+
+def _private_file(config: CountyConfig, village: Village, resource: Resource, suffix: str) -> Path:
+    root = config.settings.private_content
+    assert root is not None  # a private list was read from it
+    return root / village.folder / resource.item.name / f"{resource.stem}{suffix}"

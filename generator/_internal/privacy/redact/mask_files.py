@@ -1,0 +1,73 @@
+"""Puts a record file into its masked wording, and changes nothing else in it."""
+
+from __future__ import annotations
+
+import csv
+import io
+from collections.abc import Iterator
+
+from generator._internal.formats.decode_text import decode_or_none
+from generator._internal.formats.text_piece import Piece
+from generator._internal.privacy.detectors.named_facts import IsAllowed, hits_beside, masked_cells
+from generator._internal.privacy.extractors.yaml_text import read_yaml_text
+from generator._internal.privacy.leaks import Match
+
+_BOM = "\ufeff"
+
+
+def masked_file(name: str, content: bytes, is_allowed: IsAllowed) -> bytes | None:
+    """Return a table or a document in its masked wording; None where it cannot be rewritten safely."""
+    text = decode_or_none(content)
+    if text is None:
+        return None
+    text = text.removeprefix(_BOM)
+    masked = _table(text, is_allowed) if name.lower().endswith(".csv") else _document(text, is_allowed)
+    if masked is None or masked == text:
+        return None if masked is None else content
+    return ((_BOM if content.startswith(_BOM.encode()) else "") + masked).encode()
+
+
+def _table(text: str, is_allowed: IsAllowed) -> str | None:
+    lines = list(io.StringIO(text, newline=""))
+    reader, written = csv.reader(lines, strict=True), io.StringIO(newline="")
+    headings: list[str] = []
+    done = 0
+    try:
+        for row in reader:
+            source, done = "".join(lines[done : reader.line_num]), reader.line_num
+            headings = headings or row
+            cells = [(headings[n] if n < len(headings) else "", cell) for n, cell in enumerate(row)]
+            if (masked := masked_cells(cells, is_allowed)) == row:
+                written.write(source)
+                continue
+            line = io.StringIO(newline="")
+            csv.writer(line).writerow(masked)
+            written.write(line.getvalue().removesuffix("\r\n") + source[len(source.rstrip("\r\n")) :])
+    except csv.Error:
+        return None
+    return written.getvalue()
+
+
+def _document(text: str, is_allowed: IsAllowed) -> str | None:
+    lines = text.split("\n")
+    for piece, hit in _hits(text, is_allowed):
+        value, first = piece.text[hit.start : hit.end], (piece.line_at(hit.start) or 1) - 1
+        # The line of a part of a folded or quoted text is not always known.
+        number = next((n for n in range(first, len(lines)) if value in lines[n]), None)
+        if number is not None:
+            before, found, after = lines[number].partition(f"{piece.column}:")
+            if value in after:
+                lines[number] = before + found + after.replace(value, hit.mask, 1)
+            else:
+                lines[number] = lines[number].replace(value, hit.mask, 1)
+    masked = "\n".join(lines)
+    # A name that is broken over two lines, or written as escapes, is still there.
+    return None if any(_hits(masked, is_allowed)) else masked
+
+
+def _hits(text: str, is_allowed: IsAllowed) -> Iterator[tuple[Piece, Match]]:
+    for piece in read_yaml_text(text):
+        if isinstance(piece, Piece):
+            for hit in hits_beside(piece.text, piece.column or "", piece.beside):
+                if not is_allowed(piece.column or "", hit.kind):
+                    yield piece, hit

@@ -1,0 +1,158 @@
+"""Masks the names that a village's stored records hold with an illness, with welfare or with a child.
+
+Pages, search, feeds, downloads, posters and exports all take their text from what this returns. The checks
+run before it, on the true text, so that masking holds no table back.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from dataclasses import replace
+from datetime import date, timedelta
+from functools import cached_property
+from pathlib import Path
+
+from generator._internal.checks.calendar.obligations import Obligation
+from generator._internal.checks.check_village import CheckedVillage
+from generator._internal.formats.decode_text import decode_or_none
+from generator._internal.model.finding import Finding
+from generator._internal.model.resource import Publication, Resource
+from generator._internal.model.table import Table
+from generator._internal.privacy.allowlist import Allowlist, load_allowances
+from generator._internal.privacy.detectors.fact_words import NAMED_KINDS, may_state_facts, rows_with_facts
+from generator._internal.privacy.detectors.name_prefilter import may_name
+from generator._internal.privacy.detectors.named_facts import (
+    NO_NAME,
+    IsAllowed,
+    masked_cells,
+    masked_text,
+    named_hits,
+)
+from generator._internal.privacy.redact.mask_files import masked_file
+
+
+def masked_village(checked_village: CheckedVillage, root: Path) -> CheckedVillage:
+    """Return the village as it may be shown, by the allowlist of the county at ``root``."""
+    package = checked_village.package
+    masker = _VillageMasker(root, checked_village.as_of)
+    resources = [masker.resource(resource) for resource in package.resources]
+    lines = {line.line: masker.line(line, package.publications_path) for line in package.publications}
+    by_path = {
+        r.path: replace(r, findings=masker.findings(r.findings)) if r.findings else r for r in resources
+    }
+
+    def shown(obligation: Obligation) -> Obligation:
+        resource, line = obligation.resource, obligation.publication
+        if not masker.has_hits and (resource is None or not resource.findings):
+            return obligation
+        return replace(
+            obligation,
+            resource=resource and by_path[resource.path],
+            publication=line and lines[line.line],
+            corrections=tuple(lines[one.line] for one in obligation.corrections),
+        )
+
+    package = replace(
+        package,
+        resources=tuple(by_path.values()),
+        publications=tuple(lines.values()),
+        findings=masker.findings(package.findings),
+    )
+    days = [day for day in (checked_village.next_change, *masker.days_of_change()) if day is not None]
+    obligations = tuple(map(shown, checked_village.obligations))
+    return replace(
+        checked_village, package=package, obligations=obligations, next_change=min(days, default=None)
+    )
+
+
+class _VillageMasker:
+    """Masks the parts of one village; the allowlist is read only where there is something to allow."""
+
+    def __init__(self, root: Path, day: date) -> None:
+        self._root, self._day = root, day
+        self.has_hits = False
+        self._masked: set[str] = set()
+
+    @cached_property
+    def _allowlist(self) -> Allowlist:
+        return load_allowances(self._root)
+
+    def _is_allowed(self, path: str) -> IsAllowed:
+        def is_allowed(column: str, kind: str) -> bool:
+            self.has_hits = True
+            return self._allowlist.of_file(path, self._day)(column, kind)
+
+        return is_allowed
+
+    def days_of_change(self) -> list[date]:
+        """Return the later days on which an allowance has ended, so that the same records show less."""
+        entries = self._allowlist.entries if self.has_hits else ()
+        ends = [entry.until for entry in entries if entry.kind in NAMED_KINDS and entry.until is not None]
+        return [end + timedelta(days=1) for end in ends if self._day <= end < date.max]
+
+    def resource(self, resource: Resource) -> Resource:
+        """Return a resource with its cells, and the bytes that are offered for download, masked."""
+        content = resource.committed
+        is_table = not resource.item.is_document
+        text = decode_or_none(content) if content else None
+        # A document may write its text as escapes.
+        if text and (is_table or "\\" not in text) and not may_name(text, is_table=is_table):
+            return resource
+        is_allowed = self._is_allowed(resource.path)
+        table = self._table(resource.table, is_allowed)
+        parts = {name: self._table(part, is_allowed) for name, part in resource.parts.items()}
+        is_masked = table is not resource.table or any(parts[n] is not resource.parts[n] for n in parts)
+        if content and (is_masked or (not is_table and b"#" in content)):
+            content = masked_file(resource.path, content, is_allowed) or None
+        if not is_masked and content is resource.committed:
+            return resource
+        return replace(resource, table=table, parts=parts, committed=content, is_masked=True)
+
+    def _table(self, table: Table, is_allowed: IsAllowed) -> Table:
+        names = [f.name for f in table.schema.fields if f.type == "string" and f.name in table.texts]
+        texts: dict[str, list[str]] = {}
+        values: dict[str, list[object]] = {}
+        for row in rows_with_facts(table.texts[name] for name in names):
+            cells = [(name, table.texts[name][row]) for name in names]
+            for (name, text), masked in zip(cells, self._cells(cells, is_allowed), strict=True):
+                if masked != text:
+                    if name not in texts:
+                        texts[name], values[name] = list(table.texts[name]), list(table.values[name])
+                    texts[name][row] = values[name][row] = masked
+        if not texts:
+            return table
+        return replace(table, texts={**table.texts, **texts}, values={**table.values, **values})
+
+    def _cells(self, cells: list[tuple[str, str]], is_allowed: IsAllowed) -> list[str]:
+        hits = named_hits(cells)
+        self._masked.update(cells[index][1][hit.start : hit.end] for index, hit in hits)
+        return masked_cells(cells, is_allowed) if hits else [text for _name, text in cells]
+
+    def line(self, line: Publication, path: str) -> Publication:
+        """Return a line of the register with its free texts masked."""
+        texts = [line.prepared_by, line.reviewed_by, line.location, line.note, line.receipts]
+        if not may_state_facts("".join(texts)):
+            return line
+        cells = list(zip(("编制", "审核", "地点", "说明", "票据"), texts, strict=True))
+        prepared, reviewed, place, note, receipts = self._cells(cells, self._is_allowed(path))
+        return replace(
+            line, prepared_by=prepared, reviewed_by=reviewed, location=place, note=note, receipts=receipts
+        )
+
+    def findings(self, findings: Iterable[Finding]) -> tuple[Finding, ...]:
+        """Return findings without what they quote of masked cells: pages show some, the audit site all."""
+        return tuple(map(self._finding, findings))
+
+    def _finding(self, finding: Finding) -> Finding:
+        message, hint, facts = finding.message, finding.hint, dict(finding.facts)
+        for name, fact in finding.facts.items():
+            if isinstance(fact, str) and (masked := self._quote(fact)) != fact:
+                message, hint, facts[name] = message.replace(fact, masked), hint.replace(fact, masked), masked
+        return (
+            finding if facts == finding.facts else replace(finding, message=message, hint=hint, facts=facts)
+        )
+
+    def _quote(self, text: str) -> str:
+        for value in sorted(self._masked, key=lambda value: (-len(value), value)):
+            text = text.replace(value, NO_NAME) if value in text else text
+        return masked_text(text) if may_state_facts(text) else text

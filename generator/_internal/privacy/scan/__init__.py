@@ -1,0 +1,1 @@
+"""Scans records, pages, folders, commits and pictures for personal data."""

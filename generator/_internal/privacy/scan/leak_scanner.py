@@ -1,0 +1,187 @@
+"""Turns extracted text into leaks, and compares mask styles across all files of one scan."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import replace
+from functools import lru_cache
+
+from generator._internal.formats.text_piece import LEFT_TO_A_PERSON, UNSEEN, Extracted, Notice, Piece, Row
+from generator._internal.model.finding import Severity
+from generator._internal.privacy.detectors.detect_personal_data import MaskStyles, detect, detect_row
+from generator._internal.privacy.detectors.person_names import is_person, is_person_heading
+from generator._internal.privacy.leaks import UNREADABLE, Leak, Match
+from generator._internal.privacy.scan.stored_names import IsNew, never_new
+
+# Not the 某 of 张某: it stands for a name in every example and newspaper, and hides no number.
+_MASK = re.compile("[*＊×xX•●]")
+_NON_WORD = re.compile(r"\W+")
+_FILENAME = "filename"
+_MAX_CLEAN_HASHES = 100_000
+
+
+class LeakScanner:
+    """Finds the leaks in the files of one scan; ``offices`` are the public telephone numbers.
+
+    ``unseen`` counts the pictures whose text this machine could not read. Scans with the same ``offices``
+    may share ``clean``, the hashes of the texts that held neither a leak nor a mask.
+    """
+
+    def __init__(self, offices: frozenset[str] = frozenset(), clean: set[int] | None = None) -> None:
+        self._offices = offices
+        self.unseen = 0
+        self._styles: MaskStyles[Leak] = MaskStyles()
+        self._clean_hashes = set() if clean is None else clean
+        # Every file repeats the same headings.
+        self._shown = lru_cache(maxsize=4_096)(self._redacted)
+
+    @property
+    def has_masks(self) -> bool:
+        """Return whether any file held masked values, which ``judge_styles`` must compare."""
+        return bool(self._styles)
+
+    def is_clean(self, column: str | None, text: str) -> bool:
+        """Return whether ``judge`` would pass over this piece, so that it need not be made."""
+        return hash((column, text, ())) in self._clean_hashes
+
+    def judge(
+        self, file: str, lifted: Iterable[Extracted], *, is_content: bool, is_new: IsNew = never_new
+    ) -> list[Leak]:
+        """Return the leaks in the pieces extracted from ``file``, in reading order.
+
+        An unreadable part is an error in the county's records and a warning elsewhere. A name that can be
+        masked is an error in a text that ``is_new``, since git would never forget it.
+        """
+        shown = self.shown(file)
+        found: list[Leak] = []
+        reported: set[tuple[str, str]] = set()
+        raw: list[Piece] = []
+        for part in lifted:
+            if isinstance(part, Notice) and part.kind == UNSEEN:
+                self.unseen += 1
+            elif isinstance(part, Notice):
+                # Only a warning: many receipts have faint writing, and a person reviews them.
+                is_error = part.kind != UNREADABLE or (
+                    is_content and not part.where.endswith(LEFT_TO_A_PERSON)
+                )
+                severity = Severity.ERROR if is_error else Severity.WARNING
+                found.append(Leak(shown, part.kind, severity, where=self._shown(part.where)))
+            elif isinstance(part, Piece) and part.is_raw:
+                raw.append(part)
+            else:
+                # Clean texts are remembered: a schema's texts and headings recur in a hundred tables.
+                text_hash = _hash_of(part)
+                if text_hash not in self._clean_hashes and not self._scan_part(
+                    part, shown, found, reported, is_new
+                ):
+                    self._clean_hashes.add(text_hash)
+        if len(self._clean_hashes) > _MAX_CLEAN_HASHES:
+            self._clean_hashes.clear()
+        for piece in raw:
+            for hit in detect(piece.text, offices=self._offices):
+                key = (hit.kind, _matched_value(piece, hit))
+                # In raw bytes words occur by chance, so only whole identifiers count.
+                if hit.is_error and key not in reported:
+                    reported.add(key)
+                    found.append(self._leak(shown, piece, hit))
+        return found
+
+    def judge_name(self, file: str, where: str | None = None) -> Iterator[Leak]:
+        """Yield the leaks in the name of a file and of its folders."""
+        for part in file.split("/"):
+            for hit in _name_hits(part, self._offices):
+                place = f"{where};{_FILENAME}" if where else _FILENAME
+                yield Leak(self.shown(file), hit.kind, hit.severity, where=place)
+
+    def shown(self, file: str) -> str:
+        """Return a path with its personal data redacted."""
+        return "/".join(map(self._shown, file.split("/")))
+
+    def judge_styles(self) -> Iterator[Leak]:
+        """Yield the masks that differ from the usual style, or that combine to reveal more of a value."""
+        for leak, hit in self._styles.hits():
+            yield Leak(
+                leak.file, hit.kind, hit.severity, leak.line, leak.column, leak.cell, leak.sheet, leak.where
+            )
+
+    def _scan_part(
+        self, part: Piece | Row, shown: str, found: list[Leak], reported: set[tuple[str, str]], is_new: IsNew
+    ) -> bool:
+        """Add the leaks in a piece or a row to ``found``; return whether it has a leak or a mask."""
+        before = len(found)
+        for piece, hit in self._hits(part):
+            reported.add((hit.kind, _matched_value(piece, hit)))
+            leak = self._leak(shown, piece, hit)
+            if hit.mask and is_new(piece.text):
+                leak = replace(leak, severity=Severity.ERROR)
+            # The names of one cell are mended together.
+            if not hit.mask or found[-1:] != [leak]:
+                found.append(leak)
+        is_masked = self._collect(shown, part.pieces if isinstance(part, Row) else (part,))
+        return is_masked or len(found) > before
+
+    def _hits(self, part: Piece | Row) -> Iterator[tuple[Piece, Match]]:
+        if isinstance(part, Piece):
+            for hit in detect(part.text, part.column or "", offices=self._offices, beside=part.beside):
+                yield part, hit
+            return
+        cells = [(piece.column or "", piece.text) for piece in part.pieces]
+        for index, hit in detect_row(cells, offices=self._offices):
+            yield part.pieces[index], hit
+
+    def _collect(self, file: str, pieces: Sequence[Piece]) -> bool:
+        """Collect the masked values of ``pieces`` for comparison; return whether there are any."""
+        person: str | None = None
+        is_masked = False
+        for piece in pieces:
+            if _MASK.search(piece.text) is None:
+                continue
+            if person is None:
+                person = _person_among(pieces)
+            place = self._leak(file, piece, None)
+            is_masked |= self._styles.collect(place, piece.text, heading=piece.column or "", person=person)
+        return is_masked
+
+    def _leak(self, file: str, piece: Piece, hit: Match | None) -> Leak:
+        return Leak(
+            file,
+            hit.kind if hit else "",
+            hit.severity if hit else Severity.ERROR,
+            piece.line_at(hit.start if hit else 0),
+            self._shown(piece.column) if piece.column else None,
+            piece.cell,
+            self._shown(piece.sheet) if piece.sheet else None,
+            self._shown(piece.where) if piece.where else None,
+        )
+
+    def _redacted(self, text: str) -> str:
+        """Return a name with its identifiers replaced by stars."""
+        for hit in reversed(_name_hits(text, self._offices)):
+            if hit.is_error:
+                text = text[: hit.start] + "*" * (hit.end - hit.start) + text[hit.end :]
+        return text
+
+
+def _hash_of(part: Piece | Row) -> int:
+    """Return a hash of all that the detectors are told of a piece or a row."""
+    if isinstance(part, Row):
+        return hash(tuple([(piece.column, piece.text) for piece in part.pieces]))
+    return hash((part.column, part.text, part.beside))
+
+
+# Every village has the same folder and period names.
+@lru_cache(maxsize=16_384)
+def _name_hits(name: str, offices: frozenset[str]) -> tuple[Match, ...]:
+    return tuple(detect(name, offices=offices))
+
+
+def _person_among(pieces: Sequence[Piece]) -> str:
+    for piece in pieces:
+        if piece.column and is_person_heading(piece.column) and is_person(piece.text):
+            return piece.text.strip()
+    return ""
+
+
+def _matched_value(piece: Piece, hit: Match) -> str:
+    return _NON_WORD.sub("", piece.text[hit.start : hit.end]).upper()

@@ -1,0 +1,195 @@
+"""Scans a village's records before a build, and its finished pages after it, for personal data."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from dataclasses import replace
+from datetime import date
+from pathlib import Path
+
+from generator._internal.config.county_config import CountyConfig
+from generator._internal.formats.ocr.reader import use_models
+from generator._internal.messages import WORDING, _
+from generator._internal.messages.findings.privacy_findings import IN_PICTURE, is_in_picture, place_words
+from generator._internal.model.finding import Finding, Place
+from generator._internal.model.site import File
+from generator._internal.model.village import Contact, Township, Village
+from generator._internal.privacy.allowed_in_pages import page_allowances
+from generator._internal.privacy.allowlist import Allowlist, load_allowances
+from generator._internal.privacy.detectors.detect_personal_data import office_lines
+from generator._internal.privacy.extractors.extract import read_file
+from generator._internal.privacy.leaks import Leak
+from generator._internal.privacy.scan.leak_scanner import LeakScanner
+from generator._internal.privacy.scan.scan_folder import scan_entries
+from generator._internal.records.find_files import County, VillageFiles
+from generator._internal.records.receipt_store import ReceiptFolder
+
+_SETUP = ("site_config", "schemas")
+# In our own output no tag splits a number, so any identifier shows as a long run of digits or as full-width
+# digits. Files of other types always get the full scan.
+_GENERATED_SUFFIXES = (".html", ".csv", ".json", ".yaml", ".ics", ".xml")
+_RUN = b"0" * 11
+_DIGITS = bytes(48 if 48 <= code <= 57 else code for code in range(256))
+# A mobile number, or as many digits as the shortest old identity number, not inside a hash.
+_LONG_RUN = re.compile(
+    rb"(?<![0-9A-Fa-f.])(?:1[ -]?[3-9](?:[ -]?[0-9]){9}(?![0-9])|[0-9](?:[ -]?[0-9]){13,})(?![0-9A-Fa-f])"
+)
+# Maps digits and their separators to one byte, so that candidates are found by length alone.
+_PLACES = bytes(48 if 48 <= code <= 57 or code in b" -" else 126 for code in range(256))
+_PLACE = re.compile(_RUN + b"0*")
+_WIDE_DIGIT = re.compile(rb"\xef\xbc[\x90-\x99]")
+
+
+class PrivacyGate:
+    """Scans villages one by one, honouring the allowlist and the offices' public telephone numbers."""
+
+    def __init__(self, config: CountyConfig, townships: Iterable[Township], day: date) -> None:
+        self._config = config
+        use_models(config.settings.ocr_models)
+        self._allowlist: Allowlist = load_allowances(config.root)
+        self._day = day
+        self._contacts = {township.folder: township.contacts for township in townships}
+
+    def leaks_of_records(self, village: Village, listing: VillageFiles | None = None) -> list[Leak]:
+        """Return the leaks in the village's folders of both roots, reusing the bytes of ``listing``."""
+        folders = [root / village.folder for root in self._roots()]
+        return self._scan_paths(
+            [folder for folder in folders if folder.is_dir()], self._offices(village), listing
+        )
+
+    def leaks_of_setup(self) -> list[Leak]:
+        """Return the leaks in the county's settings, theme and schemas."""
+        folders = [self._config.root / name for name in _SETUP]
+        return self._scan_paths([folder for folder in folders if folder.is_dir()], self._offices(None))
+
+    def leaks_beside(self, county: County) -> list[Leak]:
+        """Return the leaks in files that lie in the content roots but in no village."""
+        village_folders = {village.folder for village in county.villages}
+        beside: list[Path] = []
+        for root in self._roots():
+            for path in sorted(root.glob("*")):
+                if path.name == ".git":
+                    continue
+                if path.is_dir():
+                    inner = path.relative_to(root).as_posix()
+                    beside += (
+                        []
+                        if inner in village_folders
+                        else sorted(
+                            p for p in path.glob("*") if p.relative_to(root).as_posix() not in village_folders
+                        )
+                    )
+                else:
+                    beside.append(path)
+        return self._scan_paths(beside, self._offices(None))
+
+    def leaks_of_receipts(
+        self, villages: Iterable[Village], progress: Callable[[int, int], None]
+    ) -> list[Leak]:
+        """Return the leaks visible on the county's stored receipts; each receipt is read once."""
+        folder = self._config.settings.receipts
+        if folder is None:
+            return []
+        from generator._internal.privacy.scan.scan_pictures import Picture, scan_pictures
+
+        contacts = (contact for village in villages for contact in self._contacts_of(village))
+        offices = office_lines([contact.phone for contact in contacts])
+        paths = [folder / name for name in ReceiptFolder(folder).names()]
+        pictures = [Picture(str(path), is_content=True, sha256=path.stem) for path in paths]
+        seen = scan_pictures(pictures, offices, progress)
+        return self._not_allowed(
+            replace(leak, file=self._config.shown(Path(path)))
+            for path, leaks in seen.items()
+            for leak in leaks
+        )
+
+    def leaks_of_files(self, village: Village | None, files: Iterable[File]) -> list[Leak]:
+        """Return the blocking leaks in output files; ``village`` is None for the portal."""
+        scanner = LeakScanner(self._offices(village))
+        # The village's own offices come first: most pages name no others.
+        contacts = [*(village.contacts if village else ()), *self._contacts_of(village)]
+        links = {link: _count_runs(link) for contact in contacts for link in _links_to(contact)}
+        found: list[Leak] = []
+        for file in files:
+            if _may_leak(file.path, file.content, links):
+                found += scanner.judge(file.path, read_file(file.path, file.content), is_content=False)
+        allowed = page_allowances(self._allowlist, self._config, [village] if village else [], self._day)
+        return [leak for leak in allowed.keep(self._not_allowed(found)) if leak.is_error]
+
+    def leaking_files(self, village: Village, folder: Path, names: Sequence[str]) -> list[str]:
+        """Return those of the files ``names`` below ``folder`` that hold a blocking leak."""
+        paths = [(name, folder / name) for name in names]
+        files = (File(name, path.read_bytes()) for name, path in paths if path.is_file())
+        return [file.path for file in files if self.leaks_of_files(village, [file])]
+
+    def _roots(self) -> list[Path]:
+        settings = self._config.settings
+        return [root for root in (settings.content, settings.private_content) if root is not None]
+
+    def _scan_paths(
+        self, paths: Iterable[Path], offices: frozenset[str], listing: VillageFiles | None = None
+    ) -> list[Leak]:
+        named = [(path, self._config.shown(path)) for path in paths]
+        return self._not_allowed(scan_entries(named, offices=offices, listing=listing))
+
+    def _not_allowed(self, leaks: Iterable[Leak]) -> list[Leak]:
+        return list(self._allowlist.keep(leaks, self._day))
+
+    def _offices(self, village: Village | None) -> frozenset[str]:
+        return office_lines([contact.phone for contact in self._contacts_of(village)])
+
+    def _contacts_of(self, village: Village | None) -> list[Contact]:
+        contacts: list[Contact] = [*self._config.settings.contacts]
+        if village is None:
+            contacts += [
+                contact for township_contacts in self._contacts.values() for contact in township_contacts
+            ]
+        else:
+            contacts += [*village.contacts, *self._contacts.get(village.township, ())]
+        return contacts
+
+
+def finding_of(leak: Leak) -> Finding:
+    """Return a leak as a finding: its place, its kind, what to do; never the value."""
+    wording = WORDING[f"private-{leak.kind}"]
+    place = Place(leak.file, leak.line, leak.cell or leak.column)
+    message = f"{place_words(leak.sheet, leak.where)}{_(wording.message)}"
+    hint = IN_PICTURE if leak.is_error and is_in_picture(leak.where) else wording.hint
+    return Finding(f"private-{leak.kind}", place, message, _(hint), leak.severity)
+
+
+def _links_to(contact: Contact) -> tuple[bytes, bytes]:
+    """Return an office's number in the two forms that pages print, each with its delimiters."""
+    digits = "".join(char for char in contact.phone if char.isdigit() or char == "+")
+    return f'"tel:{digits}"'.encode(), f"> {contact.phone}<".encode()
+
+
+def _may_leak(path: str, content: bytes, links: Mapping[bytes, int]) -> bool:
+    """Return whether an output file needs the full scan; ``links`` maps office links to their digit runs."""
+    if not path.endswith(_GENERATED_SUFFIXES):
+        return True
+    runs = _count_runs(content)
+    # Every page names an office. When office numbers account for all digit runs, there is nothing to search.
+    for link, runs_in_link in links.items():
+        if not runs:
+            break
+        runs -= content.count(link) * runs_in_link
+    if runs and _has_long_run(_without(content, links)):
+        return True
+    return _WIDE_DIGIT.search(content) is not None
+
+
+def _count_runs(content: bytes) -> int:
+    return content.translate(_DIGITS, b" -").count(_RUN)
+
+
+def _has_long_run(content: bytes) -> bool:
+    places = _PLACE.finditer(content.translate(_PLACES))
+    return any(_LONG_RUN.search(content, place.start(), place.end() + 1) for place in places)
+
+
+def _without(content: bytes, links: Iterable[bytes]) -> bytes:
+    for link in links:
+        content = content.replace(link, b"")
+    return content

@@ -1,0 +1,273 @@
+"""Scans every file below a folder for personal data, whether or not the folder is a county."""
+
+from __future__ import annotations
+
+import os
+import posixpath
+import stat
+from collections.abc import Callable, Container, Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+from fnmatch import fnmatchcase
+from functools import lru_cache
+from io import FileIO
+from pathlib import Path
+from types import MappingProxyType
+from typing import Any
+
+from generator._internal.config.county_config import printable
+from generator._internal.config.yaml_document import read_yaml
+from generator._internal.formats.decode_text import decode_or_none
+from generator._internal.formats.text_piece import DAMAGED, FORMAT, LINK, Extracted, Limits, unreadable
+from generator._internal.privacy.detectors.detect_personal_data import office_lines
+from generator._internal.privacy.extractors.clean_text_cache import CleanTextCache
+from generator._internal.privacy.extractors.extract import may_say, read_file
+from generator._internal.privacy.leaks import UNREADABLE, Leak
+from generator._internal.privacy.scan.leak_scanner import LeakScanner
+from generator._internal.records.find_files import FolderEntries, VillageFiles, sorted_entries
+from generator._internal.records.source_file import SourceFile
+
+# The history scan reads .git object by object. Nothing else is skipped by default: a file that git ignores is
+# still published when it lies in the wrong folder.
+_GIT_FOLDER = ".git"
+_PICTURES = (".jpg", ".jpeg", ".png", ".webp", ".tif", ".tiff", ".gif", ".bmp", ".avif", ".pdf")
+SETTINGS = "site_config/county.yaml"
+# Files whose contacts are telephones of offices.
+NAMES = frozenset(("village.yaml", "township.yaml", "county.yaml"))
+# The program writes these itself, and they grow with the county. SQLite reads at most 2 GB from memory.
+_DOWNLOADS = ("downloads/county.sqlite", "downloads/county.zip")
+_DOWNLOAD_LIMITS = Limits(file_bytes=2_000_000_000, unpacked_bytes=2_000_000_000)
+_PHONES = ("phone", "office_phone")
+_ROOTS = {"content": "content", "private_content": ""}
+
+
+@dataclass(frozen=True, slots=True)
+class CountyContext:
+    """The telephones that are public, and the folders that hold records."""
+
+    offices: frozenset[str]
+    roots: tuple[str, ...]
+
+    def holds(self, file: str) -> bool:
+        """Return whether a file is one of the county's records."""
+        return any(file.startswith(root) for root in self.roots)
+
+
+@dataclass(slots=True)
+class Tally:
+    """Counts of a scan: files or file versions read, partly unreadable files, and unread pictures."""
+
+    files: int = 0
+    unchecked: int = 0
+    unseen: int = 0
+
+    def count(self, leaks: Sequence[Leak]) -> None:
+        """Count one file with what was found in it."""
+        self.files += 1
+        self.unchecked += any(leak.kind == UNREADABLE for leak in leaks)
+
+
+@dataclass(frozen=True, slots=True)
+class _Entry:
+    path: str
+    shown: str
+    problem: str = ""
+
+
+def scan_path(
+    path: Path,
+    *,
+    exclude: Sequence[str] = (),
+    tally: Tally | None = None,
+    limits: Limits | None = None,
+    progress: Callable[[int, int], None] = lambda done, total: None,
+) -> Iterator[Leak]:
+    """Yield the leaks in the files at or below ``path``, in order of file and position.
+
+    File names are relative to ``path``. Folders matching ``exclude`` are skipped. Symbolic links are
+    reported, not followed. Pictures are read first, on all cores, with calls of ``progress(done, total)``.
+    """
+    entries = list(_entries(path, exclude))
+    context = read_surroundings(
+        (entry.shown, Path(entry.path).read_bytes())
+        for entry in entries
+        if not entry.problem and _name(entry.path) in NAMES and os.access(entry.path, os.R_OK)
+    )
+    seen = _scanned_pictures(entries, context, limits, progress)
+    yield from _scan(entries, context, tally or Tally(), limits or Limits(), seen=seen)
+
+
+def _scanned_pictures(
+    entries: Iterable[_Entry],
+    context: CountyContext,
+    limits: Limits | None,
+    progress: Callable[[int, int], None],
+) -> Mapping[str, Sequence[Leak]]:
+    pictures = [entry for entry in entries if not entry.problem and entry.path.lower().endswith(_PICTURES)]
+    if not pictures:
+        return {}
+    # The picture reader is slow to import.
+    from generator._internal.privacy.scan.scan_pictures import Picture, scan_pictures
+
+    asked = [Picture(entry.path, context.holds(entry.shown)) for entry in pictures]
+    return scan_pictures(asked, context.offices, progress, limits)
+
+
+def scan_entries(
+    named: Iterable[tuple[Path, str]],
+    *,
+    offices: frozenset[str] = frozenset(),
+    tally: Tally | None = None,
+    listing: VillageFiles | None = None,
+) -> list[Leak]:
+    """Return the leaks in a county's own folders and files; ``named`` pairs each path with its shown name.
+
+    They are records, so an unreadable part is an error. The folders and files of a village's ``listing`` are
+    not opened a second time; any other file among them is read from the disk.
+    """
+    entries: list[_Entry] = []
+    for path, shown in named:
+        if path.is_dir() and not path.is_symlink():
+            entries += _below(os.fspath(path), f"{shown}/", (), listing.folders if listing else {})
+        else:
+            entries.append(replace(_entry(path), shown=shown))
+    sources = {file.path: file for file in listing.all_files} if listing else {}
+    return list(_scan(entries, CountyContext(offices, ("",)), tally or Tally(), Limits(), sources=sources))
+
+
+def scan_output(
+    folder: Path,
+    *,
+    offices: frozenset[str] = frozenset(),
+    only: Container[str] | None = None,
+    tally: Tally | None = None,
+) -> list[Leak]:
+    """Return the leaks in a built site: pages, downloads, search index, feeds and images.
+
+    ``offices`` are the public telephone numbers. ``only`` names the new files below ``folder``; None
+    means all. An unreadable file is an error. Mask styles of names are compared in the records, since
+    pages mask all names alike.
+    """
+    context = CountyContext(offices, ("",))
+    entries = [entry for entry in _entries(folder, ()) if only is None or entry.shown in only]
+    downloads = [entry for entry in entries if entry.shown in _DOWNLOADS]
+    others, tally = [entry for entry in entries if entry.shown not in _DOWNLOADS], tally or Tally()
+    leaks = list(_scan(others, context, tally, Limits(), is_site=True))
+    return [*leaks, *_scan(downloads, context, tally, _DOWNLOAD_LIMITS)] if downloads else leaks
+
+
+@lru_cache(maxsize=1)
+def _clean_output(_offices: frozenset[str]) -> set[int]:
+    """Return the texts that this process found clean in sites: all villages' pages share most of theirs."""
+    return set()
+
+
+def _scan(
+    entries: Sequence[_Entry],
+    context: CountyContext,
+    tally: Tally,
+    limits: Limits,
+    *,
+    is_site: bool = False,
+    seen: Mapping[str, Sequence[Leak]] = MappingProxyType({}),
+    sources: Mapping[str, SourceFile] = MappingProxyType({}),
+) -> Iterator[Leak]:
+    scanner = LeakScanner(context.offices, _clean_output(context.offices) if is_site else None)
+    clean_cache = CleanTextCache(may_say, scanner.is_clean) if is_site else None
+    for entry in entries:
+        leaks = [*scanner.judge_name(entry.shown)]
+        if entry.path in seen:
+            leaks += (replace(leak, file=scanner.shown(entry.shown)) for leak in seen[entry.path])
+        else:
+            pieces = _extract(entry, sources.get(entry.path), limits, clean_cache)
+            leaks += scanner.judge(entry.shown, pieces, is_content=context.holds(entry.shown))
+        tally.count(leaks)
+        if clean_cache is not None:
+            clean_cache.settle(is_clean=not leaks)
+        yield from leaks
+    tally.unseen += scanner.unseen
+    yield from scanner.judge_styles()
+
+
+def _extract(
+    entry: _Entry, source: SourceFile | None, limits: Limits, clean_cache: CleanTextCache | None
+) -> Iterable[Extracted]:
+    if entry.problem:
+        return [unreadable(entry.problem)]
+    # A file too large to be a record is still scanned, up to the scan's own limit.
+    if source is not None and isinstance(content := source.read(), bytes):
+        return read_file(source.name, content, limits, parse_yaml=source.parse_yaml)
+    try:
+        with FileIO(entry.path) as file:
+            # read(n) allocates n bytes, so the limit is passed only for a file that exceeds it.
+            is_huge = os.fstat(file.fileno()).st_size > limits.file_bytes
+            content = file.read(limits.file_bytes + 1) if is_huge else file.read()
+    except OSError:
+        return [unreadable(DAMAGED)]
+    return read_file(_name(entry.path), content, limits, familiar=clean_cache)
+
+
+def _entries(path: Path, exclude: Sequence[str]) -> Iterator[_Entry]:
+    if path.is_dir() and not path.is_symlink():
+        yield from _below(os.fspath(path), "", exclude, {})
+    else:
+        yield _entry(path)
+
+
+def _below(folder: str, prefix: str, exclude: Sequence[str], listed: FolderEntries) -> Iterator[_Entry]:
+    try:
+        entries = listed[folder] if folder in listed else sorted_entries(folder)
+    except OSError:
+        yield _Entry(folder, prefix.rstrip("/"), DAMAGED)
+        return
+    for entry in entries:
+        shown = prefix + printable(entry.name)
+        if entry.is_dir(follow_symlinks=False):
+            if entry.name != _GIT_FOLDER and not any(fnmatchcase(entry.name, name) for name in exclude):
+                yield from _below(entry.path, f"{shown}/", exclude, listed)
+        elif entry.is_file(follow_symlinks=False):
+            yield _Entry(entry.path, shown)
+        else:
+            yield _Entry(entry.path, shown, LINK if entry.is_symlink() else FORMAT)
+
+
+def _entry(path: Path) -> _Entry:
+    mode = path.lstat().st_mode
+    if stat.S_ISLNK(mode):
+        return _Entry(os.fspath(path), path.name, LINK)
+    # A pipe or a device: reading it might never end.
+    return _Entry(os.fspath(path), path.name, "" if stat.S_ISREG(mode) else FORMAT)
+
+
+def _name(path: str) -> str:
+    return path.rpartition(os.sep)[2]
+
+
+def read_surroundings(files: Iterable[tuple[str, bytes]]) -> CountyContext:
+    """Return the office telephones and content roots that the settings ``files`` state.
+
+    ``files`` are (path, bytes) of the files named as in NAMES; a broken file is ignored.
+    """
+    phones: list[str] = []
+    roots: list[str] = []
+    for path, content in files:
+        value = read_yaml(decode_or_none(content) or "").value
+        if not isinstance(value, dict):
+            continue
+        phones.extend(_phones(value))
+        if path == SETTINGS or path.endswith(f"/{SETTINGS}"):
+            roots.extend(_roots(path.removesuffix(SETTINGS), value))
+    return CountyContext(office_lines(phones), tuple(roots))
+
+
+def _phones(value: dict[str, Any]) -> Iterator[str]:
+    contacts = value.get("contacts")
+    for entry in (value, *(contacts if isinstance(contacts, list) else ())):
+        if isinstance(entry, dict):
+            yield from (entry[key] for key in _PHONES if isinstance(entry.get(key), str))
+
+
+def _roots(top: str, value: dict[str, Any]) -> Iterator[str]:
+    for key, usual in _ROOTS.items():
+        folder = value.get(key) or usual
+        if isinstance(folder, str) and folder:
+            yield posixpath.normpath(f"{top}{folder}") + "/"

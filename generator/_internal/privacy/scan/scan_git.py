@@ -1,0 +1,252 @@
+"""Scans git for personal data: the whole history, the commits of a push, or the staging area."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from functools import cache, partial
+from pathlib import Path
+from tempfile import TemporaryDirectory
+from types import MappingProxyType
+
+from generator._internal.config.county_config import printable
+from generator._internal.formats.text_piece import Limits, joined, lines_of, with_place
+from generator._internal.git.cat_file import BlobReader
+from generator._internal.git.queries import (
+    AddedBlob,
+    MakerMessage,
+    blob_at,
+    blobs_before,
+    list_all_blobs,
+    list_changes,
+    list_commits,
+    list_messages,
+    list_named_files,
+    list_refs,
+    list_staged,
+    refs_without,
+    resolve_commit,
+)
+from generator._internal.messages import _
+from generator._internal.model.finding import SetupError
+from generator._internal.model.publication_log import NAME as LOG
+from generator._internal.privacy.allowlist import FILE, Allowlist, load_allowances
+from generator._internal.privacy.extractors.extract import read_file
+from generator._internal.privacy.leaks import Leak
+from generator._internal.privacy.scan.leak_scanner import LeakScanner
+from generator._internal.privacy.scan.scan_folder import NAMES, CountyContext, Tally, read_surroundings
+from generator._internal.privacy.scan.stored_names import IsNew, always_new, never_new, new_against
+
+_SHORT = 7
+# With more files than this, scanning them twice would cost more than reading the context first.
+_FEW_FILES = 50
+_NONE_SEEN: Mapping[str, bytes] = MappingProxyType({})
+_MESSAGE, _REF = "commit-message", "ref-name"
+_EVERYTHING = ("--all",)
+# Whether a commit is coming in now; "" is the one about to be made.
+_IsComing = Callable[[str], bool]
+
+
+def scan_history(root: Path, *, tally: Tally | None = None) -> Iterator[Leak]:
+    """Yield the leaks in the whole history of the repository at ``root``.
+
+    Each version of a file is read once, and reported at the first commit that held it. All file names, commit
+    messages, and names of branches and tags are scanned too.
+    """
+    changes = list_changes(root, _EVERYTHING)
+    committed = {change.blob for change in changes}
+    # A ref may point at a file or a folder without any commit.
+    changes += [
+        AddedBlob("", blob, path, False) for blob, path in list_all_blobs(root) if blob not in committed
+    ]
+    context_files = [change for change in changes if change.path.rpartition("/")[2] in NAMES]
+    versions = ((change.path, content) for change, content in _contents(root, context_files))
+    scanner = LeakScanner(read_surroundings(versions).offices)
+    head = resolve_commit(root, "HEAD")
+    roots = _county_context(root, head).roots if head else ()
+    yield from _scan_files(root, changes, scanner, CountyContext(frozenset(), roots), tally or Tally())
+    yield from _scan_messages(list_messages(root, _EVERYTHING), scanner, "commit", _MESSAGE)
+    yield from _scan_messages(list_refs(root), scanner, "ref", _REF)
+
+
+def scan_range(
+    root: Path, pushed: str, *, tally: Tally | None = None, is_push: bool = False
+) -> Iterator[Leak]:
+    """Yield the leaks in all commits and messages of the range ``pushed``, written "old..new".
+
+    Where the old commit is unknown (a new or rewritten branch), the range is every commit that no other ref
+    holds. Where a publication log only grew, only its new lines are read. With ``is_push``, a name that can
+    be masked is an error in the commits that no other ref holds; the first push of a history is stored text.
+    """
+    old, separator, new = pushed.rpartition("..")
+    if new and not new.strip("0"):
+        return
+    tip = resolve_commit(root, new or "HEAD")
+    if tip is None:
+        raise SetupError(_("这个仓库里没有提交「{name}」").format(name=new))
+    base = resolve_commit(root, old) if separator and old.strip("0.") else None
+    excluded = [base] if base else refs_without(root, tip)
+    revisions = [tip, *(f"^{commit}" for commit in excluded)]
+    changes = list_changes(root, revisions)
+    seen = _logs_at(root, base, changes) if base else {}
+
+    @cache
+    def coming() -> frozenset[str]:
+        known = {*excluded, *refs_without(root, tip)}
+        return list_commits(root, [tip, *(f"^{commit}" for commit in known)]) if known else frozenset()
+
+    messages = list(list_messages(root, revisions))
+    yield from _scan_additions(
+        root, tip, changes, messages, seen, tally or Tally(), lambda commit: is_push and commit in coming()
+    )
+
+
+def scan_staged(root: Path, *, tally: Tally | None = None) -> Iterator[Leak]:
+    """Yield the leaks in the next commit, read from the staging area."""
+    yield from _scan_additions(root, "", list_staged(root), (), _NONE_SEEN, tally or Tally(), always_new)
+
+
+def _scan_additions(
+    root: Path,
+    commit: str,
+    changes: Sequence[AddedBlob],
+    messages: Sequence[MakerMessage],
+    seen: Mapping[str, bytes],
+    tally: Tally,
+    is_coming: _IsComing,
+) -> Iterator[Leak]:
+    """Yield the leaks in new files and messages; read the county's context at ``commit`` only if needed.
+
+    The context takes every village.yaml to gather. It excuses office telephones and sets the severity of
+    unreadable files, so a change that is clean without it is clean with it.
+    """
+
+    def scan(context: CountyContext, counts: Tally) -> Iterator[Leak]:
+        scanner = LeakScanner(context.offices)
+        yield from _scan_files(root, changes, scanner, context, counts, seen, is_coming)
+        yield from _scan_messages(messages, scanner, "commit", _MESSAGE, is_coming)
+
+    if len(changes) <= _FEW_FILES:
+        trial = Tally()
+        if not list(scan(CountyContext(frozenset(), ()), trial)):
+            tally.files += trial.files
+            tally.unseen += trial.unseen
+            return
+    yield from scan(_county_context(root, commit), tally)
+
+
+def scan_message(text: str, *, tally: Tally | None = None) -> list[Leak]:
+    """Return the leaks in the message of a commit that is about to be made."""
+    leaks = LeakScanner().judge("", lines_of(text, _MESSAGE), is_content=False, is_new=always_new)
+    if tally is not None:
+        tally.count(leaks)
+    return leaks
+
+
+def allowances_at(root: Path, commit: str) -> Allowlist:
+    """Return the allowlist in ``commit``: a server's bare repository has no files to read it from."""
+    tip = resolve_commit(root, commit)
+    name = FILE.rpartition("/")[2]
+    blobs = (
+        [blob for path, blob in list_named_files(root, tip, (name,)) if path.endswith(FILE)] if tip else []
+    )
+    with TemporaryDirectory() as folder:
+        for content in _bytes_of(root, blobs[:1]):
+            if content is None:
+                continue
+            path = Path(folder, FILE)
+            path.parent.mkdir()
+            path.write_bytes(content)
+        return load_allowances(Path(folder))
+
+
+def _county_context(root: Path, commit: str) -> CountyContext:
+    context_files = [
+        AddedBlob(commit, blob, path, False) for path, blob in list_named_files(root, commit, NAMES)
+    ]
+    return read_surroundings((change.path, content) for change, content in _contents(root, context_files))
+
+
+def _contents(root: Path, changes: Iterable[AddedBlob]) -> Iterator[tuple[AddedBlob, bytes]]:
+    first: dict[str, AddedBlob] = {}
+    for change in changes:
+        first.setdefault(change.blob, change)
+    for change, content in zip(first.values(), _bytes_of(root, first), strict=True):
+        if content is not None:
+            yield change, content
+
+
+def _bytes_of(root: Path, blobs: Iterable[str]) -> Iterator[bytes | None]:
+    """Yield the bytes of each blob, of any size, so that the scan can report one that is too large."""
+    with BlobReader(root, most=None, in_hook=True) as reader:
+        yield from reader.read_all(blobs)
+
+
+def _logs_at(root: Path, commit: str, changes: Iterable[AddedBlob]) -> dict[str, bytes]:
+    """Return those of the disclosure logs among ``changes`` that ``commit`` holds, by their paths."""
+    paths = sorted({change.path for change in changes if change.path.rpartition("/")[2] == LOG})
+    logs = [(path, blob) for path in paths if (blob := blob_at(root, commit, path))]
+    contents = _bytes_of(root, [blob for _path, blob in logs])
+    return {path: content for (path, _blob), content in zip(logs, contents, strict=True) if content}
+
+
+def _blank_scanned_lines(content: bytes, seen: bytes) -> bytes:
+    """Blank the leading lines of ``content`` that equal ``seen``, keeping the line numbers."""
+    if not (seen.endswith(b"\n") and content.startswith(seen)):
+        return content
+    return b"\n" * seen.count(b"\n") + content[len(seen) :]
+
+
+def _scan_files(
+    root: Path,
+    changes: Sequence[AddedBlob],
+    scanner: LeakScanner,
+    context: CountyContext,
+    tally: Tally,
+    seen: Mapping[str, bytes] = _NONE_SEEN,
+    is_coming: _IsComing = never_new,
+) -> Iterator[Leak]:
+    names: dict[str, AddedBlob] = {}
+    for change in changes:
+        names.setdefault(printable(change.path), change)
+    for name, change in names.items():
+        yield from scanner.judge_name(name, _place("commit", change.commit))
+    limits = Limits()
+    for change, content in _contents(root, changes):
+        name, place = printable(change.path), _place("commit", change.commit)
+        extracted = read_file(name, _blank_scanned_lines(content, seen.get(change.path, b"")), limits)
+        leaks = scanner.judge(
+            name,
+            with_place(place, extracted) if place else extracted,
+            is_content=context.holds(name),
+            is_new=_new_in(root, change, is_coming),
+        )
+        tally.count(leaks)
+        yield from leaks
+    tally.unseen += scanner.unseen
+    yield from scanner.judge_styles()
+
+
+def _new_in(root: Path, change: AddedBlob, is_coming: _IsComing) -> IsNew:
+    is_new = new_against(change.path, lambda: filter(None, _bytes_of(root, blobs_before(root, change))))
+    return lambda text: is_coming(change.commit) and is_new(text)
+
+
+def _scan_messages(
+    messages: Iterable[MakerMessage],
+    scanner: LeakScanner,
+    of: str,
+    kind: str,
+    is_coming: _IsComing = never_new,
+) -> Iterator[Leak]:
+    for message in messages:
+        place = joined(_place(of, message.commit) or of, kind)
+        is_new = partial(_is_said_now, message.commit, is_coming)
+        yield from scanner.judge("", lines_of(message.text, place), is_content=False, is_new=is_new)
+
+
+def _is_said_now(commit: str, is_coming: _IsComing, _text: str) -> bool:
+    return is_coming(commit)
+
+
+def _place(of: str, commit: str) -> str | None:
+    return f"{of}:{commit[:_SHORT]}" if commit else None

@@ -1,0 +1,46 @@
+"""Tells a name that comes in now, which is refused, from one that is stored already, which is masked."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Iterator
+from functools import cache
+from pathlib import Path
+
+from generator._internal.formats.text_piece import Piece, Row
+from generator._internal.privacy.detectors.named_facts import hits_beside, named_hits
+from generator._internal.privacy.extractors.extract import read_file
+
+# Whether the text of a cell, a value or a line is not stored yet.
+IsNew = Callable[[str], bool]
+# On a picture or in an office file nothing can be reworded: there a name stays a reminder.
+_REWORDABLE = (".csv", ".yaml", ".yml", ".md", ".txt")
+
+
+def never_new(_text: str) -> bool:
+    """Return False: everything is stored already."""
+    return False
+
+
+def always_new(_text: str) -> bool:
+    """Return True: nothing is stored yet."""
+    return True
+
+
+def new_against(name: str, earlier: Callable[[], Iterable[bytes]]) -> IsNew:
+    """Return the test for the file ``name``; its ``earlier`` versions are read only if a name is found."""
+    stored = cache(lambda: {text for content in earlier() for text in _named_texts(name, content)})
+    return (lambda text: text not in stored()) if name.lower().endswith(_REWORDABLE) else never_new
+
+
+def new_against_file(path: Path) -> IsNew:
+    """Return the test for what is about to take the place of the file at ``path``."""
+    return new_against(path.name, lambda: [path.read_bytes()] if path.is_file() else [])
+
+
+def _named_texts(name: str, content: bytes) -> Iterator[str]:
+    for part in read_file(name, content):
+        if isinstance(part, Row):
+            cells = [(piece.column or "", piece.text) for piece in part.pieces]
+            yield from (cells[index][1] for index, _hit in named_hits(cells))
+        elif isinstance(part, Piece) and hits_beside(part.text, part.column or "", part.beside):
+            yield part.text

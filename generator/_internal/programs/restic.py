@@ -1,0 +1,158 @@
+"""Runs restic, which encrypts, stores and checks backups, and puts its errors into words."""
+
+from __future__ import annotations
+
+import json
+import os
+import re
+import shutil
+import socket
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass, field
+from datetime import datetime
+from pathlib import Path
+
+from generator._internal.messages import _
+from generator._internal.model.finding import SetupError
+from generator._internal.programs.run_program import not_installed, run_program
+
+_TAG = "cunwu"
+_FULL = re.compile("no space left|quota exceeded|file too large", re.IGNORECASE)
+_DAMAGED = re.compile("contains errors|ciphertext verification|not found in|hash does not match|invalid data")
+
+
+@dataclass(frozen=True, slots=True)
+class ResticSnapshot:
+    """One backup: restic's id of it, when it was made, and its tags of the form name=value."""
+
+    name: str
+    moment: datetime
+    tags: dict[str, str]
+
+
+def local_folder(place: str) -> Path | None:
+    """Return the folder that ``place`` names; None for an address such as sftp:user@host:/folder."""
+    return None if re.match("[a-z0-9]{2,}:", place) else Path(place)
+
+
+def without_password(text: str) -> str:
+    """Return ``text`` without the password that an address in it may hold."""
+    return re.sub(r"(://[^/:@\s]+):[^@\s]+@", r"\1@", text)
+
+
+def _is_abandoned(lock: Mapping[str, object]) -> bool:
+    """Return whether a lock was made on this machine by a process that is known to be no living restic."""
+    if lock.get("hostname") != socket.gethostname():
+        return False
+    try:
+        name, _bracket, rest = Path(f"/proc/{lock.get('pid')}/stat").read_bytes().rpartition(b") ")
+    except OSError:
+        return _has_ended(int(str(lock.get("pid"))))
+    return b"restic" not in name or rest.startswith(b"Z")
+
+
+def _has_ended(process: int) -> bool:
+    """Return whether a process that /proc does not show is gone, and not just hidden from this user."""
+    try:
+        os.kill(process, 0)
+    except OSError as problem:
+        return isinstance(problem, ProcessLookupError)
+    return False
+
+
+@dataclass(frozen=True, slots=True)
+class Restic:
+    """The restic repository at ``place``, opened with ``key``. Every method raises SetupError."""
+
+    place: str
+    key: str = field(repr=False)
+
+    def create(self) -> bool:
+        """Make the repository; return False where there is one already."""
+        return self._run("init", accepts="already (exists|initialized)") is not None
+
+    def snapshots(self) -> list[ResticSnapshot]:
+        """Return our backups, the oldest first."""
+        listed = json.loads(self._run("snapshots", "--no-lock", "--json", "--tag", _TAG) or b"[]")
+        found = (
+            ResticSnapshot(
+                one["id"],
+                datetime.fromisoformat(one["time"]),
+                dict(tag.split("=", 1) for tag in one["tags"] if "=" in tag),
+            )
+            for one in listed or ()
+        )
+        return sorted(found, key=lambda snapshot: snapshot.moment)
+
+    def save(self, folder: Path, tags: dict[str, str]) -> None:
+        """Store what lies in ``folder`` as a new backup."""
+        self._unlock()
+        labels = ",".join((_TAG, *(f"{name}={value}" for name, value in tags.items())))
+        self._run("backup", "--quiet", "--ignore-inode", "--tag", labels, ".", folder=folder)
+
+    def remove(self, snapshots: Iterable[ResticSnapshot]) -> None:
+        """Delete ``snapshots``, and every byte that no other backup needs."""
+        if names := [snapshot.name for snapshot in snapshots]:
+            self._run("forget", *names)
+        # Also without any: the last run may have been killed between the two steps.
+        self._run("prune", "--max-unused", "0")
+
+    def check(self, part: int, parts: int) -> None:
+        """Check the structure of all backups, and read back the ``part``-th of ``parts`` of their bytes."""
+        self._run("check", f"--read-data-subset={part}/{parts}")
+
+    def check_structure(self) -> None:
+        """Check that every file that a backup needs is there, without writing anything."""
+        self._run("check", "--no-lock")
+
+    def fetch(self, snapshot: ResticSnapshot, folder: Path) -> None:
+        """Write the files of ``snapshot`` into ``folder``; the repository may be read-only."""
+        self._run("restore", "--no-lock", "--verify", "--target", str(folder), snapshot.name)
+
+    def _unlock(self) -> None:
+        """Take away the locks that killed runs left; a restic that may be running keeps its own."""
+        self._run("unlock")
+        # Restic takes any process of a lock's number for its holder, also one that is dead and not yet
+        # waited for, or that got the number after a restart.
+        names = (self._run("list", "locks", "--no-lock", "--quiet") or b"").decode().split()
+        locks = [self._run("cat", "lock", name, "--no-lock", "--quiet", accepts=".") for name in names]
+        if locks and all(lock and _is_abandoned(json.loads(lock)) for lock in locks):
+            self._run("unlock", "--remove-all")
+
+    def _run(self, *words: str, folder: Path | None = None, accepts: str = "") -> bytes | None:
+        # The user's own variables would name another repository or password.
+        unset = dict.fromkeys(
+            ("RESTIC_PASSWORD_FILE", "RESTIC_PASSWORD_COMMAND", "RESTIC_REPOSITORY_FILE"), ""
+        )
+        variables = unset | {"RESTIC_REPOSITORY": self.place, "RESTIC_PASSWORD": self.key}
+        if not shutil.which("restic"):
+            raise not_installed("restic")
+        # A restic that outlived us would keep its lock, and store a folder that the next run is emptying.
+        tied = ("setpriv", "--pdeathsig", "KILL") if shutil.which("setpriv") else ()
+        done = run_program([*tied, "restic", *words, "--no-cache"], extra=variables, folder=folder)
+        complaint = done.stderr.decode("utf-8", "replace")
+        if not done.returncode:
+            return done.stdout
+        if accepts and re.search(accepts, complaint):
+            return None
+        raise SetupError(self._problem(without_password(complaint).strip().splitlines() or [""]))
+
+    def _problem(self, lines: Sequence[str]) -> str:
+        complaint = "\n".join(lines)
+        if "wrong password" in complaint:
+            text = _("密钥打不开 {place} 里的备份。请用建立这份备份时抄走的密钥；备份没有改动")
+        elif _FULL.search(complaint):
+            text = _("磁盘满了（{said}）。{place} 里以前的备份都还在：请腾出空间，再运行一次")
+        elif "Is there a repository at" in complaint:
+            text = _(
+                "{place} 里找不到备份（{said}）。请看磁盘挂上没有、那台机器连不连得上；"
+                "换了新磁盘的，运行 cunwu backup 仓库 --to 新的地方"
+            )
+        elif "already locked" in complaint:
+            text = _("另一个 restic 正在用 {place}。请等它做完，再运行一次")
+        elif _DAMAGED.search(complaint):
+            text = _("{place} 里的备份有损坏（{said}）。请换一块磁盘备份；恢复时可以用 --snapshot 换一份")
+        else:
+            text = _("restic 在 {place} 没有做完：{said}")
+        telling = (line for line in lines if _FULL.search(line) or line.startswith("Fatal:"))
+        return text.format(place=without_password(self.place), said=next(telling, lines[-1])[:300])

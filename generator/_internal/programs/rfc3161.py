@@ -1,0 +1,101 @@
+"""Builds requests for RFC 3161 timestamps, and verifies the tokens, with OpenSSL."""
+
+from __future__ import annotations
+
+import hashlib
+import re
+import subprocess
+import tempfile
+from dataclasses import dataclass
+from datetime import UTC, datetime
+from pathlib import Path
+
+from generator._internal.messages import N_, _
+from generator._internal.model.finding import SetupError
+from generator._internal.programs.run_program import run_program
+
+_TIME = re.compile(r"^Time stamp: (\w{3} +\d{1,2} \d\d:\d\d:\d\d)(?:\.\d+)? (\d{4}) GMT$", re.M)
+_DUMP = re.compile(r"^ {4}[0-9a-f]{4} - ((?:[0-9a-f]{2}[ -]?)+)", re.M)
+# Phrases in OpenSSL's output, each with our message for it.
+_CAUSES = (
+    ("message imprint mismatch", N_("内容与时间戳不符，盖时间戳后被改动过")),
+    ("certificate verify error", N_("盖时间戳的机构不是给出的证书认可的")),
+)
+
+
+@dataclass(frozen=True, slots=True)
+class Timestamp:
+    """The content of a token: the SHA-256 (hex) of the stamped text, and the time (UTC)."""
+
+    digest: str
+    moment: datetime
+
+
+@dataclass(frozen=True, slots=True)
+class TimestampVerdict:
+    """Whether a token is valid for a text; ``is_foreign`` means that only the authority is wrong."""
+
+    holds: bool
+    problem: str = ""
+    is_foreign: bool = False
+
+
+def query_for(content: bytes) -> bytes:
+    """Return the timestamp request for ``content``; raises SetupError without OpenSSL."""
+    with tempfile.TemporaryDirectory() as folder:
+        source, query = Path(folder) / "content", Path(folder) / "query"
+        source.write_bytes(content)
+        result = _openssl("-query", "-data", str(source), "-sha256", "-cert", "-out", str(query))
+        if result.returncode:
+            raise SetupError(_("openssl 出错：{problem}").format(problem=_output(result).strip()))
+        return query.read_bytes()
+
+
+def read_timestamp(token: bytes) -> Timestamp | None:
+    """Parse a token without verifying it; return None if the authority granted no timestamp."""
+    with tempfile.TemporaryDirectory() as folder:
+        path = Path(folder) / "token"
+        path.write_bytes(token)
+        result = _openssl("-reply", "-in", str(path), "-text")
+    text = result.stdout.decode("utf-8", "replace").replace("\r\n", "\n")
+    time = _TIME.search(text)
+    imprint = text.partition("Message data:")[2].partition("Serial number:")[0]
+    digest = "".join(re.sub("[ -]", "", run) for run in _DUMP.findall(imprint))
+    if result.returncode or time is None or len(digest) != hashlib.sha256().digest_size * 2:
+        return None
+    moment = datetime.strptime(f"{time[1]} {time[2]}", "%b %d %H:%M:%S %Y").replace(tzinfo=UTC)
+    return Timestamp(digest, moment)
+
+
+def verify_timestamp(token: bytes, content: bytes, authority: Path) -> TimestampVerdict:
+    """Return whether ``token`` covers ``content`` and chains to the certificates in ``authority``.
+
+    Certificates are checked as of the token's time, so a timestamp stays valid after they expire.
+    """
+    stamp = read_timestamp(token)
+    if stamp is None:
+        return TimestampVerdict(False, _("不是时间戳"))
+    if stamp.digest != hashlib.sha256(content).hexdigest():
+        return TimestampVerdict(False, _("内容与时间戳不符，盖时间戳后被改动过"))
+    with tempfile.TemporaryDirectory() as folder:
+        path, stamped = Path(folder) / "token", Path(folder) / "content"
+        path.write_bytes(token)
+        stamped.write_bytes(content)
+        at = str(int(stamp.moment.timestamp()))
+        result = _openssl(
+            *("-verify", "-in", str(path), "-data", str(stamped)),
+            *("-CAfile", str(authority), "-attime", at),
+        )
+    if result.returncode == 0:
+        return TimestampVerdict(True)
+    output = _output(result)
+    problem = _(next((problem for words, problem in _CAUSES if words in output), N_("时间戳不成立")))
+    return TimestampVerdict(False, problem, "certificate verify error" in output)
+
+
+def _output(result: subprocess.CompletedProcess[bytes]) -> str:
+    return (result.stderr + result.stdout).decode("utf-8", "replace")
+
+
+def _openssl(*arguments: str) -> subprocess.CompletedProcess[bytes]:
+    return run_program(("openssl", "ts", *arguments))

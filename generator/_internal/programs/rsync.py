@@ -1,0 +1,125 @@
+"""Sends a release to another machine with rsync over ssh, and switches to it atomically."""
+
+from __future__ import annotations
+
+import re
+import shlex
+import shutil
+import subprocess
+from dataclasses import dataclass
+from pathlib import Path
+
+from generator._internal.messages import _
+from generator._internal.model.finding import SetupError
+from generator._internal.programs.run_program import run_program
+
+_ADDRESS = re.compile(
+    r"(?P<host>([A-Za-z0-9._-]+@)?([A-Za-z0-9][A-Za-z0-9.-]*|\[[0-9a-fA-F:]+\])):(?P<path>/.+)"
+)
+# Never prompt for a password, and give up on a dead connection.
+_SSH_OPTIONS = ("-o", "BatchMode=yes", "-o", "ConnectTimeout=20", "-o", "ServerAliveInterval=15")
+_SENT = re.compile(r"Number of regular files transferred: ([0-9,]+)")
+_BYTES = re.compile(r"Total bytes sent: ([0-9,]+)")
+# Interrupted uploads are deleted only after a day, since another upload may be running now.
+_OPEN = """\
+set -e
+umask 022
+mkdir -p {path}
+cd {path}
+if [ ! -e .cunwu-releases ] && [ -n "$(ls -A)" ]; then
+    exit 44
+fi
+mkdir -p releases
+: >.cunwu-releases
+find releases -maxdepth 1 -name '.part-*' -mtime +0 -exec rm -rf {{}} +
+rm -rf releases/.part-{name}
+"""
+# One rename serves the new site; only then is the old one removed, including its lists of persons.
+_SWITCH = """\
+set -e
+cd {path}
+rm -rf releases/{name}
+mv releases/.part-{name} releases/{name}
+rm -f .current.part
+ln -s releases/{name} .current.part
+mv -T .current.part current
+cd releases
+for other in *; do
+    [ "$other" = {name} ] || rm -rf "$other"
+done
+"""
+_NOT_OURS = 44
+
+
+@dataclass(frozen=True, slots=True)
+class RsyncResult:
+    """The number of files that the remote lacked, and the bytes sent."""
+
+    files: int
+    sent: int
+
+
+def rsync_release(folder: Path, address: str, name: str, ssh: str) -> RsyncResult:
+    """Put the files of ``folder`` below ``address`` (user@host:/path) as the release ``name`` and serve it.
+
+    ``ssh`` is the command that connects to the machine. Files that the current release there already has are
+    not sent. Raises SetupError, in which case the current release stays in place.
+    """
+    match = _ADDRESS.fullmatch(address)
+    if match is None:
+        raise SetupError(_("rsync 的地址写成 用户@机器:/文件夹，文件夹从 / 写起"))
+    for program in ("rsync", shlex.split(ssh)[0]):
+        if shutil.which(program) is None:
+            raise SetupError(_("没有安装 {program}").format(program=program))
+    host, path = match["host"], match["path"].rstrip("/") or "/"
+    ssh_command = [*shlex.split(ssh), *_SSH_OPTIONS]
+    quoted = {"path": shlex.quote(path), "name": shlex.quote(name)}
+    _run_remotely(ssh_command, host, _OPEN.format(**quoted))
+    options = [
+        "-rlts",
+        "--copy-unsafe-links",  # villages lie outside of the folder
+        "--delete",
+        # Since its fixes of 2025, some builds of rsync fail to patch a file from a linked --link-dest.
+        "--whole-file",
+        "--modify-window=-1",
+        "--chmod=D755,F644",
+        "--stats",
+        "--no-human-readable",
+    ]
+    destination = f"{host}:{path}/releases/.part-{name}/"
+    command = [
+        "rsync",
+        *options,
+        "-e",
+        shlex.join(ssh_command),
+        "--link-dest=../../current/",
+        f"{folder}/",
+        destination,
+    ]
+    result = run_program(command)
+    if result.returncode:
+        raise SetupError(_problem(host, result))
+    _run_remotely(ssh_command, host, _SWITCH.format(**quoted))
+    return RsyncResult(_number(_SENT, result.stdout), _number(_BYTES, result.stdout))
+
+
+def _run_remotely(ssh_command: list[str], host: str, script: str) -> None:
+    result = run_program(
+        [*ssh_command, host.replace("[", "").replace("]", ""), f"sh -c {shlex.quote(script)}"]
+    )
+    if result.returncode == _NOT_OURS:
+        raise SetupError(_("{host} 的那个文件夹里有别的东西，请给一个空文件夹").format(host=host))
+    if result.returncode:
+        raise SetupError(_problem(host, result))
+
+
+def _problem(host: str, result: subprocess.CompletedProcess[bytes]) -> str:
+    output = [line.strip() for line in result.stderr.decode("utf-8", "replace").splitlines() if line.strip()]
+    return _(
+        "没有传到 {host}，那里的网站保持不动；本机已经发布，接通以后再运行一次即可。对方说：{problem}"
+    ).format(host=host, problem=output[0] if output else result.returncode)
+
+
+def _number(pattern: re.Pattern[str], output: bytes) -> int:
+    match = pattern.search(output.decode("utf-8", "replace"))
+    return int(match[1].replace(",", "")) if match else 0

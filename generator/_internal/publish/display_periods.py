@@ -1,0 +1,140 @@
+"""Which lists of persons a published village shows, and the last day of each."""
+
+from __future__ import annotations
+
+import hashlib
+import re
+from collections.abc import Collection
+from contextlib import suppress
+from datetime import date
+from functools import cached_property
+from typing import TYPE_CHECKING
+
+from generator._internal.config.county_config import CountyConfig
+from generator._internal.model.manifest import read_manifest
+from generator._internal.model.period import read_stem
+from generator._internal.model.site import TOTALS_HEADER, file_name
+from generator._internal.model.village import Village
+from generator._internal.publish.private_pages import is_list_file
+from generator._internal.publish.releases.village_trees import DisplayedList, VillageTree
+from generator._internal.publish.server.web_server import PASSING_ROBOTS
+from generator._internal.records.find_files import County, list_files, walk_county
+
+# Most rollbacks read no table, so the table readers are imported where they are used.
+if TYPE_CHECKING:
+    from generator._internal.model.list_commitment import ListCommitment
+    from generator._internal.model.resource import Resource
+    from generator._internal.records.package_reader import PackageReader
+
+_PAGE, _REGISTER = "index.html", "publications.csv"
+_UNTIL = b' data-until="'
+
+
+class PublicationRegisters:
+    """Reads the villages' registers of publications and their list commitments, by slug.
+
+    ``logged`` are the record digests in the log. ``county`` saves reading the villages again.
+    """
+
+    def __init__(
+        self, config: CountyConfig, logged: frozenset[str] = frozenset(), county: County | None = None
+    ) -> None:
+        self.config = config
+        self._logged = logged
+        self._villages = {village.slug: village for village in (county or walk_county(config)).villages}
+        self._digests: dict[str, str] = {}
+
+    @cached_property
+    def _reader(self) -> PackageReader:
+        from generator._internal.records.package_reader import PackageReader
+
+        return PackageReader(self.config)
+
+    def digest(self, slug: str) -> str:
+        """Return the SHA-256 of a village's register, read once; "" where there is none."""
+        village = self._villages.get(slug)
+        if village is not None and slug not in self._digests:
+            path = f"{self.config.settings.content}/{village.folder}/{_REGISTER}"
+            with suppress(OSError), open(path, "rb", buffering=0) as file:  # noqa: PTH123 (every village)
+                self._digests[slug] = hashlib.sha256(file.read()).hexdigest()
+        return self._digests.get(slug, "")
+
+    def spans(self, slug: str, as_of: date) -> dict[tuple[str, str], tuple[date, date]]:
+        """Return, by item and stem, the first and last day of each display that began by ``as_of``."""
+        village = self._villages.get(slug)
+        latest: dict[tuple[str, str], tuple[int, date, date]] = {}
+        for line in self._reader.read_publications(village) if village else ():
+            if line.posted_from is None or line.posted_to is None or line.posted_from > as_of:
+                continue
+            key, display = (line.item, line.stem), (line.attempt, line.posted_from, line.posted_to)
+            latest[key] = max(
+                latest.get(key, display), display, key=lambda candidate: (candidate[0], candidate[2])
+            )
+        return {key: (first, last) for key, (_attempt, first, last) in latest.items()}
+
+    def village(self, slug: str) -> Village | None:
+        """Return the village at ``slug``, None where the county has none there any more."""
+        return self._villages.get(slug)
+
+    def hides_more(self, item: str, stem: str, *, is_hanging: bool) -> bool:
+        """Return whether a list shows less of its persons once its display is over."""
+        schema = self.config.catalogue.governing(item, read_stem(stem)[0])
+        if schema is None or schema.names_after != "mask":
+            return True
+        return is_hanging and schema.names_during != schema.names_after
+
+    def private_list(self, slug: str, item: str, stem: str) -> Resource | None:
+        """Return a list as the private root holds it today, None where it is missing or unreadable."""
+        village = self._villages.get(slug)
+        for resource in self._reader.read_lists(village) if village else ():
+            if (resource.item.name, resource.stem) == (item, stem):
+                return None if resource.is_forgotten or resource.is_held_back else resource
+        return None
+
+    def seal(self, slug: str, item: str, stem: str) -> ListCommitment | None:
+        """Return a list's current commitment, None where it is missing or not in the log."""
+        from generator._internal.model.list_commitment import ListCommitment
+        from generator._internal.records.commitment_file import read_commitment, seal_bytes
+        from generator._internal.records.source_file import read_bytes
+
+        village = self._villages.get(slug)
+        for file in list_files(village, self.config).seals if village else ():
+            if (file.item, file.stem, file.is_private) != (item, stem, False):
+                continue
+            content = read_bytes(file.path, file.shown)
+            commitment = read_commitment(content, file.shown) if isinstance(content, bytes) else content
+            if isinstance(commitment, ListCommitment):
+                digest = hashlib.sha256(seal_bytes(commitment)).hexdigest()
+                return commitment if digest in self._logged else None
+        return None
+
+
+def lists_on_display(
+    tree: VillageTree, items: Collection[str], as_of: date, registers: PublicationRegisters
+) -> tuple[DisplayedList, ...]:
+    """Return the lists whose persons ``tree``, built as of ``as_of``, shows for a limited time.
+
+    ``items`` are the items that are lists. A list without a registered end expires after ``as_of``; a list
+    whose masked names may stay never expires.
+    """
+    part = read_manifest((tree.files / tree.about.part).read_bytes())
+    list_paths = [path for path in part.files if is_list_file(path, items)]
+    pages: dict[tuple[str, str], list[str]] = {}
+    for path in list_paths:
+        names = path.split("/")
+        is_list = names[-1] == _PAGE and names[-3] in items
+        if is_list and PASSING_ROBOTS.encode() in (tree.files / path).read_bytes():
+            pages.setdefault((names[-3], names[-2]), []).append(path)
+    spans = registers.spans(tree.about.part.rpartition("/")[0], as_of) if pages else {}
+    displayed = []
+    for (item, stem), page_paths in sorted(pages.items()):
+        if not registers.hides_more(item, stem, is_hanging=(item, stem) in spans):
+            continue
+        _first, end = spans.get((item, stem), (as_of, as_of))
+        # After its display a page shows what may stay, and has no last day.
+        if end >= as_of and _UNTIL in (tree.files / page_paths[0]).read_bytes():
+            data_name = re.compile(rf"{re.escape(file_name(item, stem))}(-[0-9]+)?\.(csv|yaml)")
+            files = [path for path in list_paths if data_name.fullmatch(path.rpartition("/")[2])]
+            files = [path for path in files if not (tree.files / path).read_bytes().startswith(TOTALS_HEADER)]
+            displayed.append(DisplayedList(item, stem, end.isoformat(), (*page_paths, *files)))
+    return tuple(displayed)

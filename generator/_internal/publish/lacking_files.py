@@ -1,0 +1,52 @@
+"""Finds the lists and receipts that a county's pages name and this machine lacks."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from datetime import date
+
+from generator._internal.checks.check_village import check_village
+from generator._internal.checks.receipt_checks import check_receipts
+from generator._internal.config.county_config import CountyConfig
+from generator._internal.model.receipt import KINDS, Stored
+from generator._internal.records.find_files import walk_county
+from generator._internal.records.package_reader import PackageReader
+from generator._internal.records.receipt_store import erased_receipts, look_up, store_of
+
+
+@dataclass(frozen=True, slots=True)
+class LackingFiles:
+    """The paths of lists on display without their rows, and of records with a missing or changed receipt.
+
+    ``stale`` are the lists that are held back because they do not match their commitment.
+    """
+
+    lists: tuple[str, ...]
+    receipts: tuple[str, ...]
+    stale: tuple[str, ...] = ()
+
+
+def lacking_files(config: CountyConfig, today: date) -> LackingFiles:
+    """Return what the county lacks on the day ``today``; every record and receipt is read."""
+    reader, store, erased = PackageReader(config), store_of(config.settings), erased_receipts(config.root)
+
+    def ask(digest: str) -> Stored:
+        # Nobody is to bring back a receipt that was erased on purpose.
+        return Stored(digest, KINDS[0]) if digest in erased else look_up(store, digest)
+
+    lists: list[str] = []
+    receipts: list[str] = []
+    stale: list[str] = []
+    for village in walk_county(config).villages:
+        package = reader.read_package(village)
+        checked = check_village(package, config, today)
+        lists += (
+            one.resource.path
+            for one in checked.obligations
+            if one.resource and one.resource.is_forgotten and one.display and one.display.is_running
+        )
+        stale += (one.place.file for one in checked.findings if one.code == "seal-stale")
+        package = check_receipts(package, config, ask)[0]
+        findings = (*package.findings, *(found for one in package.resources for found in one.findings))
+        receipts += (one.place.file for one in findings if one.code in ("receipt-missing", "receipt-changed"))
+    return LackingFiles(tuple(dict.fromkeys(lists)), tuple(dict.fromkeys(receipts)), tuple(stale))

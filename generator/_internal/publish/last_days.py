@@ -1,0 +1,84 @@
+"""Marker files by which a web server stops serving a list after its last day, by the server's own clock."""
+
+from __future__ import annotations
+
+import hashlib
+import os
+import shutil
+from collections.abc import Iterable, Sequence
+from datetime import date, timedelta
+from pathlib import Path
+
+from generator._internal.publish.releases.release_folders import LAST_DAYS
+from generator._internal.publish.releases.village_trees import TREES, VillageTree
+
+# For each file that shows persons, PATHS holds a link to the folder of its last day. That folder holds an
+# empty file for each day on which the list may be served.
+PATHS, MARK = "paths", ".until"
+EVENING = "-16"
+_DAYS = "days"
+_MONTHS = ("Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec")
+# A list that is on display longer than this gets new markers from a later publication.
+_LONGEST = timedelta(days=400)
+_DAY = timedelta(days=1)
+
+
+def link_last_days(release: Path, trees: Sequence[VillageTree], since: date, former: Path | None) -> None:
+    """Give ``release`` its last days; share those of the release ``former`` where lists and day are the same.
+
+    The folder lies among the village trees, and like a tree is removed when no release links to it.
+    """
+    lists = sorted((displayed.end, displayed.paths) for tree in trees for displayed in tree.about.lists)
+    if not lists:
+        return
+    digest = hashlib.sha256(ascii((since, lists)).encode()).hexdigest()[:32]
+    former_link = former / LAST_DAYS if former is not None else None
+    if former_link is not None and former_link.is_dir() and digest in str(former_link.resolve()):
+        destination = former_link.readlink()
+    else:
+        folder = Path(TREES, f"{LAST_DAYS}-{release.name}-{digest}", "files")
+        write_last_days(release.parents[1] / folder, trees, since)
+        destination = "../.." / folder / LAST_DAYS
+    (release / LAST_DAYS).symlink_to(destination, target_is_directory=True)
+
+
+def write_last_days(release: Path, trees: Iterable[VillageTree], since: date) -> None:
+    """Write beside the files of ``release`` until when the lists in its ``trees`` may be served.
+
+    ``since`` is the day of the site; a server whose clock is a day behind serves it too.
+    """
+    folder = release / LAST_DAYS
+    shutil.rmtree(folder, ignore_errors=True)
+    written_ends: set[str] = set()
+    parents: set[str] = set()
+    for displayed in (displayed for tree in trees for displayed in tree.about.lists):
+        if displayed.end not in written_ends:
+            written_ends.add(displayed.end)
+            _write_day(folder / _DAYS / displayed.end, since - _DAY, date.fromisoformat(displayed.end))
+        for path in displayed.paths:
+            # Thousands of pages show persons: paths stay text.
+            link = f"{folder}/{PATHS}/{path}{MARK}"
+            parent = link.rpartition("/")[0]
+            if parent not in parents:
+                os.makedirs(parent, exist_ok=True)  # noqa: PTH103
+                parents.add(parent)
+            up = "../" * (path.count("/") + 1)
+            os.symlink(f"{up}{_DAYS}/{displayed.end}", link, target_is_directory=True)  # noqa: PTH211
+
+
+def _write_day(folder: Path, first: date, last: date) -> None:
+    folder.mkdir(parents=True)
+    day = first
+    while day <= min(last, first + _LONGEST):
+        for name in names_of_day(day):
+            os.close(os.open(folder / name, os.O_CREAT | os.O_WRONLY, 0o644))
+        day += _DAY
+
+
+def names_of_day(day: date) -> tuple[str, str]:
+    """Return what a web server calls a day in China: on a clock in GMT it begins at 16:00 the day before."""
+    return _day_name(day), f"{_day_name(day - _DAY)}{EVENING}"
+
+
+def _day_name(day: date) -> str:
+    return f"{day.day:02}-{_MONTHS[day.month - 1]}-{day.year}"

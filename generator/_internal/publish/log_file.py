@@ -1,0 +1,295 @@
+"""The county's publication log on disk: reading, appending, signing, time-stamping and committing it."""
+
+from __future__ import annotations
+
+import hashlib
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+from datetime import date, datetime
+from pathlib import Path
+
+from generator._internal.git.proved_authors import KEY, UNKNOWN, Push, authors_by_path, logged_name
+from generator._internal.git.purge.purge_record import ALLOWED, FOLDER, read_purge_record, verify_record
+from generator._internal.git.run_git import feed_git, git_output, must_git
+from generator._internal.git.ssh_signatures import Signer
+from generator._internal.history.county_erasures import ErasureNote, county_erasures
+from generator._internal.messages import _
+from generator._internal.model.finding import SetupError
+from generator._internal.model.log_signatures import NAME as SIGNATURES
+from generator._internal.model.log_signatures import NAMESPACE, LogSignature, without_later
+from generator._internal.model.manifest import Manifest
+from generator._internal.model.publication_log import (
+    ERASURES,
+    LISTS_PURGE,
+    PUBLICATION,
+    RECEIPT_ERASURE,
+    START,
+    TIMESTAMPS,
+    LogEntry,
+    is_append_only,
+    read_log,
+    record_changes,
+    state_after,
+    timestamp_path,
+)
+from generator._internal.model.publication_log import NAME as LOG
+from generator._internal.records.receipt_store import ERASED, erasure_reasons
+from generator._internal.system.atomic_write import remove_leftovers, write_atomic
+
+_QUERY, _SECONDS, _LARGEST = "application/timestamp-query", 20, 1 << 20
+_FILES = f"{LOG.partition('.')[0]}*"
+_TRIES = 5
+
+
+class StampError(Exception):
+    """A time stamp authority was unreachable or gave no valid answer; the message is for the operator."""
+
+
+@dataclass(frozen=True, slots=True)
+class LogFile:
+    """A publication log as bytes and as entries, with the signatures and time stamps of its lines."""
+
+    log: bytes = b""
+    signatures: bytes = b""
+    stamps: tuple[tuple[str, bytes], ...] = ()
+    entries: tuple[LogEntry, ...] = ()
+
+    @property
+    def last_purge(self) -> int:
+        """Return the line of the last erasure of any kind, 0 where there was none."""
+        return max((entry.number for entry in self.entries if entry.kind in ERASURES), default=0)
+
+    @property
+    def records(self) -> frozenset[str]:
+        """Return the SHA-256 of every version of a record that the log knows."""
+        return frozenset(digest for entry in self.entries for digest in entry.changes.values() if digest)
+
+    def is_ahead_of(self, moment: datetime) -> bool:
+        """Return whether the newest line says a later time than ``moment``: one of two clocks is wrong."""
+        return bool(self.entries) and self.entries[-1].moment > moment
+
+    def digest_of(self, number: int) -> str:
+        """Return the SHA-256 of line ``number``; the next line states it, so only the last one is hashed."""
+        if number < len(self.entries):
+            return self.entries[number].before
+        return (
+            hashlib.sha256(self.log[self.log.rfind(b"\n", 0, -1) + 1 : -1]).hexdigest() if number else START
+        )
+
+    def entry_for(self, manifest: Manifest, records: Mapping[str, str], moment: datetime) -> LogEntry:
+        """Return the next line, which publishes the site of ``manifest`` with these record digests."""
+        return LogEntry(
+            number=len(self.entries) + 1,
+            before=self.digest_of(len(self.entries)),
+            kind=PUBLICATION,
+            moment=moment,
+            as_of=date.fromisoformat(manifest.facts["as_of"]),
+            engine=manifest.facts["engine"],
+            site=manifest.root,
+            changes=record_changes(state_after(self.entries), records),
+        )
+
+    def with_lines(self, entries: Iterable[LogEntry]) -> LogFile:
+        """Return the log with ``entries`` appended."""
+        added = tuple(entries)
+        log = b"".join((self.log, *(entry.line() + b"\n" for entry in added)))
+        return replace(self, log=log, entries=(*self.entries, *added))
+
+    def signed(self, entry: LogEntry, signer: Signer | None) -> LogFile:
+        """Return the log with the signature of ``signer`` for ``entry``; raises SetupError."""
+        if signer is None:
+            return self
+        signature = signer.sign(entry.line(), NAMESPACE).decode("ascii")
+        line = LogSignature(entry.number, entry.digest, signer.name, signature).line()
+        return replace(self, signatures=self.signatures + line + b"\n")
+
+    def stamped(self, entry: LogEntry, authority: str) -> tuple[LogFile, str]:
+        """Return the log with a time stamp from ``authority``, or unchanged with the reason for the failure.
+
+        A failing authority never stops a publication.
+        """
+        if not authority:
+            return self, ""
+        try:
+            token = request_timestamp(entry.line(), authority)
+        except StampError as error:
+            return self, str(error)
+        return replace(self, stamps=(*self.stamps, (timestamp_path(entry.number), token))), ""
+
+    def write(self, root: Path) -> None:
+        """Write the changed files below ``root``, each atomically, the log last.
+
+        Drafts that a killed process left are removed.
+        """
+        for folder, names in ((root, LOG), (root, SIGNATURES), (root / TIMESTAMPS, "*.tsr")):
+            remove_leftovers(folder, names)
+        files = [*self.stamps, (SIGNATURES, self.signatures), (LOG, self.log)]
+        for path, content in files:
+            if content and not _has_content(root / path, content):
+                write_atomic(root / path, content)
+
+
+def open_logbook(root: Path, served: Path | None) -> LogFile:
+    """Return the log of the county at ``root``, or the log in ``served`` where that one is longer.
+
+    A publisher that was killed after its switch has served a line that the repository lacks. The line was
+    public, so it stays. Raises SetupError where neither log continues the other, or the log is broken.
+    """
+    local = log_files_in(root)
+    published = log_files_in(served) if served is not None else LogFile()
+    if is_append_only(published.log, local.log):
+        return _parse(local)
+    if is_append_only(local.log, published.log):
+        return _parse(published)
+    raise SetupError(
+        _(
+            "正在公开的日志和仓库里的日志各有各的行，不能继续记。"
+            "请用 git pull 取回最新的日志；仍不行，用 cunwu verify {folder} 看从哪一行起不同"
+        ).format(folder=served),
+        file=LOG,
+    )
+
+
+def purge_lines(
+    root: Path,
+    book: LogFile,
+    moment: datetime,
+    manifest: Manifest,
+    private: Path | None = None,
+    served: str = "",
+    pushes: Sequence[Push] = (),
+) -> Iterator[LogEntry]:
+    """Yield a line for each erasure that the log does not name yet: it explains what is gone.
+
+    The lists lie in ``private``. Who erased a receipt is read from the commits after ``served``.
+    """
+    logged = {entry.record for entry in book.entries}
+    notes = [note for note in county_erasures(root, private) if note.digest not in logged]
+    if not notes:
+        return
+    blank = book.entry_for(manifest, state_after(book.entries), moment)
+    blank = replace(blank, site=book.entries[-1].site if book.entries else START)
+    authors = authors_by_path(root, served, manifest.facts.get("commit", ""), pushes).get(ERASED, set())
+    by = {ERASED: ",".join(sorted(authors, reverse=True))} if authors - {UNKNOWN} else {}
+    reasons = erasure_reasons(root)
+    for note in notes:
+        entry = replace(blank, kind=note.kind, record=note.digest)
+        if note.kind == RECEIPT_ERASURE:
+            entry = replace(entry, by=by, reason=reasons[note.digest])
+        else:
+            entry = _with_signer_and_reason(entry, root, note)
+        yield entry
+        blank = replace(blank, number=entry.number + 1, before=entry.digest)
+
+
+def _with_signer_and_reason(entry: LogEntry, root: Path, note: ErasureNote) -> LogEntry:
+    """Return a purge's line with what its record says; the signer is named only where the signature holds."""
+    from generator._internal.privacy.scan.scan_git import scan_message
+
+    try:
+        record, verdict = read_purge_record(note.path), verify_record(note.path, root / ALLOWED)
+    except SetupError:
+        return entry
+    by = {f"{FOLDER}/{note.path.name}": f"{KEY}{logged_name(record.signer)}"} if verdict.holds else {}
+    reason = f"{record.role}：{record.reason}"
+    # No hook scans the lists' repository, and nothing can be taken out of the log.
+    is_personal = note.kind == LISTS_PURGE and any(leak.is_error for leak in scan_message(reason))
+    return replace(entry, by=by, reason="" if is_personal else reason)
+
+
+def _parse(stored: LogFile) -> LogFile:
+    entries, faults = read_log(stored.log)
+    if faults:
+        raise SetupError(_("公开日志接不上，不能继续记。先运行 cunwu verify 看是哪一行"), file=LOG)
+    # A killed publisher may have signed and stamped a line that it never wrote. The next line takes that
+    # number and would not match the signature, so signature and stamp are dropped.
+    stamps = {timestamp_path(entry.number) for entry in entries}
+    return replace(
+        stored,
+        entries=tuple(entries),
+        signatures=without_later(stored.signatures, len(entries)),
+        stamps=tuple(stamp for stamp in stored.stamps if stamp[0] in stamps),
+    )
+
+
+def log_files_in(folder: Path) -> LogFile:
+    """Return the log, signatures and stamps that lie in ``folder``, unparsed."""
+    stamps = tuple(
+        (path.relative_to(folder).as_posix(), path.read_bytes())
+        for path in sorted((folder / TIMESTAMPS).glob("*.tsr"))
+    )
+    return LogFile(_bytes_at(folder / LOG), _bytes_at(folder / SIGNATURES), stamps)
+
+
+def _has_content(path: Path, content: bytes) -> bool:
+    return path.is_file() and path.stat().st_size == len(content) and path.read_bytes() == content
+
+
+def _bytes_at(path: Path) -> bytes:
+    return path.read_bytes() if path.is_file() else b""
+
+
+def request_timestamp(line: bytes, address: str) -> bytes:
+    """Return the token that the authority at ``address`` (http or https) gives for ``line``.
+
+    Raises StampError whatever goes wrong: the publication must not wait for an authority.
+    """
+    import http.client
+    import urllib.parse
+
+    from generator._internal.programs.rfc3161 import query_for, read_timestamp
+    from generator._internal.publish.http_client import http_request
+
+    if urllib.parse.urlsplit(address).scheme not in ("http", "https"):
+        raise StampError(_("时间戳机构的地址应当以 http:// 或 https:// 开头"))
+    try:
+        headers = {"Content-Type": _QUERY}
+        token = http_request(address, query_for(line), headers, seconds=_SECONDS, largest=_LARGEST).content
+        stamp = read_timestamp(token)
+    except SetupError as error:
+        raise StampError(str(error)) from None
+    except (OSError, http.client.HTTPException, ValueError) as error:
+        raise StampError(_("连不上 {address}：{problem}").format(address=address, problem=error)) from None
+    if stamp is None:
+        raise StampError(_("{address} 没有给时间戳").format(address=address))
+    if stamp.digest != hashlib.sha256(line).hexdigest():
+        raise StampError(_("{address} 给的时间戳不是这一条的").format(address=address))
+    return token
+
+
+def register_log(root: Path, number: int) -> bool:
+    """Commit the log up to line ``number`` and push it; return False where the push fails.
+
+    The commit is rebased onto any that arrived meanwhile. Other changed or staged files are not touched.
+    Raises SetupError where git will not commit.
+    """
+    from generator._internal.git.remote.remote_sync import remote_of, upstream_branch
+
+    must_git(root, "add", "--", _FILES)
+    identity = {} if git_output(root, "config", "user.email") else _default_identity()
+    if feed_git(root, "diff", "--cached", "--quiet", "--", _FILES).returncode:
+        message = _("登记第 {number} 次公开 [skip ci]").format(number=number)
+        must_git(root, *_config_arguments(identity), "commit", "--quiet", "--message", message, "--", _FILES)
+    branch = git_output(root, "symbolic-ref", "--quiet", "HEAD")
+    remote = remote_of(root, branch) if branch else None
+    if branch is None or remote is None:
+        return True
+    upstream = upstream_branch(root, branch)
+    for _try in range(_TRIES):
+        # Tell the server's hook not to publish again for this commit.
+        environment = {"CUNWU_PUBLISHING": "1"}
+        if not feed_git(root, "push", "--quiet", remote, f"HEAD:{upstream}", extra=environment).returncode:
+            return True
+        pull = ("pull", "--quiet", "--rebase", "--autostash", remote, upstream)
+        if feed_git(root, *_config_arguments(identity), *pull).returncode:
+            feed_git(root, "rebase", "--abort")
+            return False
+    return False
+
+
+def _default_identity() -> dict[str, str]:
+    return {"user.name": _("发布"), "user.email": "role@desk.invalid"}
+
+
+def _config_arguments(identity: dict[str, str]) -> tuple[str, ...]:
+    return tuple(word for key, value in identity.items() for word in ("-c", f"{key}={value}"))

@@ -1,0 +1,1 @@
+"""Copies a release to a bucket, and remembers where copies are."""

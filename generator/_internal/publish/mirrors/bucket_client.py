@@ -1,0 +1,238 @@
+"""A client for S3-compatible buckets (OSS, COS, MinIO) that turns their errors into messages."""
+
+from __future__ import annotations
+
+import base64
+import hashlib
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
+from typing import Any
+from urllib.parse import urlsplit
+
+from generator._internal.messages import _
+from generator._internal.model.finding import SetupError
+from generator._internal.publish.mirrors.bucket_objects import STAGED, Object
+
+_CONNECT, _READ, _ATTEMPTS = 10, 60, 5
+# So many requests are under way at a time.
+THREADS = 16
+_DELETE_BATCH = 1000
+# These services accept the bucket's name only in the host name, not in the path.
+_NAMED_HOSTS = (
+    *(".aliyuncs.com", ".myqcloud.com", ".tencentcos.cn", ".amazonaws.com"),
+    *(".myhuaweicloud.com", ".volces.com", ".ivolces.com"),
+)
+# What may follow an address, and where botocore then puts the name. Under its own domain a bucket has none.
+_OWN_DOMAIN = "style=domain"
+_STYLES = {"style=host": "virtual", "style=path": "path", _OWN_DOMAIN: "path"}
+# How OSS, COS, OBS and TOS refuse a name in the path.
+_NAME_IN_PATH = (
+    *("SecondLevelDomainForbidden", "PathStyleDomainForbidden"),
+    *("VirtualHostDomainRequired", "InvalidPathAccess"),
+)
+# botocore's errors for a service that accepts no connection, or stops answering on one.
+_NO_ANSWER_ERRORS = ("ConnectTimeoutError", "ReadTimeoutError", "ConnectionClosedError")
+
+
+class Bucket:
+    """The bucket at "s3://name/prefix"; the credentials come from the environment.
+
+    ``endpoint`` is the address of a service other than Amazon's. After the address, "?style=host" or
+    "?style=path" says where requests name the bucket, "?style=domain" that ``endpoint`` is its own domain.
+    A request times out after ``patience`` seconds and is tried ``attempts`` times in all. Raises SetupError
+    for an address that names no bucket, and where boto3 is not installed.
+    """
+
+    def __init__(
+        self, address: str, endpoint: str = "", *, attempts: int = _ATTEMPTS, patience: float = _READ
+    ) -> None:
+        parts = urlsplit(address)
+        if parts.scheme != "s3" or not parts.netloc or parts.fragment:
+            raise SetupError(
+                _("存储桶的地址写成 s3://名字 或 s3://名字/文件夹：{address}").format(address=address)
+            )
+        if parts.query and (parts.query not in _STYLES or not endpoint):
+            message = _("s3://名字 后面只能加 ?style=host、?style=path 或 ?style=domain，并且要写 --endpoint")
+            raise SetupError(message, file=address)
+        try:
+            import boto3
+            from botocore.config import Config
+        except ImportError as error:
+            raise SetupError(_("要发布到存储桶，请先安装：pip install 'cunwu-….whl[bucket]'")) from error
+        self.address = address
+        self._attempts = attempts
+        self._name = parts.netloc
+        self._prefix = f"{parts.path.strip('/')}/" if parts.path.strip("/") else ""
+        style = _STYLES.get(parts.query, "virtual" if _has_named_hosts(endpoint) else "")
+        config = Config(
+            connect_timeout=min(_CONNECT, patience),
+            read_timeout=patience,
+            retries={"mode": "standard", "total_max_attempts": attempts},
+            max_pool_connections=THREADS,
+            # Services other than Amazon's do not know the newer checksums.
+            request_checksum_calculation="when_required",
+            response_checksum_validation="when_required",
+            s3={"addressing_style": style} if style else None,
+        )
+        self._client: Any = boto3.client("s3", endpoint_url=endpoint or None, config=config)
+        self._client.meta.events.register("before-call.s3.DeleteObjects", _add_md5)
+        if parts.query == _OWN_DOMAIN:
+            self._client.meta.events.register("before-sign.s3", self._leave_out_name)
+
+    def _leave_out_name(self, request: Any, **_others: object) -> None:
+        parts = urlsplit(request.url)
+        request.url = parts._replace(path=parts.path.removeprefix(f"/{self._name}") or "/").geturl()
+
+    def require_no_versions(self) -> None:
+        """Raise SetupError where the bucket keeps old versions: lists of persons would stay readable."""
+        from botocore.exceptions import ClientError
+
+        with self._errors_as_messages():
+            try:
+                response = self._client.get_bucket_versioning(Bucket=self._name)
+            except ClientError as error:
+                status = error.response.get("ResponseMetadata", {}).get("HTTPStatusCode", 0)
+                # Not every service supports this request, and not every key may make it.
+                if status in (400, 403, 405, 501) and error.response["Error"]["Code"] != "NoSuchBucket":
+                    return
+                raise
+        # Versioning is never switched off again, only suspended; what it has numbered stays when replaced.
+        if response.get("Status") == "Enabled" or (response.get("Status") and self._has_versions()):
+            message = _(
+                "这个存储桶会保留旧版本，撤下的名单还能被取到：请换一个从没开过版本控制的桶；"
+                "或者暂停版本控制，再把带版本号的文件全部彻底删除，连同现在的那一版"
+            )
+            raise SetupError(message, file=self.address)
+
+    def _has_versions(self) -> bool:
+        with self._errors_as_messages():
+            pages = self._client.get_paginator("list_object_versions").paginate(
+                Bucket=self._name, Prefix=self._prefix
+            )
+            versions = (entry for page in pages for entry in page.get("Versions", ()))
+            return any(entry.get("VersionId") not in (None, "", "null") for entry in versions)
+
+    def read(self, key: str) -> bytes | None:
+        """Return the content of an object, or None where there is none; raises SetupError."""
+        from botocore.exceptions import ClientError
+
+        with self._errors_as_messages():
+            try:
+                response = self._client.get_object(Bucket=self._name, Key=self._prefix + key)
+                content: bytes = response["Body"].read()
+            except ClientError as error:
+                if error.response["Error"]["Code"] in ("NoSuchKey", "404"):
+                    return None
+                raise
+        return content
+
+    def keys(self, below: str = "") -> list[str]:
+        """Return the keys of all objects below the prefix, in order; raises SetupError.
+
+        With ``below`` only those that begin with it.
+        """
+        with self._errors_as_messages():
+            pages = self._client.get_paginator("list_objects_v2").paginate(
+                Bucket=self._name, Prefix=self._prefix + below
+            )
+            keys = [entry["Key"] for page in pages for entry in page.get("Contents", ())]
+        return sorted(key.removeprefix(self._prefix) for key in keys)
+
+    def put(self, key: str, content: bytes, kind: str, caching: str, encoding: str = "") -> int:
+        """Put an object and return how many bytes it has; raises SetupError."""
+        more = {"ContentEncoding": encoding} if encoding else {}
+        with self._errors_as_messages():
+            self._client.put_object(
+                Bucket=self._name,
+                Key=self._prefix + key,
+                Body=content,
+                ContentType=kind,
+                CacheControl=caching,
+                **more,
+            )
+        return len(content)
+
+    def copy(self, source: str, key: str) -> None:
+        """Put a copy of an object, headers and all, at ``key``, within the service; raises SetupError."""
+        place = {"Bucket": self._name, "Key": self._prefix + source}
+        with self._errors_as_messages():
+            self._client.copy_object(Bucket=self._name, Key=self._prefix + key, CopySource=place)
+
+    def remove(self, keys: Sequence[str]) -> None:
+        """Delete objects; raises SetupError where any deletion fails."""
+        for start in range(0, len(keys), _DELETE_BATCH):
+            batch = [{"Key": self._prefix + key} for key in keys[start : start + _DELETE_BATCH]]
+            with self._errors_as_messages():
+                response = self._client.delete_objects(
+                    Bucket=self._name, Delete={"Objects": batch, "Quiet": True}
+                )
+            for failed in response.get("Errors", ()):
+                raise SetupError(
+                    _("{key} 没有删掉：{problem}").format(key=failed["Key"], problem=failed.get("Code", ""))
+                )
+
+    @contextmanager
+    def _errors_as_messages(self) -> Iterator[None]:
+        """Turn any error of the service or the network into a SetupError."""
+        from botocore.exceptions import BotoCoreError, ClientError
+
+        try:
+            yield
+        except (BotoCoreError, ClientError) as error:
+            raise self._setup_error(error) from error
+
+    def _setup_error(self, error: Any) -> SetupError:
+        """Return the SetupError for a missing bucket, denied access, a timeout or a failing service."""
+        response = getattr(error, "response", None) or {}
+        code = str(response.get("Error", {}).get("Code", ""))
+        status = response.get("ResponseMetadata", {}).get("HTTPStatusCode", 0)
+        if code == "NoSuchBucket":
+            problem = _("没有这个存储桶")
+        elif code == "RequestTimeTooSkewed":
+            problem = _("这台机器的时钟和存储服务的差得太多：请先校准时间，再运行一次")
+        elif code in _NAME_IN_PATH:
+            problem = _("这家存储服务要把桶名写在域名里：请在桶的地址后面加 ?style=host")
+        elif code == "PublicEndpointForbidden":
+            problem = _(
+                "这个账号不能用公共的服务地址：请给桶绑定自己的域名，写在 --endpoint 里，"
+                "并在桶的地址后面加 ?style=domain"
+            )
+        elif status in (401, 403):
+            problem = _(
+                "没有读写的权限（{code}），请检查密钥（AWS_ACCESS_KEY_ID、AWS_SECRET_ACCESS_KEY）、"
+                "地域（AWS_DEFAULT_REGION）和桶的授权"
+            ).format(code=code or status)
+        elif type(error).__name__ in _NO_ANSWER_ERRORS:
+            problem = _(
+                "存储服务不回答，等了 {attempts} 次，已经停下；桶里的网页每一页都是完整的。"
+                "看看网络和服务的地址，过一会儿再运行一次，会接着传"
+            ).format(attempts=self._attempts)
+        elif status >= 500:
+            problem = _("存储服务出错（{status}），过一会儿再运行一次，会接着传").format(status=status)
+        else:
+            problem = _("连不上存储服务或者被拒绝（{code}），改好以后再运行一次，会接着传").format(
+                code=code or type(error).__name__
+            )
+        return SetupError(problem, file=self.address)
+
+
+def _has_named_hosts(endpoint: str) -> bool:
+    host = urlsplit(endpoint).hostname or ""
+    return f".{host}".endswith(_NAMED_HOSTS)
+
+
+def _add_md5(params: dict[str, Any], **_others: object) -> None:
+    """Add to a request that deletes the one checksum that OSS and older MinIO ask for."""
+    body = params["body"] if isinstance(params["body"], bytes) else str(params["body"]).encode()
+    digest = hashlib.md5(body, usedforsecurity=False).digest()
+    params["headers"]["Content-MD5"] = base64.b64encode(digest).decode("ascii")
+
+
+def staged_key(one: Object) -> str:
+    """Return the key at which an object is staged before the release is switched to."""
+    return f"{STAGED}{one.mark}"
+
+
+def put_object(bucket: Bucket, one: Object, key: str, content: bytes) -> int:
+    """Upload ``content`` to ``key`` with the headers of ``one``; return its size; raises SetupError."""
+    return bucket.put(key, content, one.kind, one.caching, "gzip" if one.is_packed else "")

@@ -1,0 +1,132 @@
+"""The headers with which a release's files are uploaded to a bucket, and the order of the uploads."""
+
+from __future__ import annotations
+
+import hashlib
+import re
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass
+from pathlib import Path
+
+from generator._internal.messages import _
+from generator._internal.model.finding import SetupError
+from generator._internal.publish.http_client import LARGEST
+from generator._internal.publish.releases.precompress import GZIP, gunzip, without_copies
+from generator._internal.publish.server.web_server import KINDS, NO_STORE, REVALIDATE, TEXTS, caching_rules
+
+# The prefix of our bookkeeping objects, which are not part of the site.
+OWN = ".cunwu/"
+# Workers stage objects here; the publication copies them to their keys.
+STAGED = f"{OWN}staged/"
+
+_KIND_OF = {ending: kind for kind, endings in KINDS.items() for ending in endings}
+# Files that only browsers load are uploaded compressed; downloads are uploaded as they are.
+_PACKED = frozenset({"html", "css", "js", "svg"})
+
+
+@dataclass(frozen=True, slots=True)
+class Object:
+    """An object to upload: its key, the SHA-256 of its uncompressed content, and its headers.
+
+    ``source`` is the file itself or, where ``is_packed``, its compressed copy.
+    """
+
+    key: str
+    source: Path
+    digest: str
+    kind: str
+    caching: str
+    is_packed: bool
+
+    @property
+    def mark(self) -> str:
+        """Return a digest of content and headers, by which objects are compared."""
+        identity = f"{self.kind}\n{self.caching}\n{self.is_packed}\n{self.digest}"
+        return hashlib.sha256(identity.encode()).hexdigest()
+
+    @property
+    def step(self) -> int:
+        """Return the upload step: 0 for what pages need, 1 for pages, 2 for top files like the manifest."""
+        if self.key.count("/") == 0 and not self.key.endswith(".html"):
+            return 2
+        return 1 if self.key.endswith(".html") else 0
+
+    @property
+    def is_passing(self) -> bool:
+        """Return whether the object shows persons for some days only."""
+        return self.caching == NO_STORE
+
+    def content(self) -> bytes:
+        """Return the bytes to upload; raises SetupError where the file does not match its digest."""
+        content = self.source.read_bytes()
+        plain = gunzip(content, LARGEST) or b"" if self.is_packed else content
+        if hashlib.sha256(plain).hexdigest() != self.digest:
+            raise SetupError(_("文件和清单里写的不一样，没有放进存储桶：请重新生成、发布"), file=self.key)
+        return content
+
+
+@dataclass(frozen=True, slots=True)
+class Headers:
+    """Chooses the headers with which a file is uploaded."""
+
+    rules: tuple[tuple[re.Pattern[str], str], ...]
+
+    @classmethod
+    def of(cls, passing: str) -> Headers:
+        """Return a county's header rules; ``passing`` matches the pages that must not be cached."""
+        return cls(tuple((re.compile(pattern), rule) for pattern, rule in caching_rules(passing)))
+
+    @property
+    def told(self) -> str:
+        """Return all the rules as text, so that a change of rules changes the villages' digests."""
+        rules = [(pattern.pattern, rule) for pattern, rule in self.rules]
+        return repr((rules, sorted(_KIND_OF.items()), sorted(TEXTS), sorted(_PACKED), REVALIDATE))
+
+    def kind(self, path: str) -> str:
+        """Return the type of the file at ``path``."""
+        kind = _KIND_OF.get(path.rpartition(".")[2], "application/octet-stream")
+        return f"{kind}; charset=utf-8" if kind in TEXTS else kind
+
+    def caching(self, path: str) -> str:
+        """Return the Cache-Control value for the file at ``path``."""
+        return next((rule for pattern, rule in self.rules if pattern.search(f"/{path}")), REVALIDATE)
+
+
+def is_put_packed(path: str) -> bool:
+    """Return whether the file at ``path`` is uploaded as its compressed copy, where it has one."""
+    return path.rpartition(".")[2] in _PACKED
+
+
+def objects_of(
+    folder: Path, paths: Iterable[str], digests: Mapping[str, str], headers: Headers
+) -> dict[str, Object]:
+    """Return by key the objects for ``paths`` of the release in ``folder``.
+
+    Pages and their assets use their compressed copies, because a bucket compresses nothing itself.
+    ``digests`` come from the manifests; only files without a digest are read here.
+    """
+    objects = {}
+    for path in without_copies(paths):
+        packed = folder / f"{path}{GZIP}"
+        is_packed = is_put_packed(path) and packed.is_file()
+        source = packed if is_packed else folder / path
+        digest = digests.get(path) or hashlib.sha256((folder / path).read_bytes()).hexdigest()
+        objects[path] = Object(path, source, digest, headers.kind(path), headers.caching(path), is_packed)
+    return objects
+
+
+@dataclass(frozen=True, slots=True)
+class SyncPlan:
+    """The changes to a bucket: objects to upload, step by step, and keys to delete."""
+
+    steps: tuple[tuple[Object, ...], ...]
+    gone: tuple[str, ...]
+    same: int
+
+
+def plan(wanted: Mapping[str, Object], known: Mapping[str, str]) -> SyncPlan:
+    """Return how a bucket that holds ``known`` (key to digest, "" if uncertain) becomes ``wanted``."""
+    new = [upload for key, upload in sorted(wanted.items()) if known.get(key) != upload.mark]
+    steps = tuple(tuple(upload for upload in new if upload.step == step) for step in range(3))
+    gone = tuple(sorted(key for key in known if key not in wanted and not key.startswith(OWN)))
+    return SyncPlan(steps, gone, len(wanted) - len(new))

@@ -1,0 +1,29 @@
+"""Says where a site is larger than the code hosts' pages take."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from pathlib import Path
+
+from generator._internal.messages import _
+from generator._internal.publish.releases.release_folders import files_below
+
+_MB = 1 << 20
+# The hosts' published limits, in MB; GitLab's is the default of an installation of one's own.
+_GITHUB_SITE, _GITHUB_FILE, _GITLAB_SITE = 1024, 100, 100
+
+
+def passed_limits(release: Path) -> Iterator[str]:
+    """Yield a warning for each limit that the files of ``release`` pass, their compressed copies aside."""
+    paths = (path for path in files_below(release) if not path.endswith((".gz", ".br")))
+    sizes = {path: (release / path).stat().st_size / _MB for path in paths}
+    total = sum(sizes.values())
+    if total > _GITHUB_SITE:
+        yield _("网站有 {size:.0f} MB，GitHub Pages 最多 1 GB：请改用自己的服务器").format(size=total)
+    elif total > _GITLAB_SITE:
+        yield _("网站有 {size:.0f} MB：放在 GitLab Pages 的，默认最多 100 MB，请那里的管理员放宽").format(
+            size=total
+        )
+    for path, size in sizes.items():
+        if size > _GITHUB_FILE:
+            yield _("{path} 有 {size:.0f} MB：GitHub 不收 100 MB 以上的文件").format(path=path, size=size)

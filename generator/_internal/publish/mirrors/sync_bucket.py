@@ -1,0 +1,328 @@
+"""Makes a bucket hold a release, reading only the villages that changed."""
+
+from __future__ import annotations
+
+import hashlib
+import json
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import contextmanager
+from dataclasses import dataclass, field, replace
+from pathlib import Path
+
+from generator._internal.messages import _
+from generator._internal.model.finding import SetupError
+from generator._internal.model.manifest import NAME as MANIFEST
+from generator._internal.model.manifest import Manifest
+from generator._internal.publish.mirrors.bucket_client import THREADS, Bucket, put_object, staged_key
+from generator._internal.publish.mirrors.bucket_objects import OWN, STAGED, Headers, Object, objects_of, plan
+from generator._internal.publish.releases.release_folders import own_files_below
+from generator._internal.publish.releases.stage_release import manifest_in, names_in, part_at
+
+INDEX = f"{OWN}objects.json"
+_PARTS = f"{OWN}objects/"
+# Format 2 lists the objects of all villages in the root.
+_WHOLE_FORM, _FORM = 2, 3
+
+
+@dataclass(frozen=True, slots=True)
+class SyncResult:
+    """How many objects were uploaded, deleted and left unchanged, and how many bytes were sent.
+
+    ``staged`` of the uploads had been staged by workers, and were only copied within the bucket.
+    """
+
+    put: int
+    gone: int
+    same: int
+    sent: int
+    staged: int
+
+
+def mirror(folder: Path, bucket: Bucket, passing: str) -> SyncResult:
+    """Make ``bucket`` hold the release in ``folder`` and nothing else; raises SetupError.
+
+    ``passing`` matches the pages that must not be cached. Assets go first, then the pages village by village,
+    then the top files such as the manifest; stale objects are deleted last. An interrupted run leaves each
+    page whole, old or new, and the next run resumes, because the index marks objects as uncertain before they
+    change. An unchanged village is read neither here nor in the bucket.
+    """
+    bucket.require_no_versions()
+    manifest, headers = manifest_in(folder), Headers.of(passing)
+    root, is_current = _read_index(bucket, folder, manifest)
+    portal = objects_of(folder, own_files_below(folder), manifest.files, headers)
+    village_digests = {part: _village_digest(digest, headers) for part, digest in manifest.parts.items()}
+    changed = [
+        part
+        for part, village_digest in village_digests.items()
+        if root.parts.get(part, IndexedVillage("", 0)).seal != village_digest
+    ]
+    vanished = [part for part in root.parts if part not in village_digests]
+    todo = plan(portal, root.objects)
+    waiting = frozenset(bucket.keys(STAGED))
+    with _uploader_for(bucket, waiting) as uploader:
+        if is_current and not (changed or vanished or todo.gone or any(todo.steps)):
+            bucket.remove(sorted(waiting))
+            return SyncResult(0, 0, todo.same + sum(indexed.count for indexed in root.parts.values()), 0, 0)
+        unsure = {
+            part: IndexedVillage("", root.parts[part].count if part in root.parts else 0) for part in changed
+        }
+        unsure |= {part: IndexedVillage("", root.parts[part].count) for part in vanished}
+        key_digests = {**root.objects, **{entry.key: "" for step in todo.steps for entry in step}}
+        _put_index(bucket, INDEX, BucketIndex(key_digests, {**root.parts, **unsure}).content())
+        uploader.put(todo.steps[0])
+        stray, villages = set(todo.gone), []
+        for part in changed:
+            village = _mirror_village(bucket, root, folder, part, manifest.parts[part], headers, uploader)
+            villages.append(village.without_marks())
+            # A key of the portal may belong to a village now.
+            stray -= village.marks.keys()
+        for step in todo.steps[1:]:
+            uploader.put(step)
+        left = [
+            _BucketVillage(part, {}, 0, tuple(_indexed_digests(bucket, root, part)), 0) for part in vanished
+        ]
+        gone = _delete_stale(bucket, [*villages, *left], portal, stray)
+    bucket.remove([place_of_part(part) for part in vanished])
+    counts = {entry.part: IndexedVillage(village_digests[entry.part], entry.count) for entry in villages}
+    indexed = {part: counts.get(part) or root.parts[part] for part in village_digests}
+    _put_index(
+        bucket, INDEX, BucketIndex({key: entry.mark for key, entry in portal.items()}, indexed).content()
+    )
+    bucket.remove(sorted(waiting))
+    same = todo.same + sum(entry.same for entry in villages)
+    same += sum(entry.count for part, entry in indexed.items() if part not in counts)
+    return SyncResult(uploader.done, gone, same, uploader.sent, uploader.staged)
+
+
+@dataclass(frozen=True, slots=True)
+class _BucketVillage:
+    """A village with ``count`` current objects in the bucket; the keys ``gone`` are still to be deleted."""
+
+    part: str
+    marks: Mapping[str, str]
+    count: int
+    gone: tuple[str, ...]
+    same: int
+
+    def without_marks(self) -> _BucketVillage:
+        """Drop the digests unless the deletion step needs them: there are thousands of villages."""
+        return self if self.gone else replace(self, marks={})
+
+
+@dataclass(slots=True)
+class _Uploader:
+    """Uploads objects in parallel and counts them; ``waiting`` are the keys of staged objects."""
+
+    bucket: Bucket
+    pool: ThreadPoolExecutor
+    waiting: frozenset[str]
+    done: int = 0
+    sent: int = 0
+    staged: int = 0
+
+    def put(self, objects: Sequence[Object]) -> None:
+        """Upload ``objects``; raises SetupError at the first failure."""
+        for size in self.pool.map(self._put, objects):
+            self.sent += size
+            self.done += 1
+        self.staged += sum(staged_key(upload) in self.waiting for upload in objects)
+
+    def _put(self, upload: Object) -> int:
+        if staged_key(upload) in self.waiting:
+            self.bucket.copy(staged_key(upload), upload.key)
+            return 0
+        return put_object(self.bucket, upload, upload.key, upload.content())
+
+
+@contextmanager
+def _uploader_for(bucket: Bucket, waiting: frozenset[str]) -> Iterator[_Uploader]:
+    with ThreadPoolExecutor(THREADS) as pool:
+        try:
+            yield _Uploader(bucket, pool, waiting)
+        except SetupError:
+            pool.shutdown(cancel_futures=True)
+            raise
+
+
+def _read_index(bucket: Bucket, folder: Path, manifest: Manifest) -> tuple[BucketIndex, bool]:
+    """Return the root of the bucket's index, and whether the bucket has it in the current format.
+
+    An index of format 2, or the listing of a bucket that lost its index, is split by village once.
+    """
+    content = bucket.read(INDEX)
+    root = read_root(content) if content is not None else None
+    if root is not None:
+        return root, True
+    indexed = read_index_v2(content) if content is not None else None
+    if indexed is None:
+        indexed = dict.fromkeys(bucket.keys(), "")
+    portal, villages = by_parts(indexed, {part: [part, *names_in(folder / part)] for part in manifest.parts})
+    for part, key_digests in villages.items():
+        if key_digests:
+            _put_index(bucket, place_of_part(part), index_of_part(key_digests))
+    return BucketIndex(
+        portal,
+        {part: IndexedVillage("", len(key_digests)) for part, key_digests in villages.items() if key_digests},
+    ), False
+
+
+def _mirror_village(
+    bucket: Bucket,
+    root: BucketIndex,
+    folder: Path,
+    part: str,
+    digest: str,
+    headers: Headers,
+    uploader: _Uploader,
+) -> _BucketVillage:
+    """Upload the new files of the village whose manifest ``part`` has the root ``digest``.
+
+    Stale objects stay for now, marked as uncertain in the village's index.
+    """
+    manifest = part_at(folder / part)
+    if manifest is None or manifest.root != digest:
+        raise SetupError(_("文件和清单里写的不一样，没有放进存储桶：请重新生成、发布"), file=part)
+    digests = {**manifest.files, part: hashlib.sha256((folder / part).read_bytes()).hexdigest()}
+    wanted = objects_of(folder, digests, digests, headers)
+    indexed = _indexed_digests(bucket, root, part)
+    todo = plan(wanted, indexed)
+    changing = [upload for step in todo.steps for upload in step]
+    key_digests = {key: upload.mark for key, upload in wanted.items()}
+    if changing:
+        unsure = dict.fromkeys((upload.key for upload in changing), "")
+        _put_index(bucket, place_of_part(part), index_of_part(indexed | unsure))
+        for step in todo.steps:
+            uploader.put(step)
+        _put_index(bucket, place_of_part(part), index_of_part(key_digests | dict.fromkeys(todo.gone, "")))
+    return _BucketVillage(part, key_digests, len(key_digests), todo.gone, todo.same)
+
+
+def _indexed_digests(bucket: Bucket, root: BucketIndex, part: str) -> dict[str, str]:
+    """Return the indexed digests of a village's objects; list the bucket where that index is lost."""
+    content = bucket.read(place_of_part(part))
+    indexed = read_part(content) if content is not None else None
+    was_there = part in root.parts and root.parts[part].count > 0
+    if indexed is not None or (content is None and not was_there):
+        return indexed or {}
+    slug, keys = part.rpartition("/")[0], bucket.keys()
+    return {key: "" for key in keys if _is_below(slug, key.split("/"), root)}
+
+
+def _is_below(slug: str, names: Sequence[str], root: BucketIndex) -> bool:
+    """Return whether a key lies in a village's folder, directly or below a language's folder."""
+    if names[0] == slug:
+        return True
+    return names[1:2] == [slug] and f"{names[0]}/{MANIFEST}" not in root.parts
+
+
+def _delete_stale(
+    bucket: Bucket, villages: Sequence[_BucketVillage], portal: Mapping[str, Object], stray: Iterable[str]
+) -> int:
+    """Delete the villages' stale objects and ``stray``, except keys in ``portal``; return how many."""
+    stale = {key for keys in (stray, *(village.gone for village in villages)) for key in keys} - portal.keys()
+    bucket.remove(sorted(stale))
+    for village in villages:
+        if village.gone and village.marks:
+            _put_index(bucket, place_of_part(village.part), index_of_part(village.marks))
+    return len(stale)
+
+
+def _village_digest(root: str, headers: Headers) -> str:
+    """Return a digest of all that decides a village's objects: its manifest root and the header rules."""
+    return hashlib.sha256(f"{headers.told}\n{root}".encode()).hexdigest()
+
+
+def _put_index(bucket: Bucket, key: str, content: bytes) -> None:
+    bucket.put(key, content, "application/json", "no-store")
+
+
+@dataclass(frozen=True, slots=True)
+class IndexedVillage:
+    """A village in the index: its digest (``seal``, "" during an upload) and its number of objects."""
+
+    seal: str
+    count: int
+
+
+@dataclass(frozen=True, slots=True)
+class BucketIndex:
+    """The root of the index: the digest of each portal object, and the villages by manifest path.
+
+    A digest is "" where the bucket's content is uncertain.
+    """
+
+    objects: Mapping[str, str] = field(default_factory=dict)
+    parts: Mapping[str, IndexedVillage] = field(default_factory=dict)
+
+    def content(self) -> bytes:
+        """Return the root as it is stored in the bucket."""
+        parts = {part: [village.seal, village.count] for part, village in sorted(self.parts.items())}
+        return _json_bytes({"form": _FORM, "objects": dict(sorted(self.objects.items())), "parts": parts})
+
+
+def read_root(content: bytes) -> BucketIndex | None:
+    """Parse the root of an index; None where it is damaged or of another format."""
+    try:
+        stored = json.loads(content)
+        if stored["form"] != _FORM:
+            return None
+        parts = {
+            str(part): IndexedVillage(str(seal), int(count))
+            for part, (seal, count) in stored["parts"].items()
+        }
+        return BucketIndex(_digests(stored["objects"]), parts)
+    except (ValueError, KeyError, TypeError, AttributeError):
+        return None
+
+
+def read_index_v2(content: bytes) -> dict[str, str] | None:
+    """Return the object digests in an index of format 2; None where it is not one."""
+    return _read(content, _WHOLE_FORM)
+
+
+def index_of_part(marks: Mapping[str, str]) -> bytes:
+    """Return a village's part of the index: its objects' digests, "" for those being uploaded."""
+    return _json_bytes({"form": _FORM, "objects": dict(sorted(marks.items()))})
+
+
+def read_part(content: bytes) -> dict[str, str] | None:
+    """Return the digests of a village's objects; None where they cannot be read."""
+    return _read(content, _FORM)
+
+
+def place_of_part(part: str) -> str:
+    """Return the key of the index part for the village whose manifest is ``part``."""
+    return f"{_PARTS}{part.removesuffix(f'/{MANIFEST}')}.json"
+
+
+def by_parts(
+    marks: Mapping[str, str], parts: Mapping[str, Iterable[str]]
+) -> tuple[dict[str, str], dict[str, dict[str, str]]]:
+    """Split the digests ``marks`` into the portal's and each village's; ``parts`` name the villages' keys.
+
+    A key that no village names counts as the portal's, and is deleted with the portal's stale objects.
+    """
+    part_of = {key: part for part, keys in parts.items() for key in keys}
+    villages: dict[str, dict[str, str]] = {part: {} for part in parts}
+    portal: dict[str, str] = {}
+    for key, digest in marks.items():
+        if not key.startswith(OWN):
+            (villages[part_of[key]] if key in part_of else portal)[key] = digest
+    return portal, villages
+
+
+def _read(content: bytes, form: int) -> dict[str, str] | None:
+    try:
+        stored = json.loads(content)
+        return _digests(stored["objects"]) if stored["form"] == form else None
+    except (ValueError, KeyError, TypeError, AttributeError):
+        return None
+
+
+def _digests(table: Mapping[str, str]) -> dict[str, str]:
+    return {str(key): str(digest) for key, digest in table.items()}
+
+
+def _json_bytes(stored: Mapping[str, object]) -> bytes:
+    return json.dumps(stored, indent=0).encode("ascii") + b"\n"

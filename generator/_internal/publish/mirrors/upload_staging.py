@@ -1,0 +1,75 @@
+"""Lets a worker upload a built village to the bucket's staging area, which no page links to."""
+
+from __future__ import annotations
+
+import hashlib
+from concurrent.futures import ThreadPoolExecutor
+from dataclasses import dataclass, replace
+from functools import cache
+from pathlib import Path
+
+from generator._internal.messages import _
+from generator._internal.model.finding import SetupError
+from generator._internal.model.manifest import NAME as MANIFEST
+from generator._internal.model.manifest import Manifest, ManifestError, read_manifest, sound_manifest
+from generator._internal.publish.mirrors.bucket_client import Bucket, put_object, staged_key
+from generator._internal.publish.mirrors.bucket_objects import Headers, Object, is_put_packed
+from generator._internal.publish.releases.precompress import gzip_copy
+
+_THREADS = 8
+
+
+@dataclass(frozen=True, slots=True)
+class StagingUploader:
+    """Stages villages in the bucket at ``address`` ("s3://name/prefix"); can be sent to workers.
+
+    Each object is stored under its digest until ``mirror`` copies it to its key. ``passing`` matches the
+    pages that show persons for some days only: these are never staged.
+    """
+
+    address: str
+    endpoint: str
+    passing: str
+
+    def __call__(self, site: Path, slug: str) -> int:
+        """Stage the files that differ from the village's manifest in the bucket; return how many.
+
+        Raises SetupError where the bucket cannot be written to, and where a file is not as its manifest says.
+        """
+        bucket = _bucket_at(self.address, self.endpoint)
+        headers, path = Headers.of(self.passing), f"{slug}/{MANIFEST}"
+        try:
+            content = (site / path).read_bytes()
+            digests = read_manifest(content).files
+        except (OSError, ManifestError) as error:
+            raise SetupError(_("没有生成好的网站，请先运行 cunwu build"), file=path) from error
+        published = bucket.read(path)
+        if published == content:
+            return 0
+        published_files = (sound_manifest(published) or Manifest({})).files
+        new = {key: digest for key, digest in digests.items() if published_files.get(key) != digest}
+        new[path] = hashlib.sha256(content).hexdigest()
+        uncompressed = (
+            Object(key, site / key, digest, headers.kind(key), headers.caching(key), is_packed=False)
+            for key, digest in new.items()
+        )
+        uploads = [upload for upload in uncompressed if not upload.is_passing]
+        with ThreadPoolExecutor(_THREADS) as pool:
+            try:
+                return sum(1 for _size in pool.map(lambda upload: _stage_object(bucket, upload), uploads))
+            except SetupError:
+                pool.shutdown(cancel_futures=True)
+                raise
+
+
+@cache
+def _bucket_at(address: str, endpoint: str) -> Bucket:
+    """Return the bucket, once per process: creating a client costs more than listing a village's files."""
+    return Bucket(address, endpoint)
+
+
+def _stage_object(bucket: Bucket, uncompressed: Object) -> int:
+    content = uncompressed.content()
+    packed = gzip_copy(uncompressed.key, content) if is_put_packed(uncompressed.key) else None
+    upload = uncompressed if packed is None else replace(uncompressed, is_packed=True)
+    return put_object(bucket, upload, staged_key(upload), content if packed is None else packed)

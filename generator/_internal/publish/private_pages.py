@@ -1,0 +1,80 @@
+"""Finds the files of a site that come from lists of persons, which are in no public history."""
+
+from __future__ import annotations
+
+import hashlib
+import json
+import re
+from collections.abc import Callable, Collection, Iterator, Sequence
+from pathlib import Path
+from typing import Any
+
+from generator._internal.model.site import file_name
+from generator._internal.publish.releases.precompress import original_of
+from generator._internal.publish.releases.release_folders import files_below
+from generator._internal.publish.server.web_server import PASSING_ROBOTS, temporary_pages_pattern
+
+Read = Callable[[str], bytes]
+_PACKAGE, _HOME = "datapackage.json", "index.html"
+
+
+def is_list_file(path: str, lists: Collection[str]) -> bool:
+    """Return whether a file of a site shows or describes a list; ``lists`` are the items that are lists."""
+    *folders, name = path.split("/")
+    if set(folders) & set(lists):
+        return True
+    return folders[1:] == ["data"] and _list_name_pattern(lists).match(name) is not None
+
+
+def _list_name_pattern(lists: Collection[str]) -> re.Pattern[str]:
+    """Return a pattern for the file names of lists: the item's name, then a period."""
+    items = "|".join(re.escape(file_name(item, "")[:-1]) for item in sorted(lists))
+    return re.compile(rf"(?:{items})-[0-9]")
+
+
+def files_with_persons(site: Path, lists: Sequence[str]) -> Iterator[Path]:
+    """Yield the files of a site that show persons for some days only: pages, their data, and packed copies.
+
+    ``lists`` are the items that are lists.
+    """
+    pattern = re.compile(temporary_pages_pattern(lists, [r"[^/]+"]))
+    paths = [path for path in files_below(site) if pattern.search(f"/{path}")]
+    all_paths, on_display = frozenset(paths), set[str]()
+    for path in paths:
+        folders = path.split("/")
+        is_page = folders[-1] == _HOME and folders[-3] in lists
+        if is_page and PASSING_ROBOTS.encode() in (site / path).read_bytes():
+            on_display |= {path, f"{folders[-4]}/data/{file_name(folders[-3], folders[-2])}"}
+    for path in paths:
+        original = original_of(path, all_paths) or path
+        stem = original.rpartition(".")[0]
+        if {original, stem, re.sub("-[0-9]+$", "", stem)} & on_display:  # a document's parts are numbered
+            yield site / path
+
+
+def differs_by_lists(path: str, lists: Collection[str], published: Read, anew: Read) -> bool:
+    """Return whether two versions of a file differ only in what they say about lists.
+
+    A village's Data Package names the lists' files, and its home page shows the package's digest. Everything
+    else must be equal.
+    """
+    slug, _slash, name = path.partition("/")
+    if name == f"data/{_PACKAGE}":
+        return bool(_without_lists(published(path), lists) == _without_lists(anew(path), lists))
+    package = f"{slug}/data/{_PACKAGE}"
+    if name != _HOME:
+        return False
+    try:
+        old_digest, new_digest = (hashlib.sha256(read(package)).hexdigest() for read in (published, anew))
+    except OSError:
+        return False  # the portal and the county's pages have no package of their own
+    home = published(path).replace(old_digest.encode(), new_digest.encode())
+    return home.replace(f'"{old_digest[:8]}"'.encode(), f'"{new_digest[:8]}"'.encode()) == anew(path)
+
+
+def _without_lists(package: bytes, lists: Collection[str]) -> Any:
+    descriptor, names = json.loads(package), _list_name_pattern(lists)
+    descriptor["resources"] = [
+        entry for entry in descriptor["resources"] if names.match(entry["name"]) is None
+    ]
+    return descriptor

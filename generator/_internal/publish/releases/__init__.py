@@ -1,0 +1,1 @@
+"""Plans, stages and serves a release, and takes one back."""

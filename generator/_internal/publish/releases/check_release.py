@@ -1,0 +1,126 @@
+"""Checks the new files of a staged release against their manifests, scans them, and compresses them."""
+
+from __future__ import annotations
+
+import hashlib
+from collections.abc import Callable, Container, Iterable, Iterator, Mapping
+from dataclasses import dataclass
+from functools import partial
+from operator import call
+from pathlib import Path
+
+from generator._internal.model.finding import Finding, Place
+from generator._internal.privacy.leaks import Leak
+from generator._internal.publish.releases.precompress import compress
+from generator._internal.publish.releases.release_folders import read_rules
+from generator._internal.publish.releases.stage_release import StagedRelease, names_in, part_at
+from generator._internal.publish.releases.village_trees import VillageTree
+from generator._internal.system.parallel_map import parallel_map
+
+# Scans some files of a folder for personal data; runs in worker processes where many villages are new.
+Scan = Callable[[Path, Container[str]], list[Leak]]
+
+
+@dataclass(frozen=True, slots=True)
+class ReleaseProblems:
+    """Why a release is refused: its findings and leaks. False when there are none."""
+
+    findings: tuple[Finding, ...] = ()
+    leaks: tuple[Leak, ...] = ()
+
+    def __bool__(self) -> bool:
+        return bool(self.findings or self.leaks)
+
+
+def inspect(staged: StagedRelease, scan: Scan, mark: str, *, packs: bool = False) -> ReleaseProblems:
+    """Return the problems of a staged release; new files are read from where they will be served.
+
+    Files that passed the privacy rules with the digest ``mark`` are not scanned again. With ``packs`` each
+    village that passes is compressed at once, while its files are still in the system's memory.
+    """
+    roots, before = staged.manifest.parts, staged.before
+    tasks = [(tree, roots[tree.about.part], before.get(tree.about.part)) for tree in staged.fresh]
+    # The scan knows every office's telephone, so each process gets it once and not with every village.
+    results = [*parallel_map(call, tasks, make_tool=partial(partial, _inspect_tree, scan, mark, packs))]
+    portal_files = staged.manifest.files
+    findings = [finding for result in results for finding in result.findings]
+    findings += _mismatches(
+        staged.folder, {path: portal_files[path] for path in portal_files if path not in staged.linked}
+    )
+    leaks = [leak for result in results for leak in result.leaks]
+    return ReleaseProblems(tuple(findings), (*leaks, *leaks_of_known(staged, scan, mark)))
+
+
+def leaks_of_known(staged: StagedRelease, scan: Scan, mark: str) -> Iterator[Leak]:
+    """Yield the leaks in the reused village trees and in the portal's files.
+
+    A tree that passes gets ``mark``, the digest of the privacy rules, in its metadata.
+    """
+    unscanned = [tree for tree in staged.known if not mark or tree.about.mark != mark]
+    for tree, leaks in zip(unscanned, parallel_map(partial(_leaks_of_tree, scan), unscanned), strict=True):
+        yield from leaks
+        if not leaks:
+            tree.knowing(mark=mark, lists=tree.about.lists, register=tree.about.register)
+    has_same_rules = bool(mark) and staged.former is not None and read_rules(staged.former) == mark
+    portal_files = staged.copied if has_same_rules else staged.copied | staged.linked
+    if portal_files:
+        yield from _errors(scan(staged.folder, portal_files))
+
+
+def precompress_release(staged: StagedRelease) -> int:
+    """Write the missing compressed copies; return how many had to be made."""
+    tasks = [(tree, staged.before.get(tree.about.part)) for tree in staged.fresh]
+    return sum(parallel_map(_compress_tree, tasks)) + precompress_portal(staged)
+
+
+def precompress_portal(staged: StagedRelease) -> int:
+    """Write the missing compressed copies of the files outside the villages; return how many."""
+    return compress(staged.folder, sorted(staged.copied | staged.linked), staged.former)
+
+
+def _inspect_tree(
+    scan: Scan, rules: str, packs: bool, task: tuple[VillageTree, str, VillageTree | None]
+) -> ReleaseProblems:
+    tree, root, former = task
+    part = tree.about.part
+    manifest = part_at(tree.files / part)
+    if manifest is None or manifest.root != root:
+        return ReleaseProblems((Finding.of("site-part-changed", Place(part)),))
+    # Where the former tree passed the same rules, only the files that differ are scanned.
+    scanned = names_in(former.files / part) if rules and former and former.about.mark == rules else {}
+    new = {path for path, digest in manifest.files.items() if scanned.get(path) != digest}
+    leaks = _errors(scan(tree.files, {part, *new}))
+    problems = ReleaseProblems(tuple(_mismatches(tree.files, manifest.files)), tuple(leaks))
+    if packs and not problems:
+        _compress_tree((tree, former))
+    return problems
+
+
+def _leaks_of_tree(scan: Scan, tree: VillageTree) -> list[Leak]:
+    return _errors(scan(tree.files, _paths_of(tree)))
+
+
+def _compress_tree(task: tuple[VillageTree, VillageTree | None]) -> int:
+    tree, former = task
+    return compress(tree.files, sorted(_paths_of(tree)), former.files if former is not None else None)
+
+
+def _errors(leaks: Iterable[Leak]) -> list[Leak]:
+    return [leak for leak in leaks if leak.is_error]
+
+
+def _mismatches(folder: Path, expected: Mapping[str, str]) -> Iterator[Finding]:
+    for path, digest in sorted(expected.items()):
+        try:
+            with open(f"{folder}/{path}", "rb", buffering=0) as file:  # noqa: PTH123 (a million files)
+                content = file.read()
+        except FileNotFoundError:
+            yield Finding.of("site-file-missing", Place(path))
+        else:
+            if hashlib.sha256(content).hexdigest() != digest:
+                yield Finding.of("site-file-changed", Place(path))
+
+
+def _paths_of(tree: VillageTree) -> set[str]:
+    """Return the files of a tree, less their compressed copies."""
+    return {tree.about.part, *names_in(tree.files / tree.about.part)}

@@ -1,0 +1,218 @@
+"""Decides which villages keep the pages that are served, because the built site would lose something."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable, Iterator, Mapping
+from dataclasses import dataclass, field
+from enum import Enum
+from functools import cached_property
+from pathlib import Path
+
+from generator._internal.config.county_config import CountyConfig
+from generator._internal.model.manifest import NAME as MANIFEST
+from generator._internal.model.manifest import UNBUILT, Manifest
+from generator._internal.model.publication_log import record_changes
+from generator._internal.model.shown_records import HELD, ShownVillage, read_aspects, read_shown
+from generator._internal.model.shown_records import NAME as SHOWN
+from generator._internal.publish.releases.rollback_hold import folder_of
+from generator._internal.publish.releases.stage_release import manifest_in, names_in
+from generator._internal.records.find_files import County
+from generator._internal.records.source_file import SEAL_SUFFIX
+
+_OWN_FILES = ("village.yaml", "township.yaml", "publications.csv")
+
+
+class KeepReason(Enum):
+    """Why the built site cannot replace a village's pages."""
+
+    GONE = "gone"
+    TAKEN = "taken"
+    RECORDS = "records"
+    UNBUILT = "unbuilt"
+    ROLLBACK = "rollback"
+
+
+@dataclass(frozen=True, slots=True)
+class KeptVillage:
+    """A village whose served pages stay; ``records`` are those whose pages would vanish.
+
+    ``folder`` holds the records that stay in the log as they are.
+    """
+
+    slug: str
+    folder: str
+    reason: KeepReason
+    records: tuple[str, ...] = ()
+
+    @property
+    def part(self) -> str:
+        """Return the path of the village's manifest."""
+        return f"{self.slug}/{MANIFEST}"
+
+
+@dataclass(frozen=True)
+class SiteChange:
+    """The ``built`` site in the folder ``site`` against the release ``served``.
+
+    ``logged`` are the records that the log states as public, ``records`` those on disk, each with its digest.
+    """
+
+    config: CountyConfig
+    county: County
+    site: Path
+    built: Manifest
+    served: Path | None
+    logged: Mapping[str, str]
+    records: Mapping[str, str]
+    _pages: dict[Path, frozenset[str]] = field(default_factory=dict)
+
+    @cached_property
+    def former(self) -> Manifest:
+        """Return the manifest that is served."""
+        return manifest_in(self.served)
+
+    @cached_property
+    def slugs(self) -> dict[str, str]:
+        """Return the slug of each of today's villages, by its folder."""
+        return {village.folder: village.slug for village in self.county.villages}
+
+    @cached_property
+    def changes(self) -> dict[str, list[str]]:
+        """Return the files that differ from the log, by their village's folder."""
+        by_folder: dict[str, list[str]] = {}
+        for path in record_changes(self.logged, self.records):
+            by_folder.setdefault(self.folder_of(path), []).append(path)
+        return by_folder
+
+    def folder_of(self, path: str) -> str:
+        """Return the folder of the village that owns the file which the log calls ``path``."""
+        return folder_of(path.removeprefix(self._base))
+
+    def losses(self) -> Iterator[KeptVillage]:
+        """Yield each village that was not built, or that would lose its address or a record's page."""
+        folders = {slug: folder for folder, slug in self.slugs.items()}
+        unbuilt = self.built.named(UNBUILT)
+        yield from (KeptVillage(slug, folders.get(slug, ""), KeepReason.UNBUILT) for slug in unbuilt)
+        for part, root in self.former.parts.items():
+            slug = part.rpartition("/")[0]
+            if self.served is None or self.built.parts.get(part) == root or slug in unbuilt:
+                continue
+            folder = self._served_folder(slug, folders.get(slug, ""))
+            if (heir := folders.get(slug, folder)) != folder and not self._has_moved(folder, heir):
+                yield KeptVillage(slug, folder, KeepReason.TAKEN)
+                continue
+            lost = self._pages_of(self.served, slug) - self.built_pages(slug)
+            if not lost:
+                continue
+            records = tuple(path for path in self._logged_by_folder.get(folder, ()) if _page_of(path) in lost)
+            if part not in self.built.parts:
+                yield KeptVillage(slug, folder, KeepReason.GONE)
+            elif unintended := tuple(path for path in records if not self._is_withdrawn(path)):
+                yield KeptVillage(slug, folder, KeepReason.RECORDS, unintended)
+
+    def newly_held(self, parts: Iterable[str]) -> Iterator[str]:
+        """Yield the records that are served whole and that an error holds back in the built ``parts``."""
+        for part in parts:
+            slug = part.rpartition("/")[0]
+            if self.former.parts.get(part) in (None, self.built.parts[part]):
+                continue
+            now = _shown_in(self.site, slug) or ShownVillage("")
+            held = [record for record, aspects in now.records.items() if _is_held(aspects)]
+            before = (_shown_in(self.served, slug) if held else None) or ShownVillage("")
+            yield from (
+                f"{slug}/{one}" for one in held if one in before.records and not _is_held(before.records[one])
+            )
+
+    def served_records(self, kept: Collection[KeptVillage]) -> dict[str, str]:
+        """Return the records as the release shows them: a change that gets no page is not logged."""
+        records, stay = dict(self.records), {village.folder for village in kept}
+        addresses = {village.slug for village in kept}
+        for folder, paths in self.changes.items():
+            for path in paths:
+                is_there = path in records or path in self.county.stand_ins
+                if (
+                    folder in stay
+                    or self.slugs.get(folder) in addresses
+                    or (is_there and not self._is_shown(path))
+                ):
+                    records.pop(path, None)
+                    records.update({path: self.logged[path]} if path in self.logged else {})
+        return records
+
+    def built_pages(self, slug: str) -> frozenset[str]:
+        """Return the pages two levels below a built village's home, as "finance/2026-03"."""
+        return self._pages_of(self.site, slug) if f"{slug}/{MANIFEST}" in self.built.parts else frozenset()
+
+    @cached_property
+    def _base(self) -> str:
+        return f"{self.config.shown(self.config.settings.content)}/"
+
+    @cached_property
+    def _logged_by_folder(self) -> dict[str, list[str]]:
+        by_folder: dict[str, list[str]] = {}
+        for path in sorted(self.logged):
+            by_folder.setdefault(self.folder_of(path), []).append(path)
+        return by_folder
+
+    def _pages_of(self, site: Path, slug: str) -> frozenset[str]:
+        manifest = site / slug / MANIFEST
+        if manifest not in self._pages:
+            # Only the two sites of one village are compared at a time.
+            if len(self._pages) > 1:
+                del self._pages[next(iter(self._pages))]
+            home, page = f"{slug}/", "/index.html"
+            paths = (path for path in names_in(manifest) if path.startswith(home) and path.endswith(page))
+            self._pages[manifest] = frozenset(path[len(home) : -len(page)] for path in paths)
+        return self._pages[manifest]
+
+    def _is_shown(self, path: str) -> bool:
+        """Return whether the built site shows the file ``path`` as it is on disk."""
+        if path in self.county.stand_ins:
+            return False
+        slug = self.slugs.get(self.folder_of(path))
+        if slug is None:
+            return False
+        return path.rpartition("/")[2] in _OWN_FILES or _page_of(path) in self.built_pages(slug)
+
+    def _served_folder(self, slug: str, today: str) -> str:
+        """Return the folder whose records the pages at ``slug`` show; the village may have moved since."""
+        if (shown := _shown_in(self.served, slug)) is not None:
+            return shown.folder.removeprefix(self._base)
+        # The site of an older program does not say.
+        named = (folder for folder in self._logged_by_folder if folder.endswith(f"/{slug}"))
+        return today if today in self._logged_by_folder else next(named, today)
+
+    def _has_moved(self, folder: str, heir: str) -> bool:
+        """Return whether the village of ``folder`` now lies in ``heir``, which is new to the log."""
+        return f"{self._base}{folder}/village.yaml" not in self.records and heir not in self._logged_by_folder
+
+    def _is_withdrawn(self, path: str) -> bool:
+        """Return whether a record was deleted on purpose: no unread file has taken its place."""
+        item, name = path.split("/")[-2:]
+        added = (other for paths in self.changes.values() for other in paths if other not in self.logged)
+        home = self.folder_of(path)
+        return path not in self.records and not any(
+            other.endswith(f"/{name}") or f"/{item}/" in other
+            for other in added
+            if self.folder_of(other).rpartition("/")[2] == home.rpartition("/")[2]
+            and not self._is_shown(other)
+        )
+
+
+def _shown_in(site: Path | None, slug: str) -> ShownVillage | None:
+    try:
+        return read_shown((site / slug / SHOWN).read_bytes()) if site is not None else None
+    except OSError:
+        return None
+
+
+def _is_held(aspects: str) -> bool:
+    return read_aspects(aspects).get("state") == HELD
+
+
+def _page_of(path: str) -> str:
+    """Return the address of a record's page below its village's home."""
+    item, name = f"/{path}".split("/")[-2:]
+    return (
+        f"{item}/{name.removesuffix(SEAL_SUFFIX) if name.endswith(SEAL_SUFFIX) else name.rpartition('.')[0]}"
+    )

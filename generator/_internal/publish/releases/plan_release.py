@@ -1,0 +1,188 @@
+"""Plans a release: the built site, with the served pages of the villages that must keep theirs."""
+
+from __future__ import annotations
+
+import shutil
+from collections.abc import Collection, Sequence
+from dataclasses import dataclass
+from datetime import date
+from pathlib import Path
+
+from generator._internal.history.public_versions import is_record, record_of
+from generator._internal.model.manifest import HELD, KEPT, Manifest
+from generator._internal.model.manifest import NAME as MANIFEST
+from generator._internal.model.publication_log import ROLLBACK
+from generator._internal.publish.display_periods import PublicationRegisters
+from generator._internal.publish.log_file import LogFile
+from generator._internal.publish.releases.kept_villages import KeepReason, KeptVillage, SiteChange
+from generator._internal.publish.releases.release_folders import (
+    RELEASES,
+    begin_release,
+    log_line_number,
+    remove_unfinished,
+)
+from generator._internal.publish.releases.rollback_hold import still_held
+from generator._internal.publish.releases.village_trees import TREES, link_tree, tree_in
+from generator._internal.publish.remove_expired_lists import withdraw
+
+_ASSETS = "assets/"
+
+
+@dataclass(frozen=True, slots=True)
+class ReleaseNotice:
+    """What a publication must say besides its counts.
+
+    ``kept`` villages keep their pages and ``lost`` ones could not. ``stand_ins`` are unreadable files whose
+    earlier version is used, ``withdrawn`` the published records that were deleted, ``hidden`` those that
+    an error holds back from now on. ``released`` villages leave a rollback; with ``ends_rollback`` all do.
+    """
+
+    kept: tuple[KeptVillage, ...] = ()
+    lost: tuple[KeptVillage, ...] = ()
+    stand_ins: tuple[str, ...] = ()
+    withdrawn: tuple[str, ...] = ()
+    ends_rollback: bool = False
+    released: tuple[str, ...] = ()
+    hidden: tuple[str, ...] = ()
+    # The slugs of those kept villages that have never been served.
+    absent: tuple[str, ...] = ()
+
+
+NO_NOTICE = ReleaseNotice()
+
+
+@dataclass(frozen=True, slots=True)
+class ReleasePlan:
+    """The manifest of a release and the records that it shows; ``carried`` files come from the served one."""
+
+    manifest: Manifest
+    records: dict[str, str]
+    carried: frozenset[str]
+    notice: ReleaseNotice
+
+
+def plan_release(
+    change: SiteChange,
+    target: Path,
+    log: LogFile,
+    registers: PublicationRegisters,
+    *,
+    day: date,
+    keeps_rollback: bool,
+    dropped: Collection[str] = (),
+) -> ReleasePlan:
+    """Return what to publish on ``day``; the villages ``dropped`` may lose pages.
+
+    Kept pages lose their expired lists. Nothing from before a purge is kept: it may hold the erased value.
+    """
+    line = log_line_number(change.served) if change.served is not None else 0
+    is_back = 0 < line <= len(log.entries) and log.entries[line - 1].kind == ROLLBACK
+    was_held = set(change.slugs if is_back else change.former.named(HELD))
+    may_keep = line > log.last_purge
+    held = still_held(change.config, target, was_held) if was_held and keeps_rollback and may_keep else set()
+    wanted = {village.slug: village for village in change.losses()}
+    for folder in sorted(held & change.slugs.keys()):
+        wanted[change.slugs[folder]] = KeptVillage(change.slugs[folder], folder, KeepReason.ROLLBACK)
+    kept: list[KeptVillage] = []
+    lost: list[KeptVillage] = []
+    for village in wanted.values():
+        is_dropped = village.slug in dropped
+        (kept if may_keep and not is_dropped else lost).append(village)
+    # A village that was not built has no pages but its old ones, in the built site too.
+    left_out = [*kept, *(village for village in lost if village.reason is KeepReason.UNBUILT)]
+    parts = dict(change.built.parts)
+    for village in left_out:
+        parts.pop(village.part, None)
+        # A village stands at one address only: its new slug waits.
+        parts.pop(f"{change.slugs.get(village.folder)}/{MANIFEST}", None)
+    # Pages that a rollback put back remain so, for whatever reason they stay.
+    back = [village.folder for village in kept if is_back or village.folder in was_held]
+    kept_parts = _kept_parts(change, target, kept, day, registers)
+    parts |= kept_parts
+    files, carried = _portal_files(change, kept, is_back=bool(back))
+    records = change.served_records(left_out)
+    notice = ReleaseNotice(
+        kept=tuple(kept),
+        lost=tuple(village for village in lost if village.part in change.former.parts),
+        stand_ins=change.county.stand_ins,
+        withdrawn=tuple(_withdrawn(change, records)),
+        hidden=tuple(change.newly_held(part for part in parts if part not in kept_parts)),
+        absent=tuple(village.slug for village in kept if village.part not in kept_parts),
+        ends_rollback=bool(was_held) and not back,
+        released=tuple(
+            slug
+            for folder, slug in change.slugs.items()
+            if folder in was_held and parts.get(part := f"{slug}/{MANIFEST}") != change.former.parts.get(part)
+            if folder not in held and folder in change.changes
+        ),
+    )
+    return ReleasePlan(
+        Manifest(files, parts, {**change.built.facts, **_facts(notice, back)}),
+        records,
+        carried.union(kept_parts),
+        notice,
+    )
+
+
+def _facts(notice: ReleaseNotice, held: Sequence[str]) -> dict[str, str]:
+    """Return what the manifest says of the pages that do not come from its commit."""
+    kept = [village.slug for village in notice.kept if village.reason is not KeepReason.ROLLBACK]
+    named = {HELD: held, KEPT: [*kept, *notice.stand_ins]}
+    return {fact: "\n".join(sorted(names)) for fact, names in named.items() if names}
+
+
+def _kept_parts(
+    change: SiteChange, target: Path, kept: Sequence[KeptVillage], day: date, registers: PublicationRegisters
+) -> dict[str, str]:
+    """Return the manifest roots of the served trees of ``kept``, less the lists expired on ``day``."""
+    served = change.served
+    trees = [tree for village in kept if served is not None and (tree := tree_in(served, village.part))]
+    if not trees:
+        return {}
+    for place in (RELEASES, TREES):
+        remove_unfinished(target / place)
+    draft = begin_release(target, "kept")
+    try:
+        for tree in trees:
+            link_tree(draft, tree)
+        parts = {tree.about.part: change.former.parts[tree.about.part] for tree in trees}
+        (draft / MANIFEST).write_bytes(Manifest({}, parts).content())
+        return dict(withdraw(target, draft, day, registers).manifest.parts)
+    finally:
+        shutil.rmtree(draft)
+
+
+def _portal_files(
+    change: SiteChange, kept: Sequence[KeptVillage], *, is_back: bool
+) -> tuple[dict[str, str], frozenset[str]]:
+    """Return the files outside the villages, and those of them that come from the served release.
+
+    Kept pages need the styles and scripts that they name. The portal's search, feeds and downloads quote the
+    villages, so they stay back as long as one village does; its links stay while an address is in doubt.
+    """
+    built, former = change.built.files, change.former.files
+    if is_back or any(village.reason in (KeepReason.GONE, KeepReason.TAKEN) for village in kept):
+        return {path: built[path] for path in built if path.startswith(_ASSETS)} | former, frozenset(former)
+    carried = {
+        path: former[path] for path in former if kept and path.startswith(_ASSETS) and path not in built
+    }
+    return built | carried, frozenset(carried)
+
+
+def _withdrawn(change: SiteChange, records: Collection[str]) -> list[str]:
+    """Return the published records that leave the site, not those renamed or moved with their village."""
+    paths = [path for paths in change.changes.values() for path in paths if is_record(path)]
+    gone = [path for path in paths if path in change.logged and path not in records]
+    new = [path for path in paths if gone and path in records and path not in change.logged]
+    arrived = {(change.folder_of(path), change.records[path]) for path in new}
+    # A village that gets another folder may be edited on the way.
+    of_new_folders = (path for path in new if f"{path.rsplit('/', 2)[0]}/village.yaml" not in change.logged)
+    carried = {record_of(path) for path in of_new_folders}
+
+    def has_moved(path: str) -> bool:
+        folder = change.folder_of(path)
+        if folder in change.slugs:
+            return (folder, change.logged[path]) in arrived
+        return record_of(path) in carried
+
+    return sorted(path for path in gone if not has_moved(path))

@@ -1,0 +1,416 @@
+"""Publishes a site: checks it, logs it and switches to it, or changes nothing."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
+from contextlib import suppress
+from dataclasses import dataclass, replace
+from datetime import date, datetime
+from functools import partial
+from pathlib import Path
+
+from generator._internal.config.county_config import CountyConfig
+from generator._internal.git.proved_authors import Push
+from generator._internal.git.queries import uncommitted_paths
+from generator._internal.git.repository_health import require_git
+from generator._internal.git.ssh_signatures import Signer
+from generator._internal.history.county_erasures import (
+    REDONE,
+    county_erasures,
+    purged_lists,
+    stale_lists_problem,
+)
+from generator._internal.messages import _
+from generator._internal.model.finding import Finding, Place, SetupError
+from generator._internal.model.manifest import HELD, KEPT, Manifest
+from generator._internal.model.manifest import NAME as MANIFEST
+from generator._internal.model.period import read_stem
+from generator._internal.model.publication_log import NAME as LOG
+from generator._internal.model.publication_log import LogEntry, state_after
+from generator._internal.model.village import Village
+from generator._internal.publish.display_periods import PublicationRegisters, lists_on_display
+from generator._internal.publish.last_days import link_last_days
+from generator._internal.publish.log_file import LogFile, open_logbook, purge_lines
+from generator._internal.publish.releases.check_release import (
+    ReleaseProblems,
+    Scan,
+    inspect,
+    precompress_portal,
+)
+from generator._internal.publish.releases.kept_villages import SiteChange
+from generator._internal.publish.releases.plan_release import NO_NOTICE, ReleaseNotice, plan_release
+from generator._internal.publish.releases.record_hashes import (
+    committed_tree,
+    hashes_from_log,
+    record_hashes,
+    save_logged_tree,
+)
+from generator._internal.publish.releases.release_folders import (
+    KEEP,
+    LOCK,
+    activate,
+    current_release,
+    name_of,
+    open_target,
+    prepare_symlink,
+    remove_older,
+)
+from generator._internal.publish.releases.release_sources import (
+    logged_manifest,
+    require_replaced_versions,
+    site_comparison,
+    source_at,
+)
+from generator._internal.publish.releases.rollback_hold import has_other_config
+from generator._internal.publish.releases.shown_changes import with_shown_changes
+from generator._internal.publish.releases.stage_release import (
+    ReleaseDiff,
+    StagedRelease,
+    change_between,
+    manifest_in,
+    part_at,
+    place_staged,
+    stage,
+)
+from generator._internal.publish.releases.village_trees import (
+    TREES,
+    VillageTree,
+    garbage_collect,
+    read_tree,
+    tree_in,
+    tree_reader,
+)
+from generator._internal.publish.remove_expired_lists import expired_lists, withdraw
+from generator._internal.publish.server.web_server import passing_lists
+from generator._internal.records.find_files import County, walk_county
+from generator._internal.system.file_lock import file_lock
+from generator._internal.system.parallel_map import parallel_map
+from generator._internal.system.verbose import tell_step
+
+
+@dataclass(frozen=True, slots=True)
+class PublishOptions:
+    """How a site is published.
+
+    ``signer`` signs the new log line, and the time stamp authority at the address ``authority`` stamps it.
+    ``rules`` is the digest of the rules by which ``scan`` finds personal data: files that passed the same
+    rules are not scanned again, unless it is "". ``day`` is today, and decides which lists have expired.
+    ``keep`` releases stay for rollbacks. ``is_whole`` reuses nothing of earlier releases. With
+    ``only_changes`` a site that equals the served one is not published. ``waiting`` is called with the
+    process id of a publisher that holds the lock. ``county`` saves reading the villages again. ``pushes`` say
+    which account brought which commits. The villages ``dropped`` (slugs) may lose published pages.
+    ``outdated`` returns the folders that were built from other records than today's, None if it cannot tell.
+    """
+
+    scan: Scan
+    day: date
+    rules: str = ""
+    signer: Signer | None = None
+    authority: str = ""
+    keep: int = KEEP
+    is_whole: bool = False
+    only_changes: bool = False
+    waiting: Callable[[str], None] = lambda process: None
+    county: County | None = None
+    pushes: Sequence[Push] = ()
+    dropped: tuple[str, ...] = ()
+    outdated: Callable[[SiteChange], list[str] | None] = lambda change: None
+
+
+@dataclass(frozen=True, slots=True)
+class PublishResult:
+    """A finished publication: its log line, what changed, and the folder of the release.
+
+    ``signer`` names who signed the line, "" if unsigned. ``unstamped`` says why a requested time stamp is
+    missing. ``is_early`` is true where the previous log line has a later time.
+    """
+
+    entry: LogEntry
+    change: ReleaseDiff
+    folder: Path
+    signer: str = ""
+    unstamped: str = ""
+    is_early: bool = False
+    notice: ReleaseNotice = NO_NOTICE
+
+    @property
+    def number(self) -> int:
+        """Return the number of the release's log line."""
+        return self.entry.number
+
+
+@dataclass(frozen=True, slots=True)
+class UnchangedSite:
+    """The release in ``folder``, logged in line ``number``, which is still served.
+
+    ``is_held`` is true after a rollback, while neither records nor settings have changed.
+    """
+
+    folder: Path
+    number: int
+    is_held: bool = False
+    notice: ReleaseNotice = NO_NOTICE
+
+
+def publish_site(
+    config: CountyConfig, site: Path, target: Path, moment: datetime, terms: PublishOptions
+) -> PublishResult | UnchangedSite | ReleaseProblems:
+    """Publish ``site`` below ``target`` and append to the log in the county's root.
+
+    The checks read the staged copy, which is the one that will be served. Raises SetupError for a broken log,
+    a foreign target or a key that does not sign, and OSError for a full or read-only disk; the served site
+    then stays as it was.
+    """
+    if problems := missing_signer(config, terms):
+        return problems
+    require_git(config.root, config.settings.content)
+    manifest = built_manifest(site)
+    open_target(target)
+    with file_lock(target / LOCK, terms.waiting):
+        tell_step(_("比较记录和公开日志"))
+        served = current_release(target)
+        stored_log = open_logbook(config.root, served)
+        log = with_erasures(config, stored_log, moment, manifest, served, terms.pushes)
+        git_tree = committed_tree(config.settings.content)
+        if not git_tree and (problems := uncommitted_records(config)):
+            return problems
+        records = _records(config, target, log, manifest, moment, "" if terms.is_whole else git_tree)
+        county = terms.county or walk_county(config)
+        change = SiteChange(config, county, site, manifest, served, state_after(log.entries), records)
+        if problems := outdated_site(change, terms.outdated(change)):
+            return problems
+        registers = PublicationRegisters(config, log.records, county)
+        plan = plan_release(
+            change,
+            target,
+            log,
+            registers,
+            day=terms.day,
+            keeps_rollback=terms.only_changes,
+            dropped=terms.dropped,
+        )
+        entry = log.entry_for(plan.manifest, plan.records, moment)
+        require_due_lists(registers, county.villages, entry.as_of, terms.day)
+        may_repeat = terms.only_changes and log == stored_log and not _needs_line(config, log, entry)
+        # A code host starts with an empty target each time: only the log says whether anything changed.
+        is_empty = may_repeat and change.served is None
+        logged = logged_manifest(config, plan.manifest, log.entries[-1]) if is_empty else None
+        line = log.entries[-1] if logged else entry
+        name = name_of(line.number, line.site)
+        tell_step(_("复制有变化的文件"))
+        with stage(
+            site, logged or plan.manifest, target, name, is_whole=terms.is_whole, carried=plan.carried
+        ) as staged:
+            tell_step(_("核对网页，查个人信息"))
+            if problems := inspect(staged, terms.scan, terms.rules, packs=True):
+                return problems
+            if problems := note_lists(staged, config, county, entry.as_of, terms.day, terms.rules):
+                return problems
+            result: PublishResult | UnchangedSite
+            if may_repeat and staged.former is not None and _is_served(staged):
+                log.write(config.root)
+                result = UnchangedSite(staged.former, len(log.entries))
+            elif logged:
+                tell_step(_("记入公开日志，切换"))
+                precompress_portal(staged)
+                result = UnchangedSite(_switch_to(config, staged, log, entry.as_of, terms)[0], line.number)
+            else:
+                precompress_portal(staged)
+                result = activate_release(config, staged, log, entry, terms, stored_log.is_ahead_of(moment))
+                log = log.with_lines([result.entry])
+        if git_tree and plan.records == records:
+            with suppress(OSError):  # the site is served; without the note all records are read next time
+                save_logged_tree(config, target, log, git_tree, moment)
+        prune_releases(target, log, terms, registers, tree_reader(staged.known))
+        return replace(result, notice=plan.notice)
+
+
+def missing_signer(config: CountyConfig, terms: PublishOptions) -> ReleaseProblems:
+    """Return a finding where the county requires a signed log and no signer is given."""
+    is_missing = config.settings.requires_signatures and terms.signer is None
+    return ReleaseProblems((Finding.of("log-unsigned", Place(LOG)),) if is_missing else ())
+
+
+def _records(
+    config: CountyConfig, target: Path, log: LogFile, manifest: Manifest, moment: datetime, git_tree: str
+) -> Mapping[str, str]:
+    """Return the digest of every public record; raises SetupError if the site lacks corrections."""
+    records = hashes_from_log(config, target, log, git_tree, moment) if git_tree else None
+    if records is None:
+        records = record_hashes(config)
+    served = manifest_in(current_release(target))
+    require_replaced_versions(config, manifest, served, log.entries, records)
+    return records
+
+
+def _needs_line(config: CountyConfig, log: LogFile, entry: LogEntry) -> bool:
+    """Return whether ``entry`` must be logged even if no page changed."""
+    newest = log.digest_of(len(log.entries)).encode()
+    is_unsigned = config.settings.requires_signatures and newest not in log.signatures
+    return not log.entries or bool(entry.changes) or is_unsigned
+
+
+def _is_served(staged: StagedRelease) -> bool:
+    """Return whether the staged release equals the served one."""
+    served, new = manifest_in(staged.former), staged.manifest
+    is_same = (served.files, served.parts) == (new.files, new.parts)
+    return is_same and all(served.named(fact) == new.named(fact) for fact in (KEPT, HELD))
+
+
+def activate_release(
+    config: CountyConfig,
+    staged: StagedRelease,
+    book: LogFile,
+    entry: LogEntry,
+    terms: PublishOptions,
+    is_early: bool = False,
+) -> PublishResult:
+    """Sign, stamp and log ``entry``, then switch to the staged release."""
+    entry = with_shown_changes(config, staged, book.entries, entry, terms.pushes)
+    book, unstamped = book.with_lines([entry]).signed(entry, terms.signer).stamped(entry, terms.authority)
+    folder, change = _switch_to(config, staged, book, entry.as_of, terms)
+    signer = terms.signer.name if terms.signer is not None else ""
+    return PublishResult(entry, change, folder, signer, unstamped, is_early)
+
+
+def _switch_to(
+    config: CountyConfig, staged: StagedRelease, book: LogFile, as_of: date, terms: PublishOptions
+) -> tuple[Path, ReleaseDiff]:
+    """Serve the staged release, which the last line of ``book`` logs; return its folder and changes."""
+    served = current_release(staged.target)
+    book.write(staged.folder)
+    folder = place_staged(staged, terms.rules)
+    # The lists of a new tree were noted after staging, so its metadata is read back.
+    trees = [*staged.known, *filter(None, (tree_in(folder, tree.about.part) for tree in staged.fresh))]
+    link_last_days(folder, trees, as_of, None if terms.is_whole else staged.former)
+    link = prepare_symlink(staged.target, folder)
+    change = change_between(served, folder, trees)
+    # Write the log first: a release served without its line could never be proved. The switch is one rename.
+    book.write(config.root)
+    activate(staged.target, link)
+    return folder, change
+
+
+def prune_releases(
+    target: Path,
+    book: LogFile,
+    terms: PublishOptions,
+    registers: PublicationRegisters,
+    read: Callable[[Path], VillageTree | None] = read_tree,
+) -> None:
+    """Remove old releases, and remove expired lists from the releases that stay.
+
+    No release from before a purge stays. ``read`` reads a village tree.
+    """
+    served = current_release(target)
+    releases = remove_older(target, terms.keep, book.last_purge, site_comparison(registers.config))
+    # The releases share nearly all their trees, so each tree is asked once before any release is walked.
+    trees = filter(None, map(read, (target / TREES).glob("[!.]*")))
+    if any(expired_lists(tree, terms.day, registers) for tree in trees):
+        for folder in releases:
+            if folder != served:
+                withdraw(target, folder, terms.day, registers, read)
+    garbage_collect(target)
+
+
+def built_manifest(site: Path) -> Manifest:
+    """Return the manifest of the built ``site``; raises SetupError where there is none."""
+    manifest = part_at(site / MANIFEST)
+    if manifest is None:
+        raise SetupError(_("没有生成好的网站，请先运行 cunwu build"), file=f"{site.name}/{MANIFEST}")
+    if not {"as_of", "engine"} <= set(manifest.facts):
+        raise SetupError(_("清单不完整，请重新运行 cunwu build"), file=MANIFEST)
+    return manifest
+
+
+def uncommitted_records(config: CountyConfig) -> ReleaseProblems:
+    """Return a finding for each uncommitted record: the history could not prove it later."""
+    content = config.settings.content
+    paths = uncommitted_paths(content, config.shown(content))
+    return ReleaseProblems(tuple(Finding.of("record-loose", Place(path)) for path in paths))
+
+
+def require_due_lists(
+    registers: PublicationRegisters, villages: Iterable[Village], built_for: date, today: date
+) -> None:
+    """Raise SetupError where a site that was built for another day lacks a list that is on display today."""
+    config = registers.config
+    for village in villages if built_for != today and not config.settings.is_demo else ():
+        for (name, stem), (first, last) in registers.spans(village.slug, today).items():
+            item = config.catalogue.governing(name, read_stem(stem)[0])
+            if item is not None and item.is_private and today <= last and not first <= built_for <= last:
+                message = _(
+                    "没有发布：网站是按 {day} 生成的，缺少{village}今天正在公示的名单。"
+                    "请不加 --as-of 重新运行 cunwu build"
+                )
+                raise SetupError(message.format(day=built_for, village=village.name))
+
+
+def outdated_site(change: SiteChange, folders: Sequence[str] | None) -> ReleaseProblems:
+    """Return a finding where the site was built from other records or settings than the log would name.
+
+    ``folders`` are the outdated villages, None where they are unknown.
+    """
+    config, commit = change.config, change.built.facts.get("commit", "")
+    if folders is None:
+        # Another machine built the site, and only its commit says from what.
+        is_outdated = bool(commit) and source_at(config, commit) != source_at(config)
+    else:
+        is_outdated = bool(commit) and has_other_config(config, commit)
+    shown = config.shown(config.settings.content)
+    places = [f"{shown}/{folder}" for folder in folders or ()] or [MANIFEST] * is_outdated
+    return ReleaseProblems(tuple(Finding.of("site-outdated", Place(place)) for place in places))
+
+
+def with_erasures(
+    config: CountyConfig,
+    book: LogFile,
+    moment: datetime,
+    manifest: Manifest,
+    served: Path | None,
+    pushes: Sequence[Push],
+) -> LogFile:
+    """Return ``book`` with the lines of new erasures; raises SetupError if the lists here predate one."""
+    _require_purged_lists(config, book)
+    private, commit = config.settings.lists_folder, manifest_in(served).facts.get("commit", "")
+    return book.with_lines(purge_lines(config.root, book, moment, manifest, private, commit, pushes))
+
+
+def _require_purged_lists(config: CountyConfig, book: LogFile) -> None:
+    private = config.settings.lists_folder
+    if private is None or not book.last_purge:
+        return
+    top = purged_lists(config.root, private)
+    redone = (top / REDONE).read_bytes() if top is not None and (top / REDONE).is_file() else b""
+    held = {note.digest for note in county_erasures(config.root, private)}
+    if (problem := stale_lists_problem(book.entries, held, redone)) and any(private.rglob("*.csv")):
+        raise SetupError(_("没有发布：{problem}").format(problem=problem))
+
+
+def note_lists(
+    staged: StagedRelease, config: CountyConfig, county: County, as_of: date, today: date, rules: str
+) -> ReleaseProblems:
+    """Note each new tree's lists and privacy ``rules``; return a finding for each page of an expired list.
+
+    Reused trees count too. Such a page was built before its list's last day, so the site must be built again.
+    """
+    note = partial(_noted, passing_lists(config), as_of, rules)
+    fresh = parallel_map(note, staged.fresh, make_tool=partial(PublicationRegisters, config, county=county))
+    all_lists = [displayed for tree in (*fresh, *staged.known) for displayed in tree.about.lists]
+    return ReleaseProblems(
+        tuple(
+            Finding.of("list-over", Place(path), day=displayed.end)
+            for displayed in all_lists
+            if displayed.is_over(today, None)
+            for path in displayed.paths
+            if path.endswith(".html")
+        )
+    )
+
+
+def _noted(
+    items: Collection[str], as_of: date, rules: str, registers: PublicationRegisters, tree: VillageTree
+) -> VillageTree:
+    lists = lists_on_display(tree, items, as_of, registers)
+    register = registers.digest(tree.about.part.rpartition("/")[0])
+    return tree.knowing(mark=rules, lists=lists, register=register)

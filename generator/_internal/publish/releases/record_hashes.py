@@ -1,0 +1,114 @@
+"""The SHA-256 of every public record file: from the log where git says that the file has not changed."""
+
+from __future__ import annotations
+
+import hashlib
+import json
+import os
+from collections.abc import Iterator
+from datetime import datetime
+from pathlib import Path
+
+from generator._internal.config.county_config import CountyConfig
+from generator._internal.git.run_git import feed_git, git_output, run_git
+from generator._internal.model.publication_log import CHINA, state_after
+from generator._internal.publish.log_file import LogFile
+from generator._internal.publish.releases.release_folders import RELEASES
+from generator._internal.system.atomic_write import write_atomic
+
+# Below the target: which git tree of the records the log described at which line.
+_LOGGED_TREE = f"{RELEASES}/.records"
+
+
+def record_hashes(config: CountyConfig, moment: datetime | None = None) -> dict[str, str]:
+    """Read every public record file and return its SHA-256, by the path that findings show.
+
+    ``moment`` has no effect; existing programs pass it.
+    """
+    return hashes_below(config.settings.content, config.shown(config.settings.content))
+
+
+def hashes_below(content: Path, shown: str) -> dict[str, str]:
+    """Return the SHA-256 of every record file in the folder ``content``, which the log calls ``shown``."""
+    return {f"{shown}/{path}": _sha256(content / path) for path in sorted(_files(str(content), ""))}
+
+
+def committed_tree(content: Path) -> str:
+    """Return git's tree id of the folder ``content`` if it stands for every record file there, else "".
+
+    It does not where a file is uncommitted or ignored, is a link or a submodule, or is hidden from
+    ``git status`` by assume-unchanged or skip-worktree.
+    """
+    tree = git_output(content, "rev-parse", "--verify", "--quiet", "HEAD:./")
+    if not tree:
+        return ""
+    options = ("--porcelain", "-z", "--no-renames", "--untracked-files=all", "--ignored")
+    for entry in run_git(content, "status", *options, "--", ".").split(b"\0")[:-1]:
+        if not (entry.startswith(b"!!") and entry.rpartition(b"/")[2].startswith(b".")):
+            return ""
+    index = b"\0" + run_git(content, "ls-files", "-z", "-v", "--stage")
+    return tree if index.count(b"\0H 100") == index.count(b"\0") - 1 else ""
+
+
+def hashes_from_log(
+    config: CountyConfig, target: Path, log: LogFile, tree: str, moment: datetime
+) -> dict[str, str] | None:
+    """Return what ``record_hashes`` would, reading only the files that changed since the last publication.
+
+    ``tree`` comes from ``committed_tree``. Returns None where all files must be read.
+    """
+    try:
+        number, logged_tree, key = json.loads((target / _LOGGED_TREE).read_bytes())
+        if not 0 < number <= len(log.entries) or key != _key(config, log, number, logged_tree, moment):
+            return None
+    except (OSError, ValueError, TypeError):
+        return None
+    content = config.settings.content
+    # In a subfolder git would compare only the paths below that subfolder's name: ":/" asks for all.
+    diff = feed_git(
+        content, "diff-tree", "-r", "-z", "--name-only", "--no-renames", logged_tree, tree, "--", ":/"
+    )
+    if diff.returncode:
+        return None
+    shown, hashes = config.shown(content), state_after(log.entries[:number])
+    for path in os.fsdecode(diff.stdout).split("\0")[:-1]:
+        if "/." not in f"/{path}" and (content / path).is_file():
+            hashes[f"{shown}/{path}"] = _sha256(content / path)
+        else:
+            hashes.pop(f"{shown}/{path}", None)
+    return hashes
+
+
+def save_logged_tree(config: CountyConfig, target: Path, log: LogFile, tree: str, moment: datetime) -> None:
+    """Note below ``target`` that ``log``, up to its last line, describes the records in the git ``tree``."""
+    number = len(log.entries)
+    note = [number, tree, _key(config, log, number, tree, moment)]
+    write_atomic(target / _LOGGED_TREE, json.dumps(note).encode())
+
+
+def _key(config: CountyConfig, log: LogFile, number: int, tree: str, moment: datetime) -> str:
+    """Return a digest that ties the note to one log, one working copy and one day.
+
+    Two checkouts of one tree can differ in their line endings, so every file is read once a day.
+    """
+    content = config.settings.content
+    day = moment.astimezone(CHINA).date()
+    facts = (log.digest_of(number), tree, config.root, content, content.stat().st_ino, day)
+    return hashlib.sha256(ascii(facts).encode()).hexdigest()
+
+
+def _sha256(path: Path) -> str:
+    return hashlib.sha256(path.read_bytes()).hexdigest()
+
+
+def _files(top: str, below: str) -> Iterator[str]:
+    """Yield the files below ``top`` that are not hidden."""
+    with os.scandir(f"{top}/{below}") as inside:
+        for entry in inside:
+            if entry.name.startswith("."):
+                continue
+            path = f"{below}{entry.name}"
+            if entry.is_dir(follow_symlinks=False):
+                yield from _files(top, f"{path}/")
+            elif entry.is_file():
+                yield path

@@ -1,0 +1,180 @@
+"""The folders below a target: each release is written whole, then served by switching one link."""
+
+from __future__ import annotations
+
+import os
+import re
+import shutil
+from collections.abc import Callable, Container, Iterator
+from pathlib import Path
+
+from generator._internal.messages import _
+from generator._internal.model.finding import SetupError
+
+# A web server's root is this link; it points to one of the folders beside it.
+CURRENT = "current"
+RELEASES = "releases"
+# How many releases stay for rollbacks, including the served one.
+KEEP = 5
+PART = ".part-"
+# Beside the files of a release: until when a web server may show which list of persons.
+LAST_DAYS = ".until"
+# Held during a publication or a rollback.
+LOCK = ".lock"
+_MARKER_FILE = ".cunwu-releases"
+_NAME = re.compile(r"(?P<number>[0-9]{6,})-[0-9a-f]{12}")
+
+
+def require_target(target: Path) -> None:
+    """Raise SetupError when ``target`` holds something that was not put there by a release."""
+    if target.exists() and not target.is_dir():
+        raise SetupError(_("{folder} 不是文件夹").format(folder=target))
+    if target.is_dir() and any(target.iterdir()) and not (target / _MARKER_FILE).is_file():
+        raise SetupError(
+            _("{folder} 里有别的东西。请给一个空文件夹，或以前用 cunwu publish 发布过的").format(
+                folder=target
+            )
+        )
+
+
+def open_target(target: Path) -> None:
+    """Make ``target`` a folder of releases; raises SetupError when it holds something else."""
+    require_target(target)
+    (target / RELEASES).mkdir(parents=True, exist_ok=True)
+    (target / _MARKER_FILE).touch()
+
+
+def current_release(target: Path) -> Path | None:
+    """Return the folder of the release that is being served, or None."""
+    link = target / CURRENT
+    return link.resolve() if link.is_symlink() and link.exists() else None
+
+
+def kept_releases(target: Path) -> list[Path]:
+    """Return the folders of all whole releases below ``target``, the newest first."""
+    folder = (target / RELEASES).resolve()
+    entries = folder.iterdir() if folder.is_dir() else ()
+    return sorted((path for path in entries if _NAME.fullmatch(path.name)), key=log_line_number, reverse=True)
+
+
+def log_line_number(folder: Path) -> int:
+    """Return the log line of the release in ``folder``, 0 where the folder is no release."""
+    match = _NAME.fullmatch(folder.name)
+    return int(match["number"]) if match else 0
+
+
+def name_of(number: int, root: str) -> str:
+    """Return the folder name of the release with log line ``number`` and manifest root ``root``."""
+    return f"{number:06}-{root[:12]}"
+
+
+def begin_release(target: Path, name: str) -> Path:
+    """Return a folder below ``target`` to write a release into; it is no release until it is placed."""
+    folder = target / RELEASES / f"{PART}{name}"
+    folder.mkdir()
+    return folder
+
+
+def place_release(target: Path, folder: Path, rules: str) -> Path:
+    """Give a finished release its final name, without serving it; return its folder.
+
+    ``rules`` is the digest of the privacy rules that the release passed. Raises SetupError where the served
+    release has the same name.
+    """
+    placed = folder.with_name(folder.name.removeprefix(PART))
+    if placed.exists():
+        if current_release(target) == placed.resolve():
+            raise SetupError(_("{folder} 正在使用").format(folder=placed))
+        shutil.rmtree(placed)
+    _rules_file(placed).write_text(rules, encoding="ascii")
+    folder.rename(placed)
+    return placed
+
+
+def read_rules(folder: Path) -> str:
+    """Return the digest of the privacy rules that the release in ``folder`` passed, or ""."""
+    return _rules_file(folder).read_text(encoding="ascii") if _rules_file(folder).is_file() else ""
+
+
+def _rules_file(folder: Path) -> Path:
+    return folder.with_name(f".rules-{folder.name}")
+
+
+def prepare_symlink(target: Path, folder: Path) -> Path:
+    """Create and return a link to ``folder``, which ``activate`` renames to ``current``."""
+    link = target / f".{CURRENT}.part"
+    link.unlink(missing_ok=True)
+    link.symlink_to(Path(RELEASES) / folder.name, target_is_directory=True)
+    return link
+
+
+def activate(target: Path, link: Path) -> None:
+    """Switch the served site to the release that the prepared ``link`` points to."""
+    link.replace(target / CURRENT)
+
+
+def remove_older(
+    target: Path, keep: int, after: int = 0, is_same: Callable[[Path, Path], bool] = lambda one, other: False
+) -> list[Path]:
+    """Remove all releases but the ``keep`` newest; return those that are left, the newest first.
+
+    The served release always stays. Where ``is_same`` finds duplicates, older releases stay too, until
+    ``keep`` different ones are left. Any other release up to log line ``after`` is removed.
+    """
+    served = current_release(target)
+    eligible = [
+        folder for folder in kept_releases(target) if folder == served or log_line_number(folder) > after
+    ]
+    remaining = list(eligible)
+    while len(remaining) > keep:
+        remaining.remove(next(folder for folder in reversed(remaining) if folder != served))
+    different: list[Path] = []
+    surplus = [folder for folder in eligible if folder not in remaining]
+    for folder in (*remaining, *surplus) if surplus else ():
+        if len(different) < keep and not any(is_same(folder, other) for other in different):
+            different.append(folder)
+    remaining = [folder for folder in eligible if folder in remaining or folder in different]
+    for folder in kept_releases(target):
+        if folder not in remaining:
+            shutil.rmtree(folder)
+            _rules_file(folder).unlink(missing_ok=True)
+    return remaining
+
+
+def remove_unfinished(folder: Path) -> None:
+    """Remove the drafts that a killed process left in ``folder``."""
+    for draft in folder.glob(f"{PART}*"):
+        shutil.rmtree(draft)
+
+
+def files_below(folder: Path, without: Container[str] = ()) -> list[str]:
+    """Return every file below ``folder`` by its path, in order; a village's folder may be a link.
+
+    What is below those links whose paths are in ``without`` is left out.
+    """
+    top = os.path.join(folder, "")  # noqa: PTH118 (paths stay text: there are tens of thousands)
+    return sorted(_files(top, "", without))
+
+
+def walk_files(folder: Path) -> Iterator[str]:
+    """Yield what ``files_below`` returns, folder by folder and in no order."""
+    return _files(os.path.join(folder, ""), "", ())  # noqa: PTH118 (as above)
+
+
+def own_files_below(folder: Path) -> list[str]:
+    """Return the sorted paths of the files below ``folder`` that belong to no village tree."""
+    return sorted(_files(os.path.join(folder, ""), "", None))  # noqa: PTH118 (as above)
+
+
+def _files(top: str, inner: str, without: Container[str] | None) -> Iterator[str]:
+    for place, folders, names in os.walk(f"{top}{inner}"):
+        below = place.removeprefix(top).replace(os.sep, "/").strip("/")
+        if not below and LAST_DAYS in folders:
+            folders.remove(LAST_DAYS)
+        start = f"{below}/" if below else ""
+        yield from (f"{start}{name}" for name in names)
+        if without is not None:
+            # One link deep, and no further: a link that leads up again would have no end.
+            for path in (f"{start}{name}" for name in folders):
+                if path not in without and os.path.islink(f"{top}{path}"):  # noqa: PTH114
+                    yield from _files(top, path, None)

@@ -1,0 +1,138 @@
+"""Which records and settings a release was built from, and whether their history was complete."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import replace
+from functools import cache, partial
+from pathlib import Path
+
+from generator._internal.config.county_config import CountyConfig
+from generator._internal.config.engine_version import LOCK
+from generator._internal.git.repository_health import require_settled
+from generator._internal.git.run_git import git_output
+from generator._internal.messages import _
+from generator._internal.model.finding import SetupError
+from generator._internal.model.manifest import HISTORY, SHALLOW, Manifest
+from generator._internal.model.publication_log import PUBLICATION, LogEntry
+from generator._internal.publish.releases.release_folders import RELEASES
+from generator._internal.publish.releases.stage_release import manifest_in
+from generator._internal.system.atomic_write import write_atomic
+
+_CONFIG_PATHS = ("site_config", "schemas", "mkdocs.yml")
+_HELD = ".held"
+_COMMITS_TRIED = 50
+
+
+def source_at(config: CountyConfig, commit: str = "HEAD") -> str:
+    """Return the git ids of the county's records and settings at ``commit``; "" for an unknown commit."""
+    records = _records_at(config, commit)
+    return "\n".join([records, *_config_at(config, commit)]) if records else ""
+
+
+def _records_at(config: CountyConfig, commit: str) -> str:
+    return git_output(config.settings.content, "rev-parse", "--verify", "--quiet", f"{commit}:./") or ""
+
+
+def _config_at(config: CountyConfig, commit: str) -> list[str]:
+    listing = git_output(config.root, "ls-tree", "-r", commit, *_CONFIG_PATHS) or ""
+    # An upgrade of the program is no change of what the county says.
+    return [line for line in listing.splitlines() if not line.endswith(f"\t{LOCK}")]
+
+
+def site_comparison(config: CountyConfig) -> Callable[[Path, Path], bool]:
+    """Return a function that tells whether two releases are the same, apart from their day of judgement.
+
+    Each release is read once, and git is asked about its settings only where the records are the same.
+    """
+    manifest = cache(manifest_in)
+    records, settings = cache(partial(_records_at, config)), cache(partial(_config_at, config))
+
+    def is_same(release: Path, other: Path) -> bool:
+        first, second = manifest(release), manifest(other)
+        if (first.files, first.parts) == (second.files, second.parts):
+            return True
+        one, two = (own.facts.get("commit") or "-" for own in (first, second))
+        if first.facts.get("engine") != second.facts.get("engine") or not records(one):
+            return False
+        return records(one) == records(two) and settings(one) == settings(two)
+
+    return is_same
+
+
+def logged_manifest(config: CountyConfig, manifest: Manifest, logged: LogEntry) -> Manifest | None:
+    """Return ``manifest`` with the day and commit of the line ``logged``; None if that logs other files.
+
+    The log names no commit, so the latest ones are tried: only the right one gives the logged root.
+    """
+    if logged.kind != PUBLICATION:
+        return None
+    commits = git_output(config.settings.content, "rev-list", f"--max-count={_COMMITS_TRIED}", "HEAD") or ""
+    for commit in commits.split():
+        facts = {**manifest.facts, "as_of": logged.as_of.isoformat(), "commit": commit}
+        if (candidate := replace(manifest, facts=facts)).root == logged.site:
+            return candidate
+    return None
+
+
+def hold(config: CountyConfig, target: Path) -> None:
+    """Save below ``target`` the git ids of records and settings at the time of a rollback."""
+    write_atomic(target / RELEASES / _HELD, source_at(config).encode())
+
+
+def is_held(config: CountyConfig, target: Path) -> bool:
+    """Return whether records and settings are unchanged since the last rollback."""
+    try:
+        return (target / RELEASES / _HELD).read_text("utf-8") == source_at(config)
+    except OSError:
+        return False
+
+
+def require_replaced_versions(
+    config: CountyConfig,
+    manifest: Manifest,
+    former: Manifest,
+    entries: Sequence[LogEntry],
+    records: Mapping[str, str],
+) -> None:
+    """Raise SetupError where the site of ``manifest`` lacks corrections that were public.
+
+    ``former`` is the served manifest, ``entries`` the log, ``records`` the digests about to be published. A
+    shallow clone will do where it holds every replaced version. A site built in a shallow clone is not
+    published from a complete one.
+    """
+    from generator._internal.git.git_log import is_shallow
+
+    content = config.settings.content
+    if former.facts.get("commit") and not manifest.facts.get("commit"):
+        raise SetupError(
+            _(
+                "正在公开的网站有更正记录，这一个没有：生成它的文件夹没有版本历史（.git）。没有发布："
+                "请在克隆出来的仓库里运行 cunwu build 和 cunwu publish"
+            )
+        )
+    require_settled(content)
+    if not is_shallow(content):
+        if manifest.facts.get(HISTORY) == SHALLOW:
+            raise SetupError(
+                _("这个网站是在浅克隆里生成的，更早的更正不在上面。请重新运行 cunwu build，再发布")
+            )
+        return
+    replaced = {
+        (path, digest)
+        for entry in entries
+        for path, digest in entry.changes.items()
+        if digest is not None and records.get(path) != digest
+    }
+    if not replaced:
+        return
+    from generator._internal.git.file_hashes import contents_by_path
+
+    versions = contents_by_path(content, config.shown(content), {path for path, _digest in replaced})
+    if any(digest not in versions.get(path, ()) for path, digest in replaced):
+        raise SetupError(
+            _(
+                "这份克隆只有最近一段历史（浅克隆），公开过的更正会从网站上消失。没有发布："
+                "请运行 git fetch --unshallow 取回全部历史，再运行 cunwu build 和 cunwu publish"
+            )
+        )

@@ -1,0 +1,77 @@
+"""Which villages a rollback was made for, and which of them have not changed since."""
+
+from __future__ import annotations
+
+import json
+import os
+from collections.abc import Collection
+from dataclasses import dataclass
+from pathlib import Path
+
+from generator._internal.config.county_config import CountyConfig
+from generator._internal.config.engine_version import LOCK
+from generator._internal.git.run_git import feed_git, git_output
+from generator._internal.model.manifest import HELD, Manifest
+from generator._internal.publish.releases.release_folders import RELEASES
+from generator._internal.records.find_files import COUNTY, TOWNSHIP
+from generator._internal.system.atomic_write import write_atomic
+
+_NOTE = f"{RELEASES}/.held-villages"
+_CONFIG_PATHS = ("site_config", "schemas", "mkdocs.yml", f":(exclude){LOCK}")
+
+
+@dataclass(frozen=True, slots=True)
+class _Difference:
+    """The villages' folders that differ between two commits, and whether the configuration does."""
+
+    folders: frozenset[str]
+    has_config: bool
+
+
+def note_rollback(config: CountyConfig, target: Path, restored: Manifest) -> None:
+    """Note below ``target`` what has changed since the site ``restored``: the rollback is made for that."""
+    head = git_output(config.settings.content, "rev-parse", "--verify", "--quiet", "HEAD") or ""
+    since = _changed_since(config, restored.facts.get("commit", "")) or _Difference(frozenset(), False)
+    note = [head, sorted({*since.folders, *restored.named(HELD)}), since.has_config]
+    write_atomic(target / _NOTE, json.dumps(note).encode())
+
+
+def still_held(config: CountyConfig, target: Path, folders: Collection[str]) -> set[str]:
+    """Return those of the villages' ``folders`` that the last rollback was made for, if still unchanged.
+
+    A rollback of the configuration is made for every village, until the configuration changes.
+    """
+    try:
+        head, made_for, is_for_config = json.loads((target / _NOTE).read_bytes())
+    except (OSError, ValueError, TypeError):
+        return set()
+    since = _changed_since(config, head)
+    if since is None:
+        return set()
+    return set(folders if is_for_config and not since.has_config else made_for) & set(folders) - since.folders
+
+
+def has_other_config(config: CountyConfig, commit: str) -> bool:
+    """Return whether the committed configuration is known to differ from that of ``commit``."""
+    compare = ("diff", "--quiet", "--end-of-options", commit, "HEAD", "--", *_CONFIG_PATHS)
+    return feed_git(config.root, *compare).returncode == 1
+
+
+def _changed_since(config: CountyConfig, commit: str) -> _Difference | None:
+    """Return what differs between ``commit`` and HEAD; None where the repository lacks that commit."""
+    if not commit:
+        return None
+    options = ("--name-only", "-z", "--no-renames", "--relative", "--end-of-options")
+    diff = feed_git(config.settings.content, "diff", *options, commit, "HEAD", "--", ".")
+    if diff.returncode:
+        return None
+    paths = os.fsdecode(diff.stdout).split("\0")[:-1]
+    return _Difference(frozenset(map(folder_of, paths)), has_other_config(config, commit))
+
+
+def folder_of(path: str) -> str:
+    """Return the folder of the village or office that owns ``path``, which is below the content root."""
+    top, _slash, rest = path.partition("/")
+    if top == COUNTY:
+        return top
+    return f"{top}/{rest.partition('/')[0] if '/' in rest else TOWNSHIP}"

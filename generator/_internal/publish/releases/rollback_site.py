@@ -1,0 +1,260 @@
+"""Serves an earlier release again, after removing the lists that have expired since."""
+
+from __future__ import annotations
+
+import html
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+from datetime import date, datetime
+from functools import cache, partial
+from itertools import islice
+from pathlib import Path
+
+from generator._internal.config.county_config import CountyConfig
+from generator._internal.history.county_erasures import county_erasures
+from generator._internal.history.public_versions import is_record, record_of
+from generator._internal.messages import _, use_language
+from generator._internal.model.finding import SetupError
+from generator._internal.model.manifest import NAME as MANIFEST
+from generator._internal.model.manifest import Manifest
+from generator._internal.model.publication_log import CHINA, ROLLBACK, LogEntry, state_after
+from generator._internal.model.shown_records import VILLAGE
+from generator._internal.publish.display_periods import PublicationRegisters
+from generator._internal.publish.log_file import LogFile, open_logbook
+from generator._internal.publish.releases.check_release import ReleaseProblems, leaks_of_known
+from generator._internal.publish.releases.publish_site import (
+    PublishOptions,
+    PublishResult,
+    UnchangedSite,
+    activate_release,
+    missing_signer,
+    prune_releases,
+)
+from generator._internal.publish.releases.release_folders import (
+    LOCK,
+    PART,
+    RELEASES,
+    begin_release,
+    current_release,
+    kept_releases,
+    log_line_number,
+    name_of,
+    open_target,
+    remove_unfinished,
+)
+from generator._internal.publish.releases.release_sources import hold, is_held, site_comparison
+from generator._internal.publish.releases.rollback_hold import note_rollback
+from generator._internal.publish.releases.stage_release import StagedRelease, copy_release
+from generator._internal.publish.releases.village_trees import (
+    TREES,
+    VillageTree,
+    link_tree,
+    list_trees,
+    tree_in,
+    tree_reader,
+    trees_of,
+)
+from generator._internal.publish.remove_expired_lists import (
+    RemovedLists,
+    edited_tree,
+    language_of,
+    with_parts,
+    withdraw,
+)
+from generator._internal.records.find_files import County, walk_county
+from generator._internal.records.record_path import shown_subject
+from generator._internal.system.file_lock import file_lock
+
+_PAGE = "corrections/index.html"
+# A village with a notice needs a tree of its own, and a rollback must not take long.
+_MOST_VILLAGES = 50
+
+
+@dataclass(frozen=True, slots=True)
+class RollbackResult:
+    """A finished rollback: its publication, the restored release's log line, and the lists removed."""
+
+    publication: PublishResult
+    number: int
+    withdrawal: RemovedLists
+
+
+def roll_back(
+    config: CountyConfig, target: Path, wanted: int | None, moment: datetime, terms: PublishOptions
+) -> RollbackResult | ReleaseProblems:
+    """Serve below ``target`` the release of line ``wanted`` of the log again; None: the last different one.
+
+    The rollback gets a log line, and stays in force for each village until that village changes. Raises
+    SetupError where there is no such release, or personal data was purged since.
+    """
+    return _serve_again(config, target, partial(_choose_release, config, target, wanted), moment, terms)
+
+
+def stay_back(
+    config: CountyConfig, target: Path, moment: datetime, terms: PublishOptions
+) -> RollbackResult | UnchangedSite | ReleaseProblems | None:
+    """Keep a rollback in force while records and settings are unchanged; otherwise return None.
+
+    Lists that expired meanwhile are removed from the served release, with a new log line.
+    """
+    served = current_release(target)
+    if served is None or not is_held(config, target):
+        return None
+    with file_lock(target / LOCK, terms.waiting):
+        log = open_logbook(config.root, served)
+        number = log_line_number(served)
+        erased = {note.digest for note in county_erasures(config.root, config.settings.lists_folder)}
+        is_purged = not erased <= {entry.record for entry in log.entries}
+        if log.entries[number - 1].kind != ROLLBACK or is_purged:
+            return None
+        # Restore any served line that the repository's log lacks.
+        log.write(config.root)
+    all_lists = [displayed for tree in trees_of(served).values() for displayed in tree.about.lists]
+    if any(displayed.is_over(terms.day, None) for displayed in all_lists):
+        return _serve_again(config, target, lambda served, _log: served, moment, terms)
+    return UnchangedSite(served, number, is_held=True)
+
+
+def _serve_again(
+    config: CountyConfig,
+    target: Path,
+    choose: Callable[[Path, LogFile], Path],
+    moment: datetime,
+    options: PublishOptions,
+) -> RollbackResult | ReleaseProblems:
+    if problems := missing_signer(config, options):
+        return problems
+    open_target(target)
+    with file_lock(target / LOCK, options.waiting):
+        served = current_release(target)
+        if served is None:
+            raise SetupError(_("{folder} 里还没有发布过网站").format(folder=target))
+        log = open_logbook(config.root, served)
+        chosen = choose(served, log)
+        for place in (RELEASES, TREES):
+            remove_unfinished(target / place)
+        number = len(log.entries) + 1
+        draft = begin_release(target, "draft")
+        copy_release(chosen, draft)
+        registers, read = PublicationRegisters(config, log.records, options.county), tree_reader()
+        withdrawal = withdraw(target, draft, options.day, registers, read)
+        manifest = withdrawal.manifest
+        if chosen != served:
+            origin = _original_line(chosen, log)
+            skipped = SkippedLines(origin, moment.astimezone(CHINA).date(), log.entries[origin:])
+            county = options.county or walk_county(config)
+            manifest = with_rollback_notices(config, county, draft, manifest, skipped)
+        # The name contains the manifest's root, which notices and removed lists change.
+        folder = draft.rename(draft.with_name(f"{PART}{name_of(number, manifest.root)}"))
+        trees = tuple(trees_of(folder, read).values())
+        staged = StagedRelease(
+            target, folder, manifest, (), trees, frozenset(), frozenset(manifest.files), chosen
+        )
+        with staged:
+            leaks = tuple(leaks_of_known(staged, options.scan, options.rules))
+            if leaks:
+                return ReleaseProblems((), leaks)
+            entry = log.entry_for(manifest, state_after(log.entries[: log_line_number(chosen)]), moment)
+            entry = replace(entry, kind=ROLLBACK, record=log.digest_of(log_line_number(chosen)))
+            hold(config, target)
+            if chosen != served:
+                note_rollback(config, target, manifest)
+            publication = activate_release(config, staged, log, entry, options, log.is_ahead_of(moment))
+        prune_releases(target, log, options, registers, read)
+    return RollbackResult(publication, log_line_number(chosen), withdrawal)
+
+
+def _choose_release(
+    config: CountyConfig, target: Path, wanted: int | None, served: Path, log: LogFile
+) -> Path:
+    """Return the release to go back to; raises SetupError."""
+    others = [folder for folder in kept_releases(target) if folder != served]
+    if wanted is None:
+        origin, is_same = _original_line(served, log), site_comparison(config)
+        older = (folder for folder in others if log_line_number(folder) < origin)
+        others = list(islice((folder for folder in older if not is_same(folder, served)), 1))
+    available = "、".join(str(log_line_number(folder)) for folder in others)
+    chosen = next((f for f in others if wanted is None or log_line_number(f) == wanted), None)
+    if chosen is None and available:
+        raise SetupError(
+            _("没有留着第 {wanted} 次公开的网站，可以退回到：{kept}").format(wanted=wanted, kept=available)
+        )
+    if chosen is None:
+        raise SetupError(
+            _(
+                "没有留着以前的网站（和现在不同的），不能退回，网站保持原样。"
+                "要改回记录，请用 git revert；cunwu publish --keep 可以多留几次"
+            )
+        )
+    if log_line_number(chosen) <= log.last_purge:
+        raise SetupError(
+            _("第 {wanted} 次公开以后清除过个人信息，不能退回到那以前").format(wanted=log_line_number(chosen))
+        )
+    return chosen
+
+
+def _original_line(served: Path, log: LogFile) -> int:
+    """Return the log line that first published the served release, following rollbacks back."""
+    numbers = {log.digest_of(entry.number): entry.number for entry in log.entries}
+    entry = log.entries[log_line_number(served) - 1]
+    while entry.kind == ROLLBACK:
+        entry = log.entries[numbers[entry.record] - 1]
+    return entry.number
+
+
+@dataclass(frozen=True, slots=True)
+class SkippedLines:
+    """The ``lines`` of the log that follow line ``number``, whose site is served again on ``day``."""
+
+    number: int
+    day: date
+    lines: Sequence[LogEntry]
+
+
+def with_rollback_notices(
+    config: CountyConfig, county: County, release: Path, manifest: Manifest, skipped: SkippedLines
+) -> Manifest:
+    """Put a notice on the corrections page of each village that ``skipped`` changed; return the manifest."""
+    target, base, trees = release.parents[1], config.shown(config.settings.content), cache(list_trees)
+    slugs = {f"{base}/{village.folder}": village.slug for village in county.villages}
+    changed, parts = _changed_records(skipped.lines), {}
+    for folder in [folder for folder in changed if folder in slugs][:_MOST_VILLAGES]:
+        tree = tree_in(release, f"{slugs[folder]}/{MANIFEST}")
+        paths = sorted(f"{folder}/{record}" for record in changed[folder])
+        if tree is not None and (pages := dict(_pages(tree, paths, skipped, config))):
+            noted, parts[tree.about.part] = edited_tree(target, trees(target), tree, pages, tree.about)
+            link_tree(release, noted)
+    return with_parts(release, manifest, parts) if parts else manifest
+
+
+def _changed_records(lines: Sequence[LogEntry]) -> Mapping[str, set[str]]:
+    """Return by village folder the records whose files or pages changed; villages with such files first."""
+    changed: dict[str, set[str]] = {}
+    for path in (path for line in lines for path in line.changes if is_record(path)):
+        changed.setdefault(path.rsplit("/", 2)[0], set()).add(record_of(path))
+    for line in lines:
+        for folder, records in line.shown.items():
+            if own := records.keys() - {VILLAGE}:
+                changed.setdefault(folder, set()).update(own)
+    return changed
+
+
+def _pages(
+    tree: VillageTree, records: Sequence[str], skipped: SkippedLines, config: CountyConfig
+) -> Iterator[tuple[str, bytes]]:
+    """Yield the village's corrections page in each language, with the notice below its heading."""
+    from generator._internal.site.parts.number_text import day as in_words
+
+    for path in (f"{top}/{_PAGE}" for top in tree.about.tops):
+        if not (tree.files / path).is_file():
+            continue
+        with use_language(language_of(path, config)):
+            titles = dict.fromkeys(shown_subject(record, config).title for record in records)
+            notice = _(
+                "{day}，网站退回到了第 {number} 次公开时的样子。"
+                "那以后新公布或改动过、这一页还没有列出的：{titles}。公开日志里都有记录"
+            ).format(day=in_words(skipped.day), number=skipped.number, titles=_("、").join(titles))
+            denial = f"<p>{html.escape(_('没有公开以后又改过的。'))}</p>"
+        page = (tree.files / path).read_text("utf-8").replace(denial, "")
+        head, heading, rest = page.partition("</h1>")
+        yield path, f'{head}{heading}\n<div class="fix">{html.escape(notice)}</div>{rest}'.encode()

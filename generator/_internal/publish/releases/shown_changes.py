@@ -1,0 +1,139 @@
+"""Completes a line of the log with what its release shows differently, and with who changed it."""
+
+from __future__ import annotations
+
+import hashlib
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import replace
+from functools import cache
+from pathlib import Path
+
+from generator._internal.config.county_config import CountyConfig
+from generator._internal.git.cat_file import BlobReader
+from generator._internal.git.proved_authors import UNKNOWN, Push, authors_by_path, joint_authors
+from generator._internal.git.run_git import git_output
+from generator._internal.history.public_versions import record_of
+from generator._internal.model.publication_log import ROLLBACK, SET_UP, LogEntry, record_changes, state_after
+from generator._internal.model.shown_records import (
+    NAME,
+    VILLAGE,
+    ShownChanges,
+    ShownVillage,
+    read_shown,
+    shown_after,
+)
+from generator._internal.publish.releases.release_folders import current_release
+from generator._internal.publish.releases.stage_release import StagedRelease, manifest_in
+
+_SET_UP_PATHS = ("site_config/", "schemas/", "mkdocs.yml")
+# Files of the set-up that say who may do what; no page is drawn from them.
+_NOT_DRAWN = ("site_config/people.yaml", "site_config/allowed_signers", "site_config/engine.lock")
+
+
+def shown_path(part: str) -> str:
+    """Return the path of the file that says what the village with the manifest ``part`` shows."""
+    return f"{part.rpartition('/')[0]}/{NAME}"
+
+
+def with_shown_changes(
+    config: CountyConfig,
+    staged: StagedRelease,
+    entries: Sequence[LogEntry],
+    entry: LogEntry,
+    pushes: Sequence[Push],
+) -> LogEntry:
+    """Return ``entry``, which follows ``entries`` and publishes ``staged``, with ``shown`` and ``by``."""
+    served = current_release(staged.target)
+    shown = _changes(staged, served, entries)
+    former = manifest_in(served)
+    old, new = (manifest.facts.get("commit", "") for manifest in (former, staged.manifest))
+    authors = {} if entry.kind == ROLLBACK else authors_by_path(config.root, old, new, pushes)
+    by = {path: authors[path] for path in entry.changes if path in authors}
+    if entry.kind != ROLLBACK and old and entry.changes:
+        by = _with_earlier_parts(config.root, (old, new), by, entries, entry, pushes)
+    if any(VILLAGE in records for records in shown.values()):
+        of_set_up = (path for path in authors if path.startswith(_SET_UP_PATHS) and path not in _NOT_DRAWN)
+        by[SET_UP] = joint_authors(authors[path] for path in of_set_up)
+    named = {path: ",".join(sorted(own, reverse=True)) for path, own in sorted(by.items()) if own - {UNKNOWN}}
+    return replace(entry, shown=shown, by=named)
+
+
+def _with_earlier_parts(
+    root: Path,
+    span: tuple[str, str],
+    by: Mapping[str, set[str]],
+    entries: Sequence[LogEntry],
+    entry: LogEntry,
+    pushes: Sequence[Push],
+) -> dict[str, set[str]]:
+    """Return ``by``, which is of the ``span`` from the served commit to the new one, for whole changes.
+
+    One may have begun under another name, or before the served commit while it got no page.
+    """
+    (old, new), logged = span, state_after(entries)
+    since = cache(lambda commit: authors_by_path(root, commit, new, pushes))
+    gone = [path for path, digest in entry.changes.items() if digest is None]
+    whole, arrived = {}, []
+    with BlobReader(root, most=None) as reader:
+        for path in entry.changes:
+            digest = _digest_at(reader, old, path)
+            arrived += [path] if digest is None else []
+            if digest == logged.get(path):
+                whole[path] = by.get(path, set())
+                continue
+            earlier = _before_changes(root, old, path)
+            start = next((one for one in earlier if _digest_at(reader, one, path) == logged.get(path)), "")
+            whole[path] = since(start).get(path) or joint_authors([by.get(path, ()), ()])
+    for path in arrived:
+        former = (whole[one] for one in gone if one != path and _may_be_renamed(one, path))
+        whole[path] = joint_authors([whole[path], *former])
+    return whole
+
+
+def _digest_at(reader: BlobReader, commit: str, path: str) -> str | None:
+    content = reader.read(f"{commit}:./{path}")
+    return None if content is None else hashlib.sha256(content).hexdigest()
+
+
+def _before_changes(root: Path, commit: str, path: str) -> list[str]:
+    """Return the commit before each change of ``path`` up to ``commit``, newest first."""
+    parents = git_output(root, "log", "--first-parent", "--format=%P", commit, "--", f":(literal){path}")
+    return [line.split()[0] for line in (parents or "").splitlines() if line]
+
+
+def _may_be_renamed(old: str, new: str) -> bool:
+    return record_of(old) == record_of(new) or old.rpartition("/")[0] == new.rpartition("/")[0]
+
+
+def _changes(staged: StagedRelease, served: Path | None, entries: Sequence[LogEntry]) -> ShownChanges:
+    old, new = manifest_in(served), staged.manifest
+    trees = {tree.about.part: tree.files for tree in (*staged.fresh, *staged.known)}
+    if served is not None and entries and entries[-1].site == old.root and any(one.shown for one in entries):
+        # The log has what the served release shows, so only the villages that differ are read.
+        former = [_read(served, part) for part, root in old.parts.items() if new.parts.get(part) != root]
+        now = [_read(trees[part], part) for part, root in new.parts.items() if old.parts.get(part) != root]
+        if all(former) and all(now):
+            return _between(_by_folder(former), _by_folder(now))
+    now = [_read(trees[part], part) for part in new.parts]
+    before, after = shown_after(one.shown for one in entries), _by_folder(now)
+    # The site of an older program does not say what it shows, so nothing is known to be gone from it.
+    return _between(before if all(now) else {folder: before.get(folder, {}) for folder in after}, after)
+
+
+def _between(before: Mapping[str, Mapping[str, str]], after: Mapping[str, Mapping[str, str]]) -> ShownChanges:
+    changes = (
+        (folder, record_changes(before.get(folder, {}), after.get(folder, {})))
+        for folder in sorted({*before, *after})
+    )
+    return {folder: dict(sorted(records.items())) for folder, records in changes if records}
+
+
+def _by_folder(villages: Iterable[ShownVillage | None]) -> dict[str, Mapping[str, str]]:
+    return {village.folder: village.records for village in villages if village is not None}
+
+
+def _read(site: Path, part: str) -> ShownVillage | None:
+    try:
+        return read_shown((site / shown_path(part)).read_bytes())
+    except OSError:
+        return None

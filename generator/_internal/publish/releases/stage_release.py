@@ -1,0 +1,292 @@
+"""Stages a release beside the earlier ones, copying only the files that are new."""
+
+from __future__ import annotations
+
+import json
+import os
+import shutil
+from collections.abc import Callable, Container, Iterable, Mapping
+from dataclasses import dataclass, field
+from functools import lru_cache, partial
+from io import BufferedWriter, FileIO
+from pathlib import Path
+
+from generator._internal.messages import _
+from generator._internal.model.finding import SetupError
+from generator._internal.model.manifest import NAME as MANIFEST
+from generator._internal.model.manifest import Manifest, sound_manifest
+from generator._internal.model.publication_log import is_log_file
+from generator._internal.publish.releases.release_folders import (
+    LAST_DAYS,
+    RELEASES,
+    begin_release,
+    current_release,
+    place_release,
+    remove_unfinished,
+)
+from generator._internal.publish.releases.village_trees import (
+    TREES,
+    VillageTree,
+    begin_tree,
+    link_tree,
+    list_trees,
+    place_tree,
+    tree_in,
+)
+from generator._internal.system.parallel_map import parallel_map
+
+# Several steps ask for the manifests of the same few releases; checking a root hashes every entry.
+_parse_manifest = lru_cache(maxsize=8)(sound_manifest)
+
+
+@dataclass(frozen=True, slots=True)
+class ReleaseDiff:
+    """How many files a release added, changed, removed and left the same.
+
+    ``villages`` are the slugs of the villages whose files differ.
+    """
+
+    added: int
+    changed: int
+    removed: int
+    same: int
+    villages: tuple[str, ...] = ()
+
+
+@dataclass(frozen=True, slots=True)
+class StagedRelease:
+    """A release that is being written in ``folder`` and is not served yet.
+
+    ``fresh`` are the village trees made for it, ``known`` the reused ones. ``before`` holds, by manifest
+    path, the trusted trees that the fresh ones replace. Of the portal's files, ``copied`` come from the built
+    site and ``linked`` from the release ``former``.
+    """
+
+    target: Path
+    folder: Path
+    manifest: Manifest
+    fresh: tuple[VillageTree, ...]
+    known: tuple[VillageTree, ...]
+    copied: frozenset[str]
+    linked: frozenset[str]
+    former: Path | None
+    before: Mapping[str, VillageTree] = field(default_factory=dict)
+
+    def __enter__(self) -> StagedRelease:
+        return self
+
+    def __exit__(self, *error: object) -> None:
+        """Remove the draft folders of the release and of its new trees, unless they were placed."""
+        shutil.rmtree(self.folder, ignore_errors=True)
+        for tree in self.fresh:
+            shutil.rmtree(tree.folder, ignore_errors=True)
+
+
+def stage(
+    site: Path,
+    manifest: Manifest,
+    target: Path,
+    name: str,
+    *,
+    is_whole: bool = False,
+    carried: Container[str] = (),
+) -> StagedRelease:
+    """Write the files of ``site``, as ``manifest`` names them, into a release below ``target``.
+
+    An unchanged village is not read: its tree was checked when it was made. With ``is_whole`` every file is
+    copied anew. The files and village manifests ``carried`` come from the served release. Raises
+    SetupError, OSError.
+    """
+    for place in (RELEASES, TREES):
+        remove_unfinished(target / place)
+    former = current_release(target)
+    old = manifest_in(former)
+    folder = begin_release(target, name)
+    trees = list_trees(target)
+    before: dict[str, VillageTree] = {}
+    fresh: list[VillageTree] = []
+    reused: list[VillageTree] = []
+    empty: list[tuple[VillageTree, VillageTree | None]] = []
+    for part, root in manifest.parts.items():
+        tree = None if is_whole and part not in carried else trees.find(part, root)
+        if tree is not None:
+            reused.append(tree)
+        else:
+            paths = (part_at(site / part) or Manifest({})).files
+            tree = begin_tree(target, part, root, paths, trees.next_turn(part, root))
+            if former is not None and not is_whole and (replaced := tree_in(former, part)):
+                before[part] = replaced
+            empty.append((tree, before.get(part)))
+            fresh.append(tree)
+        link_tree(folder, tree)
+    for _filled in parallel_map(partial(_fill_tree, site), empty):
+        pass
+    tops = {top for tree in (*fresh, *reused) for top in tree.about.tops}
+    copied, linked = {MANIFEST}, set()
+    (folder / MANIFEST).write_bytes(manifest.content())
+    for path, digest in manifest.files.items():
+        if any(above in tops for above in _parent_folders(path)):
+            raise SetupError(_("清单不完整，请重新运行 cunwu build"), file=path)
+        is_unchanged = not is_whole and former is not None and old.files.get(path) == digest
+        if former is not None and (
+            path in carried or (is_unchanged and _has_same_bytes(site / path, former / path))
+        ):
+            link_or_copy(former / path, folder / path)
+            linked.add(path)
+        elif _copy(site / path, folder / path):
+            copied.add(path)
+    return StagedRelease(
+        target,
+        folder,
+        manifest,
+        tuple(fresh),
+        tuple(reused),
+        frozenset(copied),
+        frozenset(linked),
+        former,
+        before,
+    )
+
+
+def place_staged(staged: StagedRelease, mark: str) -> Path:
+    """Give a staged release and its new trees their final names; return the release's folder."""
+    for tree in staged.fresh:
+        place_tree(tree)
+    return place_release(staged.target, staged.folder, mark)
+
+
+def change_between(former: Path | None, site: Path, trees: Iterable[VillageTree] = ()) -> ReleaseDiff:
+    """Return what the release in ``site`` changes against the release ``former``.
+
+    ``trees`` know how many files they have, which saves reading the manifests of unchanged villages.
+    """
+    old, new = manifest_in(former), manifest_in(site)
+    file_counts = {tree.about.part: tree.about.file_count for tree in trees}
+    same, villages = 0, []
+    before, after = dict(old.files), dict(new.files)
+    for part, root in new.parts.items():
+        if old.parts.get(part) == root:
+            same += file_counts.get(part) or len(names_in(site / part))
+        else:
+            after |= names_in(site / part)
+            villages.append(part.rpartition("/")[0])
+    for part, root in old.parts.items():
+        if former is not None and new.parts.get(part) != root:
+            before |= names_in(former / part)
+            villages += [] if part in new.parts else [part.rpartition("/")[0]]
+    common = before.keys() & after.keys()
+    equal = sum(before[path] == after[path] for path in common)
+    return ReleaseDiff(
+        added=len(after) - len(common),
+        changed=len(common) - equal,
+        removed=len(before) - len(common),
+        same=same + equal,
+        villages=tuple(sorted(villages)),
+    )
+
+
+def manifest_in(folder: Path | None) -> Manifest:
+    """Return the manifest of the site in ``folder``; an empty one where it is missing or invalid."""
+    return (part_at(folder / MANIFEST) if folder is not None else None) or Manifest({})
+
+
+def part_at(path: Path) -> Manifest | None:
+    """Return the manifest in a file, None where it is missing or invalid."""
+    try:
+        return _parse_manifest(path.read_bytes())
+    except OSError:
+        return None
+
+
+def names_in(path: Path) -> dict[str, str]:
+    """Return the files that a published manifest names; its root was checked at publication."""
+    try:
+        files: dict[str, str] = json.loads(path.read_bytes())["files"]
+    except (OSError, ValueError, KeyError):
+        return {}
+    return files
+
+
+def _fill_tree(site: Path, task: tuple[VillageTree, VillageTree | None]) -> None:
+    """Copy a village's files into its empty tree; hard-link those that the former tree has unchanged."""
+    tree, former = task
+    paths = (part_at(site / tree.about.part) or Manifest({})).files
+    former_files = (
+        (part_at(former.files / tree.about.part) or Manifest({})).files if former is not None else {}
+    )
+    # Paths stay text: a city has a million.
+    built, new, old = str(site), str(tree.files), str(former.files) if former is not None else ""
+    _copy(site / tree.about.part, tree.files / tree.about.part)
+    for path, digest in paths.items():
+        if not (former_files.get(path) == digest and _link(f"{old}/{path}", f"{new}/{path}")):
+            _copy(f"{built}/{path}", f"{new}/{path}")
+
+
+def link_or_copy(source: Path, goal: Path) -> None:
+    """Hard-link ``goal`` to ``source``, or copy the file where linking fails."""
+    if not _link(source, goal):
+        _copy(source, goal)
+
+
+def copy_release(release: Path, folder: Path) -> None:
+    """Link all of ``release`` into the empty ``folder``, except the log and the last days."""
+    pending = [""]
+    while pending:
+        prefix = pending.pop()
+        with os.scandir(release / prefix) as entries:
+            for entry in entries:
+                path = prefix + entry.name
+                if path == LAST_DAYS or is_log_file(path):
+                    continue
+                if entry.is_symlink():
+                    # One for each village: paths stay text.
+                    os.symlink(os.readlink(entry), f"{folder}/{path}")  # noqa: PTH115, PTH211
+                elif entry.is_dir():
+                    (folder / path).mkdir()
+                    pending.append(f"{path}/")
+                else:
+                    link_or_copy(release / path, folder / path)
+
+
+def _copy(source: Path | str, destination: Path | str) -> bool:
+    """Copy a file; return False if it is missing, which the check against the manifest then reports."""
+    if not os.path.isfile(source):  # noqa: PTH113 (a million files)
+        return False
+    return _create_with_parents(partial(_copy_bytes, source), destination)
+
+
+def _copy_bytes(source: Path | str, destination: Path | str) -> None:
+    """Copy with a third of the system calls of ``shutil.copyfile``, which cost more than a page's bytes."""
+    with FileIO(source) as original, BufferedWriter(FileIO(destination, "w")) as copy:
+        shutil.copyfileobj(original, copy)
+
+
+def _link(source: Path | str, destination: Path | str) -> bool:
+    """Hard-link ``destination`` to ``source``; return False where that fails."""
+    try:
+        return _create_with_parents(partial(os.link, source), destination)
+    except OSError:
+        # Some file systems have no hard links. A full disk raises again when the file is copied.
+        return False
+
+
+def _create_with_parents(put: Callable[[Path | str], object], destination: Path | str) -> bool:
+    """Create the file ``destination`` with ``put``; make its folder only if the first try fails."""
+    try:
+        put(destination)
+    except FileNotFoundError:
+        Path(destination).parent.mkdir(parents=True, exist_ok=True)
+        put(destination)
+    return True
+
+
+def _parent_folders(path: str) -> Iterable[str]:
+    names = path.split("/")
+    return ("/".join(names[:count]) for count in range(1, len(names)))
+
+
+def _has_same_bytes(source: Path, former: Path) -> bool:
+    try:
+        return source.read_bytes() == former.read_bytes()
+    except OSError:
+        return False

@@ -1,0 +1,254 @@
+"""A village tree holds one village's published files, stored once for all releases that link to it."""
+
+from __future__ import annotations
+
+import json
+import os
+import re
+import shutil
+from collections.abc import Callable, Iterable, Mapping
+from dataclasses import asdict, dataclass, replace
+from datetime import date
+from pathlib import Path
+
+from generator._internal.publish.releases.release_folders import (
+    LAST_DAYS,
+    PART,
+    kept_releases,
+    remove_unfinished,
+)
+from generator._internal.system.atomic_write import write_atomic
+
+TREES = "villages"
+_FILES, _ABOUT, _GIT = "files", "about.json", "git.json"
+# A tree's name holds this many hex digits of its manifest's root: enough to rule out collisions.
+_DIGITS = 32
+_LINK = re.compile(rf"(\.\./)+{TREES}/(?P<tree>[^/]+)/{_FILES}/")
+_NAME = re.compile(r"(?P<stem>[^.].*-[0-9a-f]{32})(\.(?P<turn>[0-9]+))?")
+
+
+@dataclass(frozen=True, slots=True)
+class DisplayedList:
+    """A list of persons that a tree shows until the end of the day ``end``: its pages and its data files."""
+
+    item: str
+    stem: str
+    end: str
+    paths: tuple[str, ...]
+
+    def is_over(self, day: date, now: date | None) -> bool:
+        """Return whether the list has expired on ``day``; ``now`` is its last day in today's register."""
+        last = date.fromisoformat(self.end)
+        return day > (min(last, now) if now is not None else last)
+
+
+@dataclass(frozen=True, slots=True)
+class TreeMetadata:
+    """A tree's manifest path, the folders that releases link to, and the lists that it shows.
+
+    ``mark`` is the digest of the privacy rules that the tree passed, "" if it was not scanned. ``register``
+    is the SHA-256 of the register that gave the lists' last days. ``file_count`` is the number of files in
+    the manifest, 0 if unknown.
+    """
+
+    part: str
+    tops: tuple[str, ...]
+    lists: tuple[DisplayedList, ...] = ()
+    mark: str = ""
+    register: str = ""
+    file_count: int = 0
+
+
+@dataclass(frozen=True, slots=True)
+class VillageTree:
+    """A village's files in ``folder``, with their metadata."""
+
+    folder: Path
+    about: TreeMetadata
+
+    @property
+    def files(self) -> Path:
+        """Return the folder below which the files lie by their paths in the site."""
+        return self.folder / _FILES
+
+    @property
+    def name(self) -> str:
+        """Return what the tree is called once it is placed."""
+        return self.folder.name.removeprefix(PART)
+
+    def knowing(self, *, mark: str, lists: tuple[DisplayedList, ...], register: str) -> VillageTree:
+        """Update the metadata on disk and return the updated tree."""
+        tree = replace(self, about=replace(self.about, mark=mark, lists=lists, register=register))
+        content = json.dumps(asdict(tree.about), ensure_ascii=False).encode()
+        write_atomic(self.folder / _ABOUT, content)
+        return tree
+
+    def git_names(self) -> dict[str, str]:
+        """Return the git tree id of each top folder, as saved by the last copy to a branch."""
+        try:
+            tree_ids = json.loads((self.folder / _GIT).read_bytes())
+            return {top: str(tree_ids[top]) for top in self.about.tops}
+        except (OSError, ValueError, KeyError, TypeError):
+            return {}
+
+    def keep_git_names(self, names: Mapping[str, str]) -> None:
+        """Save the git tree id of each top folder; the files of a placed tree never change."""
+        tree_ids = {top: names[top] for top in self.about.tops if top in names}
+        if tree_ids != self.git_names():
+            write_atomic(self.folder / _GIT, json.dumps(tree_ids, ensure_ascii=False).encode())
+
+
+def begin_tree(target: Path, part: str, root: str, paths: Iterable[str], turn: int = 0) -> VillageTree:
+    """Return an empty tree for the village whose manifest is ``part`` with ``root``; ``paths`` are its files.
+
+    ``turn`` numbers the trees that have the same village and root.
+    """
+    name = f"{_stem(part, root)}.{turn}" if turn else _stem(part, root)
+    folder = target / TREES / f"{PART}{name}"
+    (folder / _FILES).mkdir(parents=True)
+    slug = part.rpartition("/")[0]
+    files = list(paths)
+    tops = sorted({top for path in (part, *files) if (top := _village_folder(path, slug)) is not None})
+    return VillageTree(folder, TreeMetadata(part, tuple(tops), file_count=len(files)))
+
+
+def place_tree(tree: VillageTree) -> VillageTree:
+    """Rename a finished tree from its draft name to its final name."""
+    placed = tree.folder.with_name(tree.name)
+    tree.folder.rename(placed)
+    return replace(tree, folder=placed)
+
+
+@dataclass(frozen=True, slots=True)
+class VillageTrees:
+    """The trees below a target: for each village and root, the highest turn and its folder."""
+
+    known: Mapping[str, tuple[int, Path]]
+
+    def find(self, part: str, root: str) -> VillageTree | None:
+        """Return the tree of the village whose manifest is ``part`` with ``root``, or None."""
+        newest = self.known.get(_stem(part, root))
+        return read_tree(newest[1]) if newest is not None else None
+
+    def next_turn(self, part: str, root: str) -> int:
+        """Return the turn of the next tree of that name."""
+        newest = self.known.get(_stem(part, root))
+        return newest[0] + 1 if newest is not None else 0
+
+
+def list_trees(target: Path) -> VillageTrees:
+    """Return the trees below ``target``."""
+    newest: dict[str, tuple[int, Path]] = {}
+    folder = target / TREES
+    for path in folder.iterdir() if folder.is_dir() else ():
+        match = _NAME.fullmatch(path.name)
+        if match is not None:
+            turn = int(match["turn"] or 0)
+            newest[match["stem"]] = max((turn, path), newest.get(match["stem"], (turn, path)))
+    return VillageTrees(newest)
+
+
+def read_tree(folder: Path) -> VillageTree | None:
+    """Return the tree in ``folder``, or None where it is none, or is damaged."""
+    try:
+        with open(f"{folder}/{_ABOUT}", "rb", buffering=0) as file:  # noqa: PTH123 (thousands of villages)
+            stored = json.loads(file.read())
+        lists = tuple(
+            DisplayedList(entry["item"], entry["stem"], entry["end"], tuple(entry["paths"]))
+            for entry in stored["lists"]
+        )
+        about = TreeMetadata(
+            stored["part"],
+            tuple(stored["tops"]),
+            lists,
+            stored["mark"],
+            stored["register"],
+            int(stored.get("file_count", 0)),
+        )
+    except (OSError, ValueError, KeyError, TypeError):
+        return None
+    has_manifest = os.path.isfile(f"{folder}/{_FILES}/{about.part}")  # noqa: PTH113 (as above)
+    return VillageTree(folder, about) if has_manifest else None
+
+
+def tree_reader(trees: Iterable[VillageTree] = ()) -> Callable[[Path], VillageTree | None]:
+    """Return a ``read_tree`` that reads each tree once, and none of the placed ``trees`` again."""
+    by_name = {tree.name: tree for tree in trees}
+
+    def read(folder: Path) -> VillageTree | None:
+        if folder.name not in by_name and (tree := read_tree(folder)) is not None:
+            by_name[folder.name] = tree
+        return by_name.get(folder.name)
+
+    return read
+
+
+def link_tree(release: Path, tree: VillageTree) -> None:
+    """Link ``release`` to ``tree``, replacing its link to another tree of the village."""
+    for top in tree.about.tops:
+        destination = f"{'../' * (top.count('/') + 2)}{TREES}/{tree.name}/{_FILES}/{top}"
+        try:
+            os.symlink(destination, f"{release}/{top}", target_is_directory=True)  # noqa: PTH211 (as above)
+        except (FileExistsError, FileNotFoundError):
+            link = release / top
+            link.parent.mkdir(parents=True, exist_ok=True)
+            draft = link.with_name(f"{PART}{link.name}")
+            draft.unlink(missing_ok=True)
+            draft.symlink_to(destination, target_is_directory=True)
+            draft.replace(link)
+
+
+def tree_in(release: Path, part: str) -> VillageTree | None:
+    """Return the tree that ``release`` links to for the village whose manifest is ``part``, or None."""
+    link = (release / part).parent
+    match = _LINK.match(link.readlink().as_posix()) if link.is_symlink() else None
+    return read_tree(release.parents[1] / TREES / match["tree"]) if match else None
+
+
+def trees_of(release: Path, read: Callable[[Path], VillageTree | None] = read_tree) -> dict[str, VillageTree]:
+    """Return the trees that ``release`` shows, by the paths of their manifests; ``read`` reads one."""
+    by_part: dict[str, VillageTree] = {}
+    trees = release.parents[1] / TREES
+    for name in sorted(_linked_tree_names(release)):
+        tree = read(trees / name)
+        if tree is not None:
+            by_part[tree.about.part] = tree
+    return by_part
+
+
+def garbage_collect(target: Path) -> None:
+    """Remove unfinished trees, and trees that no release links to."""
+    in_use = {name for release in kept_releases(target) for name in _linked_tree_names(release)}
+    trees = target / TREES
+    if trees.is_dir():
+        remove_unfinished(trees)
+        for folder in trees.iterdir():
+            if folder.name not in in_use:
+                shutil.rmtree(folder)
+
+
+def _linked_tree_names(release: Path) -> set[str]:
+    """Return the names of the trees that ``release`` links to."""
+    names: set[str] = set()
+    folders = [str(release)]
+    while folders:
+        with os.scandir(folders.pop()) as entries:
+            for entry in entries:
+                # The last days hold a folder for each page that shows persons, and no tree.
+                if entry.is_symlink():
+                    link = _LINK.match(os.readlink(entry.path))  # noqa: PTH115 (hundreds of villages)
+                    if link is not None:
+                        names.add(link["tree"])
+                elif entry.is_dir() and entry.name != LAST_DAYS:
+                    folders.append(entry.path)
+    return names
+
+
+def _stem(part: str, root: str) -> str:
+    return f"{part.rpartition('/')[0].replace('/', '_')}-{root[:_DIGITS]}"
+
+
+def _village_folder(path: str, slug: str) -> str | None:
+    """Return the village's folder in ``path``, with the language folder above it if there is one."""
+    names = path.split("/")[:-1]
+    return "/".join(names[: names.index(slug) + 1]) if slug in names else None

@@ -1,0 +1,237 @@
+"""Removes expired lists of persons from a release that was built while they were on display."""
+
+from __future__ import annotations
+
+import hashlib
+import json
+from collections.abc import Callable, Iterator, Mapping
+from dataclasses import dataclass, replace
+from datetime import date
+from functools import cache
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+from generator._internal.config.county_config import CountyConfig
+from generator._internal.messages.languages import Language
+from generator._internal.model.manifest import NAME as MANIFEST
+from generator._internal.model.manifest import Manifest, read_manifest
+from generator._internal.publish.display_periods import PublicationRegisters
+from generator._internal.publish.releases.precompress import BROTLI, GZIP, compress
+from generator._internal.publish.releases.stage_release import link_or_copy, manifest_in
+from generator._internal.publish.releases.village_trees import (
+    DisplayedList,
+    TreeMetadata,
+    VillageTree,
+    VillageTrees,
+    begin_tree,
+    link_tree,
+    list_trees,
+    place_tree,
+    read_tree,
+    trees_of,
+)
+
+# Mostly no list has expired, so the code that renders pages is imported where it is used.
+if TYPE_CHECKING:
+    from generator._internal.publish.expired_pages import ExpiredList
+
+_PACKAGE, _HOME = "data/datapackage.json", "index.html"
+
+
+@dataclass(frozen=True, slots=True)
+class RemovedLists:
+    """How many lists were removed from a release, in which villages, and the release's new manifest."""
+
+    lists: int
+    villages: tuple[str, ...]
+    manifest: Manifest
+
+
+def withdraw(
+    target: Path,
+    release: Path,
+    day: date,
+    registers: PublicationRegisters,
+    read: Callable[[Path], VillageTree | None] = read_tree,
+) -> RemovedLists:
+    """Remove from ``release`` the lists that have expired on ``day``.
+
+    Their pages and downloads are rewritten, and the manifests record which pages changed on which day.
+    Everything else stays. ``read`` reads a village tree.
+    """
+    manifest, trees_below = manifest_in(release), cache(list_trees)
+    count, villages, parts = 0, [], dict(manifest.parts)
+    for part, tree in trees_of(release, read).items():
+        if expired := expired_lists(tree, day, registers):
+            from generator._internal.publish.expired_pages import close_list
+
+            slug = part.rpartition("/")[0]
+            spans = registers.spans(slug, day)
+            closed = {
+                displayed: close_list(displayed, tree.files, slug, _span(displayed, spans), day, registers)
+                for displayed in expired
+            }
+            new_tree, root = _tree_without(target, trees_below(target), tree, closed, registers.config)
+            link_tree(release, new_tree)
+            parts[part] = root
+            count += len(expired)
+            villages.append(slug)
+    if not count:
+        return RemovedLists(0, (), manifest)
+    return RemovedLists(count, tuple(villages), with_parts(release, manifest, parts))
+
+
+def with_parts(release: Path, manifest: Manifest, parts: Mapping[str, str]) -> Manifest:
+    """Write and return the manifest of ``release`` with new roots for the villages ``parts``."""
+    manifest = Manifest(manifest.files, {**manifest.parts, **parts}, manifest.facts)
+    for path in (MANIFEST, f"{MANIFEST}{GZIP}", f"{MANIFEST}{BROTLI}"):
+        # Unlink first: other releases may hold hard links to the file.
+        (release / path).unlink(missing_ok=True)
+    (release / MANIFEST).write_bytes(manifest.content())
+    compress(release, [MANIFEST], None)
+    return manifest
+
+
+def expired_lists(tree: VillageTree, day: date, registers: PublicationRegisters) -> list[DisplayedList]:
+    """Return the lists in ``tree`` that have expired on ``day``, also by a register corrected since."""
+    if not tree.about.lists:
+        return []
+    slug = tree.about.part.rpartition("/")[0]
+    spans = {} if registers.digest(slug) == tree.about.register else registers.spans(slug, day)
+    return [
+        displayed
+        for displayed in tree.about.lists
+        if displayed.is_over(day, _registered_end(displayed, spans))
+    ]
+
+
+def _registered_end(
+    displayed: DisplayedList, spans: Mapping[tuple[str, str], tuple[date, date]]
+) -> date | None:
+    span = spans.get((displayed.item, displayed.stem))
+    return span[1] if span is not None else None
+
+
+def _span(
+    displayed: DisplayedList, spans: Mapping[tuple[str, str], tuple[date, date]]
+) -> tuple[date | None, date]:
+    """Return the first day of a list's display, where it is known, and the earlier of its last days."""
+    end = date.fromisoformat(displayed.end)
+    first, last = spans.get((displayed.item, displayed.stem), (None, end))
+    return first, min(last, end)
+
+
+def _tree_without(
+    target: Path,
+    trees: VillageTrees,
+    tree: VillageTree,
+    expired: Mapping[DisplayedList, ExpiredList],
+    config: CountyConfig,
+) -> tuple[VillageTree, str]:
+    """Return a copy of ``tree`` with the lists ``expired`` closed, and the root of its manifest."""
+    part = tree.about.part
+    before = read_manifest((tree.files / part).read_bytes())
+    changed = dict(_rewritten_files(tree.files, part, before.files, expired, config))
+    gone = {path for displayed in expired for path in displayed.paths} - changed.keys()
+    slug = part.rpartition("/")[0]
+    days = {
+        f"{slug}/{displayed.item}/{displayed.stem}/": closed.day.isoformat()
+        for displayed, closed in expired.items()
+    }
+    remaining = tuple(displayed for displayed in tree.about.lists if displayed not in expired)
+    # The rewritten pages have not been scanned for personal data yet.
+    about = replace(tree.about, mark="", lists=remaining)
+    left = {path: digest for path, digest in before.files.items() if path not in gone}
+    return edited_tree(target, trees, tree, changed, about, Manifest(left, facts={**before.facts, **days}))
+
+
+def edited_tree(
+    target: Path,
+    trees: VillageTrees,
+    tree: VillageTree,
+    changed: Mapping[str, bytes],
+    about: TreeMetadata,
+    kept: Manifest | None = None,
+) -> tuple[VillageTree, str]:
+    """Return a copy of ``tree`` with the files ``changed``, and the root of its manifest.
+
+    ``kept`` has the other files and the facts, where they are not the tree's own.
+    """
+    part = tree.about.part
+    kept = kept or read_manifest((tree.files / part).read_bytes())
+    files = {**kept.files, **{path: hashlib.sha256(content).hexdigest() for path, content in changed.items()}}
+    manifest = Manifest(files, facts=kept.facts)
+    new_tree = trees.find(part, manifest.root)
+    if new_tree is not None:
+        return new_tree, manifest.root
+    new_tree = begin_tree(target, part, manifest.root, files, trees.next_turn(part, manifest.root))
+    for path in files:
+        destination = new_tree.files / path
+        if path in changed:
+            destination.parent.mkdir(parents=True, exist_ok=True)
+            destination.write_bytes(changed[path])
+        else:
+            link_or_copy(tree.files / path, destination)
+    (new_tree.files / part).write_bytes(manifest.content())
+    compress(new_tree.files, [part, *files], tree.files)
+    new_tree = new_tree.knowing(mark=about.mark, lists=about.lists, register=about.register)
+    return place_tree(new_tree), manifest.root
+
+
+def _rewritten_files(
+    files: Path,
+    part: str,
+    before: Mapping[str, str],
+    expired: Mapping[DisplayedList, ExpiredList],
+    config: CountyConfig,
+) -> Iterator[tuple[str, bytes]]:
+    """Yield path and new content of each file that changes when the lists ``expired`` are closed."""
+    from generator._internal.publish.expired_pages import closed_page
+
+    for displayed, closed in expired.items():
+        for path in displayed.paths:
+            if path.endswith(".html"):
+                language = language_of(path, config)
+                yield path, closed_page((files / path).read_text("utf-8"), closed, language)
+        if closed.file is not None:
+            yield closed.file.path, closed.file.content
+    slug = part.rpartition("/")[0]
+    package = f"{slug}/{_PACKAGE}"
+    if package not in before:
+        return
+    content = _updated_package((files / package).read_bytes(), expired)
+    yield package, content
+    old_digest, new_digest = before[package], hashlib.sha256(content).hexdigest()
+    for top in (slug, *(f"{language.code}/{slug}" for language in config.languages[1:])):
+        home = f"{top}/{_HOME}"
+        if home in before:
+            text = (files / home).read_bytes().replace(old_digest.encode(), new_digest.encode())
+            yield home, text.replace(f'"{old_digest[:8]}"'.encode(), f'"{new_digest[:8]}"'.encode())
+
+
+def _updated_package(before: bytes, expired: Mapping[DisplayedList, ExpiredList]) -> bytes:
+    """Return a village's Data Package, updated for the closed lists ``expired``."""
+    from generator._internal.site.downloads.data_package import entry_line, package_text, schema_text
+
+    package = json.loads(before)
+    names = {path.rpartition("/")[2].rpartition(".")[0] for displayed in expired for path in displayed.paths}
+    files = {closed.file.path.rpartition("/")[2]: closed.file for closed in expired.values() if closed.file}
+    lines = []
+    for entry in package.pop("resources"):
+        file = files.get(entry["path"])
+        if file is not None:
+            entry |= {"bytes": len(file.content), "hash": f"sha256:{file.sha256}"}
+        if file is not None or entry["name"] not in names:
+            schema = entry.pop("schema")
+            lines.append(entry_line(entry, schema_text(schema)))
+    return package_text(package, lines).encode()
+
+
+def language_of(path: str, config: CountyConfig) -> Language | None:
+    """Return the language of a page by the folder that it stands in."""
+    from generator._internal.site.localised_sites import spoken_of
+
+    prefix = path.partition("/")[0]
+    main = config.languages[0] if config.languages else None
+    language = next((other for other in config.languages[1:] if other.code == prefix), main)
+    return spoken_of(language) if language is not None else None

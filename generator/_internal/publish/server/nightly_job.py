@@ -1,0 +1,107 @@
+"""Schedules a nightly publication, since lists expire and obligations fall due without any push."""
+
+from __future__ import annotations
+
+import re
+import shlex
+from dataclasses import dataclass
+from datetime import datetime, time, timedelta, timezone
+from pathlib import Path
+
+from generator._internal.messages import _
+from generator._internal.model.finding import SetupError
+from generator._internal.programs.run_program import run_program
+from generator._internal.system.atomic_write import write_atomic
+
+# A quarter past four in the morning in China, whatever the server's own clock is set to.
+_CHINA = timezone(timedelta(hours=8))
+_WHEN = time(4, 17)
+_PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
+
+_SERVICE = """\
+# Written by cunwu install-server, which also renews it.
+[Unit]
+Description=cunwu: publish {repository} when nobody pushes
+After=network-online.target
+Wants=network-online.target
+
+[Service]
+Type=oneshot
+User={user}
+Environment=PATH={path}
+ExecStart=/bin/sh {script}
+"""
+_TIMER = """\
+# Written by cunwu install-server, which also renews it.
+[Unit]
+Description=cunwu: every night
+
+[Timer]
+OnCalendar=*-*-* {when:%H:%M}:00 Asia/Shanghai
+Persistent=true
+
+[Install]
+WantedBy=timers.target
+"""
+_CRON = """\
+# Written by cunwu install-server, which also renews it: 4:17 in China, by this machine's clock.
+PATH={path}
+{line}
+"""
+
+
+@dataclass(frozen=True, slots=True)
+class NightlyJob:
+    """What runs every night: ``script`` of the server at ``repository``, as ``user``."""
+
+    repository: Path
+    script: Path
+    user: str
+
+    @property
+    def name(self) -> str:
+        """Return what the job is called on this machine."""
+        stem = self.repository.name.removesuffix(".git")
+        # systemd takes no other characters in a name, and cron none of its escapes.
+        return "cunwu-" + re.sub(r"[^A-Za-z0-9_.-]", lambda match: f"_{ord(match[0]):x}", stem)
+
+    def units(self) -> dict[str, str]:
+        """Return the files by which systemd runs the job, by their names."""
+        script = re.sub(r"[%$]", r"\g<0>\g<0>", str(self.script))
+        if re.search(r"""[\s"'\\]""", script):
+            script = '"{}"'.format(re.sub(r'["\\]', r"\\\g<0>", script))
+        repository = str(self.repository).replace("%", "%%")
+        service = _SERVICE.format(repository=repository, user=self.user, path=_PATH, script=script)
+        return {f"{self.name}.service": service, f"{self.name}.timer": _TIMER.format(when=_WHEN)}
+
+    def cron_line(self, now: datetime, *, with_user: bool) -> str:
+        """Return the job's crontab line, converted to the time zone of ``now``: cron uses local time."""
+        local = datetime.combine(now.astimezone(_CHINA), _WHEN, _CHINA).astimezone(now.tzinfo)
+        who = f"{self.user} " if with_user else ""
+        script = shlex.quote(str(self.script)).replace("%", r"\%")
+        return f"{local.minute} {local.hour} * * * {who}/bin/sh {script} >/dev/null"
+
+    def install(self, etc: Path, now: datetime, *, has_systemd: bool) -> Path:
+        """Install the job below ``etc`` and return its file; raises SetupError without systemd or cron."""
+        if has_systemd:
+            for name, content in self.units().items():
+                write_atomic(etc / "systemd/system" / name, content.encode(), mode=0o644)
+            for words in (("daemon-reload",), ("enable", "--now", f"{self.name}.timer")):
+                result = run_program(["systemctl", *words])
+                if result.returncode:
+                    raise SetupError(
+                        _("systemd 没有收下定时任务：{problem}").format(
+                            problem=result.stderr.decode().strip()
+                        )
+                    )
+            return etc / "systemd/system" / f"{self.name}.timer"
+        folder = etc / "cron.d"
+        if not folder.is_dir():
+            raise SetupError(
+                _("这台机器上没有 systemd，也没有 cron，不能每天运行。请装上 cron，再运行一次 install-server")
+            )
+        content = _CRON.format(path=_PATH, line=self.cron_line(now, with_user=True))
+        # cron ignores files with a dot in their name.
+        path = folder / self.name.replace(".", "-")
+        write_atomic(path, content.encode(), mode=0o644)
+        return path

@@ -1,0 +1,143 @@
+"""The doctor's checks of outcomes: what is served, what its pages lack, and the table of holidays."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from datetime import date, timedelta
+from pathlib import Path
+
+from generator._internal.config.county_config import CountyConfig, load_config
+from generator._internal.git.run_git import feed_git, git_output
+from generator._internal.messages import _
+from generator._internal.model.finding import SetupError
+from generator._internal.model.manifest import HELD, KEPT
+from generator._internal.model.publication_log import NAME as LOG
+from generator._internal.model.publication_log import ROLLBACK, SET_UP_PATHS, read_log
+from generator._internal.publish.lacking_files import lacking_files
+from generator._internal.publish.releases.release_folders import CURRENT, current_release, walk_files
+from generator._internal.publish.releases.stage_release import manifest_in
+from generator._internal.publish.server.server_health import (
+    BAD,
+    DOUBTFUL,
+    GOOD,
+    HealthReading,
+    ServerPlaces,
+    is_publishing,
+)
+from generator._internal.publish.verify.verify_folder import FolderLook, memory_of, reader_of
+from generator._internal.publish.verify.verify_site import manifest_of_site, verify_log, verify_site
+from generator._internal.records.receipt_store import erased_receipts
+from generator._internal.system.packed_paths import PackedPaths
+
+# The State Council's notice comes out in November or early December.
+_NOTICE_DUE = timedelta(days=31)
+# From about then on, a time limit in working days reaches into the next year.
+_YEAR_NEEDED = timedelta(days=14)
+_NAMED = 5
+
+
+def examine_outcomes(places: ServerPlaces, today: date) -> Iterator[HealthReading]:
+    """Yield the readings that need the county's records; none before the first push."""
+    if places.store is not None and git_output(places.store, "rev-parse", "--verify", "--quiet", "HEAD"):
+        yield _served(places)
+    if not (places.root / "site_config/county.yaml").is_file():
+        return
+    try:
+        config = load_config(places.root, needs_private=False)
+        lacking = lacking_files(config, config.settings.as_of or today)
+    except SetupError as problem:
+        yield HealthReading("settings", BAD, _("设置有误：{problem}").format(problem=problem))
+        return
+    # A clone need not hold what others handed in.
+    state = BAD if places.store is not None else DOUBTFUL
+    advice = _("请交它们的人运行 cunwu sync")
+    if lacking.lists:
+        told = _("{count} 份正在公示的名单不在这里：{paths}").format(**_some(lacking.lists))
+        yield HealthReading("lists", state, told, advice)
+    elif not lacking.stale:
+        yield HealthReading("lists", GOOD, _("正在公示的名单一份不缺"))
+    if lacking.stale:
+        told = _("{count} 份名单和承诺不符，不显示：{paths}").format(**_some(lacking.stale))
+        yield HealthReading(
+            "seals", BAD, told, _("请交它们的人核对，运行 cunwu privacy seal，提交，再运行 cunwu sync")
+        )
+    if lacking.receipts:
+        told = _("{count} 份记录的票据不在这里，或被改动了：{paths}").format(**_some(lacking.receipts))
+        yield HealthReading("receipts", state, told, advice)
+    elif erased_receipts(places.root):
+        yield HealthReading("receipts", GOOD, _("记录里写的票据，除了清除了的，一张不缺"))
+    else:
+        yield HealthReading("receipts", GOOD, _("记录里写的票据一张不缺"))
+    yield holidays_reading(config, today)
+
+
+def _some(paths: Sequence[str]) -> dict[str, object]:
+    return {"count": len(paths), "paths": "、".join(paths[:_NAMED]) + "……" * (len(paths) > _NAMED)}
+
+
+def _served(places: ServerPlaces) -> HealthReading:
+    assert places.store is not None
+    release = current_release(places.target) if places.target else None
+    advice = _("用接收推送的用户运行 sh {script}，看它说的原因").format(
+        script=places.store / "hooks/cunwu-night"
+    )
+    if release is None and places.target and (places.target / CURRENT).is_symlink():
+        told = _("网站打不开：{link} 指向的文件夹不在了").format(link=places.target / CURRENT)
+        return HealthReading("served", BAD, told, advice)
+    if release is None:
+        return HealthReading("served", BAD, _("推送过了，但还没有发布成"), advice)
+    if damaged := _damaged_files(places, release):
+        told = _("正在公开的网站有 {count} 个文件缺了、多了或被改动了：{paths}").format(**_some(damaged))
+        again = _("在 {folder} 里用接收推送的用户运行 cunwu publish {target} --whole --push")
+        return HealthReading("served", BAD, told, again.format(folder=places.root, target=places.target))
+    manifest = manifest_in(release)
+    if manifest.named(KEPT):
+        return HealthReading("served", BAD, _("有的村没有生成，网页还是以前的样子"), advice)
+    if manifest.named(HELD) or _is_behind(places.store, places.root, manifest.facts.get("commit", "")):
+        last = read_log((release / LOG).read_bytes())[0][-1:] if (release / LOG).is_file() else []
+        is_meant = manifest.named(HELD) or any(entry.kind == ROLLBACK for entry in last)
+        state = DOUBTFUL if is_meant or is_publishing(places.store) else BAD
+        return HealthReading(
+            "served", state, _("网站上的不是最新推送的记录或设置：没有发布成，或退回过"), advice
+        )
+    return HealthReading("served", GOOD, _("正在公开 {release}").format(release=release.name))
+
+
+def _damaged_files(places: ServerPlaces, release: Path) -> list[str]:
+    """Return the served files that differ from the manifests; those that passed are not read again."""
+    assert places.target is not None
+    read = reader_of(release)
+    look = FolderLook(release, memory_of(places.root, str(places.target / CURRENT), reads_all=False))
+    findings = list(verify_site(read, PackedPaths(walk_files(release)), look))
+    if manifest := manifest_of_site(read):
+        findings += verify_log(read(LOG), manifest.root)
+    return list(dict.fromkeys(finding.place.file for finding in findings if finding.is_error))
+
+
+def _is_behind(store: Path, work: Path, served: str) -> bool:
+    """Return whether records or settings were pushed after the commit ``served``, and not published."""
+
+    def differs(commit: str, *paths: str) -> bool:
+        words = ("diff", "--quiet", "--end-of-options", commit, "HEAD", "--", *paths)
+        return bool(commit) and feed_git(store, *words).returncode == 1
+
+    # A setting that changes no page makes no release, but the publishing script notes how far it came.
+    note = work / ".git/cunwu-looked"
+    looked = note.read_text("utf-8").strip().partition(" ")[2] if note.is_file() else ""
+    has_set_up = differs(served, *SET_UP_PATHS) and differs(looked, *SET_UP_PATHS)
+    return has_set_up or differs(served, "*.csv", "content", ":(exclude,glob)**/.*")
+
+
+def holidays_reading(config: CountyConfig, today: date) -> HealthReading:
+    """Return whether the table of holidays has this year, and in December the next."""
+    for ahead, state in ((timedelta(), BAD), (_YEAR_NEEDED, BAD), (_NOTICE_DUE, DOUBTFUL)):
+        if (year := (today + ahead).year) not in config.workdays.years:
+            return HealthReading(
+                "holidays",
+                state,
+                _("放假安排里没有 {year} 年，那一年按工作日算的期限不作判断").format(year=year),
+                _("升级程序后运行 cunwu upgrade，或照国务院办公厅的通知补进 schemas/codes/holidays.yaml"),
+            )
+    return HealthReading(
+        "holidays", GOOD, _("放假安排写到 {year} 年").format(year=max(config.workdays.years))
+    )

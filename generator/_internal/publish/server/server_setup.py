@@ -1,0 +1,65 @@
+"""Makes the repositories and the key of a server, and has nginx take its configuration."""
+
+from __future__ import annotations
+
+import shutil
+from collections.abc import Mapping
+from pathlib import Path
+
+from generator._internal.git.run_git import git_output, run_git
+from generator._internal.messages import _
+from generator._internal.model.finding import SetupError
+from generator._internal.programs.run_program import run_program
+from generator._internal.system.atomic_write import write_atomic
+
+_GUARDS = {"receive.fsckObjects": "true", "receive.denyDeleteCurrent": "refuse"}
+
+
+def require_repository(folder: Path) -> None:
+    """Raise SetupError if ``folder`` is neither empty nor a bare repository."""
+    if folder.exists() and any(folder.iterdir()) and not (folder / "HEAD").exists():
+        raise SetupError(_("{folder} 不是接收推送的仓库（bare）").format(folder=folder))
+
+
+def make_repository(folder: Path, settings: Mapping[str, str]) -> None:
+    """Make a bare repository where there is none, and give it ``settings``; raises SetupError."""
+    require_repository(folder)
+    if not (folder / "HEAD").exists():
+        folder.mkdir(parents=True, exist_ok=True)
+        run_git(folder, "init", "--quiet", "--bare", "--initial-branch=main")
+    if git_output(folder, "rev-parse", "--is-bare-repository") != "true":
+        raise SetupError(_("{folder} 不是接收推送的仓库（bare）").format(folder=folder))
+    for key, value in {**_GUARDS, **settings}.items():
+        run_git(folder, "config", key, value)
+
+
+def make_key(path: Path) -> str:
+    """Make a key without a passphrase where there is none, and return its public half; raises SetupError."""
+    path.parent.mkdir(parents=True, exist_ok=True)
+    path.parent.chmod(0o700)
+    if not path.exists():
+        run_program(["ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-C", "", "-f", str(path)])
+    if path.exists():
+        path.chmod(0o600)
+    done = run_program(["ssh-keygen", "-y", "-P", "", "-f", str(path)])
+    if done.returncode:
+        raise SetupError(_("{path} 不是能用的密钥").format(path=path))
+    write_atomic(path.with_name(f"{path.name}.pub"), done.stdout, mode=0o644)
+    return done.stdout.decode().strip()
+
+
+def serve_by_nginx(path: Path, text: str, *, has_systemd: bool) -> bool:
+    """Write nginx's configuration ``path``, and return whether nginx now runs with it.
+
+    Raises SetupError where nginx refuses it; the former one is then put back.
+    """
+    nginx = shutil.which("nginx") or "/usr/sbin/nginx"
+    before = path.read_bytes() if path.is_file() else None
+    write_atomic(path, text.encode(), mode=0o644)
+    done = run_program([nginx, "-t", "-q"])
+    if done.returncode:
+        path.unlink() if before is None else write_atomic(path, before, mode=0o644)
+        problem = done.stderr.decode("utf-8", "replace").strip()
+        raise SetupError(_("nginx 不接受新的配置，原来的没有动：{problem}").format(problem=problem))
+    reload = ["systemctl", "reload-or-restart", "nginx"] if has_systemd else [nginx, "-s", "reload"]
+    return run_program(reload).returncode == 0

@@ -1,0 +1,80 @@
+"""Names every place in which a server keeps something of a county."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from functools import partial
+from pathlib import Path
+
+from generator._internal.config.config_reader import load_section
+from generator._internal.git.run_git import git_output
+from generator._internal.messages import _
+from generator._internal.model.finding import SetupError
+from generator._internal.programs.server_user import owner_of
+
+_SETTINGS = "site_config/county.yaml"
+
+
+@dataclass(frozen=True, slots=True)
+class ServerState:
+    """A server's places; any but ``repository`` may not exist yet.
+
+    ``repository`` and ``lists`` are bare. ``lists`` also carries the receipts, one ref for each. ``work`` and
+    ``lists_work`` are their clones, and ``receipts`` is the store from which pages are built; the county's
+    settings name the last two, so they are None before the first push. ``key`` signs the log. ``timestamp``
+    is the address of the time stamp authority, or ""; its stamps are committed beside the log.
+    """
+
+    repository: Path
+    lists: Path
+    work: Path
+    target: Path
+    key: Path
+    user: str
+    lists_work: Path | None = None
+    receipts: Path | None = None
+    timestamp: str = ""
+
+
+def lists_beside(repository: Path) -> Path:
+    """Return where the lists' repository of the server at ``repository`` lies."""
+    return repository.with_name(f"{repository.name.removesuffix('.git')}-private.git")
+
+
+def own_key(repository: Path) -> Path:
+    """Return where the server at ``repository`` keeps the key that it made for the log."""
+    return repository.with_name(f"{repository.name.removesuffix('.git')}-keys") / "log"
+
+
+def stored_setting(repository: Path, name: str) -> str:
+    """Return the setting cunwu.``name`` of the bare repository, or ""."""
+    # By its file, since git does not open another user's repository for root.
+    file = repository.absolute() / "config"
+    return git_output(Path(file.anchor), "config", "--file", str(file), f"cunwu.{name}") or ""
+
+
+def read_state(repository: Path) -> ServerState:
+    """Return the places of the server whose bare repository is ``repository``; raises SetupError."""
+    setting = partial(stored_setting, repository)
+    if not setting("work") or not setting("target"):
+        raise SetupError(_("{folder} 不是 cunwu install-server 装好的仓库").format(folder=repository))
+    work, owner = Path(setting("work")), owner_of(repository)
+    private, receipts = (_named_folder(work, key) for key in ("private_content", "receipts"))
+    return ServerState(
+        repository=repository,
+        lists=Path(setting("lists") or lists_beside(repository)),
+        work=work,
+        target=Path(setting("target")),
+        key=Path(setting("key") or own_key(repository)),
+        user=owner.name if owner else "",
+        lists_work=None if private is None or private.is_relative_to(work.resolve()) else private.parent,
+        receipts=receipts,
+        timestamp=setting("timestamp"),
+    )
+
+
+def _named_folder(work: Path, key: str) -> Path | None:
+    if not (work / _SETTINGS).is_file():
+        return None
+    name = load_section(work / _SETTINGS, work).text(key, "")
+    return (work / name).resolve() if name else None

@@ -1,0 +1,214 @@
+"""Headers, caching rules, redirects and options that the nginx and Caddy configurations share."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass, field
+from pathlib import Path
+from textwrap import indent
+
+from generator._internal.config.county_config import CountyConfig
+from generator._internal.messages import N_, _
+from generator._internal.model.finding import SetupError
+from generator._internal.model.site import file_name
+from generator._internal.model.village import Village
+from generator._internal.publish.last_days import MARK, PATHS
+from generator._internal.publish.releases.release_folders import CURRENT, LAST_DAYS
+
+MADE_BY = N_("由 cunwu server-config 写成。村改名、合并，或公开项目有变动后，重新写一份再重新加载")
+# The style sheet draws some of its marks as data: pictures; nothing else comes from anywhere but here.
+POLICY = (
+    "default-src 'self'; script-src 'self'; style-src 'self'; img-src 'self' data:; object-src 'none'; "
+    "frame-src 'none'; base-uri 'none'; form-action 'self'; frame-ancestors 'none'"
+)
+HEADERS: Mapping[str, str] = {
+    "Content-Security-Policy": POLICY,
+    "X-Content-Type-Options": "nosniff",
+    "X-Frame-Options": "DENY",
+    "Referrer-Policy": "same-origin",
+    "Permissions-Policy": (
+        "accelerometer=(), camera=(), display-capture=(), geolocation=(), gyroscope=(), magnetometer=(), "
+        "microphone=(), midi=(), payment=(), usb=()"
+    ),
+}
+# A year, for this name alone: what else the county has below its domain is not ours to bind.
+HSTS = "max-age=31536000"
+
+IMMUTABLE = "public, max-age=31536000, immutable"
+FIVE_MINUTES = "public, max-age=300"
+REVALIDATE = "no-cache"
+NO_STORE = "no-store"
+PASSING_ROBOTS = "noindex, noarchive, nosnippet"
+HASHED = r"^/assets/.*\.[0-9a-f]{8}\.[a-z0-9]+$"
+# Search indexes and manifests must be from the same release as the pages and service worker that read them.
+OF_ONE_MOMENT = r"(^|/)(search/[^/]+\.json|manifest\.json)$"
+DOWNLOADS = r"\.(csv|json|yaml|xml|ics|pdf|xlsx|zip|png|jpe?g|webp|svg|txt)$"
+# Prefix and suffix around a request's path, which name a folder with a file for each day on which the path
+# may be served. A path without such a folder shows no persons.
+LAST_DAY = (f"/{LAST_DAYS}/{PATHS}", MARK)
+# The path after a division code: no character that could end a header or leave the site.
+REST = r"[A-Za-z0-9_./-]*"
+
+KINDS: Mapping[str, tuple[str, ...]] = {
+    "text/html": ("html",),
+    "text/css": ("css",),
+    "text/javascript": ("js",),
+    "text/csv": ("csv",),
+    "text/calendar": ("ics",),
+    "text/plain": ("txt", "md"),
+    "application/json": ("json",),
+    "application/jsonl": ("jsonl",),
+    "application/yaml": ("yaml",),
+    "application/xml": ("xml",),
+    "application/manifest+json": ("webmanifest",),
+    "application/pdf": ("pdf",),
+    "application/zip": ("zip",),
+    "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet": ("xlsx",),
+    "application/octet-stream": ("sig", "tsr"),
+    "image/svg+xml": ("svg",),
+    "image/png": ("png",),
+    "image/jpeg": ("jpg", "jpeg"),
+    "image/webp": ("webp",),
+}
+# The types that need a charset in their header.
+TEXTS = tuple(
+    kind for kind in KINDS if kind.startswith("text/") or kind.endswith(("json", "jsonl", "yaml", "xml"))
+)
+
+_HOST = re.compile(r"[A-Za-z0-9]([A-Za-z0-9.-]{0,251}[A-Za-z0-9])?")
+_LISTEN = re.compile(r"((?P<host>[0-9.]+|\[[0-9a-fA-F:]+\]):)?(?P<port>[1-9][0-9]{0,4})")
+_SLUG = re.compile(r"[a-z0-9][a-z0-9_-]*")
+_UNSAFE = re.compile(r"[\x00-\x1f\x7f\"'`$\\{}]")
+
+
+@dataclass(frozen=True, slots=True)
+class ServerOptions:
+    """How one county is served: ``site`` and ``audit`` are folders (absolute), ``audit`` behind a password.
+
+    ``name`` is the host, "" for whichever is asked for; ``listen`` is [address:]port, "" for the usual one.
+    ``passwords`` is the server's own file of names and hashes. ``certificate`` and its key make it TLS.
+    ``moved`` are slugs by the division codes that lead to them; ``lists`` the items that show persons for
+    some days only, ``languages`` the folders of further languages. ``brotli`` says that the server has the
+    module for it. ``version`` is the server's; without one the words are those that every version takes.
+    """
+
+    site: Path
+    name: str = ""
+    listen: str = ""
+    audit: Path | None = None
+    passwords: Path | None = None
+    certificate: tuple[Path, Path] | None = None
+    moved: Mapping[str, str] = field(default_factory=dict)
+    lists: tuple[str, ...] = ()
+    brotli: bool = False
+    languages: tuple[str, ...] = ()
+    version: tuple[int, ...] = ()
+
+    @property
+    def address(self) -> str:
+        """Return the address that is listened on, "" for all."""
+        return self.listen.rpartition(":")[0]
+
+    @property
+    def port(self) -> str:
+        """Return the port that is listened on, "" for the usual one."""
+        return self.listen.rpartition(":")[2]
+
+    @property
+    def audit_name(self) -> str:
+        """Return the host of the audit site."""
+        return f"audit.{self.name}"
+
+    @property
+    def passing(self) -> str:
+        """Return the pattern of the pages that show persons for some days only; matches none if none does."""
+        return temporary_pages_pattern(self.lists, self.languages)
+
+
+def caching_rules(passing: str) -> tuple[tuple[str, str], ...]:
+    """Return path patterns with their Cache-Control values; the first match applies.
+
+    ``passing`` matches the pages that must not be cached. A path that matches nothing gets ``REVALIDATE``.
+    """
+    return (passing, NO_STORE), (HASHED, IMMUTABLE), (OF_ONE_MOMENT, REVALIDATE), (DOWNLOADS, FIVE_MINUTES)
+
+
+def temporary_pages_pattern(lists: Sequence[str], languages: Sequence[str] = ()) -> str:
+    """Return the pattern of the pages and data of ``lists``, items that show persons for some days only.
+
+    ``languages`` are the folders of further languages.
+    """
+    if not lists:
+        return r"^/\.$"
+    below = f"(({'|'.join(languages)})/)?" if languages else ""
+    file_names = "|".join(file_name(name, "")[:-1] for name in lists)
+    return rf"^/{below}[^/]+/(({'|'.join(lists)})/|data/({file_names})-[0-9])"
+
+
+def passing_lists(config: CountyConfig) -> tuple[str, ...]:
+    """Return the items that show persons for some days only, by name."""
+    return tuple(sorted({item.name for item in config.catalogue.latest() if item.is_private}))
+
+
+def languages_below(config: CountyConfig) -> tuple[str, ...]:
+    """Return the folders in which the pages of further languages stand."""
+    return tuple(language.code for language in config.languages[1:])
+
+
+def served_folder(site: Path) -> Path:
+    """Return what a server's root has to be: the link to the release below ``site``, or ``site`` itself."""
+    is_plain = (site / "index.html").is_file() and not (site / CURRENT).exists()
+    return site.absolute() if is_plain else site.absolute() / CURRENT
+
+
+def require_serving(serving: ServerOptions) -> None:
+    """Raise SetupError for options that are unsafe or cannot be written in a configuration file."""
+    if serving.name and not _HOST.fullmatch(serving.name):
+        raise SetupError(_("域名「{name}」只能有字母、数字、点和连字符").format(name=serving.name))
+    match = _LISTEN.fullmatch(serving.listen)
+    if serving.listen and (match is None or int(match["port"]) > 65535):
+        raise SetupError(_("监听地址写成 8080 或 127.0.0.1:8080"))
+    for path in (serving.site, serving.audit, serving.passwords, *(serving.certificate or ())):
+        if path is not None and _UNSAFE.search(str(path)):
+            raise SetupError(_("{path} 里有引号、$、花括号等字符，请换一个文件夹名").format(path=path))
+    if serving.certificate is not None and not serving.name:
+        raise SetupError(_("有证书就要写明域名：--name"))
+    if serving.audit is None:
+        return
+    if not serving.name:
+        raise SetupError(_("审计页要用单独的域名 audit.域名，请写明：--name"))
+    if serving.audit.resolve().is_relative_to(serving.site.resolve()):
+        raise SetupError(_("审计页不能放在公开网站的文件夹里面"))
+
+
+def redirects_by_code(villages: Iterable[Village]) -> dict[str, str]:
+    """Return the slug to which each division code leads, in order of code.
+
+    A code leads to the active village that has it, else to the merged or split village that had it,
+    else to the village that lists it as a former code. A code that several villages claim is ambiguous,
+    and leads nowhere.
+    """
+    active: dict[str, list[str]] = {}
+    closed: dict[str, list[str]] = {}
+    former: dict[str, list[str]] = {}
+    for village in villages:
+        if not _SLUG.fullmatch(village.slug):
+            continue
+        if village.valid_to is None:
+            active.setdefault(village.code, []).append(village.slug)
+        else:
+            closed.setdefault(village.code, []).append(village.slug)
+        for code in village.former_codes:
+            former.setdefault(code, []).append(village.slug)
+    moved = {}
+    for code in sorted({*active, *closed, *former}):
+        slugs = active.get(code) or closed.get(code) or former.get(code, [])
+        if len(slugs) == 1 and len(code) == 12 and code.isascii() and code.isdigit():
+            moved[code] = slugs[0]
+    return moved
+
+
+def block(head: str, body: str) -> str:
+    """Return ``body`` in braces after ``head``, the block syntax of both servers."""
+    return f"{head} {{\n{indent(body.strip(), '    ')}\n}}\n".lstrip()

@@ -1,0 +1,1 @@
+"""Finds where a published site, its log and the repository disagree."""

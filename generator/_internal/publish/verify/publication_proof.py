@@ -1,0 +1,130 @@
+"""Says what is known of whether the site shows what a clone has sent: by the public log, and the server."""
+
+from __future__ import annotations
+
+import hashlib
+from collections.abc import Sequence
+from dataclasses import dataclass
+from pathlib import Path
+
+from generator._internal.config.settings import Settings
+from generator._internal.git.cat_file import BlobReader
+from generator._internal.git.run_git import feed_git, git_output, must_git, run_git
+from generator._internal.messages import _
+from generator._internal.model.publication_log import NAME as LOG
+from generator._internal.model.publication_log import (
+    ROLLBACK,
+    SET_UP_PATHS,
+    LogEntry,
+    read_log,
+    record_changes,
+    state_after,
+)
+from generator._internal.model.shown_records import HELD, MISSING, read_aspects, shown_after
+from generator._internal.programs.restic import without_password
+from generator._internal.publish.releases.record_hashes import hashes_below
+from generator._internal.publish.server.server_state import stored_setting
+
+# The publishing script names its steps, and comes to the last only once it has published.
+_STEP, _LAST_STEP = "== 生成", "== 登记"
+# In the clone's configuration: the address that has run that script during a push, the commit that it last
+# confirmed, and the length of the log when something was sent that it did not confirm.
+_SERVER, _CONFIRMED, _WAITING = "cunwu.server", "cunwu.confirmed", "cunwu.waiting"
+_NAMED = 3
+
+
+@dataclass(frozen=True, slots=True)
+class PublicationProof:
+    """What to tell, and whether a publication that should have happened by now has not."""
+
+    told: str
+    has_failed: bool = False
+
+
+def publication_proof(
+    root: Path, settings: Settings, address: str, said: str, *, has_sent: bool
+) -> PublicationProof:
+    """Return what is known after a sync with ``address``, which answered ``said``.
+
+    A county's own server publishes during the push; a code host does so later, which is no failure.
+    """
+    root = root.resolve()
+    entries = read_log((root / LOG).read_bytes() if (root / LOG).is_file() else b"")[0]
+    is_confirmed = _LAST_STEP in said
+    if is_confirmed:
+        run_git(root, "config", _CONFIRMED, must_git(root, "rev-parse", "HEAD"))
+        git_output(root, "config", "--unset", _WAITING)
+    elif has_sent:
+        run_git(root, "config", _WAITING, str(len(entries)))
+    if _STEP in said:
+        run_git(root, "config", _SERVER, without_password(address))
+    is_server = _is_server(root, address)
+    advice = (
+        _("请管理员在服务器上运行 cunwu doctor")
+        if is_server
+        else _("代码托管平台请等流水线做完，再运行一次 cunwu sync；自己的服务器请运行 cunwu doctor")
+    )
+    unlogged = _unlogged(root, settings, entries)
+    is_waiting = git_output(root, "config", _WAITING) == str(len(entries))
+    if not is_waiting and _is_rolled_back(entries, unlogged):
+        return PublicationProof(_("已送到，但网站停在管理员退回以后的样子，不是仓库里现在的"))
+    if unlogged:
+        told = _("已送到，但公开日志里还没有 {count} 个文件现在的样子，不算发布：{paths}。{advice}")
+        return PublicationProof(told.format(advice=advice, **_some(unlogged)), is_server)
+    if is_waiting:
+        told = _("已送到，但不知道发布了没有：远端没有说已发布，公开日志也没有新的一条。{advice}")
+        return PublicationProof(told.format(advice=advice), is_server)
+    if not _is_set_up_logged(root):
+        told = _("已送到，记录都已发布；那以后改的设置，不知道网站用上没有。{advice}")
+        return PublicationProof(told.format(advice=advice))
+    if hidden := _hidden(entries):
+        told = _("已送到，也发布了，但 {count} 份记录有错误或缺名单，不显示：{paths}。请运行 cunwu check")
+        return PublicationProof(told.format(**_some(hidden)))
+    return PublicationProof(_("已同步"))
+
+
+def _some(paths: Sequence[str]) -> dict[str, object]:
+    return {"count": len(paths), "paths": "、".join(paths[:_NAMED]) + "……" * (len(paths) > _NAMED)}
+
+
+def _is_server(root: Path, address: str) -> bool:
+    """Return whether the remote is known to be a county's own server."""
+    is_local = Path(address).is_absolute() and stored_setting(Path(address), "target")
+    return bool(is_local) or git_output(root, "config", _SERVER) == without_password(address)
+
+
+def _unlogged(root: Path, settings: Settings, entries: Sequence[LogEntry]) -> list[str]:
+    """Return the public files that are not what the log says is published."""
+    content = settings.content.resolve()
+    shown = content.relative_to(root).as_posix() if content.is_relative_to(root) else content.name
+    logged, found = state_after(entries), []
+    with BlobReader(root, most=None) as reader:
+        for path in sorted(record_changes(logged, hashes_below(content, shown) if content.is_dir() else {})):
+            # This checkout may have other line endings than the commit.
+            blob = reader.read(f"HEAD:./{path}")
+            if (None if blob is None else hashlib.sha256(blob).hexdigest()) != logged.get(path):
+                found.append(path)
+    return found
+
+
+def _is_rolled_back(entries: Sequence[LogEntry], unlogged: Sequence[str]) -> bool:
+    """Return whether a rollback is the last line, or is why the site lacks all of ``unlogged``."""
+    kinds = {
+        next((entry.kind for entry in reversed(entries) if path in entry.changes), "") for path in unlogged
+    }
+    return kinds == {ROLLBACK} or any(entry.kind == ROLLBACK for entry in entries[-1:])
+
+
+def _is_set_up_logged(root: Path) -> bool:
+    bases = (git_output(root, "log", "-1", "--format=%H", "--", LOG), git_output(root, "config", _CONFIRMED))
+    diffs = (("--end-of-options", base, "HEAD", "--", *SET_UP_PATHS) for base in bases if base)
+    return any(feed_git(root, "diff", "--quiet", *words).returncode == 0 for words in diffs)
+
+
+def _hidden(entries: Sequence[LogEntry]) -> list[str]:
+    return sorted(
+        f"{folder}/{record}"
+        for folder, records in shown_after(entry.shown for entry in entries).items()
+        for record, text in records.items()
+        if read_aspects(text).get("state") in (HELD, MISSING)
+    )

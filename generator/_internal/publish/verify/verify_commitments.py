@@ -1,0 +1,102 @@
+"""Verifies lists of persons, and the pages of expired lists, against their list commitments."""
+
+from __future__ import annotations
+
+import hashlib
+import re
+from collections.abc import Callable, Container, Iterable, Iterator, Sequence
+from html import unescape
+
+from generator._internal.messages import use_language
+from generator._internal.messages.languages import Language
+from generator._internal.model.finding import Finding, Place
+from generator._internal.model.list_commitment import ListCommitment
+from generator._internal.model.publication_log import LogEntry
+from generator._internal.model.site import file_name
+from generator._internal.model.village import Village
+from generator._internal.records.commitment_file import read_commitment
+from generator._internal.records.package_reader import PackageReader
+from generator._internal.records.source_file import SEAL_SUFFIX
+from generator._internal.site.village.period.expired_list import commitment_values
+
+Read = Callable[[str], bytes | None]
+_PAGE = "/index.html"
+_TAG = re.compile(r"<[^>]*>")
+
+
+def commitment_paths(paths: Iterable[str]) -> list[str]:
+    """Return the paths that are commitments of expired lists, in order."""
+    return sorted(path for path in paths if path.endswith(SEAL_SUFFIX))
+
+
+def verify_commitments(
+    read: Read, paths: Iterable[str], entries: Sequence[LogEntry], language: Language | None = None
+) -> Iterator[Finding]:
+    """Yield a finding where an expired list's page differs from its commitment, or that is not logged.
+
+    ``paths`` are the site's files, and are gone through twice; ``language`` is that of its pages. That
+    today's totals are the first ones follows only for what ``replaced_commitments`` leaves out.
+    """
+    commitment_files = commitment_paths(paths)
+    if not commitment_files:
+        return
+    pages = _pages(paths, set(commitment_files))
+    logged = {
+        digest for entry in entries for path, digest in entry.changes.items() if path.endswith(SEAL_SUFFIX)
+    }
+    for path in commitment_files:
+        content = read(path)
+        if content is None:
+            continue  # the manifest check reports the missing file
+        commitment = read_commitment(content, path)
+        if isinstance(commitment, Finding):
+            yield commitment
+            continue
+        if entries and hashlib.sha256(content).hexdigest() not in logged:
+            yield Finding.of("seal-not-logged", Place(path))
+        page = pages.get(path)
+        text = (read(page) if page is not None else None) or b""
+        with use_language(language):
+            matches = _page_states(text.decode("utf-8", "replace"), commitment)
+        if not matches:
+            yield Finding.of("seal-page-differs", Place(page or path))
+
+
+def replaced_commitments(read: Read, paths: Iterable[str], entries: Sequence[LogEntry]) -> list[str]:
+    """Return the commitments among ``paths`` that took the place of another one in the log."""
+    firsts: dict[str, str] = {}
+    later = set()
+    for entry in entries:
+        for path, digest in entry.changes.items():
+            if digest and path.endswith(SEAL_SUFFIX) and firsts.setdefault(path, digest) != digest:
+                later.add(digest)
+    candidates = commitment_paths(paths) if later else ()
+    return [path for path in candidates if hashlib.sha256(read(path) or b"").hexdigest() in later]
+
+
+def _pages(paths: Iterable[str], commitments: Container[str]) -> dict[str, str]:
+    """Return the page of the list of each of ``commitments``."""
+    pages: dict[str, str] = {}
+    for path in paths:
+        parts = path.split("/")
+        if path.endswith(_PAGE) and len(parts) == 4:
+            slug, item, stem, _page = parts
+            if (commitment := f"{slug}/data/{file_name(item, stem)}{SEAL_SUFFIX}") in commitments:
+                pages[commitment] = max(path, pages.get(commitment, path))
+    return pages
+
+
+def _page_states(page: str, commitment: ListCommitment) -> bool:
+    # Drop the tags: text that must not wrap has an element of its own in the middle of a sentence.
+    text = unescape(_TAG.sub("", page))
+    return all(any(words in text for words in spellings) for spellings in commitment_values(commitment))
+
+
+def verify_lists(package_reader: PackageReader, village: Village) -> list[Finding | None]:
+    """Return, for each list that a village still holds, None or a finding that its commitment is stale."""
+    results: list[Finding | None] = []
+    for resource in package_reader.read_lists(village):
+        if not resource.is_forgotten and resource.seal is not None and resource.salt:
+            matches = resource.seal.binds(resource.table, resource.salt)
+            results.append(None if matches else Finding.of("seal-stale", Place(resource.path)))
+    return results

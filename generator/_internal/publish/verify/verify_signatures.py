@@ -1,0 +1,186 @@
+"""Verifies the signatures and time stamps of a log's lines, and its purge records."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Sequence
+from datetime import UTC, datetime, time, timedelta
+from pathlib import Path
+
+from generator._internal.config.config_reader import section_of
+from generator._internal.config.county_config import printable
+from generator._internal.config.settings import is_required
+from generator._internal.git.purge.purge_record import (
+    ALLOWED,
+    FOLDER,
+    read_purge_record,
+    record_digests,
+    verify_record,
+)
+from generator._internal.git.run_git import git_output
+from generator._internal.git.ssh_signatures import verify_signature
+from generator._internal.history.county_erasures import county_erasures
+from generator._internal.messages import _
+from generator._internal.model.finding import Finding, Place, SetupError
+from generator._internal.model.log_signatures import NAME as SIGNATURES
+from generator._internal.model.log_signatures import NAMESPACE, LogSignature, read_signatures
+from generator._internal.model.publication_log import (
+    LISTS_PURGE,
+    PURGE,
+    RECEIPT_ERASURE,
+    LogEntry,
+    timestamp_path,
+)
+from generator._internal.model.publication_log import NAME as LOG
+from generator._internal.programs.rfc3161 import read_timestamp, verify_timestamp
+
+# Clocks differ, and an authority is asked at once; a line that is a day older was not written then.
+_MAX_CLOCK_GAP = timedelta(days=1)
+
+Tell = Callable[[str], None]
+_SETTINGS = "site_config/county.yaml"
+
+
+def verify_signatures(
+    entries: Sequence[LogEntry], content: bytes, allowed: Path, tell: Tell = lambda text: None
+) -> Iterator[Finding]:
+    """Yield a finding for each invalid signature in ``content``; report valid ones to ``tell``.
+
+    ``allowed`` is the list of allowed signers; take it from a revision that is trusted.
+    """
+    by_number = {entry.number: entry for entry in entries}
+    signatures, broken = read_signatures(content)
+    for line in broken:
+        yield Finding.of("log-signature-line", Place(SIGNATURES, line))
+    for signature in signatures:
+        entry = by_number.get(signature.number)
+        if entry is None:
+            is_later = signature.number > len(entries)
+            code = "log-signature-early" if is_later else "log-signature-line"
+            yield Finding.of(code, Place(SIGNATURES), **({"number": signature.number} if is_later else {}))
+            continue
+        finding = _signature_finding(entry, signature, allowed)
+        if finding is None:
+            tell(
+                _("第 {number} 条：签名成立（{signer}）").format(number=entry.number, signer=signature.signer)
+            )
+        else:
+            yield finding
+
+
+def _signature_finding(entry: LogEntry, signature: LogSignature, allowed: Path) -> Finding | None:
+    place, facts = Place(SIGNATURES), {"number": entry.number, "signer": signature.signer}
+    if signature.digest != entry.digest:
+        problem = _("内容与签名不符，签名后被改动过")
+        return Finding.of("log-signature-broken", place, problem=problem, **facts)
+    line, signed = entry.line(), signature.signature.encode()
+    verdict = verify_signature(line, signed, signature.signer, allowed, NAMESPACE)
+    if verdict.holds:
+        return None
+    if verdict.is_stranger:
+        return Finding.of("log-signature-unknown", place, **facts)
+    if verdict.is_expired:
+        verdict = verify_signature(line, signed, signature.signer, allowed, NAMESPACE, entry.moment)
+        if verdict.holds:
+            return Finding.of("log-signature-expired", place, **facts)
+    return Finding.of("log-signature-broken", place, problem=verdict.problem, **facts)
+
+
+def unsigned_newest(entries: Sequence[LogEntry], content: bytes, shown: str) -> Iterator[Finding]:
+    """Yield a finding where the newest line of a log is unsigned."""
+    signed = {(signature.number, signature.digest) for signature in read_signatures(content)[0]}
+    if entries and (entries[-1].number, entries[-1].digest) not in signed:
+        yield Finding.of("log-unsigned", Place(shown, entries[-1].number))
+
+
+def verify_timestamps(
+    entries: Sequence[LogEntry],
+    read: Callable[[str], bytes | None],
+    authority: Path,
+    tell: Tell = lambda text: None,
+) -> Iterator[Finding]:
+    """Yield a finding for each invalid time stamp that ``read`` returns; report valid ones to ``tell``.
+
+    ``authority`` is a file with the certificates (PEM) of the trusted time stamp authorities.
+    """
+    for entry in entries:
+        path = timestamp_path(entry.number)
+        token = read(path)
+        if token is None:
+            continue
+        verdict = verify_timestamp(token, entry.line(), authority)
+        stamp = read_timestamp(token)
+        if verdict.is_foreign:
+            yield Finding.of("log-stamp-unknown", Place(path), number=entry.number)
+        elif stamp is None or not verdict.holds:
+            yield Finding.of("log-stamp-broken", Place(path), number=entry.number, problem=verdict.problem)
+        else:
+            stamped = stamp.moment.strftime("%Y-%m-%d %H:%M:%S UTC")
+            tell(_("第 {number} 条：时间戳成立（{stamped}）").format(number=entry.number, stamped=stamped))
+            if abs(stamp.moment - entry.moment) > _MAX_CLOCK_GAP:
+                yield Finding.of("log-stamp-late", Place(path), number=entry.number, stamped=stamped)
+
+
+def report_purges(
+    root: Path, entries: Sequence[LogEntry], tell: Callable[[str], None], private: Path | None = None
+) -> Iterator[Finding]:
+    """Tell of each erasure in a site's log; yield a finding for each that it lacks.
+
+    ``root`` is the county, and its lists lie in ``private``.
+    """
+    sentences = {
+        PURGE: _("日志第 {number} 条：清除了个人信息"),
+        LISTS_PURGE: _("日志第 {number} 条：清除了名单里的内容"),
+        RECEIPT_ERASURE: _("日志第 {number} 条：销毁了一张票据图像"),
+    }
+    for entry in entries:
+        if entry.kind in sentences:
+            names = (who.partition(":")[2] for authors in entry.by.values() for who in authors.split(","))
+            signers = "".join(f"（{name}）" for name in dict.fromkeys(names) if name)
+            said = sentences[entry.kind].format(number=entry.number)
+            tell(" ".join(f"{said}{signers} {printable(entry.reason)}".split()))
+    logged = {entry.record for entry in entries}
+    unlogged = (note.path for note in county_erasures(root, private) if entries and note.digest not in logged)
+    for path in dict.fromkeys(unlogged):
+        yield Finding.of("purge-unpublished", Place(f"{path.parent.name}/{path.name}"))
+
+
+def verify_purges(
+    root: Path, entries: Sequence[LogEntry], purged: dict[str, frozenset[str] | None]
+) -> Iterator[Finding]:
+    """Fill ``purged`` with the paths of each purge record, by its digest; None for an unproved record.
+
+    Yield a warning for a record whose key has expired since, and for an unsigned record where the county
+    lists no signers.
+    """
+    numbers = {entry.record: entry.number for entry in entries if entry.kind == PURGE}
+    for digest, path in record_digests(root).items():
+        # A record that is not logged yet counts too: the history is verified before the next publication.
+        number = numbers.get(digest, len(entries) + 1)
+        purged[digest] = None
+        try:
+            record = read_purge_record(path)
+            verdict = verify_record(path, root / ALLOWED)
+            if verdict.is_expired:
+                signed_at = datetime.combine(record.day, time.max, UTC)
+                verdict = verify_record(path, root / ALLOWED, signed_at)
+                if verdict.holds:
+                    facts = {"number": number, "signer": record.signer}
+                    yield Finding.of("log-signature-expired", Place(f"{FOLDER}/{path.name}"), **facts)
+        except SetupError:
+            continue
+        is_unsigned = not record.signer and not (root / ALLOWED).is_file()
+        if is_unsigned:
+            yield Finding.of("purge-unsigned", Place(f"{FOLDER}/{path.name}"), number=number)
+        if verdict.holds or is_unsigned:
+            purged[digest] = frozenset((*record.paths, *record.removed))
+
+
+def predates_signing(root: Path) -> bool:
+    """Return whether the log below ``root`` was last committed while its signatures were optional."""
+    commit = git_output(root, "rev-list", "--max-count=1", "HEAD", "--", LOG)
+    is_committed = bool(commit) and git_output(root, "status", "--porcelain", "--", LOG) == ""
+    text = git_output(root, "cat-file", "blob", f"{commit}:./{_SETTINGS}") if is_committed else None
+    try:
+        return text is not None and not is_required(section_of(_SETTINGS, text), "log_signatures")
+    except SetupError:
+        return False

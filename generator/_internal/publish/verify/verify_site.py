@@ -1,0 +1,315 @@
+"""Finds where a published site, its log and the repository disagree."""
+
+from __future__ import annotations
+
+import hashlib
+import json
+import math
+import re
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from concurrent.futures import ThreadPoolExecutor
+from functools import partial
+from itertools import islice
+from pathlib import Path
+
+from generator._internal.git.purge.purge_record import is_named
+from generator._internal.history.public_versions import is_record
+from generator._internal.model.finding import Finding, Place
+from generator._internal.model.long_log_lines import read_long_line
+from generator._internal.model.manifest import HELD, Manifest, sound_manifest
+from generator._internal.model.manifest import NAME as MANIFEST
+from generator._internal.model.publication_log import NAME as LOG
+from generator._internal.model.publication_log import (
+    PURGE,
+    ROLLBACK,
+    LogEntry,
+    is_append_only,
+    read_log,
+    record_changes,
+    turned_back,
+)
+from generator._internal.model.shown_records import read_shown, shown_after
+from generator._internal.publish.releases.precompress import decompresses_to
+from generator._internal.publish.releases.shown_changes import shown_path
+from generator._internal.publish.verify.site_parts import SitePart, SiteParts
+from generator._internal.site.village.correction_pages import NAME as REPLACED
+
+Read = Callable[[str], bytes | None]
+# Threads that read a site, and files per batch: pages are small, and a web server answers
+# requests in parallel.
+_THREADS, _BATCH = 8, 128
+# Villages whose manifests are in memory at a time.
+_PARTS = 100
+# Sites made before there were lists of replaced versions name the commit of each correction on its page.
+_PAGE, _COMMIT = "corrections/index.html", re.compile(rb"<code>[0-9a-f]{7,40}</code>")
+
+
+# Yields what is wrong with each of some parts, in their order.
+Look = Callable[[Sequence[SitePart]], Iterator[Sequence[Finding]]]
+
+
+def verify_site(
+    read: Read, names: Iterable[str] | None = None, look: Look | None = None
+) -> Iterator[Finding]:
+    """Yield what does not match the manifest of the site whose files ``read`` returns (None: not there).
+
+    ``names`` are all files of the site, where they can be listed. Every file is read, unless ``look``
+    verifies the parts in its own way.
+    """
+    top = sound_manifest(read(MANIFEST))
+    if top is None:
+        yield Finding.of("site-no-manifest", Place(MANIFEST))
+        return
+    parts = SiteParts(read, top, names or ())
+    waiting = iter(parts)
+    of_top: list[Finding] = []
+    of_villages: list[Finding] = []
+    while batch := list(islice(waiting, _PARTS)):
+        if look is None:
+            batch = [piece for part in batch for piece in _batches(part)]
+        for part, findings in zip(batch, (look or partial(_verify_in_threads, read))(batch), strict=True):
+            (of_top if part.name == MANIFEST else of_villages).extend(findings)
+    yield from (Finding.of("site-part-changed", Place(part)) for part in parts.changed)
+    yield from (*of_top, *of_villages)
+    yield from (Finding.of("site-file-extra", Place(path)) for path in parts.extra)
+
+
+def verify_part(read: Read, part: SitePart) -> list[Finding]:
+    """Return the files of one part that are missing or are not what its manifest says."""
+    findings = []
+    for path, expected in sorted(part.files.items()):
+        digest = _digest(read(path))
+        if digest is None:
+            findings.append(Finding.of("site-file-missing", Place(path)))
+        elif digest != expected:
+            findings.append(Finding.of("site-file-changed", Place(path)))
+    for path, original in part.copies:
+        if not _is_copy(read, path, original, part.files):
+            findings.append(Finding.of("site-file-changed", Place(path)))
+    return findings
+
+
+def _verify_in_threads(read: Read, parts: Sequence[SitePart]) -> Iterator[Sequence[Finding]]:
+    """Verify all parts from a few threads: a web server answers requests in parallel."""
+    with ThreadPoolExecutor(_THREADS) as pool:
+        yield from pool.map(partial(verify_part, read), parts)
+
+
+def _batches(part: SitePart) -> Iterator[SitePart]:
+    """Yield a part in pieces, each with the copies of its own files."""
+    paths = sorted(part.files)
+    for start in range(0, max(1, len(paths)), _BATCH):
+        files = {path: part.files[path] for path in paths[start : start + _BATCH]}
+        unlisted = set() if start else {original for _path, original in part.copies} - set(part.files)
+        copies = tuple(copy for copy in part.copies if copy[1] in files or copy[1] in unlisted)
+        yield SitePart(part.name, files, copies)
+
+
+def _digest(content: bytes | None) -> str | None:
+    return None if content is None else hashlib.sha256(content).hexdigest()
+
+
+def _is_copy(read: Read, path: str, original: str, expected: Mapping[str, str]) -> bool:
+    """Return whether the file at ``path`` decompresses to the manifest's digest of ``original``.
+
+    A copy is served in the place of the file that the manifest names.
+    """
+    content = read(original) or b""
+    digest = expected.get(original) or hashlib.sha256(content).hexdigest()
+    return decompresses_to(read(path) or b"", path, digest, len(content))
+
+
+def paths_of_site(read: Read) -> list[str]:
+    """Return the files that the site's manifests name, in order."""
+    top = sound_manifest(read(MANIFEST))
+    if top is None:
+        return []
+    parts = (sound_manifest(read(part)) for part in top.parts)
+    return sorted({*top.files, *(path for part in parts if part is not None for path in part.files)})
+
+
+def closed_afterwards(read: Read) -> dict[str, str]:
+    """Return the pages of lists that were closed in a release that is served again, with the day (ISO)."""
+    top = sound_manifest(read(MANIFEST))
+    parts = (sound_manifest(read(part)) for part in sorted(top.parts)) if top is not None else ()
+    return {page: day for part in parts if part is not None for page, day in part.facts.items()}
+
+
+def manifest_of_site(read: Read) -> Manifest | None:
+    """Return the site's own manifest, or None."""
+    return sound_manifest(read(MANIFEST))
+
+
+def verify_log(
+    content: bytes | None, site: str | None, shown: str = LOG, facts: Mapping[str, str] | None = None
+) -> Iterator[Finding]:
+    """Yield what is wrong with a log, and whether its last line is that of the site with root ``site``.
+
+    ``facts`` are those of that site's manifest: the line must say the same of it.
+    """
+    if content is None:
+        yield Finding.of("log-missing", Place(shown))
+        return
+    entries, faults = read_log(content, read_long_line)
+    for fault in faults:
+        yield Finding.of(fault.code, Place(shown, fault.line))
+    earlier = turned_back(entries)
+    if earlier:
+        yield Finding.of("log-time", Place(shown, earlier[0]), count=len(earlier))
+    if site is not None and (not entries or entries[-1].site != site):
+        yield Finding.of("site-not-logged", Place(shown, len(entries) or None))
+    elif entries and facts:
+        logged = {"as_of": entries[-1].as_of.isoformat(), "engine": entries[-1].engine}
+        for name in (name for name, value in logged.items() if facts.get(name, value) != value):
+            yield Finding.of("log-facts", Place(shown, entries[-1].number, name))
+
+
+def verify_growth(older: bytes, newer: bytes, shown: str = LOG) -> Iterator[Finding]:
+    """Yield a finding at the first line of ``newer`` that is not that of an older copy."""
+    if is_append_only(older, newer):
+        return
+    pairs = zip(older.split(b"\n"), newer.split(b"\n"), strict=False)
+    line = next((n for n, (old, new) in enumerate(pairs, start=1) if old != new), newer.count(b"\n") + 1)
+    yield Finding.of("log-not-grown", Place(shown, line))
+
+
+def verify_clone(own: bytes, published: bytes, shown: str = LOG) -> Iterator[Finding]:
+    """Yield what is wrong between a repository's ``own`` log and the ``published`` one.
+
+    One must continue the other. A repository that has not heard of the newest publication yet is a reminder.
+    """
+    if own != published and is_append_only(own, published):
+        missing = published.count(b"\n") - own.count(b"\n")
+        yield Finding.of("log-behind", Place(shown), count=missing)
+    else:
+        yield from verify_growth(published, own, shown)
+
+
+def verify_own_log(root: Path, published: bytes) -> Iterator[Finding]:
+    """Yield what is wrong between the repository's log and the ``published`` one; mostly they are equal."""
+    try:
+        with (root / LOG).open("rb") as file:
+            if hashlib.file_digest(file, "sha256").digest() != hashlib.sha256(published).digest():
+                file.seek(0)
+                yield from verify_clone(file.read(), published)
+    except OSError:
+        return
+
+
+def verify_head(entries: Sequence[LogEntry], head: str, shown: str = LOG) -> Iterator[Finding]:
+    """Yield a finding when no line of the log has a hash that begins with ``head`` (8 digits or more).
+
+    Posters print it in groups of four.
+    """
+    digits = head.lower().replace("-", "").replace(" ", "")
+    if len(digits) < 8 or not any(entry.digest.startswith(digits) for entry in entries):
+        yield Finding.of("log-head-unknown", Place(shown))
+
+
+def verify_history(
+    entries: Sequence[LogEntry],
+    versions: Mapping[str, frozenset[str]],
+    purged: Mapping[str, frozenset[str] | None],
+    shown: str = LOG,
+) -> Iterator[Finding]:
+    """Yield the logged versions of records that the repository's history does not hold.
+
+    ``versions`` are the SHA-256 of every version that each path ever had; ``purged`` the paths that each
+    purge record (by its own SHA-256) says it touched, None where the record's signature does not hold.
+    """
+    return verify_versions(entries, lambda path, digest: digest in versions.get(path, ()), purged, shown)
+
+
+def verify_versions(
+    entries: Sequence[LogEntry],
+    is_committed: Callable[[str, str], bool],
+    purged: Mapping[str, frozenset[str] | None],
+    shown: str = LOG,
+) -> Iterator[Finding]:
+    """Yield what ``verify_history`` does; ``is_committed`` says whether a path ever had a SHA-256."""
+    lines = {entry.record: entry.number for entry in entries if entry.kind == PURGE}
+    for record, number in lines.items():
+        if purged.get(record) is None:
+            yield Finding.of("purge-unproved", Place(shown, number), number=number)
+    for entry in entries:
+        lost = (path for path, digest in entry.changes.items() if digest and not is_committed(path, digest))
+        for path in sorted(lost):
+            # A purge explains only what was published before it.
+            later = (names for record, names in purged.items() if lines.get(record, math.inf) > entry.number)
+            if not any(is_named(path, name) for names in later for name in names or ()):
+                yield Finding.of("history-rewritten", Place(path), number=entry.number)
+
+
+def verify_corrections(read: Read, entries: Sequence[LogEntry], shown: str = LOG) -> Iterator[Finding]:
+    """Yield a finding for each replaced public version that the site does not list as corrected.
+
+    ``read`` returns the site's files; ``entries`` are its log.
+    """
+    public = _entries_at_build(entries)
+    current = _logged_again(public)
+    replaced = {
+        (path, digest): entry.number
+        for entry in reversed(public)
+        for path, digest in entry.changes.items()
+        if digest and current.get(path, digest) != digest and is_record(path)
+    }
+    manifest = manifest_of_site(read) if replaced else None
+    if manifest is None:
+        return
+    homes = [part.rpartition("/")[0] for part in sorted(manifest.parts)]
+    lists = [content for home in homes if (content := read(f"{home}/{REPLACED}")) is not None]
+    if not lists:
+        if not any(_COMMIT.search(read(f"{home}/{_PAGE}") or b"") for home in homes):
+            yield Finding.of("corrections-denied", Place(shown), count=len(replaced))
+        return
+    disclosed = {
+        (one["record"], one["sha256"]) for content in lists for one in json.loads(content)["replaced"]
+    }
+    # The pages of a village that a rollback holds were made before its later versions.
+    held = tuple(f"/{folder}/" for folder in manifest.named(HELD))
+    rolled_back = {
+        path: entry.kind == ROLLBACK for entry in public if held for path in entry.changes if path in current
+    }
+    for (path, digest), number in sorted(replaced.items()):
+        if (path, digest) not in disclosed and not (rolled_back.get(path) and any(f in path for f in held)):
+            yield Finding.of("correction-missing", Place(path), number=number, digest=digest[:8])
+
+
+def _logged_again(entries: Sequence[LogEntry]) -> dict[str, str | None]:
+    """Return the last SHA-256 (None: gone) of every path that several lines name, and perhaps of others."""
+    seen: set[int] = set()
+    last: dict[str, str | None] = {}
+    for entry in entries:
+        for path, digest in entry.changes.items():
+            if hash(path) in seen:
+                last[path] = digest
+            seen.add(hash(path))
+    return last
+
+
+def verify_shown(read: Read, entries: Sequence[LogEntry]) -> Iterator[Finding]:
+    """Yield a finding for each village whose site says that it shows something else than the log does."""
+    manifest = manifest_of_site(read)
+    # A site that is not the log's last has its own finding.
+    if manifest is None or not entries or entries[-1].site != manifest.root:
+        return
+    lines: dict[str, list[LogEntry]] = {}
+    for entry in entries:
+        for folder in entry.shown:
+            lines.setdefault(folder, []).append(entry)
+    for path in map(shown_path, sorted(manifest.parts)):
+        village = read_shown(read(path))
+        if village is None:
+            continue
+        folder = village.folder
+        logged = shown_after({folder: entry.shown[folder]} for entry in lines.get(folder, ()))
+        if changes := record_changes(logged.get(folder, {}), village.records):
+            yield Finding.of("shown-not-logged", Place(path), count=len(changes))
+
+
+def _entries_at_build(entries: Sequence[LogEntry]) -> Sequence[LogEntry]:
+    """Return ``entries`` up to the site's first publication: a restored site knows no later ones."""
+    numbers = {entry.digest: entry.number for entry in entries}
+    while entries and entries[-1].kind == ROLLBACK:
+        entries = entries[: numbers.get(entries[-1].record, 0)]
+    return entries

@@ -1,0 +1,89 @@
+"""Reads a site's files from its web server, and tells a missing file from an answer that says nothing."""
+
+from __future__ import annotations
+
+import http.client
+import time
+import urllib.error
+import urllib.parse
+from collections.abc import Callable
+from dataclasses import dataclass
+from http import HTTPStatus
+
+from generator._internal.messages import _
+from generator._internal.model.finding import SetupError
+from generator._internal.model.manifest import NAME as MANIFEST
+from generator._internal.publish.http_client import LARGEST, http_request
+from generator._internal.publish.releases.precompress import gunzip
+
+_SECONDS = 20
+# Seconds to wait before each further try, unless the server asks for longer.
+_PAUSES, _LONGEST_PAUSE = (0.5, 1, 2, 4, 8, 16), 60
+_BUSY = (HTTPStatus.REQUEST_TIMEOUT, HTTPStatus.TOO_MANY_REQUESTS)
+_CUT = (ConnectionResetError, ConnectionAbortedError, TimeoutError, http.client.HTTPException)
+# What a bucket that may be read, but not listed, says of an object that it lacks.
+_DENIED, _ERROR_BYTES = b"<Code>AccessDenied</Code>", 1000
+
+
+@dataclass(slots=True)
+class WebReader:
+    """Reads the files below the address ``site``; adds to ``withheld`` each path that is answered by 410."""
+
+    site: str
+    withheld: set[str]
+    sleep: Callable[[float], None] = time.sleep
+    _manifest: bytes | None = None
+
+    def __call__(self, path: str) -> bytes | None:
+        """Return a file, None where the server says that there is none.
+
+        Raises SetupError where the server does not say, or has switched to another release meanwhile.
+        """
+        content = self._fetch_patiently(path)
+        if path == MANIFEST:
+            if self._manifest not in (None, content):
+                raise SetupError(_("核对的时候网站换了一版，这次不算：请再运行一次"))
+            self._manifest = content
+        return content
+
+    def _fetch_patiently(self, path: str) -> bytes | None:
+        address = f"{self.site.removesuffix('/')}/{urllib.parse.quote(path)}"
+        pauses = iter(_PAUSES)
+        while True:
+            try:
+                return self._fetch(address, path)
+            except (OSError, http.client.HTTPException) as error:
+                pause = next(pauses, None)
+                if pause is None or not _may_pass(error):
+                    message = _(
+                        "没有核对完，不能说网站对不对：读不到 {address}（{problem}）。请过一会儿再运行"
+                    )
+                    raise SetupError(message.format(address=address, problem=error)) from None
+                self.sleep(max(pause, _asked_pause(error)))
+
+    def _fetch(self, address: str, path: str) -> bytes | None:
+        try:
+            answer = http_request(address, seconds=_SECONDS)
+        except urllib.error.HTTPError as error:
+            with error:
+                if error.code == HTTPStatus.GONE:
+                    self.withheld.add(path)
+                is_denied = error.code == HTTPStatus.FORBIDDEN and _DENIED in error.read(_ERROR_BYTES)
+            if is_denied or error.code in (HTTPStatus.NOT_FOUND, HTTPStatus.GONE):
+                return None
+            raise
+        # A bucket returns an object as it was uploaded, compressed or not, whatever the request accepts.
+        if answer.encoding == "gzip":
+            return gunzip(answer.content, LARGEST) or b""
+        return answer.content
+
+
+def _may_pass(error: Exception) -> bool:
+    if isinstance(error, urllib.error.HTTPError):
+        return error.code in _BUSY or error.code >= HTTPStatus.INTERNAL_SERVER_ERROR
+    return isinstance(error.reason if isinstance(error, urllib.error.URLError) else error, _CUT)
+
+
+def _asked_pause(error: Exception) -> int:
+    asked = error.headers.get("Retry-After", "") if isinstance(error, urllib.error.HTTPError) else ""
+    return min(int(asked), _LONGEST_PAUSE) if asked.isdecimal() else 0

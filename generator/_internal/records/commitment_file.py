@@ -1,0 +1,112 @@
+"""Reads and writes list commitments (in the public root) and their salts (in the private root)."""
+
+from __future__ import annotations
+
+import json
+import re
+from collections.abc import Callable, Mapping
+from decimal import Decimal, InvalidOperation
+
+from generator._internal.config.yaml_document import YamlText, read_yaml
+from generator._internal.messages import N_
+from generator._internal.model.finding import Finding, Place
+from generator._internal.model.list_commitment import ListCommitment
+from generator._internal.records.csv_file import decode_csv
+
+_HEX = re.compile(r"[0-9a-f]{64}")
+_COUNT = re.compile(r"0|[1-9][0-9]{0,6}")
+_KEYS = {"rows", "totals", "root"}
+# Commitments written by version 0.1 lack these keys.
+_OPTIONAL_KEYS = {"standard", "groups"}
+# The form that ``commitment_text`` writes; its quoted group names would send it through PyYAML.
+_SUM = re.compile(r'  "?(\w+)"?: "(.*)"\n')
+_SUMS = r'((?:  (?:\w{1,100}|"\w{1,100}"): "-?[0-9]+(?:\.[0-9]+)?"\n)+)'
+_AS_WRITTEN = re.compile(
+    rf'#[\w ，。]*\nrows: "({_COUNT.pattern})"\ntotals:\n{_SUMS}(?:standard:\n{_SUMS})?(?:groups:\n{_SUMS})?'
+    rf"root: ({_HEX.pattern})\n"
+)
+
+
+def read_commitment(
+    content: bytes, file: str, parse_yaml: Callable[[str], YamlText] = read_yaml
+) -> ListCommitment | Finding:
+    """Return the list commitment in a ``.sealed.yaml`` file, or the finding that the file is malformed."""
+    text = decode_csv(content, file)
+    if isinstance(text, Finding):
+        return text
+    commitment = _read_as_written(text, content)
+    if commitment is not None:
+        return commitment
+    document = parse_yaml(text)
+    value = document.value
+    if document.problems or not isinstance(value, dict) or not _KEYS <= set(value) <= _KEYS | _OPTIONAL_KEYS:
+        return Finding.of("seal-form", Place(file))
+    totals, standard, groups = (_sums(value.get(name)) for name in ("totals", "standard", "groups"))
+    rows, root = value["rows"], value["root"]
+    if totals is None or standard is None or groups is None:
+        return Finding.of("seal-form", Place(file))
+    if not isinstance(rows, str) or not isinstance(root, str):
+        return Finding.of("seal-form", Place(file))
+    if not _COUNT.fullmatch(rows) or not _HEX.fullmatch(root):
+        return Finding.of("seal-form", Place(file))
+    return ListCommitment(int(rows), totals, root, content, standard, groups)
+
+
+def _read_as_written(text: str, content: bytes) -> ListCommitment | None:
+    """Return the commitment of a file in the form that ``commitment_text`` writes, else None."""
+    match = _AS_WRITTEN.fullmatch(text)
+    if match is None:
+        return None
+    rows, *blocks, root = match.groups("")
+    totals, standard, groups = (
+        {name: Decimal(amount) for name, amount in _SUM.findall(block)} for block in blocks
+    )
+    has_duplicate_key = len(totals) + len(standard) + len(groups) < "".join(blocks).count("\n")
+    return None if has_duplicate_key else ListCommitment(int(rows), totals, root, content, standard, groups)
+
+
+def _sums(entry: object) -> dict[str, Decimal] | None:
+    """Return a YAML mapping of names to amounts as decimals; None for any other value."""
+    if not entry:
+        return {}
+    if not isinstance(entry, dict) or not all(isinstance(amount, str) for amount in entry.values()):
+        return None
+    try:
+        sums = {name: Decimal(amount) for name, amount in entry.items()}
+    except InvalidOperation:
+        return None
+    return sums if all(amount.is_finite() for amount in sums.values()) else None
+
+
+def read_salt(content: bytes, file: str) -> str | Finding:
+    """Return the salt in a ``.salt`` file, or the finding that the file is malformed."""
+    text = content.decode("ascii", "replace").strip()
+    return text if _HEX.fullmatch(text) else Finding.of("seal-form", Place(file))
+
+
+def seal_bytes(seal: ListCommitment) -> bytes:
+    """Return the bytes that a commitment was read from, or serialise a new commitment."""
+    return seal.written or commitment_text(seal).encode()
+
+
+def commitment_text(seal: ListCommitment) -> str:
+    """Return the text of a ``.sealed.yaml`` file; equal commitments give equal bytes."""
+    return "".join(
+        (
+            # Never translated: the publication log records the file's digest.
+            N_("# 名单的承诺，由 cunwu privacy seal 写出，请勿手改。名单在不公开的目录里，公示期满后删除。"),
+            f'\nrows: "{seal.rows}"\n',
+            _block("totals", seal.totals) or "totals: {}\n",
+            _block("standard", seal.standard),
+            # Quoted, because a clerk's group names may hold characters that are special in YAML.
+            _block(
+                "groups", {json.dumps(name, ensure_ascii=False): total for name, total in seal.groups.items()}
+            ),
+            f"root: {seal.root}\n",
+        )
+    )
+
+
+def _block(title: str, sums: Mapping[str, Decimal]) -> str:
+    lines = "".join(f'  {name}: "{amount}"\n' for name, amount in sums.items())
+    return f"{title}:\n{lines}" if lines else ""

@@ -1,0 +1,149 @@
+"""Reads a YAML record into a head table and the tables of its parts."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Container, Iterator, Mapping, Sequence
+from dataclasses import replace
+from typing import Any
+
+from generator._internal.config.catalogue.describe_field import is_remark
+from generator._internal.config.yaml_causes import CHINESE_COLON
+from generator._internal.config.yaml_document import YamlProblem, YamlText, read_yaml
+from generator._internal.messages import _
+from generator._internal.model.finding import Finding, Place
+from generator._internal.model.table import Table
+from generator._internal.records.csv_file import decode_csv
+from generator._internal.records.table_reader import TableReader
+
+# Facts of a YAML problem that hold our own wording, never the file's content.
+_OWN_FACTS = ("what", "count", "character")
+
+
+def read_document(
+    content: bytes,
+    file: str,
+    head: TableReader,
+    parts: Mapping[str, TableReader],
+    parse_yaml: Callable[[str, Container[str]], YamlText] = read_yaml,
+) -> tuple[Table, dict[str, Table], list[Finding]]:
+    """Return the head (one row), the parts and what is wrong in the YAML document ``content``."""
+    text = decode_csv(content, file)
+    if isinstance(text, Finding):
+        return Table.empty(head.schema), {}, [text]
+    names = [field.name for field in head.schema.fields]
+    keys = {*names, *parts, *(field.name for part in parts.values() for field in part.schema.fields)}
+    document = parse_yaml(text, keys)
+    findings = [
+        _yaml_finding(problem, file, head, keys)
+        for problem in (*document.problems, *document.doubts)
+        if not is_remark(problem.facts.get("text", ""))
+    ]
+    if not isinstance(document.value, dict):
+        if not document.problems:
+            findings.append(Finding.of("document-empty", Place(file), fields="、".join([*names, *parts])))
+        return Table.empty(head.schema), {}, findings
+    record = document.value
+    findings += _unknown_keys(record, [*names, *parts], (), document, file, head)
+    lines = {name: document.line_of(name) for name in names}
+    findings += _shape_findings(record, lines, file)
+    table, cell_findings = head.read([[_scalar(record.get(name))] for name in names], [1], file)
+    findings += _unreported([_at_key(finding, lines) for finding in cell_findings], findings)
+    tables = {
+        name: _read_part(record.get(name), name, document, file, reader, findings)
+        for name, reader in parts.items()
+    }
+    return replace(table, cell_lines=lines), tables, findings
+
+
+def _yaml_finding(problem: YamlProblem, file: str, reader: TableReader, keys: Container[str]) -> Finding:
+    """Return a YAML problem as a finding that quotes no personal data."""
+    facts = {
+        name: _(fact) if name in _OWN_FACTS or fact in keys else reader.shown(fact)
+        for name, fact in problem.facts.items()
+    }
+    return Finding.of(problem.code, Place(file, problem.line), **facts)
+
+
+def _at_key(finding: Finding, lines: Mapping[str, int]) -> Finding:
+    """Return a finding about the head at the line where its key stands."""
+    place = finding.place
+    line = lines.get(place.column or "", place.line)
+    return replace(finding, place=replace(place, line=line))
+
+
+def _unknown_keys(
+    record: Mapping[str, Any],
+    keys: Sequence[str],
+    path: tuple[str | int, ...],
+    document: YamlText,
+    file: str,
+    reader: TableReader,
+) -> Iterator[Finding]:
+    for key in record:
+        if key in keys:
+            continue
+        cause = _colon_of(key, keys, Place(file, document.line_of(*path, key)))
+        if cause is not None:
+            yield cause
+        else:
+            shown = reader.shown(key)
+            place = Place(file, document.line_of(*path, key), None if reader.hides_values else shown)
+            yield Finding.of("key-unknown", place, key=shown, known="、".join(keys))
+
+
+def _colon_of(text: str, keys: Sequence[str], place: Place) -> Finding | None:
+    """Return a finding when a Chinese colon joined a key and its value into one text, else None."""
+    name, colon, _value = text.partition("：")
+    if not colon or name.strip() not in keys:
+        return None
+    return Finding.of("yaml-colon", place, key=name.strip(), what=_(CHINESE_COLON))
+
+
+def _colons_of(rows: Any, part: str, keys: Sequence[str], document: YamlText, file: str) -> Iterator[Finding]:
+    """Yield a finding for each entry of a part whose key has a Chinese colon."""
+    for index, row in enumerate(rows if isinstance(rows, list) else ()):
+        if isinstance(row, str):
+            cause = _colon_of(row, keys, Place(file, document.line_of(part, index)))
+            if cause is not None:
+                yield cause
+
+
+def _shape_findings(record: Mapping[str, Any], lines: Mapping[str, int], file: str) -> Iterator[Finding]:
+    for name, line in lines.items():
+        if not isinstance(record.get(name, ""), str):
+            yield Finding.of("value-shape", Place(file, line, name))
+
+
+def _scalar(value: Any) -> str:
+    return value if isinstance(value, str) else ""
+
+
+def _unreported(found: Sequence[Finding], reported: Sequence[Finding]) -> list[Finding]:
+    """Return ``found`` without the findings on cells that already have a value-shape finding."""
+    places = {finding.place for finding in reported if finding.code == "value-shape"}
+    return [finding for finding in found if finding.place not in places]
+
+
+def _read_part(
+    value: Any, name: str, document: YamlText, file: str, reader: TableReader, findings: list[Finding]
+) -> Table:
+    if value in (None, "", []):
+        return Table.empty(reader.schema)
+    names = [field.name for field in reader.schema.fields]
+    if not isinstance(value, list) or not all(isinstance(row, dict) for row in value):
+        shape = Finding.of("part-shape", Place(file, document.line_of(name), name), part=name)
+        findings += list(_colons_of(value, name, names, document, file)) or [shape]
+        return Table.empty(reader.schema)
+    keys, texts = frozenset(names), frozenset((str,))
+    lines = [document.line_of(name, index) for index in range(len(value))]
+    rows = [*value]
+    for index, (row, line) in enumerate(zip(value, lines, strict=True)):
+        if not row.keys() <= keys:
+            findings += _unknown_keys(row, names, (name, index), document, file, reader)
+        if not texts.issuperset(map(type, row.values())):
+            findings += _shape_findings(row, dict.fromkeys(names, line), file)
+            rows[index] = {key: _scalar(cell) for key, cell in row.items()}
+    columns = [[row.get(key, "") for row in rows] for key in names]
+    table, cell_findings = reader.read(columns, lines, file)
+    findings += _unreported(cell_findings, findings)
+    return table

@@ -1,0 +1,311 @@
+"""Lists a county's villages and each village's files, from paths alone."""
+
+from __future__ import annotations
+
+import os
+import re
+from collections.abc import Iterator
+from dataclasses import dataclass, field
+from functools import partial
+from pathlib import Path
+
+from generator._internal.config.county_config import CountyConfig, mask_digits, printable
+from generator._internal.model.finding import Finding, Place
+from generator._internal.model.village import Township, Village
+from generator._internal.records.source_file import SEAL_SUFFIX, SourceFile
+from generator._internal.records.village_file import (
+    last_readable,
+    neighbour_findings,
+    read_township,
+    read_village,
+)
+
+COUNTY = "_county"
+TOWNSHIP = "_township"
+# What a village's clerk answered while importing; it lies in the private root and is no record.
+ANSWERS = "answers.yaml"
+RESERVED_SLUGS = frozenset(
+    {
+        *("about-qr", "assets", "corrections", "county", "dictionary", "downloads", "households"),
+        *("offline", "villages", "search", "404"),
+    }
+)
+_FOLDER = re.compile(r"[a-z0-9][a-z0-9-]{0,39}")
+# Every entry of some folders, hidden ones too, in order of name; by the path of the folder.
+FolderEntries = dict[str, list[os.DirEntry[str]]]
+
+
+@dataclass(frozen=True, slots=True)
+class VillageFiles:
+    """The files of one village; ``findings`` are about its folders, not about what the files hold.
+
+    ``seals`` are the seals of its private lists and their salts; ``village_file`` is its village.yaml.
+    ``folders`` spares the privacy scan, which also reads files that are no records, a second listing.
+    """
+
+    files: tuple[SourceFile, ...]
+    publications: SourceFile | None
+    findings: tuple[Finding, ...] = ()
+    seals: tuple[SourceFile, ...] = ()
+    village_file: SourceFile | None = None
+    folders: FolderEntries = field(default_factory=dict, compare=False, repr=False)
+
+    @property
+    def all_files(self) -> list[SourceFile]:
+        """Return the records, list commitments and salts, then publications.csv and village.yaml."""
+        return [*self.files, *self.seals, *filter(None, (self.publications, self.village_file))]
+
+
+@dataclass(frozen=True, slots=True)
+class County:
+    """All villages and offices, in order of folder; ``findings`` belong to none of them.
+
+    Their files are listed one village at a time (``list_files``): memory does not grow with them.
+    ``stand_ins`` are the files village.yaml and township.yaml that have an error, so that their last readable
+    version counts.
+    """
+
+    townships: tuple[Township, ...]
+    villages: tuple[Village, ...]
+    findings: tuple[Finding, ...]
+    stand_ins: tuple[str, ...] = ()
+
+    def village_named(self, name: str) -> Village | None:
+        """Return the village with this slug, code or unambiguous Chinese name."""
+        for match in (
+            lambda village: village.slug == name,
+            lambda village: name in (village.code, *village.former_codes),
+            lambda village: village.name == name,
+        ):
+            found = [village for village in self.villages if match(village)]
+            if len(found) > 1:
+                # A village that was merged may have left its code, or its name, to the one that goes on.
+                found = [village for village in found if village.valid_to is None]
+            if len(found) == 1:
+                return found[0]
+        return None
+
+
+def office_phones(config: CountyConfig, county: County) -> list[str]:
+    """Return the telephones of the offices of ``county``, which are public."""
+    contacts = [*config.settings.contacts]
+    contacts += [contact for township in county.townships for contact in township.contacts]
+    contacts += [contact for village in county.villages for contact in village.contacts]
+    return [contact.phone for contact in contacts]
+
+
+def walk_county(config: CountyConfig, memory: object = None) -> County:
+    """Return every village below the content roots; what fits nowhere is a finding.
+
+    ``memory`` is ignored; programs written for 0.1 pass it.
+    """
+    findings: list[Finding] = []
+    townships: list[Township] = []
+    villages: list[Village] = []
+    stand_ins: list[str] = []
+    settings = config.settings
+    for entry in _entries(settings.content, config, findings):
+        if not entry.is_dir(follow_symlinks=False):
+            findings.append(_unexpected(entry.path, config))
+        elif entry.name == COUNTY:
+            villages.append(
+                Village(
+                    "county",
+                    settings.county_name,
+                    settings.county_code,
+                    "county",
+                    "",
+                    COUNTY,
+                    settings.contacts,
+                )
+            )
+        else:
+            _walk_township(config, Path(entry.path), townships, villages, findings, stand_ins)
+    findings.extend(_unexpected_private(config, villages))
+    unique = tuple(_unique_slugs(config, villages, findings))
+    findings.extend(neighbour_findings(unique, config))
+    return County(tuple(townships), unique, tuple(findings), tuple(stand_ins))
+
+
+def _walk_township(
+    config: CountyConfig,
+    path: Path,
+    townships: list[Township],
+    villages: list[Village],
+    findings: list[Finding],
+    stand_ins: list[str],
+) -> None:
+    township: Township | Finding | None = read_township(path, config)
+    if isinstance(township, Finding):
+        findings.append(township)
+        township = last_readable(path / "township.yaml", partial(read_township, path, config))
+        stand_ins += [config.shown(path / "township.yaml")] if township else []
+    if township is None:
+        return
+    if not _FOLDER.fullmatch(path.name) or _is_taken(path.name, config):
+        findings.append(Finding.of("folder-name", Place(config.shown(path)), name=mask_digits(path.name)))
+        return
+    townships.append(township)
+    office = Village(
+        path.name,
+        township.name,
+        township.code,
+        "township",
+        path.name,
+        f"{path.name}/{TOWNSHIP}",
+        township.contacts,
+    )
+    villages.append(office)
+    for entry in _entries(path, config, findings):
+        if entry.name in (TOWNSHIP, "township.yaml"):
+            continue
+        if not entry.is_dir(follow_symlinks=False):
+            findings.append(_unexpected(entry.path, config))
+            continue
+        read = partial(_read_village, Path(entry.path), config, township.folder)
+        village: Village | Finding | None = read(None)
+        if isinstance(village, Finding):
+            findings.append(village)
+            village = last_readable(Path(entry.path, "village.yaml"), read)
+            stand_ins += [config.shown(Path(entry.path, "village.yaml"))] if village else []
+        if village is not None:
+            villages.append(village)
+
+
+def _read_village(
+    folder: Path, config: CountyConfig, township: str, content: bytes | None
+) -> Village | Finding:
+    village = read_village(folder, config, township, content)
+    if isinstance(village, Finding) or (
+        _FOLDER.fullmatch(village.slug) and not _is_taken(village.slug, config)
+    ):
+        return village
+    return Finding.of(
+        "folder-name", Place(config.shown(folder / "village.yaml"), 1, "slug"), name=village.slug
+    )
+
+
+def list_files(village: Village, config: CountyConfig) -> VillageFiles:
+    """Return the village's files from both content roots, in order of name."""
+    findings: list[Finding] = []
+    files: list[SourceFile] = []
+    folders: FolderEntries = {}
+    publications: SourceFile | None = None
+    village_file: SourceFile | None = None
+    roots = [(config.settings.content / village.folder, False)]
+    if config.settings.private_content is not None:
+        roots.append((config.settings.private_content / village.folder, True))
+    for base, is_private in roots:
+        if not base.is_dir():
+            continue
+        for entry in _entries(base, config, findings, folders):
+            if entry.is_dir(follow_symlinks=False):
+                files.extend(_item_files(Path(entry.path), config, is_private, findings, folders))
+            elif entry.name == "publications.csv" and not is_private:
+                publications = SourceFile(entry.path, config.shown(Path(entry.path)), "", entry.name, False)
+            elif entry.name == "village.yaml" and not is_private:
+                village_file = SourceFile(entry.path, config.shown(Path(entry.path)), "", entry.name, False)
+            elif entry.name != ANSWERS or not is_private:
+                findings.append(_unexpected(entry.path, config))
+    seals = tuple(file for file in files if file.is_seal)
+    kept = tuple(file for file in files if not file.is_seal)
+    return VillageFiles(kept, publications, tuple(findings), seals, village_file, folders)
+
+
+def _item_files(
+    folder: Path, config: CountyConfig, is_private: bool, findings: list[Finding], folders: FolderEntries
+) -> Iterator[SourceFile]:
+    item = folder.name
+    versions = config.catalogue.versions.get(item)
+    if versions is None:
+        findings.append(Finding.of("item-unknown", Place(config.shown(folder)), item=item))
+        return
+    shown = config.shown(folder)
+    entries = _entries(folder, config, findings, folders)
+    if versions[-1].is_private != is_private:
+        if versions[-1].is_private:
+            for entry in (e for e in entries if e.name.endswith(SEAL_SUFFIX)):
+                yield SourceFile(entry.path, f"{shown}/{printable(entry.name)}", item, entry.name, is_private)
+            if all(entry.name.endswith(SEAL_SUFFIX) for entry in entries):
+                return
+        code = "item-must-be-private" if versions[-1].is_private else "item-must-be-public"
+        findings.append(Finding.of(code, Place(shown), item=versions[-1].title))
+        return
+    for entry in entries:
+        if entry.is_dir(follow_symlinks=False):
+            findings.append(_unexpected(entry.path, config))
+        else:
+            yield SourceFile(entry.path, f"{shown}/{printable(entry.name)}", item, entry.name, is_private)
+
+
+def sorted_entries(folder: Path | str) -> list[os.DirEntry[str]]:
+    """Return all entries of a folder in order of name; raises OSError."""
+    with os.scandir(folder) as listing:
+        return sorted(listing, key=lambda entry: entry.name)
+
+
+def _entries(
+    folder: Path, config: CountyConfig, findings: list[Finding], folders: FolderEntries | None = None
+) -> list[os.DirEntry[str]]:
+    """Return the visible entries in order of name; links are refused, since they can lead out of the tree."""
+    try:
+        entries = sorted_entries(folder)
+    except OSError:
+        findings.append(Finding.of("file-unreadable", Place(config.shown(folder))))
+        return []
+    if folders is not None:
+        folders[os.fspath(folder)] = entries
+    kept = []
+    for entry in entries:
+        if entry.name.startswith("."):
+            continue
+        if entry.is_symlink():
+            findings.append(Finding.of("file-link", Place(config.shown(Path(entry.path)))))
+        elif entry.is_dir(follow_symlinks=False) or entry.is_file(follow_symlinks=False):
+            kept.append(entry)
+        else:
+            # A pipe or a device: reading it might never end.
+            findings.append(Finding.of("file-unreadable", Place(config.shown(Path(entry.path)))))
+    return kept
+
+
+def _unexpected_private(config: CountyConfig, villages: list[Village]) -> Iterator[Finding]:
+    private = config.settings.private_content
+    if private is None:
+        return
+    known = {village.folder for village in villages}
+    findings: list[Finding] = []
+    for township in _entries(private, config, findings):
+        if township.name == COUNTY and COUNTY in known:
+            continue
+        if not township.is_dir(follow_symlinks=False):
+            yield _unexpected(township.path, config)
+            continue
+        for entry in _entries(Path(township.path), config, findings):
+            if f"{township.name}/{entry.name}" not in known:
+                yield _unexpected(entry.path, config)
+    yield from findings
+
+
+def _unique_slugs(
+    config: CountyConfig, villages: list[Village], findings: list[Finding]
+) -> Iterator[Village]:
+    seen: dict[str, str] = {}
+    for village in sorted(villages, key=lambda village: village.folder):
+        folder = config.settings.content / village.folder
+        if village.slug in seen:
+            is_office = village.kind in ("township", "county")
+            place = Place(config.shown(folder if is_office else folder / "village.yaml"))
+            findings.append(Finding.of("slug-duplicate", place, slug=village.slug, other=seen[village.slug]))
+            continue
+        seen[village.slug] = config.shown(folder)
+        yield village
+
+
+def _is_taken(name: str, config: CountyConfig) -> bool:
+    """Return whether the site itself has a folder of this name: a page of its own, or a language."""
+    return name in RESERVED_SLUGS or name in config.settings.languages
+
+
+def _unexpected(path: str, config: CountyConfig) -> Finding:
+    return Finding.of("file-unexpected", Place(config.shown(Path(path))))

@@ -1,0 +1,254 @@
+"""Reads all files of one village into a package."""
+
+from __future__ import annotations
+
+import hashlib
+from collections.abc import Iterable, Iterator
+from dataclasses import replace
+
+from generator._internal.config.county_config import CountyConfig, mask_digits
+from generator._internal.messages import _
+from generator._internal.model.finding import Finding, Place
+from generator._internal.model.item import DisclosureItem
+from generator._internal.model.list_commitment import ListCommitment
+from generator._internal.model.period import Period, read_stem
+from generator._internal.model.resource import Package, Publication, Resource
+from generator._internal.model.table import Table
+from generator._internal.model.village import Village
+from generator._internal.records.commitment_file import read_commitment, read_salt
+from generator._internal.records.csv_file import read_csv
+from generator._internal.records.document_file import read_document
+from generator._internal.records.find_files import VillageFiles, list_files
+from generator._internal.records.publications_file import read_register
+from generator._internal.records.source_file import SourceFile
+from generator._internal.records.table_reader import TableReader
+from generator._internal.system.verbose import tell_step
+
+# When re-saving in a spreadsheet explains at least this many errors, one finding replaces them.
+_MIN_EXPLAINED_ERRORS = 5
+
+
+class PackageReader:
+    """Reads villages; made once per process, so that each schema is compiled once.
+
+    With ``reads_tables=False`` all tables stay empty, for callers that need only bytes and digests.
+    """
+
+    def __init__(self, config: CountyConfig, *, reads_tables: bool = True) -> None:
+        self._config, self._reads_tables = config, reads_tables
+        self._register = TableReader(config.catalogue.register.schema)
+        self._readers: dict[int, tuple[TableReader, dict[str, TableReader]]] = {}
+
+    def read_package(self, village: Village, listing: VillageFiles | None = None) -> Package:
+        """Return the village's package; bad data becomes findings and reading goes on.
+
+        Pass the ``listing`` that the privacy gate scanned, so that no file is opened twice.
+        """
+        tell_step(_("读 {folder}").format(folder=village.folder))
+        listing = listing or list_files(village, self._config)
+        findings = list(listing.findings)
+        resources: list[Resource] = []
+        seen: dict[tuple[str, str], str] = {}
+        # Of two files for one period, the one with the right ending is read.
+        for file in sorted(listing.files, key=self._has_other_ending):
+            other = seen.setdefault((file.item, file.stem), file.shown)
+            if other != file.shown:
+                findings.append(Finding.of("period-duplicate", Place(file.shown), other=other))
+                continue
+            resource = self._read_resource(village, file)
+            if isinstance(resource, Finding):
+                findings.append(resource)
+            else:
+                resources.append(resource)
+        resources = self._with_commitments(village, resources, listing.seals, findings)
+        publications, wrong, register = self._read_register(listing)
+        findings.extend(wrong)
+        resources.sort(key=lambda r: (r.item.name, r.period, r.slug))
+        path = listing.publications.shown if listing.publications else ""
+        return Package(village, tuple(resources), publications, tuple(findings), path, register)
+
+    def read_publications(self, village: Village) -> tuple[Publication, ...]:
+        """Return the lines of the village's register that can be used; nothing else is read."""
+        return self._read_register(list_files(village, self._config))[0]
+
+    def read_lists(self, village: Village) -> list[Resource]:
+        """Return only the lists of persons that the private root still holds, with their commitments."""
+        listing = list_files(village, self._config)
+        found = [self._read_resource(village, file) for file in listing.files if file.is_private]
+        lists = [resource for resource in found if isinstance(resource, Resource)]
+        return self._with_commitments(village, lists, listing.seals, []) if lists else []
+
+    def _read_register(self, listing: VillageFiles) -> tuple[tuple[Publication, ...], list[Finding], bytes]:
+        if listing.publications is None:
+            return (), [], b""
+        content = listing.publications.read()
+        if isinstance(content, Finding):
+            return (), [content], b""
+        shown = listing.publications.shown
+        return *read_register(content, shown, self._register, self._config.catalogue), content
+
+    def _with_commitments(
+        self,
+        village: Village,
+        resources: list[Resource],
+        seals: Iterable[SourceFile],
+        findings: list[Finding],
+    ) -> list[Resource]:
+        """Attach commitments and salts to their lists; a commitment without a list is an expired list."""
+        by_key = {(resource.item.name, resource.stem): resource for resource in resources}
+        for file in seals:
+            resource = by_key.get((file.item, file.stem))
+            found = self._read_commitment_or_salt(village, file, resource)
+            if isinstance(found, Finding):
+                findings.append(found)
+            elif found is not None:
+                by_key[file.item, file.stem] = found
+        return list(by_key.values())
+
+    def _read_commitment_or_salt(
+        self, village: Village, file: SourceFile, resource: Resource | None
+    ) -> Resource | Finding | None:
+        content = file.read()
+        if isinstance(content, Finding):
+            return content
+        if file.is_private:
+            salt = read_salt(content, file.shown)
+            # The salt of a deleted list is ignored; expiry removes both files.
+            return salt if isinstance(salt, Finding) else resource and replace(resource, salt=salt)
+        seal = read_commitment(content, file.shown, file.parse_yaml)
+        if isinstance(seal, Finding):
+            return seal
+        return replace(resource, seal=seal) if resource else self._expired_list(village, file, content, seal)
+
+    def _expired_list(
+        self, village: Village, file: SourceFile, content: bytes, seal: ListCommitment
+    ) -> Resource | Finding:
+        found = self._empty_resource(village, file, "csv")
+        if isinstance(found, Finding):
+            return found
+        digest = hashlib.sha256(content).hexdigest()
+        return replace(found, sha256=digest, committed=content, seal=seal, is_forgotten=True)
+
+    def _has_other_ending(self, file: SourceFile) -> bool:
+        return file.suffix != suffix_of(self._config.catalogue.versions[file.item][-1])
+
+    def _empty_resource(self, village: Village, file: SourceFile, suffix: str) -> Resource | Finding:
+        """Return an empty resource for a file, or the finding that its path fits no item or period."""
+        place = Place(file.shown)
+        try:
+            period, slug = read_stem(file.stem)
+        except ValueError:
+            return Finding.of("period-unknown", place, name=mask_digits(file.name))
+        item = self._config.catalogue.governing(file.item, period)
+        if item is None:
+            title = self._config.catalogue.versions[file.item][-1].title
+            return Finding.of("schema-not-valid", place, item=title, period=period.title)
+        wrong = next(_path_findings(item, village, period, file, suffix), None)
+        return wrong or Resource(village, item, period, slug, file.shown, "", Table.empty(item.schema))
+
+    def _read_resource(self, village: Village, file: SourceFile) -> Resource | Finding:
+        found = self._empty_resource(village, file, file.suffix)
+        if isinstance(found, Finding):
+            return found
+        item = found.item
+        content = file.read()
+        if isinstance(content, Finding):
+            # The file is there: it is held back, not missing.
+            table, parts, findings = self._unread(item, content)
+            content = b""
+        else:
+            table, parts, findings = self._read_tables(item, content, file)
+            if not item.is_document and any(finding.is_error for finding in findings):
+                table, findings = self._recover_resaved(village, item, file, content, table, findings)
+        return replace(
+            found,
+            sha256=hashlib.sha256(content).hexdigest(),
+            table=table,
+            parts=parts,
+            findings=tuple(findings),
+            committed=None if item.is_private else content,
+        )
+
+    def _recover_resaved(
+        self,
+        village: Village,
+        item: DisclosureItem,
+        file: SourceFile,
+        content: bytes,
+        table: Table,
+        findings: list[Finding],
+    ) -> tuple[Table, list[Finding]]:
+        """Return the table as it was before a spreadsheet re-saved it, if that explains its errors.
+
+        Other validators would still refuse the file, so one finding says how to repair it.
+        """
+        # The parsers of spreadsheet cells are slow to load, and valid tables do not need them.
+        from generator._internal.records.resaved_values import read_saved_again
+
+        saved = read_saved_again(content, item.schema)
+        if saved is None:
+            return table, findings
+        recovered, remaining = read_csv(saved.content, file.shown, self._readers_of(item)[0])
+        errors_before = sum(finding.is_error for finding in findings)
+        explained = errors_before - sum(finding.is_error for finding in remaining)
+        if findings[0].code != "file-encoding" and explained < _MIN_EXPLAINED_ERRORS:
+            return table, findings
+        line, column = saved.changed[0] if saved.changed else (1, None)
+        resaved_finding = Finding.of(
+            "file-saved-again",
+            Place(file.shown, line, column),
+            count=len(saved.changed),
+            encoding=saved.encoding.upper(),
+            village=village.slug,
+            item=item.name,
+            stem=file.stem,
+            file=file.shown,
+        )
+        return recovered, [resaved_finding, *remaining]
+
+    @staticmethod
+    def _unread(item: DisclosureItem, finding: Finding) -> tuple[Table, dict[str, Table], list[Finding]]:
+        return Table.empty(item.schema), {}, [finding]
+
+    def _read_tables(
+        self, item: DisclosureItem, content: bytes, file: SourceFile
+    ) -> tuple[Table, dict[str, Table], list[Finding]]:
+        if not self._reads_tables:
+            return Table.empty(item.schema), {}, []
+        head, parts = self._readers_of(item)
+        if item.is_document:
+            return read_document(content, file.shown, head, parts, file.parse_yaml)
+        table, findings = read_csv(content, file.shown, head)
+        return table, {}, findings
+
+    def _readers_of(self, item: DisclosureItem) -> tuple[TableReader, dict[str, TableReader]]:
+        readers = self._readers.get(id(item))
+        if readers is None:
+            hides = item.is_private
+            head = TableReader(item.schema, hides_values=hides)
+            parts = {name: TableReader(part, hides_values=hides) for name, part in item.parts.items()}
+            readers = self._readers[id(item)] = (head, parts)
+        return readers
+
+
+def suffix_of(item: DisclosureItem) -> str:
+    """Return the suffix of the item's files."""
+    return "yaml" if item.is_document else "csv"
+
+
+def _path_findings(
+    item: DisclosureItem, village: Village, period: Period, file: SourceFile, ending: str
+) -> Iterator[Finding]:
+    place = Place(file.shown)
+    suffix = suffix_of(item)
+    if ending != suffix and ending.lower().replace("yml", "yaml") == suffix:
+        name = f"{mask_digits(file.name).rpartition('.')[0]}.{suffix}"
+        yield Finding.of("file-suffix", place, suffix=suffix, name=name)
+    elif ending != suffix:
+        yield Finding.of("file-type", place, item=item.title, suffix=suffix)
+    if village.kind not in item.applies_to:
+        yield Finding.of("item-not-applicable", place, item=item.title, village=village.name)
+    if item.period_kind is not None and period.kind != item.period_kind:
+        example = Period.holding(period.start, item.period_kind).text
+        facts = {"item": item.title, "name": mask_digits(file.name), "example": f"{example}.{suffix}"}
+        yield Finding.of("period-kind", place, **facts)

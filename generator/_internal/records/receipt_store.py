@@ -1,0 +1,182 @@
+"""Stores receipts in a folder outside git, each file named by its SHA-256."""
+
+from __future__ import annotations
+
+import hashlib
+import os
+import re
+from collections.abc import Container, Iterable, Iterator
+from contextlib import suppress
+from functools import lru_cache, partial
+from pathlib import Path
+from typing import Protocol
+
+from generator._internal.config.settings import Settings
+from generator._internal.model.publication_log import NAME as LOG
+from generator._internal.model.publication_log import RECEIPT_ERASURE
+from generator._internal.model.receipt import KINDS, SHA256, Stored, stored_name
+from generator._internal.system.atomic_write import write_atomic
+
+# The digests of the receipts that no store may keep, one in each line, and after it why.
+ERASED = "site_config/erased_receipts.txt"
+_LOGGED = re.compile(
+    rf'{{"number":\d+,"before":"\w+","kind":"{RECEIPT_ERASURE}",.*?,"record":"([0-9a-f]{{64}})"'.encode()
+)
+# A line of the log may have megabytes; that of an erasure is short.
+_PIECE = 1 << 16
+_JPEG, _PDF = b"\xff\xd8\xff", b"%PDF-"
+_FRAMES = frozenset({0xC0, 0xC1, 0xC2})
+_BARE = frozenset({0x01, *range(0xD0, 0xDA)})
+
+
+class ReceiptStore(Protocol):
+    """Stores receipts by name (ab/abcd….jpg)."""
+
+    def get(self, name: str) -> bytes | None:
+        """Return the bytes stored under ``name``, or None."""
+
+    def put(self, name: str, content: bytes) -> None:
+        """Store ``content`` under ``name`` atomically."""
+
+    def stamp(self, name: str) -> str:
+        """Return a text that changes whenever the file ``name`` does; "" when the file is missing."""
+
+    def names(self) -> Iterator[str]:
+        """Yield all stored names, in order."""
+
+
+class ReceiptFolder:
+    """A store in a folder; it also reads the folder ``drawn``, a demonstration's generated receipts.
+
+    The receipts ``erased`` count as missing, also while their files are still there.
+    """
+
+    def __init__(self, folder: Path, drawn: Path | None = None, erased: Container[str] = ()) -> None:
+        self._folder, self._erased = folder, erased
+        self._places = (folder,) if drawn is None else (folder, drawn)
+
+    def _places_of(self, name: str) -> tuple[Path, ...]:
+        return () if self._erased and digest_of(name) in self._erased else self._places
+
+    def get(self, name: str) -> bytes | None:
+        """Return the bytes of a file, or None where there is none to be read."""
+        for folder in self._places_of(name):
+            with suppress(OSError):
+                return (folder / name).read_bytes()
+        return None
+
+    def put(self, name: str, content: bytes) -> None:
+        """Write a file atomically."""
+        write_atomic(self._folder / name, content)
+
+    def stamp(self, name: str) -> str:
+        """Return the size and the time of a file."""
+        for folder in self._places_of(name):
+            with suppress(OSError):
+                found = os.stat(f"{folder}/{name}")  # noqa: PTH116 (one for each of a county's receipts)
+                return f"{found.st_size}:{found.st_mtime_ns}"
+        return ""
+
+    def holds(self, sha256: str) -> bool:
+        """Return whether there is a file for a receipt."""
+        return any(self.stamp(stored_name(sha256, kind)) for kind in KINDS)
+
+    def remove(self, digests: Iterable[str]) -> None:
+        """Delete the files of these receipts."""
+        for sha256 in digests:
+            for kind in KINDS:
+                (self._folder / stored_name(sha256, kind)).unlink(missing_ok=True)
+
+    def names(self) -> Iterator[str]:
+        """Yield the names of the receipts, skipping other files."""
+        if not self._folder.is_dir():
+            return
+        for folder in sorted(path.name for path in self._folder.iterdir() if len(path.name) == 2):
+            yield from sorted(
+                f"{folder}/{path.name}" for path in (self._folder / folder).glob("*.*") if _is_receipt(path)
+            )
+
+
+def store_of(settings: Settings) -> ReceiptStore | None:
+    """Return the county's store, or None where its settings name none."""
+    if settings.receipts is None:
+        return None
+    erased = erased_receipts(settings.root) if settings.root is not None else ()
+    return ReceiptFolder(settings.receipts, settings.demo_receipts, erased)
+
+
+def digest_of(name: str) -> str:
+    """Return the SHA-256 of the receipt that is stored under ``name``."""
+    return name.rpartition("/")[2].partition(".")[0]
+
+
+def erased_receipts(root: Path) -> set[str]:
+    """Return the digests of the receipts that the county at ``root`` has erased.
+
+    One that the log names stays erased, also where a revert or a restore has lost its line in ``ERASED``.
+    """
+    try:
+        found = (root / LOG).stat()
+    except OSError:
+        return set(erasure_reasons(root))
+    return {*erasure_reasons(root), *_logged_at(root / LOG, (found.st_size, found.st_mtime_ns))}
+
+
+def erasure_reasons(root: Path) -> dict[str, str]:
+    """Return why each receipt in the county's file ``ERASED`` was erased, by its digest; "" if unsaid."""
+    path = root / ERASED
+    lines = path.read_text("utf-8-sig", "replace").splitlines() if path.is_file() else ()
+    return {digest: SHA256.sub("", line).strip() for line in lines for digest in SHA256.findall(line)}
+
+
+@lru_cache(maxsize=1)  # every village asks
+def _logged_at(log: Path, _stat: tuple[int, int]) -> frozenset[str]:
+    with log.open("rb") as file:
+        return logged_erasures(iter(partial(file.readline, _PIECE), b""))
+
+
+def logged_erasures(lines: Iterable[bytes]) -> frozenset[str]:
+    """Return the digests of the receipts that ``lines`` of the public log call erased."""
+    return frozenset(match[1].decode() for match in map(_LOGGED.match, lines) if match)
+
+
+def receipt_stat(store: ReceiptStore | None, sha256: str) -> str:
+    """Return a text that changes whenever the stored receipt does."""
+    return "" if store is None else "|".join(store.stamp(stored_name(sha256, kind)) for kind in KINDS)
+
+
+def look_up(store: ReceiptStore | None, sha256: str) -> Stored:
+    """Return the stored state of a receipt, after checking its bytes against its digest."""
+    for kind in KINDS if store is not None else ():
+        content = store.get(stored_name(sha256, kind)) if store is not None else None
+        if content is not None:
+            return stored_of(sha256, kind, content)
+    return Stored(sha256)
+
+
+def stored_of(sha256: str, kind: str, content: bytes) -> Stored:
+    """Return the state of the receipt ``sha256``; it counts as changed unless ``content`` matches."""
+    size = picture_size(content) if kind == "jpg" else (0, 0)
+    is_kind = content.startswith(_PDF) if kind == "pdf" else size != (0, 0)
+    if not is_kind or hashlib.sha256(content).hexdigest() != sha256:
+        return Stored(sha256, kind, len(content), is_changed=True)
+    return Stored(sha256, kind, len(content), *size)
+
+
+def picture_size(content: bytes) -> tuple[int, int]:
+    """Return the width and the height of a JPEG in pixels, (0, 0) for anything else."""
+    position = 2 if content.startswith(_JPEG) else len(content)
+    while position + 9 < len(content) and content[position] == 0xFF:
+        marker = content[position + 1]
+        if marker in _FRAMES:
+            height, width = content[position + 5 : position + 7], content[position + 7 : position + 9]
+            return int.from_bytes(width, "big"), int.from_bytes(height, "big")
+        if marker in _BARE:
+            position += 2
+        else:
+            position += 2 + int.from_bytes(content[position + 2 : position + 4], "big")
+    return 0, 0
+
+
+def _is_receipt(path: Path) -> bool:
+    return path.suffix.removeprefix(".") in KINDS and SHA256.fullmatch(path.stem) is not None

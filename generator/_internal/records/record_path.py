@@ -1,0 +1,85 @@
+"""Works out village, item and period from the path of a record."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, replace
+
+from generator._internal.config.county_config import CountyConfig
+from generator._internal.messages import _
+from generator._internal.model.item import DisclosureItem, TableSchema
+from generator._internal.model.period import Period, read_stem
+from generator._internal.records.find_files import COUNTY
+from generator._internal.records.source_file import SEAL_SUFFIX
+
+_NO_SCHEMA = TableSchema(())
+_REGISTER = "publications.csv"
+
+
+@dataclass(frozen=True, slots=True)
+class RecordPath:
+    """What the path of a file below a content root says: the folder of its village, and its item if known.
+
+    ``name`` is the item's folder ("" for the village's own files), ``stem`` the file's name without suffix.
+    """
+
+    path: str
+    village: str
+    name: str
+    stem: str
+    item: DisclosureItem | None
+    schema: TableSchema
+
+    @property
+    def has_village(self) -> bool:
+        """Return whether ``village`` is a folder in which records may lie: "dong/xi", or the county's own."""
+        township, _slash, village_folder = self.village.partition("/")
+        return self.village == COUNTY or (township != COUNTY and village_folder != "")
+
+    @property
+    def period(self) -> Period:
+        """Return the period of a record whose item is known."""
+        return read_stem(self.stem)[0]
+
+    @property
+    def slug(self) -> str:
+        """Return the suffix that distinguishes records of one period, mostly ""; the item must be known."""
+        return read_stem(self.stem)[1]
+
+    @property
+    def title(self) -> str:
+        """Return what the file is called: 2026年5月 财务收支; its path where no item is known."""
+        if self.item is None:
+            return _("公开登记簿") if self.path.endswith(_REGISTER) else self.path
+        return f"{self.period.title} {self.item.schemes.get(self.slug, '') or self.item.title}"
+
+
+def parse_record_path(path: str, config: CountyConfig) -> RecordPath:
+    """Return what the file at ``path`` (as findings name it) is about."""
+    *folders, name = path.split("/")
+    suffix = SEAL_SUFFIX if name.endswith(SEAL_SUFFIX) else "." + name.rpartition(".")[2]
+    stem = name.removesuffix(suffix)
+    if name == _REGISTER:
+        return RecordPath(path, _village_in(folders), "", stem, None, config.catalogue.register.schema)
+    item_folder = folders.pop() if folders else ""
+    item = None
+    if item_folder in config.catalogue.versions:
+        try:
+            item = config.catalogue.governing(item_folder, read_stem(stem)[0])
+        except ValueError:
+            item = None
+    schema = item.schema if item is not None else _NO_SCHEMA
+    return RecordPath(path, _village_in(folders), item_folder if item else "", stem, item, schema)
+
+
+def shown_subject(path: str, config: CountyConfig) -> RecordPath:
+    """Return what a record that had a page is about, even if no version of its schema covers it any more."""
+    subject = parse_record_path(path, config)
+    versions = config.catalogue.versions.get(path.split("/")[-2])
+    if subject.item is not None or not versions:
+        return subject
+    return replace(subject, name=versions[-1].name, item=versions[-1], schema=versions[-1].schema)
+
+
+def _village_in(folders: list[str]) -> str:
+    """Return the folder of the village, as the county knows it, from those above its records."""
+    return COUNTY if folders[-1:] == [COUNTY] else "/".join(folders[1:][-2:])

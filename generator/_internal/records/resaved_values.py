@@ -1,0 +1,73 @@
+"""Recovers a record that a spreadsheet re-saved in its own formats, using the importer's parsers."""
+
+from __future__ import annotations
+
+import csv
+import io
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass
+
+from generator._internal.formats.cells.cell_parser import ParseOptions, read_cell
+from generator._internal.formats.cells.grid import text_cell
+from generator._internal.formats.cells.normalise_label import normalise_label
+from generator._internal.formats.cells.text_file import TextProblem, read_text_grid
+from generator._internal.model.item import Field, TableSchema
+
+Cells = Sequence[str]
+
+
+@dataclass(frozen=True, slots=True)
+class SavedAgain:
+    """A recovered table: its canonical bytes, the file's encoding, and the cells that had changed.
+
+    ``has_own_form`` means that the file's header and commas are already canonical.
+    """
+
+    content: bytes
+    encoding: str
+    changed: tuple[tuple[int, str], ...]
+    has_own_form: bool
+
+
+def read_saved_again(
+    content: bytes, schema: TableSchema, mend: Callable[[dict[str, str]], None] = lambda _cells: None
+) -> SavedAgain | None:
+    """Return the table recovered from ``content``; None when its columns are not the schema's.
+
+    An unreadable cell stays unchanged. ``mend`` may repair cells that depend on the rest of their row.
+    """
+    try:
+        encoding, grid = read_text_grid(content, "")
+    except TextProblem:
+        return None
+    rows = [[cell.text for cell in row] for row in grid.rows]
+    while len(rows) > 1 and not any(rows[-1]):
+        rows.pop()
+    header = list(map(normalise_label, rows[0])) if rows else []
+    while header and not header[-1]:
+        header.pop()
+    names = [field.name for field in schema.columns_of(header)]
+    if header != names or any(any(row[len(names) :]) for row in rows):
+        return None
+    fields = [schema.field_named(name) for name in names]
+    changed: list[tuple[int, str]] = []
+    recovered = [names]
+    for line, row in enumerate(rows[1:], start=2):
+        cells = {field.name: _canonical(text, field) for field, text in zip(fields, row, strict=False)}
+        mend(cells)
+        pairs = zip(cells.items(), row, strict=False)
+        changed += [(line, name) for (name, cell), text in pairs if cell != text]
+        recovered.append(list(cells.values()) if any(row) else [])
+    has_own_form = encoding == "utf-8" and ",".join(names).encode() in content
+    return SavedAgain(_csv_bytes(recovered), encoding, tuple(changed), has_own_form)
+
+
+def _canonical(text: str, field: Field) -> str:
+    answer = read_cell(text_cell(text), field, ParseOptions(keeps_plain=True))
+    return answer if isinstance(answer, str) else text
+
+
+def _csv_bytes(rows: Sequence[Cells]) -> bytes:
+    buffer = io.StringIO(newline="")
+    csv.writer(buffer, lineterminator="\n").writerows(rows)
+    return buffer.getvalue().encode("utf-8")

@@ -1,0 +1,81 @@
+"""One file of a village, opened once for its digest, its privacy scan and its table."""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Container
+from dataclasses import dataclass, field
+from io import FileIO
+
+from generator._internal.config.yaml_document import YamlText, read_yaml
+from generator._internal.model.finding import Finding, Place
+
+SEAL_SUFFIX, SALT_SUFFIX = ".sealed.yaml", ".salt"
+SIZE_LIMIT = 32 * 1024 * 1024
+_RECORD_SUFFIXES = (".csv", ".yaml", SALT_SUFFIX)
+
+
+@dataclass(slots=True, unsafe_hash=True)
+class SourceFile:
+    """One content file: where it is, how findings name it, what its path says, and its bytes once read."""
+
+    path: str
+    shown: str
+    item: str
+    name: str
+    is_private: bool
+    _content: bytes | None = field(default=None, init=False, compare=False, repr=False)
+    _parsed: tuple[str, YamlText] | None = field(default=None, init=False, compare=False, repr=False)
+
+    @property
+    def stem(self) -> str:
+        """Return the file name up to its suffix."""
+        for suffix in (SEAL_SUFFIX, SALT_SUFFIX):
+            if self.name.endswith(suffix):
+                return self.name.removesuffix(suffix)
+        return self.name.rpartition(".")[0] or self.name
+
+    @property
+    def is_seal(self) -> bool:
+        """Return whether this file is a list commitment or its salt."""
+        return self.name.endswith((SEAL_SUFFIX, SALT_SUFFIX))
+
+    @property
+    def suffix(self) -> str:
+        """Return "csv", "yaml" or whatever follows the last dot."""
+        return self.name.rpartition(".")[2] if "." in self.name else ""
+
+    def read(self) -> bytes | Finding:
+        """Return the file's bytes, or the finding that it cannot be read.
+
+        A record is opened once, so the bytes that passed the privacy scan are the bytes that get published.
+        Other files, such as photographs in the wrong folder, do not stay in memory.
+        """
+        if self._content is not None:
+            return self._content
+        content = read_bytes(self.path, self.shown)
+        if isinstance(content, bytes) and self.name.endswith(_RECORD_SUFFIXES):
+            self._content = content
+        return content
+
+    def parse_yaml(self, text: str, keys: Container[str] | None = None) -> YamlText:
+        """Return ``read_yaml(text, keys)`` for this file's text, parsing a valid document only once."""
+        # The expected keys matter only for explaining problems.
+        if self._parsed is None or self._parsed[0] != text or self._parsed[1].problems:
+            self._parsed = text, read_yaml(text, keys)
+        return self._parsed[1]
+
+
+def read_bytes(path: str, shown: str) -> bytes | Finding:
+    """Return the bytes of a content file, or the finding that it cannot be read."""
+    try:
+        # Paths stay text here: a county has tens of thousands of files.
+        with FileIO(path) as file:
+            size = os.fstat(file.fileno()).st_size
+            if size > SIZE_LIMIT:
+                return Finding.of("file-too-large", Place(shown), size=size >> 20, limit=SIZE_LIMIT >> 20)
+            content = file.read(size)
+            # A complete first read saves the system call that would find the end of the file.
+            return content if len(content) == size else content + file.readall()
+    except OSError:
+        return Finding.of("file-unreadable", Place(shown))

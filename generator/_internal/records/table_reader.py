@@ -1,0 +1,262 @@
+"""Turns columns of text into a typed table, with a finding for every invalid cell."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Mapping, Sequence
+from datetime import date
+from decimal import Decimal
+from typing import Any
+
+from generator._internal.formats.cells.damaged_text import FORMULA, UNSEEN, damage_of
+from generator._internal.formats.cells.date_parser import read_day
+from generator._internal.formats.cells.quoting import is_heading, is_long_number, quoted, quoted_heading
+from generator._internal.messages import N_, _
+from generator._internal.model.finding import Finding, Place
+from generator._internal.model.item import Field, TableSchema
+from generator._internal.model.table import ERASED, Table
+from generator._internal.records.column_parsers import CELL_LIMIT, ColumnParser, number_form
+from generator._internal.records.frictionless_adapter import FrictionlessValidator
+
+HIDDEN = N_("（内容不显示）")
+_CONSTRAINT_CODES = {
+    "required": "cell-required",
+    "enum": "cell-enum",
+    "minimum": "cell-minimum",
+    "maximum": "cell-maximum",
+    "minLength": "cell-length",
+    "maxLength": "cell-length",
+    "pattern": "cell-pattern",
+    "type": "cell-type",
+}
+_EXAMPLES = {"number": "1234.50", "integer": "12", "date": "2026-03-05", "boolean": "true"}
+# An amount whose only fault can be its number of places.
+_PLAIN = re.compile(r"-?(?:0|[1-9][0-9]{0,14})(?:\.[0-9]{1,8})?")
+_STOPS = "。.．，,；; "
+_CHARACTER_NAMES = {"\t": N_("制表符"), "\r": N_("回车符")}
+
+
+class TableReader:
+    """Reads tables of one schema; made once per process and schema.
+
+    With ``hides_values`` findings never quote a cell, because the table lists persons. ``right_headers``
+    caches valid headers, which a village repeats hundreds of times.
+    """
+
+    def __init__(self, schema: TableSchema, *, hides_values: bool = False) -> None:
+        self.schema = schema
+        self.hides_values = hides_values
+        self.right_headers: set[tuple[str, ...]] = set()
+        self._validator = FrictionlessValidator(schema)
+        self._parsers = [(field, ColumnParser(field)) for field in schema.fields]
+        fields = [schema.field_named(name) for name in schema.primary_key]
+        # If a key column is required, that constraint already reports a missing key.
+        self._loose_key = [] if any(field.is_required for field in fields) else fields
+        unique = ((field.name,) for field in schema.fields if field.constraints.get("unique") is True)
+        self._unique_keys = dict.fromkeys((schema.primary_key, *unique) if schema.primary_key else unique)
+
+    def read(
+        self, columns: Sequence[Sequence[str] | None], lines: Sequence[int], file: str
+    ) -> tuple[Table, list[Finding]]:
+        """Return the table of ``columns`` (one per field, in order) and what is wrong in it.
+
+        None stands for an optional column that the file does not have.
+        """
+        findings: list[Finding] = []
+        values: dict[str, Sequence[Any]] = {}
+        texts: dict[str, Sequence[str]] = {}
+        for (field, parser), cells in zip(self._parsers, columns, strict=True):
+            if cells is None:
+                values[field.name] = (None,) * len(lines)
+                continue
+            typed = parser.column(cells)
+            if typed is None:
+                plain = parser.plain(cells)
+                typed = list(self._read_cells(field, cells, plain, lines, file, findings))
+            values[field.name] = typed
+            texts[field.name] = cells
+        table = Table(self.schema, values, texts, lines)
+        findings.extend(self._missing_keys(table, file, findings))
+        findings.extend(self._repeated_keys(table, file))
+        return table, findings
+
+    def shown(self, text: str) -> str:
+        """Return ``text`` as a finding may quote it; a possible name or personal number is hidden."""
+        return HIDDEN if self.hides_values or is_long_number(text) else quoted(text)
+
+    def heading(self, text: str) -> str:
+        """Return a heading as a finding may repeat it; in a list of persons it may be a name."""
+        may_be_name = self.hides_values and not is_heading(text, self.schema)
+        return HIDDEN if may_be_name or is_long_number(text) else quoted_heading(text)
+
+    def _read_cells(
+        self,
+        field: Field,
+        cells: Sequence[str],
+        plain: Mapping[str, Any],
+        lines: Sequence[int],
+        file: str,
+        findings: list[Finding],
+    ) -> Iterator[Any]:
+        verdicts: dict[str, tuple[Any, tuple[str, ...]]] = {}
+        for text, line in zip(cells, lines, strict=True):
+            if text in plain:
+                yield plain[text]
+                continue
+            place = Place(file, line, field.name)
+            value = None
+            problems = list(_forbidden_text(text, place))
+            if not problems:
+                if text not in verdicts:
+                    verdicts[text] = self._read_cell(field, text)
+                value, broken = verdicts[text]
+                problems = [self._finding(name, field, text, place) for name in broken]
+            if not problems:
+                problems = list(self._number_findings(field, text, value, place))
+            findings.extend(problems or self._damage(field, text, place))
+            yield None if problems else value
+
+    def _read_cell(self, field: Field, text: str) -> tuple[Any, tuple[str, ...]]:
+        """Return a cell's value and the constraints it breaks; an erasure breaks no length and no form."""
+        value, broken = self._validator.read_cell(field.name, text)
+        if not broken or ERASED not in text or field.type != "string":
+            return value, broken
+        # Two characters are the shortest value that can be erased.
+        _value, shortened = self._validator.read_cell(field.name, text.replace(ERASED, "xx"))
+        excused = {"minLength", *({"maxLength"} - set(shortened))}
+        # Pages and other records find a row by its key.
+        excused |= set() if field.name in self.schema.primary_key else {"pattern"}
+        return text, tuple(name for name in broken if name not in excused)
+
+    def _damage(self, field: Field, text: str, place: Place) -> Iterator[Finding]:
+        """Yield a warning where an office program has damaged a text that is otherwise right."""
+        rule = damage_of(text, field) if field.type == "string" and text else None
+        if rule is not None:
+            yield Finding.of(rule.code, place, value=self._shown(field, text), column=field.name)
+
+    def _number_findings(self, field: Field, text: str, value: Any, place: Place) -> Iterator[Finding]:
+        if value is None or not field.is_numeric:
+            return
+        facts = {"value": self._shown(field, text), "example": _example(field)}
+        if field.step is not None and _PLAIN.fullmatch(text) and Decimal(text) % field.step:
+            yield Finding.of("cell-step", place, step=field.step, **facts)
+        elif number_form(field).fullmatch(text) is None:
+            yield Finding.of("cell-number-form", place, **facts)
+
+    def _finding(self, constraint: str, field: Field, text: str, place: Place) -> Finding:
+        constraints = field.constraints
+        day = _day_meant(text) if constraint == "type" and field.type == "date" else None
+        if day is not None and (value := self._shown(field, text)) != HIDDEN:
+            example = _("：{day}，用短横，后面不加标点").format(day=day.isoformat())
+            return Finding.of("cell-type", place, value=value, expected=_("规定写法的日期"), example=example)
+        return Finding.of(
+            _CONSTRAINT_CODES.get(constraint, "cell-type"),
+            place,
+            value=self._shown(field, text),
+            expected=_expected(field),
+            example=_example(field),
+            allowed="、".join(constraints.get("enum", ())),
+            minimum=constraints.get("minimum", ""),
+            reversal=_reversal(field),
+            maximum=constraints.get("maximum", ""),
+            length=len(text),
+            limit=_length_limit(constraint, constraints),
+        )
+
+    def _shown(self, field: Field, text: str) -> str:
+        return HIDDEN if field.privacy else self.shown(text)
+
+    def _missing_keys(self, table: Table, file: str, findings: Sequence[Finding]) -> Iterator[Finding]:
+        """Yield a finding for each row without a key, when no key column is required."""
+        if not self._loose_key:
+            return
+        fields = self._loose_key
+        reported = {(finding.place.line, finding.place.column) for finding in findings}
+        for line, cells in zip(table.lines, table.keys(self.schema.primary_key), strict=True):
+            is_reported = any((line, field.name) in reported for field in fields)
+            if not is_reported and all(cell is None for cell in cells):
+                yield self._finding("required", fields[0], "", Place(file, line, fields[0].name))
+
+    def _repeated_keys(self, table: Table, file: str) -> Iterator[Finding]:
+        key = self.schema.primary_key
+        if not any(_repeats(table, names) for names in self._unique_keys):
+            return
+        rows = list(zip(*table.texts.values(), strict=True))
+        seen: set[tuple[int, tuple[str, ...]]] = set()
+        firsts: dict[tuple[str, ...], dict[tuple[Any, ...], int]] = {}
+        for index, column in self._validator.key_errors(list(table.texts), rows):
+            names = (column,) if column else key
+            if names not in firsts:
+                firsts[names] = _first_rows(table.keys(names))
+            cells = tuple(table.column(name)[index] for name in names)
+            first = firsts[names][cells]
+            # A key that is not filled in, or cannot be read, has a finding of its own.
+            if first == index or (index, names) in seen or all(cell is None for cell in cells):
+                continue
+            seen.add((index, names))
+            place = Place(file, table.lines[index], names[0])
+            yield Finding.of("key-duplicate", place, key="、".join(names), line=table.lines[first])
+
+
+def _forbidden_text(text: str, place: Place) -> Iterator[Finding]:
+    """Yield a finding for text that no cell may hold: too long, a formula, or invisible characters."""
+    if len(text) > CELL_LIMIT:
+        yield Finding.of("cell-too-long", place, limit=CELL_LIMIT)
+        return
+    if FORMULA.match(text):
+        yield Finding.of("cell-formula", place, start=_(_CHARACTER_NAMES.get(text[0], text[0])))
+        return
+    unseen = UNSEEN.search(text)
+    if unseen is not None:
+        yield Finding.of("cell-unseen", place, character=f"U+{ord(unseen[0]):04X}")
+
+
+def _day_meant(text: str) -> date | None:
+    """Return the date that a text states in another form than the records', such as 2026/3/5。"""
+    try:
+        return read_day(text.rstrip(_STOPS), None)
+    except ValueError:
+        return None
+
+
+def _repeats(table: Table, names: tuple[str, ...]) -> bool:
+    cells = table.column(names[0]) if len(names) == 1 else table.keys(names)
+    if len(set(cells)) == len(cells):
+        return False
+    empty = None if len(names) == 1 else (None,) * len(names)
+    written = [cell for cell in cells if cell != empty]
+    return len(set(written)) < len(written)
+
+
+def _first_rows(cells: Sequence[tuple[Any, ...]]) -> dict[tuple[Any, ...], int]:
+    firsts: dict[tuple[Any, ...], int] = {}
+    for index, cell in enumerate(cells):
+        firsts.setdefault(cell, index)
+    return firsts
+
+
+def _length_limit(constraint: str, constraints: Mapping[str, Any]) -> str:
+    if constraint == "minLength":
+        return _("至少 {count} 个字").format(count=constraints["minLength"])
+    return _("最多 {count} 个字").format(count=constraints.get("maxLength", CELL_LIMIT))
+
+
+def _expected(field: Field) -> str:
+    return {
+        "number": _("数字"),
+        "integer": _("整数"),
+        "date": _("日期"),
+        "boolean": _("是或否"),
+        "string": _("文字"),
+    }.get(field.type, field.type)
+
+
+def _reversal(field: Field) -> str:
+    """Return the hint that refunds belong in the ledger, for money columns of other tables."""
+    is_own_side = field.role in ("income", "expense")
+    return _("；冲销和退款在财务收支里写成负数") if field.unit == "元" and not is_own_side else ""
+
+
+def _example(field: Field) -> str:
+    example = field.example or _EXAMPLES.get(field.type, "")
+    return _("，例如 {example}").format(example=example) if example else ""

@@ -1,0 +1,148 @@
+"""Reads village.yaml and township.yaml into a Village and a Township, or a finding."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Iterator, Sequence
+from pathlib import Path
+from typing import TypeVar
+
+from generator._internal.config.config_reader import Section, decode_text, load_section, section_of
+from generator._internal.config.county_config import CountyConfig
+from generator._internal.config.settings import contacts_of
+from generator._internal.formats.cells.damaged_text import FORMULA, has_unseen
+from generator._internal.messages import _
+from generator._internal.model.finding import Finding, Place, SetupError
+from generator._internal.model.village import Township, Village
+
+_CODE_DIGITS = 12
+_Place = TypeVar("_Place", Village, Township)
+
+
+def read_village(
+    folder: Path, config: CountyConfig, township: str, content: bytes | None = None
+) -> Village | Finding:
+    """Return the village that ``folder`` belongs to, or the finding that says why it is none.
+
+    ``content`` is read in place of its village.yaml.
+    """
+    path = folder / "village.yaml"
+    if content is None and path.is_symlink():
+        return Finding.of("file-link", Place(config.shown(path)))
+    if content is None and not path.is_file():
+        return Finding.of("folder-not-village", Place(config.shown(folder)))
+    try:
+        section = _section(path, config, content)
+        village = Village(
+            slug=section.text("slug"),
+            name=_name(section),
+            code=_code(section, "code"),
+            kind=section.choice("kind", ("village", "community")),
+            township=township,
+            folder=f"{township}/{folder.name}",
+            contacts=contacts_of(section),
+            bodies=_parted(section, "bodies"),
+            former_codes=_parted(section, "former_codes"),
+            valid_from=section.day("valid_from"),
+            valid_to=section.day("valid_to"),
+            successors=_parted(section, "successors"),
+            households=section.integer("households", 0) or None,
+        )
+        section.close()
+    except SetupError as error:
+        return _finding(error)
+    return village
+
+
+def read_township(folder: Path, config: CountyConfig, content: bytes | None = None) -> Township | Finding:
+    """Return the township of ``folder``, or the finding that says why it is none; ``content`` as above."""
+    path = folder / "township.yaml"
+    if content is None and path.is_symlink():
+        return Finding.of("file-link", Place(config.shown(path)))
+    if content is None and not path.is_file():
+        return Finding.of("folder-not-township", Place(config.shown(folder)))
+    try:
+        section = _section(path, config, content)
+        township = Township(folder.name, _name(section), _code(section, "code"), contacts_of(section))
+        section.close()
+    except SetupError as error:
+        return _finding(error)
+    return township
+
+
+def last_readable(path: Path, read: Callable[[bytes], _Place | Finding]) -> _Place | None:
+    """Return what ``read`` makes of the newest committed version of ``path`` that it accepts, or None.
+
+    A typo in one file must not take a whole village or township off the site.
+    """
+    # Sound counties never need git here.
+    from generator._internal.git.cat_file import BlobReader
+    from generator._internal.git.run_git import lines_of_git
+
+    commits = lines_of_git(path.parent, "rev-list", "HEAD", "--", path.name)
+    with BlobReader(path.parent) as reader:
+        for commit in commits:
+            content = reader.read(f"{commit}:./{path.name}")
+            if content is not None and not isinstance(found := read(content), Finding):
+                return found
+    return None
+
+
+def _section(path: Path, config: CountyConfig, content: bytes | None) -> Section:
+    if content is None:
+        return load_section(path, config.root)
+    return section_of(*decode_text(config.shown(path), content))
+
+
+def _parted(section: Section, key: str) -> tuple[str, ...]:
+    """Return the names or codes at ``key``, which may stand between Chinese commas: none holds one."""
+    return tuple(part.strip() for text in section.texts(key) for part in re.split("[，、]", text))
+
+
+def _name(section: Section) -> str:
+    name = section.text("name")
+    if FORMULA.match(name) or has_unseen(name):
+        section.fail(_("不能以等号、加号这样的符号开头，也不能有看不见的字符"), "name")
+    return name
+
+
+def _code(section: Section, key: str) -> str:
+    code = section.text(key)
+    if len(code) != _CODE_DIGITS or not code.isascii() or not code.isdigit():
+        section.fail(_("应当是 12 位数字，写在引号里"), key)
+    return code
+
+
+def _finding(error: SetupError) -> Finding:
+    return Finding.of("village-file", Place(error.file, error.line, error.key or None), problem=error.problem)
+
+
+def neighbour_findings(villages: Sequence[Village], config: CountyConfig) -> Iterator[Finding]:
+    """Yield findings where villages that exist side by side bear one code, or a successor is not there."""
+    owners: dict[str, Village] = {}
+    slugs = {village.slug for village in villages}
+    for village in villages:
+        if village.kind not in ("village", "community"):
+            continue
+        other = owners.setdefault(village.code, village)
+        if other is not village and _side_by_side(other, village):
+            place = _place(village, config, "code")
+            yield Finding.of("code-duplicate", place, number=village.code, other=other.name)
+        for successor in village.successors:
+            if successor not in slugs or successor == village.slug:
+                yield Finding.of("successor-unknown", _place(village, config, "successors"), slug=successor)
+
+
+def _side_by_side(first: Village, second: Village) -> bool:
+    """Return whether there was a day on which both existed."""
+    ends = [village.valid_to for village in (first, second)]
+    starts = [village.valid_from for village in (first, second)]
+    return all(
+        start is None or end is None or start <= end
+        for start, end in ((starts[0], ends[1]), (starts[1], ends[0]))
+    )
+
+
+def _place(village: Village, config: CountyConfig, key: str) -> Place:
+    path = config.settings.content / village.folder / "village.yaml"
+    return Place(config.shown(path), None, key)

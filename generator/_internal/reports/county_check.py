@@ -1,0 +1,209 @@
+"""Collects all findings of a county without rendering or writing anything."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from datetime import date
+from functools import partial
+from itertools import chain
+from pathlib import Path
+from typing import Any, TypeAlias
+
+from generator._internal.checks.arithmetic.balances import clear_balance_cache
+from generator._internal.checks.check_village import check_village
+from generator._internal.checks.receipt_checks import read_with_receipts
+from generator._internal.checks.registry import require_valid_checks
+from generator._internal.checks.succession import succession_findings, successions
+from generator._internal.config.county_config import CountyConfig, load_config
+from generator._internal.messages import use_language
+from generator._internal.messages.languages import Language
+from generator._internal.messages.translate import spoken_language
+from generator._internal.model.finding import Finding
+from generator._internal.model.resource import Package
+from generator._internal.model.village import Township, Village
+from generator._internal.privacy.leaks import Leak
+from generator._internal.privacy.scan.privacy_gate import PrivacyGate, finding_of
+from generator._internal.privacy.scan.require_private_root import require_private_root
+from generator._internal.privacy.scan.require_receipt_store import require_receipt_store
+from generator._internal.records.find_files import County, list_files, walk_county
+from generator._internal.records.package_reader import PackageReader
+from generator._internal.reports.finding_json import finding_as_dict
+from generator._internal.reports.village_summaries import pack_text, unpack_text
+from generator._internal.system.parallel_map import parallel_map
+
+# A finding as ``finding_as_dict`` returns it.
+FindingDict: TypeAlias = Mapping[str, Any]
+
+
+class FindingStore(Collection[FindingDict]):
+    """Findings sorted by file, line, column and code; ties keep the order in which they were added.
+
+    A city has a hundred thousand similar findings, so each file's findings are compressed together.
+    """
+
+    def __init__(self) -> None:
+        self._packed: dict[str, list[bytes]] = {}
+        self._count = self.errors = 0
+
+    def add(self, findings: Iterable[FindingDict]) -> None:
+        """Add the findings of one village, or of the files outside all villages."""
+        for file, found in by_file(findings):
+            self._packed.setdefault(file, []).append(pack_text(json.dumps(found)))
+            self._count += len(found)
+            self.errors += sum(finding["severity"] == "error" for finding in found)
+
+    def by_file(self) -> Iterator[tuple[str, list[FindingDict]]]:
+        """Yield each file with its findings."""
+        for file in sorted(self._packed):
+            found = [finding for part in self._packed[file] for finding in json.loads(unpack_text(part))]
+            yield file, sorted(found, key=_place)
+
+    def __iter__(self) -> Iterator[FindingDict]:
+        for _file, found in self.by_file():
+            yield from found
+
+    def __len__(self) -> int:
+        return self._count
+
+    def __contains__(self, finding: object) -> bool:
+        return any(other == finding for other in self)
+
+
+@dataclass(frozen=True, slots=True)
+class CheckJob:
+    """The inputs shared by all villages of one check; can be pickled for a worker process."""
+
+    config: CountyConfig
+    townships: tuple[Township, ...]
+    as_of: date
+    language: Language | None = None
+
+
+class CheckWorker:
+    """The reader and the privacy gate of one worker process."""
+
+    def __init__(self, order: CheckJob) -> None:
+        self.config, self.as_of, self.language = order.config, order.as_of, order.language
+        self.package_reader = PackageReader(order.config)
+        self.guard = PrivacyGate(order.config, order.townships, order.as_of)
+
+
+@dataclass(frozen=True, slots=True)
+class CheckResult:
+    """The findings in order of file and line, and the numbers of villages and rows checked."""
+
+    findings: FindingStore
+    villages: int
+    rows: int
+
+
+def check_county(
+    root: Path,
+    *,
+    as_of: date,
+    workers: int,
+    below: Sequence[str] = (),
+    progress: Callable[[int, int], None] = lambda done, total: None,
+    loaded: tuple[CountyConfig, County] | None = None,
+) -> CheckResult:
+    """Return the findings of the county at ``root``; with ``below``, only those below these paths.
+
+    ``progress(done, total)`` reports on the stored receipts that have not been scanned before.
+    ``loaded`` holds the county's configuration and villages, if the caller has them already.
+    """
+    config, county = loaded or (load_config(root, needs_private=False), None)
+    require_valid_checks(config.catalogue)
+    require_private_root(config)
+    require_receipt_store(config)
+    # Cached findings may be worded in another language.
+    if county is None or county.findings:
+        county = walk_county(config)
+    roots = _content_roots(config)
+    villages = [village for village in county.villages if not below or _touches(village, roots, below)]
+    job = CheckJob(config, county.townships, as_of, spoken_language())
+    leaks = map(finding_of, _leaks_outside_villages(county, job, below, progress))
+    handed_on = _succession_findings(county, villages, job)
+    outside_villages = ([finding_as_dict(finding) for finding in (*county.findings, *leaks, *handed_on)], 0)
+    findings, rows = FindingStore(), 0
+    results = parallel_map(_village_findings, villages, workers=workers, make_tool=partial(CheckWorker, job))
+    for found, village_rows in chain([outside_villages], results):
+        findings.add(finding for finding in found if not below or _is_below(finding["file"], below))
+        rows += village_rows
+    return CheckResult(findings, len(villages), rows)
+
+
+def _leaks_outside_villages(
+    county: County, job: CheckJob, below: Sequence[str], progress: Callable[[int, int], None]
+) -> list[Leak]:
+    """Return the leaks in the configuration, in stray files and on receipts, unless ``below`` omits them."""
+    if below:
+        folders = [
+            f"{root}{village.folder}" for root in _content_roots(job.config) for village in county.villages
+        ]
+        if all(_is_below(path, folders) for path in below):
+            return []
+    gate = PrivacyGate(job.config, county.townships, job.as_of)
+    receipts = () if below else gate.leaks_of_receipts(county.villages, progress)
+    return [*gate.leaks_of_setup(), *gate.leaks_beside(county), *receipts]
+
+
+def _succession_findings(county: County, asked: Sequence[Village], job: CheckJob) -> Iterator[Finding]:
+    """Yield findings on the balances handed on in mergers and splits that involve the villages ``asked``."""
+    slugs = {village.slug for village in asked}
+    for closed, heirs in successions(county.villages):
+        if slugs.isdisjoint(village.slug for village in (*closed, *heirs)):
+            continue
+        worker = CheckWorker(job)
+        packages = [[_package(village, worker) for village in villages] for villages in (closed, heirs)]
+        yield from succession_findings(*packages)
+        clear_balance_cache()
+
+
+def _package(village: Village, worker: CheckWorker) -> Package:
+    package, _stored = read_with_receipts(worker.package_reader, village, worker.config)
+    return check_village(package, worker.config, worker.as_of).package
+
+
+def _village_findings(worker: CheckWorker, village: Village) -> tuple[list[dict[str, Any]], int]:
+    with use_language(worker.language):
+        listing = list_files(village, worker.config)
+        package, _stored = read_with_receipts(worker.package_reader, village, worker.config, listing)
+        checked_village = check_village(package, worker.config, worker.as_of)
+        rows = sum(
+            len(resource.table) + sum(map(len, resource.parts.values()))
+            for resource in checked_village.package.resources
+        )
+        clear_balance_cache()
+        leaks = map(finding_of, worker.guard.leaks_of_records(village, listing))
+        return [finding_as_dict(finding) for finding in (*checked_village.findings, *leaks)], rows
+
+
+def _content_roots(config: CountyConfig) -> list[str]:
+    """Return the path prefixes of the content roots that lie inside the county's folder."""
+    roots = filter(None, (config.settings.content, config.settings.private_content))
+    paths = [root.relative_to(config.root) for root in roots if root.is_relative_to(config.root)]
+    return ["".join(f"{part}/" for part in path.parts) for path in paths]
+
+
+def _touches(village: Village, roots: Sequence[str], below: Sequence[str]) -> bool:
+    """Return whether any file of the village can lie below one of the paths, in either root."""
+    places = [f"{root}{village.folder}" for root in roots]
+    return any(_is_below(place, below) or _is_below(path, [place]) for place in places for path in below)
+
+
+def _is_below(file: str, paths: Sequence[str]) -> bool:
+    return any(file == path or file.startswith(path + "/") for path in paths)
+
+
+def by_file(findings: Iterable[FindingDict]) -> Iterator[tuple[str, list[FindingDict]]]:
+    """Yield each file with its findings, the files in the order in which they are first named."""
+    found: dict[str, list[FindingDict]] = {}
+    for finding in findings:
+        found.setdefault(finding["file"], []).append(finding)
+    yield from found.items()
+
+
+def _place(finding: FindingDict) -> tuple[int, str, str]:
+    return finding["line"] or 0, finding["column"] or "", finding["code"]

@@ -1,0 +1,136 @@
+"""Formats findings for code hosts and test viewers: Markdown, GitLab and JUnit."""
+
+from __future__ import annotations
+
+import hashlib
+import json
+import re
+from collections import Counter
+from collections.abc import Callable, Collection, Mapping
+from typing import Any
+from xml.etree import ElementTree
+
+from generator._internal.messages import _
+from generator._internal.reports.finding_text import severity_word, where_of
+from generator._internal.reports.report_html import html_report, printable_text
+
+Findings = Collection[Mapping[str, Any]]
+# A bot finds its earlier comment by this line, and updates it instead of adding another.
+MARKER = "<!-- cunwu-check -->"
+# Code hosts cut comments at 65,536 letters.
+_MOST_IN_MARKDOWN = 60_000
+_GITLAB_SEVERITIES = {"error": "major", "warning": "minor"}
+_MARKDOWN = re.compile(r"[\\`*_{}\[\]<>()#+!|~@&]")
+
+
+def markdown_report(findings: Findings, title: str, summary: str) -> str:
+    """Return the comment for a merge request; without findings it reports success."""
+    errors = sum(1 for finding in findings if finding["severity"] == "error")
+    sign = "❌" if errors else "⚠️" if findings else "✅"
+    lines = [MARKER, f"## {sign} {quoted(title)}", "", quoted(summary), ""]
+    length = sum(map(len, lines))
+    file = None
+    for shown, finding in enumerate(findings):
+        entry = []
+        if finding["file"] != file:
+            file = finding["file"]
+            entry += ["", f"### {quoted(file)}", ""]
+        where = quoted(where_of(finding))
+        word = f"**{severity_word(finding)}**"
+        text = quoted(f"{finding['message']}。{finding['hint']}")
+        entry.append(f"- {word} {where} {text} `{finding['code']}`")
+        length += sum(len(line) + 1 for line in entry)
+        if length > _MOST_IN_MARKDOWN:
+            rest = len(findings) - shown
+            lines += ["", _("还有 {count} 处没有列出，请运行 cunwu check 查看").format(count=rest)]
+            break
+        lines += entry
+    return "\n".join(lines).rstrip() + "\n"
+
+
+def quoted(text: str) -> str:
+    """Escape text for Markdown, so that it holds no markup, no @mention and no line break."""
+    plain = " ".join(printable_text(text).split())
+    return _MARKDOWN.sub(lambda match: f"&#{ord(match[0])};", plain)
+
+
+def gitlab_report(findings: Findings, title: str, summary: str) -> str:
+    """Return a code quality report, as GitLab shows it beside the lines of a merge request."""
+    seen: Counter[tuple[str, ...]] = Counter()
+    issues = []
+    for finding in findings:
+        # The line number is left out, so that inserting a row does not make a finding new.
+        identity = tuple(str(finding[key] or "") for key in ("file", "column", "code", "message"))
+        key = "\x1f".join((*identity, str(seen[identity])))
+        fingerprint = hashlib.sha256(key.encode("utf-8", "replace")).hexdigest()
+        seen[identity] += 1
+        issues.append(
+            {
+                "description": printable_text(f"{finding['message']}。{finding['hint']}"),
+                "check_name": finding["code"],
+                "fingerprint": fingerprint,
+                "severity": _GITLAB_SEVERITIES[finding["severity"]],
+                "location": {
+                    "path": printable_text(finding["file"]),
+                    "lines": {"begin": finding["line"] or 1},
+                },
+            }
+        )
+    return json.dumps(issues, ensure_ascii=False, indent=1) + "\n"
+
+
+def junit_report(findings: Findings, title: str, summary: str) -> str:
+    """Return JUnit XML: one suite for each file, a case for each finding; a warning is no failure."""
+    by_file: dict[str, list[Mapping[str, Any]]] = {}
+    for finding in findings:
+        by_file.setdefault(finding["file"], []).append(finding)
+    errors = sum(1 for finding in findings if finding["severity"] == "error")
+    count = len(findings) or 1
+    root = ElementTree.Element(
+        "testsuites", name=printable_text(title), tests=str(count), failures=str(errors), errors="0"
+    )
+    for file, found in by_file.items():
+        failures = sum(1 for finding in found if finding["severity"] == "error")
+        suite = _suite(root, file, len(found), failures)
+        for finding in found:
+            _case(suite, finding)
+    if not findings:
+        suite = _suite(root, title, 1, 0)
+        ElementTree.SubElement(suite, "testcase", name=printable_text(summary), classname="cunwu", time="0")
+    ElementTree.indent(root, " ")
+    return '<?xml version="1.0" encoding="UTF-8"?>\n' + ElementTree.tostring(root, encoding="unicode") + "\n"
+
+
+def _suite(root: ElementTree.Element, name: str, count: int, failures: int) -> ElementTree.Element:
+    counts = {"tests": str(count), "failures": str(failures), "errors": "0", "skipped": "0", "time": "0"}
+    return ElementTree.SubElement(root, "testsuite", {"name": printable_text(name), **counts})
+
+
+def _case(suite: ElementTree.Element, finding: Mapping[str, Any]) -> None:
+    name = " ".join(part for part in (where_of(finding), finding["code"]) if part)
+    case = ElementTree.SubElement(
+        suite,
+        "testcase",
+        name=printable_text(name),
+        classname=printable_text(finding["file"]),
+        time="0",
+    )
+    message = printable_text(finding["message"])
+    hint = printable_text(finding["hint"])
+    if finding["severity"] == "error":
+        failure = ElementTree.SubElement(case, "failure", message=message, type=finding["code"])
+        failure.text = hint
+    else:
+        output = ElementTree.SubElement(case, "system-out")
+        output.text = _("{severity}：{message}。{hint}").format(
+            severity=severity_word(finding), message=message, hint=hint
+        )
+
+
+# The function for each format; each takes findings, title and summary line.
+REPORTS: Mapping[str, Callable[[Findings, str, str], str]] = {
+    "html": html_report,
+    "markdown": markdown_report,
+    "gitlab": gitlab_report,
+    "junit": junit_report,
+}

@@ -1,0 +1,175 @@
+"""Creates a county's repository and its first files."""
+
+from __future__ import annotations
+
+import json
+import shutil
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from pathlib import Path
+
+from generator._internal.config.catalogue.schemas import Catalogue
+from generator._internal.config.code_owners import code_owners
+from generator._internal.config.people import FILE as PEOPLE
+from generator._internal.config.people import People
+from generator._internal.config.settings import BASIC_ITEMS
+from generator._internal.git.hooks.install_diff_driver import install_driver
+from generator._internal.git.hooks.install_hooks import install_hooks
+from generator._internal.git.init_repository import init_repository
+from generator._internal.messages import N_, _
+from generator._internal.model.finding import SetupError
+from generator._internal.scaffold.engine_lock import FILE as LOCK
+from generator._internal.scaffold.engine_lock import lock_of
+from generator._internal.scaffold.init_answers import CountyAnswers, TownshipAnswer, VillageAnswer
+from generator._internal.scaffold.template_files import (
+    current_files,
+    locked_packages,
+    sample_files,
+    shipped_catalogue,
+    template_text,
+)
+
+REQUIREMENTS, ENGINE = "ci/requirements.txt", "ci/engine.txt"
+_SCRIPTS = ".sh"
+_DEMO_NAME = N_("示范县（演示数据）")
+
+
+@dataclass(frozen=True, slots=True)
+class EngineVersion:
+    """The engine that writes a repository: its ``version``, its pip requirement, and the code hosts."""
+
+    version: str
+    requirement: str
+    hosts: tuple[str, ...]
+
+
+def engine_files(engine: EngineVersion) -> dict[str, bytes]:
+    """Return what the engine keeps current in a county, by path."""
+    files = current_files(engine.hosts)
+    files[REQUIREMENTS] = locked_packages().encode()
+    files[ENGINE] = f"{engine.requirement}\n".encode()
+    return files
+
+
+def county_files(answers: CountyAnswers | None, engine: EngineVersion, private: str) -> dict[str, bytes]:
+    """Return all files of a new county's repository; without answers, those of the made-up one.
+
+    ``private`` is where the lists of persons lie, as county.yaml writes it.
+    """
+    files = engine_files(engine)
+    lock = lock_of(engine.version, engine.requirement, engine.hosts, files)
+    files[LOCK] = lock.content()
+    facts = {"engine": engine.version, "private": private}
+    if answers is None:
+        files |= sample_files()
+        facts |= {"name": _(_DEMO_NAME), "title": _("示范县村（居）务公开（演示数据，全部是虚构的）")}
+        facts["private"] = "content_private"
+    else:
+        files["content/.gitkeep"] = b""
+        places = place_files(answers.townships, answers.villages, shipped_catalogue())
+        files |= {f"content/{name}": content for name, content in places.items()}
+        facts |= {"name": answers.name, "title": answers.title}
+        settings = {
+            "name": _quoted(answers.name),
+            "title": _quoted(answers.title),
+            "code": answers.code,
+            "profile": answers.profile or '""',
+            "private": _quoted(private),
+            "items": ", ".join(BASIC_ITEMS),
+            "start": answers.start.isoformat(),
+        }
+        files["site_config/county.yaml"] = _fill_template("county.yaml", settings)
+    files[PEOPLE] = template_text("people.yaml").encode()
+    files["README.md"] = _fill_template("readme.md", facts)
+    ignored = template_text("gitignore")
+    if answers is None:
+        # The made-up lists lie beside the records, so that a clone works.
+        lines = ignored.splitlines(keepends=True)
+        place = lines.index("/content_private/\n")
+        ignored = "".join(lines[: place - 1] + lines[place + 1 :])
+    files[".gitignore"] = ignored.encode()
+    files["CODEOWNERS"] = code_owners(People(), "content", "github").encode()
+    return dict(sorted(files.items()))
+
+
+def place_files(
+    townships: Sequence[TownshipAnswer], villages: Sequence[VillageAnswer], catalogue: Catalogue
+) -> dict[str, bytes]:
+    """Return the first files of townships and villages, by their paths below the content folder."""
+    header = ",".join(field.name for field in catalogue.register.schema.columns_of(()))
+    files = {}
+    for township in townships:
+        text = f'name: {_quoted(township.name)}\ncode: "{township.code}"\ncontacts: []\n'
+        files[f"{township.folder}/township.yaml"] = text
+    for village in villages:
+        folder = f"{village.township}/{village.slug}"
+        name = village.name if village.name.isalpha() else _quoted(village.name)
+        files[f"{folder}/village.yaml"] = (
+            f"slug: {village.slug}\nname: {name}\ncode: {_quoted(village.code)}\n"
+            f"kind: {village.kind}\ncontacts: []\n"
+        )
+        files[f"{folder}/publications.csv"] = f"{header}\n"
+    return {path: text.encode() for path, text in files.items()}
+
+
+def require_empty(folder: Path) -> None:
+    """Raise SetupError when ``folder`` holds anything but a repository without commits."""
+    if folder.exists() and not folder.is_dir():
+        raise SetupError(_("{folder} 不是文件夹").format(folder=folder))
+    if folder.is_dir() and any(path.name != ".git" for path in folder.iterdir()):
+        raise SetupError(
+            _("{folder} 里已经有东西。请给一个新文件夹；已有的仓库用 cunwu upgrade").format(folder=folder)
+        )
+
+
+def write_repository_files(root: Path, files: Mapping[str, bytes]) -> None:
+    """Write files below ``root``; scripts may be run."""
+    for name, content in files.items():
+        path = root / name
+        path.parent.mkdir(parents=True, exist_ok=True)
+        path.write_bytes(content)
+        if name.endswith(_SCRIPTS):
+            path.chmod(0o755)
+
+
+def create_repository(root: Path, files: Mapping[str, bytes], message: str, driver: tuple[str, str]) -> str:
+    """Write the files, guard the repository by hooks, commit, and return the commit's id.
+
+    ``driver`` are the commands of git's diff driver for tables. Raises SetupError where git fails. After any
+    failure the new files are removed, so that the next try finds an empty folder.
+    """
+    root.mkdir(parents=True, exist_ok=True)
+    before = set(root.iterdir())
+    try:
+        write_repository_files(root, files)
+        init_repository(root)
+        install_hooks(root, is_server=False, force=False)
+        install_driver(root, *driver)
+        return init_repository(root, tuple(files), message)
+    except (OSError, SetupError):
+        for path in set(root.iterdir()) - before:
+            shutil.rmtree(path) if path.is_dir() else path.unlink()
+        raise
+
+
+def create_private_repository(folder: Path) -> None:
+    """Make the repository of the lists of persons where there is none yet."""
+    if (folder / ".git").exists():
+        (folder / "content").mkdir(exist_ok=True)
+        return
+    files = {"content/.gitkeep": b"", "README.md": template_text("private-readme.md").encode()}
+    folder.mkdir(parents=True, exist_ok=True)
+    write_repository_files(folder, files)
+    init_repository(folder)
+    init_repository(folder, tuple(files), _("建立不公开名单的仓库"))
+
+
+def _fill_template(name: str, facts: Mapping[str, str]) -> bytes:
+    text = template_text(name)
+    for key, value in facts.items():
+        text = text.replace(f"@{key}@", value)
+    return text.encode()
+
+
+def _quoted(text: str) -> str:
+    return json.dumps(text, ensure_ascii=False)

@@ -1,0 +1,130 @@
+"""The engine lock: a repository's engine version, its pip requirement, and the files the engine wrote."""
+
+from __future__ import annotations
+
+import hashlib
+import json
+import re
+import urllib.parse
+import urllib.request
+from collections.abc import Mapping
+from dataclasses import dataclass
+from importlib.metadata import distribution
+from pathlib import Path
+from zipfile import BadZipFile, ZipFile
+
+from generator._internal.config.engine_version import LOCK
+from generator._internal.messages import _
+from generator._internal.model.finding import SetupError
+
+_WHEEL = re.compile(r"cunwu-(?P<version>[^-]+)(-[^-]+)?-py3-none-any\.whl")
+_DIGEST = re.compile(r"[0-9a-f]{64}")
+# Where pip writes down the file that it installed something from (PEP 610); from an index it writes none.
+_ORIGIN = "direct_url.json"
+_HASH = "--hash=sha256:"
+FILE = LOCK
+_FORMAT = "cunwu-engine/1"
+
+
+@dataclass(frozen=True, slots=True)
+class EngineLock:
+    """``engine`` is the version, ``requirement`` the line for pip, ``hosts`` the pipelines' code hosts.
+
+    ``files`` holds the SHA-256 of each file as the engine wrote it, before any edit by the county.
+    """
+
+    engine: str
+    requirement: str
+    hosts: tuple[str, ...]
+    files: Mapping[str, str]
+
+    def content(self) -> bytes:
+        """Return the bytes of the lock file."""
+        facts = {
+            "format": _FORMAT,
+            "engine": self.engine,
+            "requirement": self.requirement,
+            "hosts": list(self.hosts),
+            "files": dict(sorted(self.files.items())),
+        }
+        return (json.dumps(facts, ensure_ascii=False, indent=1) + "\n").encode()
+
+
+def requirement_for(wanted: str, installed: str) -> str:
+    """Return the pip requirement for the engine; ``installed`` is the running version.
+
+    ``wanted`` is a wheel file, whose version and digest are used, or a requirement line; "" means the running
+    engine. Raises SetupError where the file is not a wheel of the engine.
+    """
+    if wanted.endswith(".whl") and Path(wanted).is_file():
+        match = _WHEEL.fullmatch(Path(wanted).name)
+        if match is None:
+            raise SetupError(_("不是本程序的安装包，应当叫 cunwu-版本-py3-none-any.whl"), file=wanted)
+        return _requirement_line(match["version"], hashlib.sha256(Path(wanted).read_bytes()).hexdigest())
+    return wanted or _requirement_line(installed, _installed_digest())
+
+
+def is_pinned(requirement: str) -> bool:
+    """Return whether a requirement names the hash of what may be installed."""
+    return _HASH in requirement
+
+
+def is_release(requirement: str, version: str) -> bool:
+    """Return whether a requirement asks an index for ``version``, whatever its hash."""
+    return requirement.partition(" ")[0] == f"cunwu=={version}"
+
+
+def _requirement_line(version: str, digest: str) -> str:
+    return f"cunwu=={version} {_HASH}{digest}" if digest else f"cunwu=={version}"
+
+
+def _installed_digest() -> str:
+    """Return the SHA-256 of the wheel from which this engine was installed, "" if unknown."""
+    package = distribution("cunwu")
+    try:
+        facts = json.loads(package.read_text(_ORIGIN) or "{}")
+        digest = str(facts["archive_info"].get("hashes", {}).get("sha256", ""))
+        wheel = Path(urllib.request.url2pathname(urllib.parse.urlsplit(facts["url"]).path))
+    except (ValueError, KeyError, TypeError, AttributeError):
+        return ""
+    # The pip of Debian 12 notes no hash of a file; the file may still lie there.
+    return digest if _DIGEST.fullmatch(digest) else _digest_of(wheel, package.read_text("RECORD") or "")
+
+
+def _digest_of(wheel: Path, installed: str) -> str:
+    """Return the SHA-256 of a wheel, "" where it is not there or holds other files than are ``installed``."""
+    match = _WHEEL.fullmatch(wheel.name)
+    try:
+        with ZipFile(wheel) as content:
+            record = content.read(f"cunwu-{match['version'] if match else ''}.dist-info/RECORD").decode()
+    except (OSError, BadZipFile, KeyError, UnicodeDecodeError):
+        return ""
+    hashed = {line for line in record.splitlines() if "sha256=" in line}
+    return hashlib.sha256(wheel.read_bytes()).hexdigest() if hashed <= set(installed.splitlines()) else ""
+
+
+def lock_of(engine: str, requirement: str, hosts: tuple[str, ...], files: Mapping[str, bytes]) -> EngineLock:
+    """Return the lock of ``files`` as the engine brings them."""
+    return EngineLock(engine, requirement, hosts, {path: sha256(content) for path, content in files.items()})
+
+
+def read_lock(root: Path) -> EngineLock:
+    """Return the lock of the county at ``root``; raises SetupError where there is none that can be read."""
+    try:
+        content = (root / FILE).read_bytes()
+    except OSError:
+        raise SetupError(_("没有这个文件：这不是用 cunwu init 建立的仓库"), file=FILE) from None
+    try:
+        facts = json.loads(content)
+        if facts["format"] != _FORMAT:
+            raise ValueError
+        files = {str(path): str(digest) for path, digest in facts["files"].items()}
+        hosts = tuple(map(str, facts["hosts"]))
+        return EngineLock(str(facts["engine"]), str(facts["requirement"]), hosts, files)
+    except (ValueError, TypeError, KeyError, AttributeError):
+        raise SetupError(_("读不出来，请从版本历史里恢复这个文件"), file=FILE) from None
+
+
+def sha256(content: bytes) -> str:
+    """Return the SHA-256 of ``content`` in hexadecimal."""
+    return hashlib.sha256(content).hexdigest()

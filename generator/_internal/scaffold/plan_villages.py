@@ -1,0 +1,259 @@
+"""Decides which townships and villages a list adds to a county, with their names, kinds and addresses."""
+
+from __future__ import annotations
+
+import re
+from collections import Counter
+from collections.abc import Collection, Iterator, Sequence
+from dataclasses import dataclass
+
+from generator._internal.messages import _
+from generator._internal.model.village import Village
+from generator._internal.records.find_files import RESERVED_SLUGS
+from generator._internal.scaffold.init_answers import (
+    FOLDER,
+    TownshipAnswer,
+    VillageAnswer,
+    spelled,
+    township_folder,
+    unused_folder,
+)
+from generator._internal.scaffold.village_list import TOWNSHIP_NAME, VILLAGE_NAME, ListError, ListRow
+
+# Where the digits of the township, the county and the city end in a division code.
+_LEVELS = (9, 6, 4)
+_COMMITTEE = re.compile(r"(.+?)(村民委员会|村委会|村委|居民委员会|居委会|居委|(?<=社区|嘎查)委员会)")
+_ENDING = re.compile(r"(.{2,}?)(?:行政村|村|社区|嘎查)")
+# The statisticians' stand-ins for land that has no committee.
+_VIRTUAL = "虚拟"
+# Shorter addresses are kept for languages: en, bo.
+_SHORTEST = 3
+
+
+@dataclass(frozen=True, slots=True)
+class VillagePlan:
+    """What a list adds; ``notes`` tell what was left out, and what a person should know."""
+
+    townships: tuple[TownshipAnswer, ...] = ()
+    villages: tuple[VillageAnswer, ...] = ()
+    notes: tuple[str, ...] = ()
+
+
+def listed_county(rows: Sequence[ListRow]) -> tuple[str, str]:
+    """Return the code and the name of the one county that a list is of; "" for what it does not tell."""
+    codes = {_parent(_parent(row.code)) for row in rows if not _is_office(row)}
+    code = codes.pop() if len(codes) == 1 else ""
+    names = {row.name if row.code == code else row.county for row in rows} - {""}
+    return code, names.pop() if len(names) == 1 else ""
+
+
+def plan_villages(
+    rows: Sequence[ListRow],
+    county: str,
+    townships: Sequence[TownshipAnswer] = (),
+    existing: Sequence[Village] = (),
+    languages: Collection[str] = (),
+) -> VillagePlan:
+    """Return what ``rows`` add to the county of this code, which has ``townships`` and ``existing`` already.
+
+    Raises ListError with every problem.
+    """
+    problems: list[str] = []
+    notes = [
+        row.problem("name", _("{name}不是村或社区，没有建").format(name=row.name))
+        for row in rows
+        if _VIRTUAL in row.name
+    ]
+    offices = [row for row in rows if _is_office(row) and not _lies_in(county, row.code)]
+    listed = [row for row in rows if not _is_office(row) and _VIRTUAL not in row.name]
+    if not listed:
+        problems.append(rows[0].problem("name", _("名单里只有县和乡镇，没有村")))
+    problems += _repeated_codes([*offices, *listed])
+    named = _township_names(listed, offices, townships, problems)
+    taken = {*RESERVED_SLUGS, *languages, *(v.slug for v in existing), *(t.folder for t in townships)}
+    by_name = {_township_name(township.name): township for township in townships}
+    for name in dict.fromkeys([*(_township_name(row.name) for row in offices), *(n for _row, n in named)]):
+        if name not in by_name:
+            own = [row for row, township in named if township == name]
+            heads = [row for row in offices if _township_name(row.name) == name]
+            code = _township_code(name, own, heads, list(by_name.values()), problems)
+            if not _lies_in(code, county):
+                text = _("{name}的代码 {code} 不是本县的。由本县代管的，先用 --township 名称=代码 写明")
+                problems.append([*heads, *own][0].problem("code", text.format(name=name, code=code)))
+            folder = unused_folder(township_folder(name) or code, taken | {r.slug for r in listed})
+            by_name[name] = TownshipAnswer(name, code, folder)
+            taken.add(folder)
+    new = _new_rows([(row, by_name[name]) for row, name in named], county, existing, problems)
+    villages = tuple(_addressed(new, taken, problems))
+    if problems:
+        raise ListError(problems)
+    notes += _notes(villages, listed, existing)
+    return VillagePlan(tuple(t for t in by_name.values() if t not in townships), villages, tuple(notes))
+
+
+def _parent(code: str) -> str:
+    """Return the code of the division that ``code`` lies in."""
+    digits = next((level for level in _LEVELS if code[level:].strip("0")), _LEVELS[-1])
+    return code[:digits].ljust(len(code), "0")
+
+
+def _lies_in(code: str, division: str) -> bool:
+    digits = min((level for level in (2, *_LEVELS) if not division[level:].strip("0")), default=len(code))
+    return code[:digits] == division[:digits]
+
+
+def _is_office(row: ListRow) -> bool:
+    """Return whether a row is a township's or the county's own, as in the statisticians' lists."""
+    is_township = TOWNSHIP_NAME.fullmatch(row.name) or row.township in ("", row.name)
+    is_village = VILLAGE_NAME.fullmatch(row.name) and not row.name.endswith(("管委会", "管理委员会"))
+    return row.code.endswith("000") and bool(is_township) and not is_village
+
+
+def _township_name(name: str) -> str:
+    return re.sub(r"(?<=街道)办事处$|(?<=[镇乡])人民政府$", "", name)
+
+
+def _repeated_codes(rows: Sequence[ListRow]) -> Iterator[str]:
+    seen: dict[str, ListRow] = {}
+    for row in rows:
+        if (other := seen.setdefault(row.code, row)) is not row:
+            text = _("代码 {code} 写了两次，第 {line} 行的{name}也是它。请改正代码，或删去一行")
+            yield row.problem("code", text.format(code=row.code, line=other.line, name=other.name))
+
+
+def _township_names(
+    rows: Sequence[ListRow], offices: Sequence[ListRow], known: Sequence[TownshipAnswer], problems: list[str]
+) -> list[tuple[ListRow, str]]:
+    """Return each row with its township's name: its own cell, or else what its code leads to."""
+    names: dict[str, set[str]] = {}
+    for code, name in [*((o.code, o.name) for o in offices), *((t.code, t.name) for t in known)]:
+        names.setdefault(code, set()).add(_township_name(name))
+    stated: dict[str, set[str]] = {}
+    for row in rows:
+        if row.township:
+            stated.setdefault(_own_township_code(row), set()).add(_township_name(row.township))
+    named = []
+    for row in rows:
+        code = _own_township_code(row)
+        found = {_township_name(row.township)} if row.township else stated.get(code) or names.get(code, set())
+        if len(found) == 1:
+            named.append((row, min(found)))
+        else:
+            text = _("看不出{name}属于哪个乡镇，请在「乡镇」一列写上").format(name=row.name)
+            problems.append(row.problem("township", text))
+    return named
+
+
+def _own_township_code(row: ListRow) -> str:
+    return row.township_code.ljust(12, "0") if row.township_code else _parent(row.code)
+
+
+def _township_code(
+    name: str,
+    rows: Sequence[ListRow],
+    heads: Sequence[ListRow],
+    others: Sequence[TownshipAnswer],
+    problems: list[str],
+) -> str:
+    """Return a township's code: as the list states it, or else as all its villages' codes begin."""
+    stated = {row.code for row in heads} | {_own_township_code(row) for row in rows if row.township_code}
+    code, *rest = sorted(stated or {_parent(row.code) for row in rows})
+    first = [*heads, *rows][0]
+    if not re.fullmatch(r"[0-9]{9}000", code):
+        problems.append(first.problem("township_code", _("乡镇的区划代码是 9 位或 12 位数字")))
+        return _parent(first.code)
+    if not re.fullmatch(r"[^\W\d]{1,40}", name.replace("·", "")):
+        problems.append(first.problem("township", _("请只写乡镇的名称，最多 40 个字")))
+    elif rest:
+        # Villages often keep their codes when townships merge, and nothing says which code went on.
+        odd = next(row for row in (*heads, *rows) if code not in (row.code, _own_township_code(row)))
+        text = _("{name}的代码有 {codes} 几种。写错的请改正；合并过的乡镇，请在「乡镇代码」一列写现在的代码")
+        problems.append(odd.problem("code", text.format(name=name, codes="、".join([code, *rest]))))
+    elif other := next((township for township in others if township.code == code), None):
+        text = _("{name}和{other}的代码都是 {code}。请改正名称，或在「乡镇代码」一列写各自的代码")
+        problems.append(first.problem("township", text.format(name=name, other=other.name, code=code)))
+    return code
+
+
+def _name_and_kind(row: ListRow, township: str) -> tuple[str, str]:
+    """Return what villagers call a village, and its kind: 上营社区居民委员会 is the community 上营社区."""
+    name = row.name.removeprefix(township) if len(row.name) > len(township) + 1 else row.name
+    name, committee = re.sub(r"\(原.*\)$", "", name), ""
+    if match := _COMMITTEE.fullmatch(name):
+        name, committee = match.groups()
+        if not name.endswith(("村", "社区", "嘎查")):
+            name += "村" if committee.startswith("村") else "社区"
+    for words in (row.kind, committee, name[-2:]):
+        is_village, is_community = re.search("村|嘎查|village", words), re.search("居|社区|community", words)
+        if bool(is_village) != bool(is_community):
+            return name, "village" if is_village else "community"
+    # The last three digits begin with 0, 1 or 4 for a residents' committee.
+    return name, "community" if row.code[9] in "014" and not row.code.endswith("000") else "village"
+
+
+def _new_rows(
+    rows: Sequence[tuple[ListRow, TownshipAnswer]],
+    county: str,
+    existing: Sequence[Village],
+    problems: list[str],
+) -> list[tuple[ListRow, VillageAnswer]]:
+    """Return the villages that the county lacks; their ``slug`` is still what the list says."""
+    villages = [village for village in existing if village.kind in ("village", "community")]
+    codes = {(v.township, v.name): v.code for v in villages if v.valid_to is None}
+    new = []
+    for row, township in rows:
+        name, kind = _name_and_kind(row, township.name)
+        owners = [village for village in villages if row.code in (village.code, *village.former_codes)]
+        if any(v.name in (name, row.name) and v.township == township.folder for v in owners):
+            continue
+        other = codes.setdefault((township.folder, name), row.code)
+        if owners:
+            text = _("代码 {code} 已经是{other}（{folder}）的。改名或划归别的乡镇，请用 cunwu village")
+            facts = {"code": row.code, "other": owners[0].name, "folder": owners[0].folder}
+            problems.append(row.problem("code", text.format(**facts)))
+        elif other != row.code:
+            text = _("{township}已经有一个{name}，代码是 {code}。是两个村的，请写成不同的名称")
+            problems.append(row.problem("name", text.format(township=township.name, name=name, code=other)))
+        elif not _lies_in(row.code, county) and not _lies_in(row.code, township.code):
+            problems.append(row.problem("code", _("代码 {code} 不是本县的").format(code=row.code)))
+        else:
+            new.append((row, VillageAnswer(name, row.code, kind, township.folder, row.slug)))
+    return new
+
+
+def _addressed(
+    new: Sequence[tuple[ListRow, VillageAnswer]], taken: set[str], problems: list[str]
+) -> Iterator[VillageAnswer]:
+    """Yield each village with an address of its own; all that sound alike get their township's in front."""
+    wanted = Counter(village.slug or _short_slug(village) for _row, village in new)
+    given = {village.slug for _row, village in new}
+    for row, village in new:
+        slug = village.slug or _short_slug(village)
+        if village.slug and (slug in taken or not FOLDER.fullmatch(slug)):
+            text = _("这个网址名不能用或已经用了：用小写字母、数字和短横，最多 40 个")
+            problems.append(row.problem("slug", text))
+        elif not village.slug and (wanted[slug] > 1 or slug in taken):
+            slug = unused_folder(f"{village.township[:18].rstrip('-')}-{slug[:18]}", taken | given)
+        taken.add(slug)
+        yield VillageAnswer(village.name, village.code, village.kind, village.township, slug)
+
+
+def _short_slug(village: VillageAnswer) -> str:
+    match = _ENDING.fullmatch(village.name)
+    slug = spelled(match[1] if match else village.name)
+    return slug if len(slug) >= _SHORTEST else f"{slug}-{village.code}".lstrip("-")
+
+
+def _notes(
+    villages: Sequence[VillageAnswer], rows: Sequence[ListRow], existing: Sequence[Village]
+) -> Iterator[str]:
+    running = [v for v in existing if v.kind in ("village", "community") and v.valid_to is None]
+    slugs: dict[str, list[str]] = {}
+    for name, slug in [*((v.name, v.slug) for v in running), *((v.name, v.slug) for v in villages)]:
+        slugs.setdefault(name, []).append(slug)
+    for name in dict.fromkeys(village.name for village in villages if len(slugs[village.name]) > 1):
+        yield _("不止一个{name}，网址名是 {slugs}").format(name=name, slugs="、".join(slugs[name]))
+    codes = {row.code for row in rows}
+    if absent := [v.name for v in running if codes.isdisjoint((v.code, *v.former_codes))]:
+        names = "、".join(absent[:5]) + ("…" if absent[5:] else "")
+        yield _("已有的 {count} 个村不在名单里，没有动：{names}").format(count=len(absent), names=names)

@@ -1,0 +1,145 @@
+"""Plans and applies a newer engine's changes to a county's repository, keeping the county's edits."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass
+from difflib import SequenceMatcher
+from enum import StrEnum
+from pathlib import Path
+
+from generator._internal.messages import _
+from generator._internal.model.finding import SetupError
+from generator._internal.scaffold.create_repository import EngineVersion, engine_files, write_repository_files
+from generator._internal.scaffold.engine_lock import FILE as LOCK
+from generator._internal.scaffold.engine_lock import (
+    EngineLock,
+    is_pinned,
+    is_release,
+    lock_of,
+    read_lock,
+    requirement_for,
+    sha256,
+)
+
+_NUMBERS = re.compile(r"[0-9]+")
+
+
+class FileAction(StrEnum):
+    """What becomes of a file: the engine's change is taken, or the county's own file stays."""
+
+    ADDED = "added"
+    CHANGED = "changed"
+    REMOVED = "removed"
+    # Both changed the file: the county's version stays, and needs a person's review.
+    KEPT = "kept"
+    # The county changed it and the engine did not.
+    OWN = "own"
+    # The county removed it; it stays away.
+    GONE = "gone"
+
+
+@dataclass(frozen=True, slots=True)
+class UpgradeStep:
+    """One file of an upgrade: ``before`` is the county's content, ``after`` the new engine's.
+
+    Either is None where there is no such file.
+    """
+
+    path: str
+    fate: FileAction
+    before: bytes | None
+    after: bytes | None
+
+    @property
+    def is_taken(self) -> bool:
+        """Return whether the engine's change is taken."""
+        return self.fate in (FileAction.ADDED, FileAction.CHANGED, FileAction.REMOVED)
+
+    def counts(self) -> tuple[int, int]:
+        """Return how many lines would come and how many would go."""
+        old, new = ((content or b"").splitlines() for content in (self.before, self.after))
+        blocks = [
+            block
+            for block in SequenceMatcher(None, old, new, autojunk=False).get_opcodes()
+            if block[0] != "equal"
+        ]
+        return sum(b[4] - b[3] for b in blocks), sum(b[2] - b[1] for b in blocks)
+
+
+@dataclass(frozen=True, slots=True)
+class Upgrade:
+    """From which engine to which, and what becomes of the files that are not already the same."""
+
+    old: EngineLock
+    new: EngineLock
+    steps: tuple[UpgradeStep, ...]
+
+    @property
+    def is_needed(self) -> bool:
+        """Return whether applying it would write anything."""
+        return self.old != self.new or any(step.is_taken for step in self.steps)
+
+
+def plan_upgrade(root: Path, installed: str, wanted: str = "") -> Upgrade:
+    """Return what the installed engine would change in the county at ``root``; raises SetupError.
+
+    ``wanted`` is where pip is to get the engine from, "" as before. Each file is compared three ways: as the
+    old engine wrote it, as the county has it, and as the new engine ships it.
+    """
+    old = read_lock(root)
+    if _version_numbers(installed) < _version_numbers(old.engine):
+        raise SetupError(
+            _("这个仓库是用 {old} 版建的，装的程序是 {new} 版，更旧。请先升级程序").format(
+                old=old.engine, new=installed
+            ),
+            file=LOCK,
+        )
+    requirement = old.requirement
+    is_stale = old.engine != installed or not is_pinned(requirement)
+    if wanted or (is_stale and is_release(requirement, old.engine)):
+        requirement = requirement_for(wanted, installed)
+    files = engine_files(EngineVersion(installed, requirement, old.hosts))
+    new = lock_of(installed, requirement, old.hosts, files)
+    return Upgrade(old, new, tuple(_steps(root, old.files, files)))
+
+
+def apply_upgrade(root: Path, upgrade: Upgrade) -> None:
+    """Write what is taken and the new lock; files of the county's own are not touched."""
+    write_repository_files(
+        root, {s.path: s.after for s in upgrade.steps if s.is_taken and s.after is not None}
+    )
+    for step in upgrade.steps:
+        if step.fate is FileAction.REMOVED:
+            (root / step.path).unlink()
+    # Write the lock last, so that an interrupted upgrade starts again from the old lock.
+    (root / LOCK).write_bytes(upgrade.new.content())
+
+
+def _steps(root: Path, locked: Mapping[str, str], files: Mapping[str, bytes]) -> Iterator[UpgradeStep]:
+    for path in sorted({*locked, *files}):
+        before, after, base = _read_if_present(root / path), files.get(path), locked.get(path)
+        if before == after:
+            continue
+        action = _file_action(base, before, after)
+        if action is not None:
+            yield UpgradeStep(path, action, before, after)
+
+
+def _file_action(base: str | None, before: bytes | None, after: bytes | None) -> FileAction | None:
+    ours = None if before is None else sha256(before)
+    theirs = None if after is None else sha256(after)
+    if ours is None:
+        return FileAction.ADDED if base is None else FileAction.GONE
+    if ours == base:
+        return FileAction.REMOVED if theirs is None else FileAction.CHANGED
+    return FileAction.OWN if theirs == base else FileAction.KEPT
+
+
+def _read_if_present(path: Path) -> bytes | None:
+    return path.read_bytes() if path.is_file() else None
+
+
+def _version_numbers(version: str) -> list[int]:
+    return [int(number) for number in _NUMBERS.findall(version)]

@@ -1,0 +1,214 @@
+"""Reads a county's list of villages: a sheet of names and division codes, in the layouts that offices use."""
+
+from __future__ import annotations
+
+import re
+import unicodedata
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from pathlib import Path
+
+from generator._internal.config.county_config import printable
+from generator._internal.formats.cells.grid import Cell, Grid, Kind, column_name
+from generator._internal.importer.read.open_file import open_workbook
+from generator._internal.messages import _
+from generator._internal.model.finding import Finding
+from generator._internal.records.source_file import read_bytes
+from generator._internal.scaffold.init_answers import AnswerError
+
+CODE = re.compile(r"[0-9]{12}")
+VILLAGE_NAME = re.compile(r".+(村|社区|嘎查|委会|委员会|[村居]委)")
+TOWNSHIP_NAME = re.compile(r".+(镇|乡|街道|办事处|苏木)")
+_OF = "(所属|所在)?"
+_TOWNSHIP = "(?=.*[乡镇街])[乡镇街道办事处苏木场级]+"
+_VILLAGE = "(行政|建制)?(?=.*[村居社])[村居社区委员会民嘎查级]+"
+_CODE = "(12位)?(统计用|行政)?(区划|区域)?(代码|编码|码)(12位)?"
+# What a column holds, by its header without spaces and punctuation.
+_HEADERS = {
+    "township_code": re.compile(f"{_OF}{_TOWNSHIP}{_CODE}|townshipcode"),
+    "township": re.compile(f"{_OF}{_TOWNSHIP}(名称|名)?|township(name)?"),
+    "code": re.compile(f"({_VILLAGE})?{_CODE}|(village)?code"),
+    "name": re.compile(f"{_VILLAGE}(名称|名)?|(单位|(行政)?区划)?名称|village|(village)?name"),
+    "county": re.compile(f"{_OF}(?=.*[县旗])[县市区旗]+(名称|名)?|county(name)?"),
+    "kind": re.compile("(村居)?(类型|类别|性质)|kind"),
+    "slug": re.compile("网址名|slug"),
+}
+# What the cells of a column look like where no header tells.
+_LOOKS = {"code": CODE, "name": VILLAGE_NAME, "township": TOWNSHIP_NAME}
+_HEADING = re.compile(r"(?:[一二三四五六七八九十0-9]+[、.])?(.+?)(?:\(.*\))?")
+_REMARK = re.compile(r"(合计|小计|总计|共计?[0-9]|备?注[:0-9]|说明|填[表报]|制表|审核|联系).*|.*(合计|小计)")
+_ENDED = re.compile(r"撤销|撤并|注销|并入|已合并")
+_DITTO = frozenset({"同上", "〃", '"', "′′", "”"})
+_SHOWN = 20
+
+
+class ListError(AnswerError):
+    """All that is wrong with a list of villages, each problem with its cell."""
+
+    def __init__(self, problems: Sequence[str]) -> None:
+        lines = list(dict.fromkeys(problems))
+        rest = [_("还有 {count} 处").format(count=len(lines) - _SHOWN)] if lines[_SHOWN:] else []
+        super().__init__("\n  ".join([_("村的名单要先改一改，什么也没有建："), *lines[:_SHOWN], *rest]))
+
+
+@dataclass(frozen=True, slots=True)
+class ListRow:
+    """A row with a name and a code: a village, a township or the county. What it does not say is ""."""
+
+    sheet: str
+    line: int
+    columns: Mapping[str, int]
+    name: str
+    code: str
+    township: str = ""
+    township_code: str = ""
+    county: str = ""
+    kind: str = ""
+    slug: str = ""
+
+    def problem(self, role: str, text: str) -> str:
+        """Return ``text`` with the place of the cell that it is about."""
+        return _at(self.sheet, self.line, self.columns.get(role, self.columns["name"]), text)
+
+
+def read_village_list(path: Path) -> list[ListRow]:
+    """Return the rows of all visible sheets; raises ListError unless every village in them is read."""
+    file = printable(path.name)
+    content = read_bytes(str(path), file)
+    if isinstance(content, Finding):
+        raise ListError([f"{file}：{content.message}。{content.hint}"])
+    book, remarks = open_workbook(content, file)
+    problems = [f"{file}：{r.finding.message}。{r.finding.hint}" for r in remarks if r.finding.is_error]
+    if any(grid.seen for grid in book.grids):
+        problems.append(_("{file}：照片上的代码可能认错，请用电子表格").format(file=file))
+    rows: list[ListRow] = []
+    for grid in () if problems else book.grids:
+        if not grid.is_hidden:
+            rows += _rows_of(grid, file if len(book.grids) == 1 else f"{file} {grid.name}", problems)
+    if not rows and not problems:
+        problems.append(_("{file}：没有找到村。要有「乡镇」「村名」「区划代码」三列").format(file=file))
+    if problems:
+        raise ListError(problems)
+    return rows
+
+
+def _rows_of(grid: Grid, sheet: str, problems: list[str]) -> Iterator[ListRow]:
+    texts = [[_text(cell) for cell in row] for row in grid.rows]
+    for merge in grid.merges:
+        for row in texts[merge.top : merge.bottom + 1]:
+            for column in range(merge.left, min(merge.right + 1, len(row))):
+                row[column] = texts[merge.top][merge.left]
+    first = next((index for index, row in enumerate(texts) if _is_entry(row)), None)
+    if first is None:
+        return
+    columns = _columns(texts, first, sheet, problems)
+    if not columns:
+        return
+    heading = grid.name if TOWNSHIP_NAME.fullmatch(grid.name) and not grid.is_text_file else ""
+    for index, row in enumerate(texts):
+        cells = {role: row[column] for role, column in columns.items() if row[column] not in _DITTO}
+        name, code = cells.setdefault("name", ""), cells.setdefault("code", "")
+        if township := _heading(row):
+            heading = township
+        elif not CODE.fullmatch(code) and (index < first or _is_beside_the_list(name, code)):
+            continue
+        elif problem := _row_problem(grid, index, row, columns):
+            problems.append(_at(sheet, index + 1, *problem))
+        else:
+            # A heading names the township of one row: the codes tell how far it reaches.
+            cells["township"], heading = cells.get("township") or heading, ""
+            yield ListRow(sheet, index + 1, columns, **cells | {"code": code.ljust(12, "0")})
+
+
+def _text(cell: Cell) -> str:
+    number = cell.number
+    if cell.kind is Kind.NUMBER and number is not None and number == number.to_integral_value():
+        return str(int(number))
+    text = unicodedata.normalize("NFKC", cell.text)
+    # Offices space out names of two characters, and put an apostrophe before a code to keep its digits.
+    text = "".join(c for c in text if c.isprintable() and not c.isspace()).lstrip("'")
+    return re.sub(r'^="([0-9]+)"$|^([0-9]+)\.0+$', r"\1\2", text)
+
+
+def _is_entry(row: Sequence[str]) -> bool:
+    """Return whether a row is past the title and the header: it has a code, or names a village."""
+    is_title = len(set(filter(None, row))) < 2 or sum(bool(_role(text)) for text in row) > 1
+    names = (text for text in row if VILLAGE_NAME.fullmatch(text) and not _role(text) and ":" not in text)
+    return any(map(CODE.fullmatch, row)) or (not is_title and any(names))
+
+
+def _role(header: str) -> str:
+    word = re.sub(r"[\W_]", "", header).lower()
+    return next((role for role, pattern in _HEADERS.items() if pattern.fullmatch(word)), "")
+
+
+def _columns(texts: Sequence[Sequence[str]], first: int, sheet: str, problems: list[str]) -> dict[str, int]:
+    """Return the column of each role; {} with a problem where those of names and codes are not certain."""
+    found: dict[str, list[int]] = {}
+    for column in range(len(texts[0])):
+        above = ["", *dict.fromkeys(row[column] for row in texts[:first] if row[column])]
+        # The lowest header counts, read together with the one that spans it: 乡镇 above 代码.
+        roles = (_role(above[i - 1] + above[i]) or _role(above[i]) for i in range(len(above) - 1, 0, -1))
+        found.setdefault(next(filter(None, roles), ""), []).append(column)
+    for role, looks in _LOOKS.items():
+        counts = {c: sum(bool(looks.fullmatch(row[c])) for row in texts[first:]) for c in found.get("", ())}
+        alike = [c for c, count in counts.items() if count and count == max(counts.values())]
+        if role not in found and alike:
+            found[role] = alike
+            found[""] = [column for column in found[""] if column not in alike]
+    found.pop("", None)
+    if "name" not in found or "code" not in found:
+        text = _("看不出哪一列是村名、哪一列是 12 位区划代码，请在表头写「村名」和「区划代码」")
+        problems.append(_at(sheet, max(first, 1), 0, text))
+        return {}
+    for role in _LOOKS:
+        one, *others = found.get(role, [0])
+        for other in others:
+            if any(row[other] not in ("", row[one]) for row in texts[first:]):
+                text = _("和 {column} 列是同一种内容，不知道用哪一列。请排成一栏，一个村一行")
+                problems.append(_at(sheet, max(first, 1), other, text.format(column=column_name(one))))
+                return {}
+    return {role: places[0] for role, places in found.items()}
+
+
+def _heading(row: Sequence[str]) -> str:
+    """Return the township that a row names with nothing beside it, or ""."""
+    filled = set(filter(None, row))
+    match = _HEADING.fullmatch(filled.pop()) if len(filled) == 1 else None
+    is_township = match and TOWNSHIP_NAME.fullmatch(match[1]) and not _role(match[1]) and ":" not in match[1]
+    return match[1] if match and is_township else ""
+
+
+def _is_beside_the_list(name: str, code: str) -> bool:
+    """Return whether a row without a code is blank, a repeated header, a total or a note."""
+    is_note = name == code or _REMARK.fullmatch(name) or _REMARK.fullmatch(code)
+    is_count = re.fullmatch(r"[0-9]{0,4}个?", name) and not re.search(r"[0-9]{5}", code)
+    return bool(is_note or is_count or _role(code) == "code" or _role(name) == "name")
+
+
+def _row_problem(
+    grid: Grid, index: int, row: Sequence[str], columns: Mapping[str, int]
+) -> tuple[int, str] | None:
+    """Return the column and the wording of what keeps a row from being read."""
+    name, code = row[columns["name"]], row[columns["code"]]
+    if re.fullmatch(r"[0-9.]+[Ee]\+?[0-9]+", code):
+        return columns["code"], _("代码存成了 9.999E+11 这样，后几位丢了。请用原来的 Excel 文件")
+    is_above_villages = not VILLAGE_NAME.fullmatch(name) and re.fullmatch(r"[0-9]{6}([0-9]{3})?", code)
+    if not CODE.fullmatch(code) and not is_above_villages:
+        return columns["code"], _("请写 12 位数字的区划代码")
+    if not re.fullmatch(r"[^\W\d][\w·()-]{0,39}", name) or re.search(r"[0-9]{5}", name):
+        return columns["name"], _("请写村名，最多 40 个字，不带别的内容")
+    places = {(index, columns["name"]), (index, columns["code"])}
+    if index in grid.hidden_rows or places & (grid.struck | grid.unseen):
+        return columns["name"], _("这一行隐藏或划掉了：还有这个村的，请恢复；没有了的，请删去这一行")
+    for column, text in enumerate(row):
+        # 「由某村并入」 stands beside the village that goes on.
+        if _ENDED.search(text) and not text.startswith(("由", "原")):
+            return column, _("写着撤销或合并：没有了的村，请删去这一行；还在的，请删去这句话")
+    return None
+
+
+def _at(sheet: str, line: int, column: int, text: str) -> str:
+    return _("{sheet} 第 {line} 行 {column} 列：{text}").format(
+        sheet=sheet, line=line, column=column_name(column), text=text
+    )

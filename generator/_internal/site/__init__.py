@@ -1,0 +1,1 @@
+"""Records become pages: no writing and no clock."""

@@ -1,0 +1,241 @@
+"""The audit boards where there are many villages: sums in front, and each township with boards of its own."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from datetime import date
+from functools import partial
+from heapq import nsmallest
+from typing import Any
+
+from generator._internal.messages import _
+from generator._internal.model.site import Page
+from generator._internal.model.village import Township
+from generator._internal.site.audit.audit_boards import BOARD, AuditScope, items_board, timeliness_board
+from generator._internal.site.audit.correction_flags import (
+    CORRECTIONS,
+    corrections_board,
+    count_flags,
+    flag_lines,
+)
+from generator._internal.site.cached_parts import CachedPart, LazyPage, Remember, Summary, by_township
+from generator._internal.site.household_comparison import households_digest
+from generator._internal.site.households_page import HOUSEHOLDS, household_pages
+from generator._internal.site.parts.pagination import part_url, parts_of, township_titles
+from generator._internal.site.parts.pinyin import typed
+from generator._internal.site.parts.status_badges import state_titles
+from generator._internal.site.renderer import Renderer
+
+TIMELINESS = "townships/"
+# The number of longest overdue records on the front page.
+FIRST = 50
+# The size limit of a page, and the estimated size of each kind of row, in bytes; for phones, every cell
+# repeats its heading.
+_MAX_PAGE_BYTES = 120_000
+_ROW, _LATE, _CELL, _CORRECTION, _SUMS = 1_000, 450, 90, 900, 450
+# The counts of a village that are summed besides the statuses of its records.
+_SUMMED = ("short", "held", "corrected")
+# A township's folder, and its ``township_sums``.
+Sums = tuple[str, Mapping[str, Any]]
+
+
+def township_boards(
+    townships: Sequence[Township],
+    villages: Sequence[Summary],
+    as_of: date,
+    renderer: Renderer,
+    titles: Mapping[str, str],
+    remember: Remember,
+) -> Iterator[CachedPart]:
+    """Yield the boards: the county's sums, then those of each township's villages."""
+    names = township_titles(townships)
+    grouped = by_township(villages)
+    present = [
+        (township.folder, grouped[township.folder]) for township in townships if township.folder in grouped
+    ]
+    sums = [(folder, remember(f"sums {folder}", members, township_sums)) for folder, members in present]
+    late = _longest_overdue(
+        [totals for _folder, totals in sums], [members for _folder, members in present], names
+    )
+    inputs = (as_of.isoformat(), names, sums)
+    yield CachedPart(TIMELINESS, (inputs, late), partial(_fronts, sums, late, names, as_of, renderer))
+    yield CachedPart(BOARD, inputs, partial(_items_front, sums, names, titles, renderer))
+    yield CachedPart(CORRECTIONS, inputs, partial(_corrections_front, sums, names, renderer))
+    for folder, members in present:
+        make = partial(_boards_of, folder, members, names, as_of, renderer, titles)
+        yield CachedPart(f"{TIMELINESS}{folder}/", (inputs[0], names[folder]), make, members)
+    digests = [remember(f"households {folder}", members, households_digest) for folder, members in present]
+    yield CachedPart(HOUSEHOLDS, digests, partial(household_pages, villages, renderer))
+
+
+def township_sums(villages: Sequence[Summary]) -> dict[str, Any]:
+    """Return a township's totals for the county's boards, and the indexes of its longest overdue records."""
+    counts: Counter[str] = Counter()
+    newest: dict[str, Counter[str]] = {}
+    totals = dict.fromkeys(_SUMMED, 0)
+    overdue = []
+    for position, village in enumerate(villages):
+        counts.update(village["counts"])
+        for key in _SUMMED:
+            totals[key] += village[key]
+        for item, (_period, state) in village["newest"].items():
+            newest.setdefault(item, Counter())[state] += 1
+        late = enumerate(village["late"])
+        overdue += [[entry["due"], position, number] for number, entry in late if not entry["posted"]]
+    return totals | {
+        "count": len(villages),
+        "counts": counts,
+        "newest": newest,
+        "overdue": nsmallest(FIRST, overdue),
+        "flags": count_flags(villages),
+        "flagged": sum(len(village.get("flagged", ())) for village in villages),
+    }
+
+
+def _longest_overdue(
+    sums: Sequence[Mapping[str, Any]], villages: Sequence[Sequence[Summary]], names: Mapping[str, str]
+) -> list[dict[str, str]]:
+    """Return the records that are overdue longest in the whole county; ``villages`` are by township."""
+    overdue = (
+        (day, township, *indexes)
+        for township, totals in enumerate(sums)
+        for day, *indexes in totals["overdue"]
+    )
+    records = []
+    for _day, township, position, number in nsmallest(FIRST, overdue):
+        village = villages[township][position]
+        entry = village["late"][number]
+        records.append({"name": village["name"], "township": names[village["township"]], **entry})
+    return records
+
+
+def _boards_of(
+    folder: str,
+    villages: Sequence[Summary],
+    names: Mapping[str, str],
+    as_of: date,
+    renderer: Renderer,
+    titles: Mapping[str, str],
+) -> Iterator[LazyPage]:
+    items = len({item for village in villages for item in village["newest"]})
+    township_name = {folder: names[folder]}
+
+    def boards(base: str, weight: Callable[[Summary], int]) -> Iterator[tuple[list[Summary], AuditScope]]:
+        parts = list(parts_of(((village, weight(village)) for village in villages), _MAX_PAGE_BYTES))
+        urls = [part_url(f"{base}{folder}/", number) for number in range(1, len(parts) + 1)]
+        for part, url in zip(parts, urls, strict=True):
+            links = [*_related_links(folder, base)]
+            links += [(str(n), other, other == url) for n, other in enumerate(urls, 1) if len(urls) > 1]
+            section = "" if base == TIMELINESS else base
+            yield (
+                part,
+                AuditScope(url, section, _("{township}：").format(township=names[folder]), tuple(links)),
+            )
+
+    for part, scope in boards(TIMELINESS, lambda village: _ROW + _LATE * len(village["late"])):
+        yield scope.url, partial(timeliness_board, part, township_name, as_of, renderer, scope)
+    for part, scope in boards(BOARD, lambda village: _CELL * (items + 1)):
+        yield scope.url, partial(items_board, part, titles, renderer, scope)
+    for part, scope in boards(CORRECTIONS, lambda village: _CORRECTION * len(village.get("flagged", ()))):
+        yield scope.url, partial(corrections_board, part, township_name, renderer, scope)
+
+
+def _related_links(folder: str, here: str) -> Iterator[tuple[str, str, bool]]:
+    boards = {TIMELINESS: _("公开时效"), BOARD: _("各项公开情况"), CORRECTIONS: _("更正情况")}
+    yield from ((title, f"{base}{folder}/", base == here) for base, title in boards.items())
+
+
+def _fronts(
+    sums: Sequence[Sums],
+    late: Sequence[Mapping[str, str]],
+    names: Mapping[str, str],
+    as_of: date,
+    renderer: Renderer,
+) -> Iterator[LazyPage]:
+    """Yield the county's sums, township by township, below what is overdue longest."""
+    parts = list(parts_of(((township, _SUMS) for township in sums), _MAX_PAGE_BYTES))
+    urls = ["", *(part_url(TIMELINESS, number) for number in range(2, len(parts) + 1))]
+    links = [(_range_title(part, names), url) for part, url in zip(parts, urls, strict=True)]
+    county_totals = {
+        "as_of": as_of,
+        "count": sum(totals["count"] for _folder, totals in sums),
+        "overdue": sum(totals["counts"]["overdue"] for _folder, totals in sums),
+    }
+    for part, url in zip(parts, urls, strict=True):
+        facts = county_totals | {
+            "late": () if url else late,
+            "rows": [_row(folder, totals, names) for folder, totals in part],
+            "doors": [(title, other, other == url) for title, other in links],
+        }
+        yield url, partial(_front, url, facts, renderer)
+
+
+def _range_title(part: Sequence[Sums], names: Mapping[str, str]) -> str:
+    return _("{first}到{last}").format(first=names[part[0][0]], last=names[part[-1][0]])
+
+
+def _front(url: str, facts: Mapping[str, Any], renderer: Renderer) -> Page:
+    content = renderer.content("audit_townships.html.j2", url, **facts)
+    title = _("公开时效（内部）")
+    return Page(url, title, title, content, section="")
+
+
+def _row(folder: str, totals: Mapping[str, Any], names: Mapping[str, str]) -> dict[str, Any]:
+    counts = totals["counts"]
+    return {key: totals[key] for key in (*_SUMMED, "count")} | {
+        "title": names[folder],
+        "typed": typed(names[folder]),
+        "url": f"{TIMELINESS}{folder}/",
+        "on_time": counts["on-time"],
+        "late": counts["late"],
+        "overdue": counts["overdue"],
+    }
+
+
+def _items_front(
+    sums: Sequence[Sums], names: Mapping[str, str], titles: Mapping[str, str], renderer: Renderer
+) -> Iterator[LazyPage]:
+    """Yield the page that counts, per item, the villages in each status, and links to the townships."""
+    states = state_titles()
+    counts_by_item: dict[str, Counter[str]] = {}
+    for _folder, totals in sums:
+        for item, counts in totals["newest"].items():
+            counts_by_item.setdefault(item, Counter()).update(counts)
+
+    def make() -> Page:
+        rows = [
+            (titles.get(item, item), [counts.get(state, 0) for state in states])
+            for item, counts in sorted(counts_by_item.items())
+        ]
+        links = [(names[folder], f"{BOARD}{folder}/", totals["count"]) for folder, totals in sums]
+        content = renderer.content(
+            "audit_items.html.j2", BOARD, states=list(states.values()), rows=rows, townships=links
+        )
+        return Page(BOARD, _("各项公开情况"), _("各项公开情况"), content, section=BOARD)
+
+    yield BOARD, make
+
+
+def _corrections_front(
+    sums: Sequence[Sums], names: Mapping[str, str], renderer: Renderer
+) -> Iterator[LazyPage]:
+    """Yield the page that counts each flag in the county, and links to the townships with flags."""
+    counts: Counter[str] = Counter()
+    for _folder, totals in sums:
+        counts.update(totals["flags"])
+
+    def make() -> Page:
+        content = renderer.content(
+            "audit_questions.html.j2",
+            CORRECTIONS,
+            rules=flag_lines(counts),
+            townships=[
+                (names[folder], f"{CORRECTIONS}{folder}/", totals["flagged"])
+                for folder, totals in sums
+                if totals["flagged"]
+            ],
+        )
+        return Page(CORRECTIONS, _("更正情况"), _("更正情况"), content, section=CORRECTIONS)
+
+    yield CORRECTIONS, make

@@ -1,0 +1,54 @@
+"""Groups of pages that are rebuilt together, with the inputs that decide when."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from functools import partial
+from typing import Any, TypeAlias
+
+from generator._internal.model.site import File, Page
+
+Summary: TypeAlias = Mapping[str, Any]
+# A page that is not rendered yet: its address, and the function that renders it.
+LazyPage: TypeAlias = tuple[str, Callable[[], Page]]
+# Takes a name, villages and a function, and returns the function's result for these villages. The result must
+# be JSON; it may come from a cache under that name while the villages' summaries are unchanged.
+Remember: TypeAlias = Callable[[str, Sequence[Summary], Callable[[Sequence[Summary]], Any]], Any]
+
+
+@dataclass(frozen=True, slots=True)
+class CachedPart:
+    """Pages and files that are rebuilt only when their inputs change.
+
+    The inputs are the set-up, the summaries in ``villages``, and the ``repr`` of ``told``. Within a site,
+    each ``name`` and each output path belongs to one part only.
+    """
+
+    name: str
+    told: object
+    make: Callable[[], Iterable[LazyPage | File]]
+    villages: Sequence[Summary] = ()
+
+
+def without_cache(_name: str, villages: Sequence[Summary], make: Callable[[Sequence[Summary]], Any]) -> Any:
+    """Return ``make(villages)``: a ``Remember`` that caches nothing."""
+    return make(villages)
+
+
+def made_of(pages: Iterable[Page]) -> Iterator[LazyPage]:
+    """Yield finished pages as lazy pages."""
+    for page in pages:
+        yield page.url, partial(_itself, page)
+
+
+def _itself(page: Page) -> Page:
+    return page
+
+
+def by_township(summaries: Iterable[Summary]) -> dict[str, list[Summary]]:
+    """Return villages and offices by the folder of their township, in their order; "" is the county's."""
+    grouped: dict[str, list[Summary]] = {}
+    for summary in summaries:
+        grouped.setdefault(summary["township"], []).append(summary)
+    return grouped

@@ -1,0 +1,230 @@
+"""Publishes a village's records as CSV files with schemas, which stock Data Package tools can check."""
+
+from __future__ import annotations
+
+import hashlib
+import json
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass, replace
+from typing import Any
+
+from generator._internal.messages import _
+from generator._internal.model.item import DisclosureItem, TableSchema
+from generator._internal.model.resource import Resource
+from generator._internal.model.site import File, file_name
+from generator._internal.model.table import Table
+from generator._internal.records.commitment_file import seal_bytes
+from generator._internal.records.frictionless_adapter import table_schema_descriptor
+from generator._internal.records.source_file import SEAL_SUFFIX
+from generator._internal.site.downloads.list_totals import SCHEMA, totals_csv
+from generator._internal.site.public_table import (
+    UTF8_BOM,
+    Totals,
+    csv_bytes,
+    csv_for_spreadsheets,
+    totals_of_closed,
+)
+from generator._internal.site.village_data import VillageData
+
+COPY_SUFFIX = "-excel.csv"
+_JSON = json.JSONEncoder(ensure_ascii=False)
+_TOTALS_SCHEMA = json.dumps(SCHEMA, ensure_ascii=False, separators=(",", ":"))
+_SCHEMA_JSON: dict[tuple[int, tuple[str, ...]], tuple[TableSchema, str]] = {}
+
+
+@dataclass(frozen=True, slots=True)
+class PackageEntry:
+    """One resource of a Data Package: its properties, and the ``schema`` (JSON) of its own columns.
+
+    ``schema_name`` is the same for all resources with that schema.
+    """
+
+    described: Mapping[str, Any]
+    schema: str
+    schema_name: str
+
+
+@dataclass(frozen=True, slots=True)
+class ResourceFiles:
+    """The files of one resource: ``download`` is what a reader is offered, ``digest`` its SHA-256.
+
+    ``copy`` has the same rows for spreadsheets, where ``download`` is as it was committed.
+    """
+
+    files: tuple[File, ...]
+    entries: tuple[PackageEntry, ...]
+    download: str
+    digest: str
+    copy: File | None = None
+
+
+def publish_resource(book: VillageData, resource: Resource) -> ResourceFiles:
+    """Return the downloads of one resource: none if held back; of a list its totals, and later its seal."""
+    table = book.tables.get(resource.path)
+    folder = f"{book.url}data/"
+    name = file_name(resource.item.name, resource.stem)
+    if resource.item.is_private and not resource.is_held_back:
+        return _publish_list(resource, folder, name, book.closed.get(resource.path))
+    if table is None:
+        return ResourceFiles((), (), "", "")
+    if resource.item.is_document:
+        return _publish_document(resource, folder, name)
+    content = resource.committed
+    if content is None:
+        content = csv_for_spreadsheets(csv_bytes(table))
+    elif table.is_completed:
+        has_bom = content.startswith(UTF8_BOM)
+        content = csv_for_spreadsheets(csv_bytes(table)) if has_bom else csv_bytes(table)
+    file = _hashed(f"{folder}{name}.csv", content)
+    entry = _entry(resource.item, name, file, resource.title, table)
+    readable = csv_for_spreadsheets(content)
+    copy = _hashed(f"{folder}{name}{COPY_SUFFIX}", readable) if readable != content else None
+    return ResourceFiles((file,), (entry,), file.path, file.sha256, copy)
+
+
+def download_link(
+    book: VillageData, resource: Resource, published: ResourceFiles, *, is_rows: bool
+) -> tuple[str, str] | None:
+    """Return the link text and the path of the page's source file."""
+    if resource.path in book.closed and resource.seal is not None:
+        return _("下载名单的承诺（户数、合计和校验值）"), published.download
+    if not published.download:
+        return None
+    if resource.item.is_private:
+        return _("下载合计（CSV）"), published.download
+    return _("下载表格（CSV）") if is_rows else _("下载原文件"), published.download
+
+
+def _publish_list(resource: Resource, folder: str, name: str, closed: Totals | None) -> ResourceFiles:
+    file = _hashed(f"{folder}{name}.csv", totals_csv(closed or totals_of_closed(resource)))
+    entry = PackageEntry(_described(name, file, resource.title), _TOTALS_SCHEMA, "schema-list-totals")
+    if closed is None or resource.seal is None:
+        return ResourceFiles((file,), (entry,), file.path, file.sha256)
+    commitment = _hashed(f"{folder}{name}{SEAL_SUFFIX}", seal_bytes(resource.seal))
+    return ResourceFiles((file, commitment), (entry,), commitment.path, commitment.sha256)
+
+
+def _publish_document(resource: Resource, folder: str, name: str) -> ResourceFiles:
+    files, entries = [], []
+    tables = {"": resource.table, **resource.parts}
+    for number, (part, table) in enumerate(tables.items()):
+        if part and not len(table):
+            continue
+        part_name = f"{name}-{number}" if part else name
+        file = _hashed(f"{folder}{part_name}.csv", csv_bytes(table))
+        title = f"{resource.title} {table.schema.title or part}".strip()
+        files.append(file)
+        entries.append(_entry(resource.item, part_name, file, title, table, number))
+    original = _hashed(f"{folder}{name}.yaml", resource.committed or b"")
+    if original.content:
+        files.append(original)
+    return ResourceFiles(
+        tuple(files), tuple(entries), original.path if original.content else "", original.sha256
+    )
+
+
+def _hashed(path: str, content: bytes) -> File:
+    return File(path, content, hashlib.sha256(content).hexdigest())
+
+
+def _schema_name(item: DisclosureItem, table: Table, number: int) -> str:
+    """Return what the schema of one table of an item is called.
+
+    Each version of the item has its own, and each choice of the optional columns that a table can have.
+    """
+    since = f"-{item.valid_from}" if item.valid_from else ""
+    chosen = [
+        str(position)
+        for position, field in enumerate(table.schema.fields, start=1)
+        if field.is_optional and field.name in table.texts
+    ]
+    more = f"-with-{'-'.join(chosen)}" if chosen else ""
+    return f"schema-{item.name}{since}{f'-{number}' if number else ''}{more}".replace("_", "-")
+
+
+def _entry(
+    item: DisclosureItem, name: str, file: File, title: str, table: Table, number: int = 0
+) -> PackageEntry:
+    schema = _schema_of(table.schema, tuple(table.texts))
+    return PackageEntry(_described(name, file, title), schema, _schema_name(item, table, number))
+
+
+def _described(name: str, file: File, title: str) -> dict[str, Any]:
+    return {
+        "name": name,
+        "title": title,
+        "path": f"{name}.csv",
+        "format": "csv",
+        "mediatype": "text/csv",
+        "encoding": "utf-8",  # the standard asks for IANA's name, which covers a byte order mark
+        "bytes": len(file.content),
+        "hash": f"sha256:{file.sha256}",
+        "profile": "tabular-data-resource",
+    }
+
+
+def entry_line(described: Mapping[str, Any], schema: str) -> str:
+    """Return a resource of a package as its line of JSON: its properties, then its ``schema`` (JSON)."""
+    return f'{_JSON.encode(described)[:-1]}, "schema": {schema}}}'
+
+
+def package_text(described: Mapping[str, Any], lines: Iterable[str]) -> str:
+    """Return a package as JSON, one resource a line: two versions of it can be compared line by line."""
+    joined = ",\n".join(lines)
+    return f'{_JSON.encode(described)[:-1]}, "resources": [\n{joined}\n]}}\n'
+
+
+def schema_text(schema: Any) -> str:
+    """Return a Table Schema as compact JSON."""
+    return json.dumps(schema, ensure_ascii=False, separators=(",", ":"))
+
+
+def _schema_of(schema: TableSchema, header: tuple[str, ...]) -> str:
+    """Return the Table Schema of a file with the columns ``header`` as JSON."""
+    # Keyed by identity, with the schema kept alive beside it: schemas live as long as the process.
+    cached = _SCHEMA_JSON.get((id(schema), header))
+    if cached is None or cached[0] is not schema:
+        descriptor = table_schema_descriptor(replace(schema, fields=schema.columns_of(header)))
+        cached = _SCHEMA_JSON[id(schema), header] = (schema, schema_text(descriptor))
+    return cached[1]
+
+
+def item_descriptor(item: DisclosureItem) -> dict[str, Any]:
+    """Return the schema of a whole item, its parts included, for the data dictionary."""
+    descriptor: dict[str, Any] = {
+        "name": item.name,
+        "title": item.title,
+        **table_schema_descriptor(item.schema),
+    }
+    if item.parts:
+        descriptor["parts"] = {name: table_schema_descriptor(part) for name, part in item.parts.items()}
+    return descriptor
+
+
+def package_file(
+    book: VillageData, published: Mapping[str, ResourceFiles], *, has_schema_files: bool = False
+) -> File:
+    """Return the village's datapackage.json; its resources are in order of name.
+
+    Each resource has its schema inline: a package may not point outside its folder, and thousands of
+    villages would need tens of thousands of equal schema files. With ``has_schema_files`` each resource
+    names a schema file instead.
+    """
+    village = book.village
+    entries = entries_of(published.values())
+    package = {
+        "name": village.slug,
+        "title": f"{village.name} {book.config.settings.title}",
+        "profile": "tabular-data-package",
+        "id": village.code,
+    }
+    schemas = (f'"{entry.schema_name}.json"' if has_schema_files else entry.schema for entry in entries)
+    lines = (entry_line(entry.described, schema) for entry, schema in zip(entries, schemas, strict=True))
+    text = package_text(package, lines)
+    return _hashed(f"{book.url}data/datapackage.json", text.encode("utf-8"))
+
+
+def entries_of(published: Iterable[ResourceFiles]) -> list[PackageEntry]:
+    """Return the resources of a package in order of name."""
+    entries = (entry for downloads in published for entry in downloads.entries)
+    return sorted(entries, key=lambda entry: str(entry.described["name"]))

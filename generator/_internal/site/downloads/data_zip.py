@@ -1,0 +1,62 @@
+"""Packs a village's Data Package into a ZIP that has the same bytes on every machine."""
+
+from __future__ import annotations
+
+import struct
+import zlib
+from collections.abc import Iterable, Mapping
+
+from generator._internal.model.site import File
+from generator._internal.site.downloads.data_package import ResourceFiles, entries_of, package_file
+from generator._internal.site.village_data import VillageData
+
+NAME = "datapackage.zip"
+# The parts of a ZIP (PKWARE's APPNOTE 4.3.7, 4.3.12, 4.3.16), less their names and contents.
+_LOCAL, _CENTRAL, _END = struct.Struct("<4s5H3L2H"), struct.Struct("<4s6H3L5H2L"), struct.Struct("<4s4H2LH")
+_VERSION, _UNIX = 20, 3 << 8
+# 1 January 1980: a ZIP knows no day before, and the day of a build would change the bytes.
+_DAY = 1 << 5 | 1
+_READABLE = 0o100644 << 16
+
+
+def zipped_package(book: VillageData, published: Mapping[str, ResourceFiles]) -> File:
+    """Return all that a village publishes as data, less every list of persons, in one ZIP.
+
+    Each schema is a separate file: inline, the uncompressed ZIP would repeat it for every table.
+    """
+    public = {
+        resource.path: published[resource.path]
+        for resource in book.checked_village.package.resources
+        if not resource.item.is_private
+    }
+    folder = f"{book.url}data/"
+    schemas = {entry.schema_name: entry.schema for entry in entries_of(public.values())}
+    files = [file for downloads in public.values() for file in downloads.files]
+    files += [File(f"{folder}{name}.json", schema.encode()) for name, schema in schemas.items()]
+    files.append(package_file(book, public, has_schema_files=True))
+    files.sort(key=lambda file: file.path)
+    return File(
+        f"{folder}{NAME}", uncompressed_zip((file.path.removeprefix(folder), file.content) for file in files)
+    )
+
+
+def uncompressed_zip(files: Iterable[tuple[str, bytes]]) -> bytes:
+    """Return a ZIP of ``files``, whose names are ASCII, in their order.
+
+    Nothing is compressed, because compressed bytes depend on the library's version and builds must be
+    reproducible. ``zipfile`` would take ten times as long, for every village of a build.
+    """
+    parts: list[bytes] = []
+    listing: list[bytes] = []
+    offset = 0
+    for path, content in files:
+        name, size, crc = path.encode("ascii"), len(content), zlib.crc32(content)
+        local = _LOCAL.pack(b"PK\3\4", _VERSION, 0, 0, 0, _DAY, crc, size, size, len(name), 0)
+        about = (_VERSION | _UNIX, _VERSION, 0, 0, 0, _DAY, crc, size, size, len(name), 0, 0, 0, 0)
+        listing += (_CENTRAL.pack(b"PK\1\2", *about, _READABLE, offset), name)
+        parts += (local, name, content)
+        offset += len(local) + len(name) + size
+    listed = b"".join(listing)
+    count = len(listing) // 2
+    end = _END.pack(b"PK\5\6", 0, 0, count, count, len(listed), offset, 0)
+    return b"".join((*parts, listed, end))

@@ -1,0 +1,43 @@
+"""The download of a list of persons: its totals. A saved file outlives the display, so it names nobody."""
+
+from __future__ import annotations
+
+import csv
+import io
+from decimal import Decimal, InvalidOperation
+
+from generator._internal.formats.cells.damaged_text import harmless
+from generator._internal.model.site import TOTALS_HEADER
+from generator._internal.site.public_table import Totals
+
+_COLUMNS = TOTALS_HEADER.decode("utf-8-sig").strip().split(",")
+_ROWS, _ALL, _GROUP = "户（人）数", "全部", "分组合计"
+SCHEMA = {
+    "fields": [
+        {"name": name, "type": kind}
+        for name, kind in zip(_COLUMNS, ("string", "string", "number"), strict=True)
+    ]
+}
+
+
+def totals_csv(totals: Totals) -> bytes:
+    """Return the number of rows, the sum of each column, and the total of each group that may be told."""
+    buffer = io.StringIO(newline="")
+    writer = csv.writer(buffer, lineterminator="\n")
+    writer.writerow((_ROWS, _ALL, totals.rows))
+    writer.writerows((harmless(name), _ALL, f"{total:f}") for name, total in totals.sums.items())
+    writer.writerows((_GROUP, harmless(group), f"{total:f}") for group, total in totals.groups.items())
+    return TOTALS_HEADER + buffer.getvalue().encode()
+
+
+def read_totals_csv(content: bytes) -> Totals | None:
+    """Return the rows and sums that ``totals_csv`` wrote; None for any other file."""
+    if not content.startswith(TOTALS_HEADER):
+        return None
+    try:
+        (_name, _scope, rows), *lines = csv.reader(
+            io.StringIO(content[len(TOTALS_HEADER) :].decode(), newline="")
+        )
+        return Totals(int(rows), {name: Decimal(total) for name, _scope, total in lines if name != _GROUP})
+    except (ValueError, InvalidOperation):
+        return None

@@ -1,0 +1,118 @@
+"""Feeds of corrections as Atom: what a village changed after it was published, and all villages together."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping
+from heapq import nlargest
+from typing import Any, TypeAlias
+
+from generator._internal.config.county_config import CountyConfig
+from generator._internal.history.corrections.correction_kinds import Correction
+from generator._internal.messages import _
+from generator._internal.model.shown_records import aspect_digest
+from generator._internal.model.site import File
+from generator._internal.site.feeds.atom_feeds import (
+    NEWEST,
+    NEWEST_OF_COUNTY,
+    FeedHeader,
+    feed_entry,
+    feed_file,
+    feed_id,
+    feed_title,
+    feed_url,
+)
+from generator._internal.site.village.correction_pages import correction_view, corrections_url
+from generator._internal.site.village_data import VillageData
+
+# A correction's day, its id and its entry.
+Corrected: TypeAlias = tuple[str, str, str]
+# Where the county's feed stands.
+CORRECTIONS = "corrections/"
+
+
+def correction_news(book: VillageData) -> list[dict[str, str]]:
+    """Return the feed data of a village's newest corrections, leaving out lists of persons.
+
+    ``url`` is relative to the village's home, "" if the record no longer has a page. Record and commit
+    identify a correction, because one commit corrects a record only once.
+    """
+    news = []
+    for correction in book.corrections.entries:
+        item = correction.subject.item
+        if item is not None and item.is_private:
+            continue
+        view = correction_view(book, correction)
+        sentences = [view.heading, _("原因：{reason}").format(reason=view.reason), *view.sums]
+        news.append(
+            {
+                "url": view.url.removeprefix(book.url),
+                "record": f"{correction.subject.name}/{correction.subject.stem}",
+                "title": view.title,
+                "day": correction.since.isoformat(),
+                "commit": correction.commit or _mark(correction),
+                "text": _("；").join(sentences),
+            }
+        )
+        if len(news) == NEWEST:
+            break
+    return news
+
+
+def _mark(correction: Correction) -> str:
+    """Return what tells apart the corrections of a record that have no commit."""
+    change = correction.shown
+    if change is not None:
+        return aspect_digest(change.names, change.before, change.after)
+    before = correction.before.line if correction.before is not None else 0
+    return aspect_digest(correction.kind, correction.reason, before)
+
+
+def correction_feed(book: VillageData) -> Iterator[File]:
+    """Yield the village's feed of corrections, if the village has a page of corrections."""
+    if not book.corrections.is_told:
+        return
+    settings, village, url = book.config.settings, book.village, corrections_url(book)
+    base = f"{settings.site_url.rstrip('/')}/{book.url}" if settings.site_url else "../"
+    below = url.removeprefix(book.url)
+    title = feed_title(village.name, _("更正"))
+    head = FeedHeader(title, village.name, feed_id(settings, url), base, below, below)
+    entries = [_entry(book.config, book.url, "", news, below) for news in correction_news(book)]
+    since = settings.disclosure_start.isoformat()
+    yield feed_file(feed_url(url), head, entries, since, subtitle=_subtitle(NEWEST))
+
+
+def newest_corrections(config: CountyConfig, summaries: Iterable[Mapping[str, Any]]) -> list[Corrected]:
+    """Return the entries of what was corrected last; ``summaries`` hold the ``news`` of each village."""
+    entries = (
+        _entry(config, f"{summary['slug']}/", f"{summary['name']} ", news, "")
+        for summary in summaries
+        for news in summary.get("news", ())
+    )
+    return nlargest(NEWEST_OF_COUNTY, entries)
+
+
+def county_correction_feed(config: CountyConfig, corrected: Iterable[Corrected]) -> File:
+    """Return the county's feed of what was ``corrected`` last."""
+    settings = config.settings
+    base = f"{settings.site_url.rstrip('/')}/" if settings.site_url else "../"
+    entries = nlargest(NEWEST_OF_COUNTY, corrected)
+    title = feed_title(settings.title, _("更正"))
+    head = FeedHeader(title, settings.county_name, feed_id(settings, CORRECTIONS), base, "", CORRECTIONS)
+    since = settings.disclosure_start.isoformat()
+    subtitle = _subtitle(NEWEST_OF_COUNTY)
+    return feed_file(feed_url(CORRECTIONS), head, entries, since, NEWEST_OF_COUNTY, subtitle=subtitle)
+
+
+def _subtitle(most: int) -> str:
+    return _("公开以后改过的，最多 {count} 条；名单不在里面").format(count=most)
+
+
+def _entry(
+    config: CountyConfig, home: str, owner: str, news: Mapping[str, str], fallback_url: str
+) -> Corrected:
+    """Return one correction's day, id and XML; it links to ``fallback_url`` if the record's page is gone."""
+    entry_id = feed_id(config.settings, f"{home}{news['record']}/{news['commit']}")
+    below = news["url"] or (CORRECTIONS if owner else fallback_url)
+    address = f"{home}{below}" if owner else below
+    title = _("{title} 更正").format(title=f"{owner}{news['title']}")
+    return news["day"], entry_id, feed_entry(entry_id, title, address, news["day"], news["day"], news["text"])

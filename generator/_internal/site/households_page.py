@@ -1,0 +1,203 @@
+"""Per-household comparisons: with names on the audit board, as unnamed dots on the portal; no ranking."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from decimal import Decimal
+from functools import partial
+from typing import Any
+
+from markupsafe import Markup
+
+from generator._internal.messages import N_, _
+from generator._internal.model.site import Page
+from generator._internal.site.household_comparison import (
+    LEAST,
+    ComparisonGroup,
+    class_title,
+    comparison_groups,
+    household_facts,
+    per_household,
+)
+from generator._internal.site.parts.number_text import amount
+from generator._internal.site.parts.pagination import part_url, parts_of
+from generator._internal.site.renderer import Renderer
+from generator._internal.site.village_data import VillageData
+
+HOUSEHOLDS = "households/"
+_WIDTH, _HEIGHT, _EDGE, _DOT = 320, 28, 8, 5
+# Above DOTS villages a histogram replaces the dots; the width of its columns, and its height.
+DOTS, _COLUMN, _TALL = 60, 4, 48
+# Rows per audit page, and the address of the villages without a number of households.
+_ROWS_PER_PAGE, _UNKNOWN = 500, f"{HOUSEHOLDS}unknown/"
+_KINDS = {"village": N_("村"), "community": N_("社区")}
+
+
+def own_lines(book: VillageData) -> tuple[str, ...]:
+    """Return the village's figures per household for its home page; no other village is mentioned."""
+    households = book.village.households
+    if not households:
+        return ()
+    newest: dict[tuple[str, str], dict[str, str]] = {}
+    for fact in household_facts(book):
+        newest[fact["figure"], fact["entity"]] = fact
+    return tuple(
+        _("{period} {what}每户 {amount} 元").format(
+            period=fact["period"],
+            what=f"{fact['entity']}{fact['figure']}",
+            amount=amount(per_household(Decimal(fact["amount"]), households)),
+        )
+        for fact in newest.values()
+    )
+
+
+def households_page(summaries: Sequence[Mapping[str, Any]], renderer: Renderer) -> Page:
+    """Return the portal's page: for each class and figure a strip of unnamed dots, and the same in words.
+
+    The comparison is on the portal, so that a change in one village rebuilds no other village.
+    """
+    groups = comparison_groups(summaries)
+    shown = [
+        {"title": _title(group), "text": _text(group), "strip": _strip(group)}
+        for group in groups
+        if len(group.values) >= LEAST
+    ]
+    content = renderer.content(
+        "households.html.j2",
+        HOUSEHOLDS,
+        shown=shown,
+        few=len(groups) - len(shown),
+        least=LEAST,
+        crowded=DOTS if any(is_crowded(group) for group in groups) else 0,
+    )
+    title = _("每户多少钱")
+    return Page(HOUSEHOLDS, title, _("户数相近的村，每户收入、支出、补贴各是多少"), content, section="")
+
+
+def households_board(summaries: Sequence[Mapping[str, Any]], renderer: Renderer) -> Page:
+    """Return the audit board's page, with names; villages stand in order of folder, never of merit."""
+    groups = comparison_groups(summaries)
+    shown = [
+        (_title(group), _text(group), [(name, amount(value)) for name, value in group.values])
+        for group in groups
+        if len(group.values) >= LEAST
+    ]
+    few = [(_title(group), len(group.values)) for group in groups if len(group.values) < LEAST]
+    unknown = [summary["name"] for summary in summaries if not summary.get("households")]
+    content = renderer.content(
+        "audit_households.html.j2", HOUSEHOLDS, shown=shown, few=few, unknown=unknown, least=LEAST
+    )
+    return Page(HOUSEHOLDS, _("每户比较"), _("每户比较"), content, section=HOUSEHOLDS)
+
+
+def household_pages(
+    summaries: Sequence[Mapping[str, Any]], renderer: Renderer
+) -> Iterator[tuple[str, Callable[[], Page]]]:
+    """Yield the board's pages of many villages, by address: the groups, then each with its villages."""
+    all_groups = comparison_groups(summaries)
+    groups = [group for group in all_groups if len(group.values) >= LEAST]
+    few = [(_title(group), len(group.values)) for group in all_groups if len(group.values) < LEAST]
+    unknown = [summary["name"] for summary in summaries if not summary.get("households")]
+    paged = [
+        (group, list(parts_of(((value, 1) for value in group.values), _ROWS_PER_PAGE))) for group in groups
+    ]
+    bases = [f"{HOUSEHOLDS}{number}/" for number in range(1, len(paged) + 1)]
+    shown = [(_title(group), _text(group), base) for (group, _parts), base in zip(paged, bases, strict=True)]
+    missing = list(parts_of(((name, 1) for name in unknown), _ROWS_PER_PAGE))
+    front = partial(
+        renderer.content,
+        "audit_household_groups.html.j2",
+        HOUSEHOLDS,
+        shown=shown,
+        few=few,
+        unknown=(len(unknown), _UNKNOWN),
+        least=LEAST,
+    )
+    title = _("每户比较")
+    yield HOUSEHOLDS, lambda: Page(HOUSEHOLDS, title, title, front(), section=HOUSEHOLDS)
+    for (group, parts), base in zip(paged, bases, strict=True):
+        yield from _group_pages(_title(group), _text(group), parts, base, renderer)
+    if missing:
+        named = [[(name, None) for name in part] for part in missing]
+        yield from _group_pages(_("没有填户数的"), "", named, _UNKNOWN, renderer)
+
+
+def _group_pages(
+    title: str,
+    text: str,
+    parts: Sequence[Sequence[tuple[str, Decimal | None]]],
+    base: str,
+    renderer: Renderer,
+) -> Iterator[tuple[str, Callable[[], Page]]]:
+    urls = [part_url(base, number) for number in range(1, len(parts) + 1)]
+
+    def make(url: str, part: Sequence[tuple[str, Decimal | None]]) -> Page:
+        values = [(name, amount(value) if value is not None else "") for name, value in part]
+        links = [(str(number), other, other == url) for number, other in enumerate(urls, start=1)]
+        content = renderer.content(
+            "audit_household_group.html.j2", url, title=title, text=text, values=values, doors=links
+        )
+        return Page(url, title, title, content, section=HOUSEHOLDS)
+
+    for url, part in zip(urls, parts, strict=True):
+        yield url, partial(make, url, part)
+
+
+def _title(group: ComparisonGroup) -> str:
+    return _("{kind}，{size}：{period} {what}").format(
+        kind=_(_KINDS[group.kind]),
+        size=class_title(group.size),
+        period=group.period,
+        what=f"{group.entity}{group.figure}",
+    )
+
+
+def _text(group: ComparisonGroup) -> str:
+    amounts = group.amounts
+    return _("全县 {count} 个户数相近的{kind}：每户最少 {least} 元，中间 {middle} 元，最多 {most} 元").format(
+        count=len(amounts),
+        kind=_(_KINDS[group.kind]),
+        least=amount(amounts[0]),
+        middle=amount(group.middle),
+        most=amount(amounts[-1]),
+    )
+
+
+def _strip(group: ComparisonGroup) -> Markup:
+    """Return an axis with one anonymous dot per village, or a histogram if there are many villages."""
+    amounts = group.amounts
+    first, span = amounts[0], amounts[-1] - amounts[0]
+    width = _WIDTH - 2 * _EDGE
+    positions = [_EDGE + (int((value - first) * width / span) if span else width // 2) for value in amounts]
+    if is_crowded(group):
+        return _histogram(Counter(position - position % _COLUMN for position in positions))
+    middle = _HEIGHT // 2
+    dots = "".join(
+        f'<circle cx="{position}" cy="{middle}" r="{_DOT}" fill="currentColor" fill-opacity="0.45"/>'
+        for position in positions
+    )
+    return Markup(  # noqa: S704 (nothing but numbers is put in)
+        f'<svg viewBox="0 0 {_WIDTH} {_HEIGHT}" width="100%" height="{_HEIGHT}" aria-hidden="true">'
+        f'<line x1="{_EDGE}" y1="{middle}" x2="{_WIDTH - _EDGE}" y2="{middle}" stroke="currentColor"/>'
+        f"{dots}</svg>"
+    )
+
+
+def is_crowded(group: ComparisonGroup) -> bool:
+    """Return whether a group has so many villages that their dots would lie upon each other."""
+    return len(group.values) > DOTS
+
+
+def _histogram(counts: Mapping[int, int]) -> Markup:
+    most = max(counts.values())
+    foot = _TALL - 1
+    columns = "".join(
+        f"M{position + _COLUMN // 2} {foot}v-{max(1, counts[position] * (_TALL - 2) // most)}"
+        for position in sorted(counts)
+    )
+    return Markup(  # noqa: S704 (nothing but numbers)
+        f'<svg viewBox="0 0 {_WIDTH} {_TALL}" width="100%" height="{_TALL}" aria-hidden="true">'
+        f'<path d="M{_EDGE} {foot}H{_WIDTH - _EDGE}" stroke="currentColor"/>'
+        f'<path d="{columns}" stroke="currentColor" stroke-width="{_COLUMN - 1}" opacity="0.6"/></svg>'
+    )

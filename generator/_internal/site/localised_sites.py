@@ -1,0 +1,73 @@
+"""Builds a site in each language of the county, from one check and one set of downloads."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from dataclasses import replace
+
+from generator._internal.messages import _, use_language
+from generator._internal.messages.languages import SOURCE, Language
+from generator._internal.model.site import Edition, NavEntry, Page, Site
+
+# The 404 page is served at any address, so it exists in the main language only.
+ONCE = ("404.html",)
+
+
+def editions_of(languages: Sequence[Language]) -> tuple[Edition, ...]:
+    """Return the edition of each language; the main language has no address prefix."""
+    return tuple(
+        Edition(language.code, _(language.name), f"{language.code}/" if position else "", language.is_rtl)
+        for position, language in enumerate(languages)
+    )
+
+
+def spoken_of(language: Language) -> Language | None:
+    """Return the argument of ``use_language`` for a language: None for the source language."""
+    return None if language.code == SOURCE else language
+
+
+def build_per_language(
+    languages: Sequence[Language], make: Callable[[str], Site]
+) -> tuple[tuple[Language | None, Site], ...]:
+    """Return the site in each of ``languages`` with the language to print it in; the first holds the files.
+
+    ``make`` is called in each language with that language's address prefix. Outside the main language
+    it returns only the files that contain translated text. A county with one language has one site,
+    without a prefix.
+    """
+    if not languages:
+        return ((None, make("")),)
+    editions = editions_of(languages)
+    sites = []
+    for language, edition in zip(languages, editions, strict=True):
+        spoken = spoken_of(language)
+        with use_language(spoken):
+            sites.append((spoken, with_url_prefix(make(edition.prefix), edition, editions)))
+    return tuple(sites)
+
+
+def with_url_prefix(site: Site, edition: Edition, editions: tuple[Edition, ...]) -> Site:
+    """Return ``site`` as the edition in one language, its pages and its menu below the edition's folder."""
+    prefix = edition.prefix
+    if not prefix:
+        return replace(site, edition=edition, editions=editions)
+    return replace(
+        site,
+        url=prefix + site.url,
+        nav=tuple(_prefixed_entry(entry, prefix) for entry in site.nav),
+        pages=tuple(placed_page(page, site.url, prefix) for page in site.pages if page.url not in ONCE),
+        files=tuple(replace(file, path=f"{prefix}{file.path}") for file in site.files),
+        edition=edition,
+        editions=editions,
+    )
+
+
+def placed_page(page: Page, home: str, prefix: str) -> Page:
+    """Return a page of the site at ``home`` with a language's ``prefix`` before its addresses."""
+    section = prefix + page.section if page.section or not home else ""
+    return replace(page, url=prefix + page.url, section=section)
+
+
+def _prefixed_entry(entry: NavEntry, prefix: str) -> NavEntry:
+    children = tuple(_prefixed_entry(child, prefix) for child in entry.children)
+    return NavEntry(entry.title, prefix + entry.url, children)

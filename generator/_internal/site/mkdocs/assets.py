@@ -1,0 +1,73 @@
+"""Collects the few theme files that pages link to."""
+
+from __future__ import annotations
+
+import json
+import re
+from collections.abc import Iterable, Sequence
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+from generator._internal.config.settings import Settings
+from generator._internal.messages import use_language
+from generator._internal.messages.languages import SOURCE, Language
+from generator._internal.model.site import File
+from generator._internal.site.localised_sites import editions_of
+from generator._internal.site.mkdocs.page_renderer import PageRenderer
+from generator._internal.site.mkdocs.theme_folder import (
+    SHARE_PICTURE,
+    WORKER,
+    content_of,
+    published_name,
+    words_file,
+)
+from generator._internal.site.mkdocs.theme_template import TONGUES, sample_site
+
+if TYPE_CHECKING:
+    from mkdocs.theme import Theme
+
+_LINK = re.compile(r'(?:href|src)="\./(assets/[^"#?]+)"')
+
+
+def theme_files(root: Path, settings: Settings, shell: PageRenderer | None = None) -> tuple[File, ...]:
+    """Return the files below assets/ that every page links to, without the theme's 14,500 icons.
+
+    ``shell`` is the county's page renderer, if the caller already has one.
+    """
+    shell = shell or PageRenderer(root, settings)
+    site = sample_site(settings)
+    files = {file.path: file for file in shell.styles}
+    names = tuple(dict.fromkeys(_LINK.findall(shell.render(site, site.pages[0]))))
+    others = linked_files(shell.config.theme, [name for name in names if name not in files])
+    files.update((file.path, file) for file in others)
+    return tuple(files[name] for name in names)
+
+
+def public_files(
+    shell: PageRenderer, assets: Sequence[File], languages: Sequence[Language] = ()
+) -> tuple[File, ...]:
+    """Return the files that only the public site has: search scripts and the service worker.
+
+    The worker lies at the top, so that it may cache every page, and at a fixed address, so that browsers find
+    its next version. It lists ``assets`` by name, and the scripts' translations for each of ``languages``.
+    """
+    theme = shell.config.theme
+    search = linked_files(theme, shell.config.extra["search"])
+    words = tuple(_script_translations(shell, language) for language in languages if language.code != SOURCE)
+    language_styles = linked_files(theme, [published_name(theme, TONGUES)] if languages else [])
+    head = f"self.cunwuAssets = {json.dumps([file.path for file in (*assets, *words, *language_styles)])};\n"
+    if languages:
+        folders = [edition.prefix for edition in editions_of(languages) if edition.prefix]
+        head += f"self.cunwuLanguages = {json.dumps(folders)};\n"
+    worker = head.encode() + content_of(theme, "assets/worker.js")
+    return (*search, *words, *language_styles, *linked_files(theme, [SHARE_PICTURE]), File(WORKER, worker))
+
+
+def _script_translations(shell: PageRenderer, language: Language) -> File:
+    with use_language(language):
+        return words_file(shell.config.theme, language.code)
+
+
+def linked_files(theme: Theme, names: Iterable[str]) -> tuple[File, ...]:
+    """Return the theme's files behind published ``names``."""
+    return tuple(File(name, content_of(theme, name)) for name in names)

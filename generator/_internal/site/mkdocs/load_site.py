@@ -1,0 +1,47 @@
+"""Builds the site of one village in memory, from a county's root folder."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from datetime import date
+from pathlib import Path
+
+from generator._internal.checks.receipt_checks import read_with_receipts
+from generator._internal.checks.registry import require_valid_checks
+from generator._internal.config.county_config import load_config
+from generator._internal.messages import _, use_language
+from generator._internal.model.finding import SetupError
+from generator._internal.model.site import Site
+from generator._internal.records.find_files import walk_county
+from generator._internal.records.package_reader import PackageReader
+from generator._internal.site.localised_sites import spoken_of
+from generator._internal.site.mkdocs.public_receipts import receipt_file
+from generator._internal.site.renderer import Renderer
+from generator._internal.site.village.period.receipt_list import receipt_paths
+from generator._internal.site.village.village_site import village_site
+from generator._internal.site.village_data import load_village, read_history
+
+
+def load_site(root: Path, village: str | None, today: date | None = None) -> Site:
+    """Return the site of ``village`` (slug, code or name; None: the first), judged on the county's own day.
+
+    Without an ``as_of`` in the settings the day is that of the newest record, so that no clock is read.
+    Outside a demonstration lists show names only if the real day ``today`` is given, and allows it.
+    """
+    config = load_config(root)
+    require_valid_checks(config.catalogue)
+    county = walk_county(config)
+    villages = [candidate for candidate in county.villages if candidate.kind in ("village", "community")]
+    chosen = county.village_named(village) if village else (villages[0] if villages else None)
+    if chosen is None:
+        raise SetupError(_("找不到村「{village}」").format(village=village or ""))
+    records = read_with_receipts(PackageReader(config), chosen, config)
+    as_of = config.settings.as_of
+    if as_of is None:
+        as_of = max((r.period.end for r in records[0].resources), default=config.settings.disclosure_start)
+    book = load_village(records, config, as_of, read_history(chosen, config), today=today or date.min)
+    main_language = spoken_of(config.languages[0]) if config.languages else None
+    with use_language(main_language):
+        site = village_site(book, Renderer(root / "site_config" / "theme"))
+    receipts = [receipt_file(config, path, stored) for path, stored in receipt_paths(book).items()]
+    return replace(site, files=(*site.files, *receipts))

@@ -1,0 +1,142 @@
+"""Builds the manual's Markdown chapters into a site with the usual page frame."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass, replace
+from pathlib import Path
+
+from generator._internal import PACKAGE_FOLDER
+from generator._internal.config.settings import Settings
+from generator._internal.messages import _
+from generator._internal.messages.languages import SOURCE
+from generator._internal.model.site import File, NavEntry, Page, Site
+from generator._internal.site.mkdocs.assets import theme_files
+from generator._internal.site.mkdocs.page_renderer import PageRenderer
+from generator._internal.site.mkdocs.theme_folder import published_name
+
+FOLDER = PACKAGE_FOLDER / "manual"
+# In the order of the menu; "index" is the first page.
+CHAPTERS = (
+    "index",
+    "villagers",
+    "clerks",
+    "importing",
+    "findings",
+    "auditors",
+    "operators",
+    "new-county",
+    "backup",
+    "troubleshooting",
+    "installing",
+    "hosting",
+    "pictures",
+    "settings",
+    "commands",
+    "overview",
+    "performance",
+    "python",
+    "schemas",
+    "developers",
+)
+_STYLE = "assets/manual.css"
+# The portal's address of the villagers' chapter. Item names have no hyphen, so none can collide with it.
+READING = "dictionary/how-to-read/"
+_GENERATED = re.compile(r"^<!-- generated: ([a-z-]+) -->$", re.MULTILINE)
+
+
+@dataclass(frozen=True, slots=True)
+class Chapter:
+    """One page of the manual: its address, its first heading, its first paragraph and its finished HTML."""
+
+    url: str
+    title: str
+    summary: str
+    content: str
+
+
+# A description is one line of plain text.
+_PLAIN = str.maketrans("\n", " ", "`*")
+
+
+def manual_files(root: Path, settings: Settings, references: Mapping[str, str]) -> list[File]:
+    """Return the manual as a site of its own; ``root`` lends the base configuration, ``settings`` the rest.
+
+    ``references`` hold the Markdown for each ``<!-- generated: name -->``; a missing one raises KeyError.
+    """
+    chapters = [read_chapter(name, references) for name in CHAPTERS]
+    name = chapters[0].title
+    manual_settings = replace(
+        settings, title=name, county_name=name, is_demo=False, site_url="", contacts=(), filing_numbers=()
+    )
+    page_renderer = PageRenderer(root, manual_settings)
+    page_renderer.config.extra_css.append(published_name(page_renderer.config.theme, _STYLE))
+    page_renderer.config.extra["foot"] = _("本手册随程序提供，讲的就是这一版。")
+    nav = tuple(
+        NavEntry(_("首页") if not chapter.url else chapter.title, chapter.url) for chapter in chapters
+    )
+    pages = tuple(
+        Page(chapter.url, chapter.title, chapter.summary, _with_language(chapter), section=chapter.url)
+        for chapter in chapters
+    )
+    site = Site(name, "", nav, pages, tuple(_pictures()), is_public=False)
+    printed = [File(page.path, page_renderer.print(site, page)) for page in site.pages]
+    return [*printed, *site.files, *theme_files(root, manual_settings, page_renderer)]
+
+
+def _with_language(chapter: Chapter) -> str:
+    """Return a chapter's HTML; an English chapter gets ``lang="en"``, because the frame says Chinese."""
+    if re.search(r"[\u4e00-\u9fff]", chapter.title):
+        return chapter.content
+    return f'<div lang="en">\n{chapter.content}\n</div>'
+
+
+def reading_pages() -> Mapping[str, Page]:
+    """Return the villagers' chapter as a page of a portal, by the language in which it is written."""
+    names = {SOURCE: "villagers"}
+    names |= {path.suffixes[0][1:]: path.stem for path in sorted(FOLDER.glob("villagers.*.md"))}
+    return _ReadingPages(names)
+
+
+class _ReadingPages(Mapping[str, Page]):
+    """Converts a language's chapter when it is looked up; ``names`` are the chapters by language."""
+
+    def __init__(self, names: Mapping[str, str]) -> None:
+        self._names = names
+
+    def __getitem__(self, code: str) -> Page:
+        chapter = read_chapter(self._names[code], {})
+        # The page states its language: a portal without a translation shows the source's chapter.
+        content = f'<div lang="{code}">\n{chapter.content}\n</div>'
+        return Page(READING, chapter.title, chapter.summary, content)
+
+    def __iter__(self) -> Iterator[str]:
+        return iter(self._names)
+
+    def __len__(self) -> int:
+        return len(self._names)
+
+
+def read_chapter(name: str, references: Mapping[str, str]) -> Chapter:
+    """Return the chapter ``name`` with its references filled in."""
+    # Loading Markdown is slow, and most builds convert no chapter.
+    from generator._internal.site.mkdocs.markdown_html import chapter_html
+
+    text = (FOLDER / f"{name}.md").read_text(encoding="utf-8")
+    url = url_of(name)
+    filled = _GENERATED.sub(lambda marker: references[marker[1]], text)
+    content = chapter_html(filled, url, {chapter: url_of(chapter) for chapter in CHAPTERS})
+    title = text.partition("\n")[0].removeprefix("# ").strip()
+    summary = text.split("\n\n")[1].translate(_PLAIN)
+    return Chapter(url, title, summary, content)
+
+
+def url_of(name: str) -> str:
+    """Return the address of a chapter below the manual's folder."""
+    return "" if name == "index" else f"{name}/"
+
+
+def _pictures() -> Iterator[File]:
+    for path in sorted(FOLDER.glob("*.svg")):
+        yield File(path.name, path.read_bytes())

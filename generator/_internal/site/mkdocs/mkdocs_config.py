@@ -1,0 +1,124 @@
+"""Loads the county's mkdocs.yml safely, and adds the county's settings to it."""
+
+from __future__ import annotations
+
+import copy
+from collections.abc import Mapping
+from pathlib import Path
+from types import MappingProxyType
+from typing import TYPE_CHECKING, Any
+
+from generator._internal.config.config_reader import load_section
+from generator._internal.config.settings import Settings
+from generator._internal.messages import _
+from generator._internal.model.finding import SetupError
+from generator._internal.model.site import Site
+from generator._internal.site.mkdocs.theme_folder import PACKAGE_THEME, place_theme, published_name
+
+if TYPE_CHECKING:
+    from mkdocs.config.defaults import MkDocsConfig
+
+# Draws the QR code of a page; the browser loads it when a reader asks for the code.
+CODE_SCRIPT = "assets/qr.js"
+_FILE, _THEME_FOLDER = "mkdocs.yml", "site_config/theme"
+_BOOLEANS = {"true": True, "false": False}
+NOTHING: Mapping[str, object] = MappingProxyType({})
+
+
+def load_configuration(root: Path, settings: Settings) -> MkDocsConfig:
+    """Return the base configuration of every site; raise SetupError when mkdocs.yml is missing or broken."""
+    from mkdocs.config.defaults import MkDocsConfig
+
+    config = MkDocsConfig(config_file_path=str(root / _FILE))
+    config.load_dict(_values(root))
+    theme = config.data.get("theme")
+    if isinstance(theme, dict) and not (root / str(theme.get("custom_dir", ""))).is_dir():
+        # git stores no empty folder, so a county without a custom theme has no theme folder.
+        theme.pop("custom_dir", None)
+    # The pages come finished from memory: no hook, no Markdown and no folder of documents takes part.
+    config.load_dict({"hooks": [], "markdown_extensions": [], "plugins": [], "docs_dir": str(PACKAGE_THEME)})
+    errors, _warnings = config.validate()
+    for key, reason in errors:
+        raise SetupError(str(reason), file=_FILE, key=key)
+    theme_folder(config, root)
+    complete_configuration(config, settings)
+    return config
+
+
+def theme_folder(config: MkDocsConfig, root: Path) -> Path:
+    """Return the folder of the county's own templates and assets; raises SetupError.
+
+    The folder must lie inside ``root``: a county must not publish other files of the machine.
+    """
+    folder = Path(config.theme.custom_dir or root / _THEME_FOLDER)
+    if not folder.resolve().is_relative_to(root.resolve()):
+        raise SetupError(
+            _("应当是县的文件夹里的一个文件夹，如 {folder}").format(folder=_THEME_FOLDER),
+            file=_FILE,
+            key="theme.custom_dir",
+        )
+    return folder
+
+
+def _values(root: Path) -> dict[str, Any]:
+    """Return the values of mkdocs.yml, read with our own YAML reader; raises SetupError.
+
+    MkDocs' reader would create Python objects (``!!python/…``), insert environment variables (``!ENV``) and
+    read other files (``INHERIT``), so anyone who can edit the file could run code.
+    """
+    section = load_section(root / _FILE, root)
+    return {name: _typed(section.plain(name)) for name in section.names()}
+
+
+def _typed(value: Any) -> Any:
+    """Return ``value`` with "true" and "false" as booleans; the rest stays text, lists and mappings."""
+    if isinstance(value, dict):
+        return {key: _typed(inner) for key, inner in value.items()}
+    if isinstance(value, list):
+        return [_typed(inner) for inner in value]
+    return _BOOLEANS.get(value, value)
+
+
+def complete_configuration(config: MkDocsConfig, settings: Settings) -> None:
+    """Add the package's theme folder and the county's template variables to ``config``."""
+    place_theme(config.theme)
+    config.site_url = site_address(settings) or None
+    config.extra.update(county_facts(settings))
+    config.extra_css = [published_name(config.theme, name) for name in config.extra_css]
+    config.extra_javascript = [published_name(config.theme, str(name)) for name in config.extra_javascript]
+    config.theme["favicon"] = published_name(config.theme, config.theme["favicon"])
+    config.extra["code_script"] = published_name(config.theme, CODE_SCRIPT)
+
+
+def site_address(settings: Settings) -> str:
+    """Return the site's public address, ending in "/"; "" if the settings give none."""
+    return f"{settings.site_url.rstrip('/')}/" if settings.site_url else ""
+
+
+def county_facts(settings: Settings) -> dict[str, object]:
+    """Return the county's variables for the theme's templates."""
+    return {
+        "county": settings.county_name,
+        "portal": settings.title,
+        "top": "",
+        "is_demo": settings.is_demo,
+        "filing_numbers": list(settings.filing_numbers),
+    }
+
+
+def with_names(
+    config: MkDocsConfig, heading: str, *, name: str, home: str, more: Mapping[str, object] = NOTHING
+) -> MkDocsConfig:
+    """Return a copy of ``config`` with a site's heading, short name and address.
+
+    ``more`` holds the additional variables of a site with several languages.
+    """
+    site_config = copy.copy(config)
+    extra = {**config.extra, "name": name, "home": home, **more}
+    site_config.data = {**config.data, "site_name": heading, "extra": extra}
+    return site_config
+
+
+def short_name(site: Site) -> str:
+    """Return a site's name in the breadcrumbs: 青石村 for 青石村 · 村务公开."""
+    return site.name.partition(" · ")[0]

@@ -1,0 +1,111 @@
+"""Exports a site as a folder of documents that stock MkDocs builds without this package."""
+
+from __future__ import annotations
+
+import shutil
+from collections.abc import Container
+from pathlib import Path
+from typing import Any
+
+import yaml
+from mkdocs.config.defaults import MkDocsConfig
+
+from generator._internal.config.settings import Settings
+from generator._internal.messages import _
+from generator._internal.model.site import NavEntry, Page, Site
+from generator._internal.site.mkdocs.mkdocs_config import CODE_SCRIPT, load_configuration, short_name
+from generator._internal.site.mkdocs.site_menu import NOT_FOUND_PAGE, PASSING_ROBOTS
+from generator._internal.site.mkdocs.theme_folder import PACKAGE_THEME
+
+# Python-Markdown looks for fences before it looks for HTML: neither sign may stand at the head of a line.
+_FENCES = str.maketrans({"`": "&#96;", "~": "&#126;"})
+
+
+def write_docs_tree(site: Site, settings: Settings, target: Path, *, root: Path) -> None:
+    """Write ``site`` below ``target`` as docs/, overrides/ and mkdocs.yml, with the county's theme."""
+    config = load_configuration(root, settings)
+    for page in document_pages(site):
+        write_bytes(target / "docs" / document_path(page.url), document_of(site, page).encode())
+    if site.url:
+        write_bytes(target / "docs" / "index.md", signpost_to(site).encode())
+    for file in site.files:
+        write_bytes(target / "docs" / file.path, file.content)
+    copy_theme(config, target / "overrides")
+    text = yaml.safe_dump(stock_configuration(site, config), allow_unicode=True, sort_keys=False)
+    write_bytes(target / "mkdocs.yml", text.encode())
+
+
+def document_of(site: Site, page: Page) -> str:
+    """Return the page's Markdown file: its head, and its content as one block of HTML."""
+    return f"{front_matter(site, page)}\n<div>\n{page.content.translate(_FENCES)}\n</div>\n"
+
+
+def signpost_to(site: Site) -> str:
+    """Return the first page of an exported village, which itself lies in a folder of its own."""
+    title = site.name
+    signpost = Page("", title, title, f'<h1>{_("村务公开")}</h1><p><a href="{site.url}">{_("进入")}</a></p>')
+    return document_of(site, signpost)
+
+
+def stock_configuration(site: Site, config: MkDocsConfig) -> dict[str, Any]:
+    """Return the mkdocs.yml of the exported site: the root's own, without the keys for this package."""
+    stock: dict[str, Any] = yaml.safe_load(Path(config.config_file_path).read_bytes())
+    stock["theme"]["custom_dir"] = "overrides"
+    for key in ("docs_dir", "site_dir", "hooks"):
+        stock.pop(key, None)
+    stock["site_name"] = site.name
+    if config.site_url:
+        stock["site_url"] = config.site_url
+    # The exported theme has its files under their plain names.
+    site_extra = {"name": short_name(site), "home": site.url, "code_script": CODE_SCRIPT}
+    stock["extra"] = {**config.extra, **site_extra}
+    stock["nav"] = document_nav(site)
+    return stock
+
+
+def copy_theme(config: MkDocsConfig, target: Path) -> None:
+    """Write our templates, style and script, the county's own on top."""
+    shutil.copytree(PACKAGE_THEME, target, dirs_exist_ok=True)
+    if config.theme.custom_dir is not None:
+        # The county's layouts for items have done their work, and MkDocs would publish them as they are.
+        skipped = shutil.ignore_patterns("*.j2", "*.md")
+        shutil.copytree(config.theme.custom_dir, target, dirs_exist_ok=True, ignore=skipped)
+
+
+def write_bytes(path: Path, content: bytes) -> None:
+    """Write ``content`` to ``path``, making its folder."""
+    path.parent.mkdir(parents=True, exist_ok=True)
+    path.write_bytes(content)
+
+
+def document_pages(site: Site) -> tuple[Page, ...]:
+    """Return the pages that MkDocs can build; the theme provides the 404 page."""
+    return tuple(page for page in site.pages if page.url != NOT_FOUND_PAGE)
+
+
+def document_path(url: str) -> str:
+    """Return the Markdown file below docs/ that MkDocs turns into ``url``."""
+    return f"{url}index.md"
+
+
+def front_matter(site: Site, page: Page) -> str:
+    """Return the head of a page's Markdown file."""
+    head = {"title": page.title, "description": page.description or page.title}
+    if page.section or not site.url:
+        head["section"] = page.section
+    if page.is_passing:
+        head["robots"] = PASSING_ROBOTS
+    return f"---\n{yaml.safe_dump(head, allow_unicode=True, sort_keys=False, width=10**6)}---\n"
+
+
+def document_nav(site: Site) -> list[object]:
+    """Return the menu as MkDocs' ``nav``; a section's first page is its own."""
+    urls = {page.url for page in document_pages(site)}
+    return [_nav_item(entry, urls) for entry in site.nav]
+
+
+def _nav_item(entry: NavEntry, urls: Container[str]) -> dict[str, object]:
+    target = document_path(entry.url) if entry.url in urls else entry.url
+    if not entry.children:
+        return {entry.title: target}
+    return {entry.title: [{entry.title: target}, *(_nav_item(child, urls) for child in entry.children)]}

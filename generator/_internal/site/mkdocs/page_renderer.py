@@ -1,0 +1,295 @@
+"""Wraps finished content in Material's layout; one page frame is rendered once for many pages."""
+
+from __future__ import annotations
+
+import hashlib
+import json
+import os
+from collections import OrderedDict
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass, field, fields
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+from generator._internal.config.settings import Settings
+from generator._internal.messages import translate_term
+from generator._internal.messages.languages import SOURCE
+from generator._internal.model.site import Edition, File, Page, Site
+from generator._internal.site.mkdocs.mkdocs_config import NOTHING, short_name, site_address, with_names
+from generator._internal.site.mkdocs.site_menu import (
+    FEED,
+    NOT_FOUND_PAGE,
+    PLACEHOLDER,
+    FrameKey,
+    Menu,
+    feeds_of,
+    frame_key,
+    placeholder,
+)
+from generator._internal.site.mkdocs.theme_folder import words_file
+from generator._internal.site.mkdocs.theme_template import ThemeTemplate, base_of, context_of, home_of
+from generator._internal.site.templating.escaping import escape_html
+from generator._internal.system.cache_file import read_cache, write_cache
+
+if TYPE_CHECKING:
+    from mkdocs.config.defaults import MkDocsConfig
+
+
+@dataclass(frozen=True, slots=True)
+class PageFrame:
+    """A rendered layout: finished ``parts`` (UTF-8) with one named gap between each two."""
+
+    parts: tuple[bytes, ...]
+    gaps: tuple[str, ...]
+
+    @classmethod
+    def of(cls, rendered: str) -> PageFrame:
+        """Return the frame of a page that was rendered with placeholders."""
+        pieces = PLACEHOLDER.split(rendered)
+        return cls.of_texts(pieces[::2], pieces[1::2])
+
+    @classmethod
+    def of_texts(cls, texts: Iterable[str], gaps: Iterable[str]) -> PageFrame:
+        """Return the frame in which ``gaps`` stand between ``texts``."""
+        return cls(tuple(text.encode() for text in texts), tuple(gaps))
+
+    def fill(self, values: Mapping[str, str]) -> bytes:
+        """Return the page (UTF-8); ``values`` are finished HTML and are inserted unchanged."""
+        encoded = {gap: value.encode() for gap, value in values.items()}
+        pieces = [b""] * (2 * len(self.parts) - 1)
+        pieces[::2] = self.parts
+        pieces[1::2] = [encoded[gap] for gap in self.gaps]
+        return b"".join(pieces)
+
+
+_FIELDS = tuple(key_field.name for key_field in fields(FrameKey))
+
+
+class PageFrameCache:
+    """Stores page frames in ``folder``, one file per menu; ``setup`` is the digest of the set-up."""
+
+    def __init__(self, folder: Path, setup: str) -> None:
+        self._folder, self._setup = folder, setup
+
+    def of(self, menu: Menu) -> dict[FrameKey, PageFrame]:
+        """Return the cached frames of ``menu``."""
+        cached = json.loads(read_cache(self._path(menu)) or b"{}")
+        if cached.get("setup") != self._setup or cached["menu"] != repr(menu):
+            return {}
+        return {
+            FrameKey(**(key | {"feeds": tuple(key["feeds"])})): PageFrame.of_texts(texts, gaps)
+            for key, texts, gaps in cached["frames"]
+        }
+
+    def keep(self, menu: Menu, chromes: Mapping[FrameKey, PageFrame]) -> None:
+        """Store the frames of ``menu``, merged with those that other processes of this build stored."""
+        entries = [
+            (
+                {name: getattr(key, name) for name in _FIELDS},
+                [part.decode() for part in page_frame.parts],
+                page_frame.gaps,
+            )
+            for key, page_frame in (self.of(menu) | dict(chromes)).items()
+        ]
+        cached = {"setup": self._setup, "menu": repr(menu), "frames": entries}
+        write_cache(
+            self._path(menu), json.dumps(cached, ensure_ascii=False).encode(), writer=str(os.getpid())
+        )
+
+    def _path(self, menu: Menu) -> Path:
+        return self._folder / f"frames-{hashlib.blake2b(repr(menu).encode(), digest_size=8).hexdigest()}"
+
+
+_MAX_MENUS = 8  # villages mostly share one menu; the rest is for the portal, townships and odd ones out
+
+
+@dataclass(slots=True)
+class _SiteState:
+    """The values that all pages of the current site share."""
+
+    site: Site
+    name: str
+    addresses: frozenset[str]
+    menu: Menu
+    feeds: frozenset[str]
+    frames: dict[FrameKey, PageFrame] = field(default_factory=dict)
+    has_new_frames: bool = False
+
+
+class PageRenderer:
+    """Puts pages into Material's templates; one per process.
+
+    ``cache`` is a folder for compiled templates: compiling them takes longer than printing a village. With
+    ``setup``, the digest of the set-up, page frames are cached there too, and MkDocs is loaded only for a
+    frame that is not in the cache.
+    """
+
+    def __init__(self, root: Path, settings: Settings, cache: Path | None = None, setup: str = "") -> None:
+        self._root, self._settings, self._cache = root, settings, cache
+        self._site_url = site_address(settings)
+        self._frames: OrderedDict[Menu, dict[FrameKey, PageFrame]] = OrderedDict()
+        self._frame_cache = PageFrameCache(cache, setup) if cache is not None and setup else None
+        self._loaded_template = ThemeTemplate.of(root, settings, cache) if self._frame_cache is None else None
+        self._translation_files: dict[str, str] = {}
+        self._site_state: _SiteState | None = None
+
+    @property
+    def _template(self) -> ThemeTemplate:
+        if self._loaded_template is None:
+            self._loaded_template = ThemeTemplate.of(self._root, self._settings, self._cache)
+        return self._loaded_template
+
+    @property
+    def config(self) -> MkDocsConfig:
+        """Return the configuration of every site; raises SetupError when mkdocs.yml is missing or broken."""
+        return self._template.config
+
+    @property
+    def styles(self) -> tuple[File, ...]:
+        """Return Material's style sheets, trimmed to the rules that our pages use."""
+        return self._template.styles
+
+    def render(self, site: Site, page: Page) -> str:
+        """Return the whole page as text, as ``print`` does."""
+        return self.print(site, page).decode()
+
+    def print(self, site: Site, page: Page) -> bytes:
+        """Return the whole page (UTF-8); everything but its content is escaped."""
+        state = self._state_of(site)
+        key = frame_key(page, site, addresses=state.addresses, heading=site.name, feeds=state.feeds)
+        page_frame = state.frames.get(key)
+        if page_frame is None:
+            page_frame = state.frames[key] = self._render_frame(state.menu, key)
+            state.has_new_frames = True
+        return page_frame.fill(
+            {
+                "base": base_of(page.url, self._site_url),
+                "own": home_of(page, site, self._site_url),
+                "name": escape_html(state.name),
+                "heading": escape_html(site.name),
+                "title": escape_html(page.title),
+                "plain": main_language_url(page, site.edition),
+                "description": escape_html(page.description or page.title),
+                "address": escape_html(self._site_url + page.url),
+                "content": page.content,
+            }
+        )
+
+    def render_uncached(self, site: Site, page: Page) -> str:
+        """Return the same as ``render`` without page frames: slow, and the reference for tests."""
+        key = frame_key(page, site, addresses=Menu.of(site).addresses(), heading=site.name)
+        return self._template.drawn(
+            context_of(
+                page,
+                section=None if key.section is None else page.section,
+                nav=site.nav,
+                base=base_of(page.url, self._site_url),
+                own=home_of(page, site, self._site_url),
+                address=self._site_url + page.url if self._site_url and site.is_public else None,
+                feeds=feeds_of(page, site, feed_addresses(site)),
+                config=with_names(
+                    self.config,
+                    site.name,
+                    name=short_name(site),
+                    home=site.url,
+                    more=self._language_variables(
+                        site.edition, site.editions, main_language_url(page, site.edition)
+                    ),
+                ),
+            )
+        )
+
+    def _language_variables(
+        self, edition: Edition | None, editions: Sequence[Edition], plain: str
+    ) -> Mapping[str, object]:
+        """Return the template variables of a page that exists in several languages."""
+        if edition is None:
+            return NOTHING
+        if edition.code not in self._translation_files:
+            is_source = edition.code == SOURCE
+            self._translation_files[edition.code] = (
+                "" if is_source else words_file(self.config.theme, edition.code).path
+            )
+        return {
+            "top": edition.prefix,
+            "edition": edition,
+            "editions": editions,
+            "plain": plain,
+            "words": self._translation_files[edition.code],
+            "tongues": self._template.tongues,
+            "county": translate_term(str(self.config.extra["county"])),
+            "portal": translate_term(str(self.config.extra["portal"])),
+        }
+
+    def keep(self) -> None:
+        """Write the new page frames of the current site to the cache."""
+        state = self._site_state
+        if state is not None and state.has_new_frames and self._frame_cache is not None:
+            self._frame_cache.keep(state.menu, state.frames)
+            state.has_new_frames = False
+
+    def _state_of(self, site: Site) -> _SiteState:
+        if self._site_state is None or self._site_state.site is not site:
+            self.keep()
+            menu = Menu.of(site)
+            frames = self._frames.get(menu)
+            if frames is None:
+                frames = self._frames[menu] = (
+                    self._frame_cache.of(menu) if self._frame_cache is not None else {}
+                )
+            self._frames.move_to_end(menu)
+            if len(self._frames) > _MAX_MENUS:
+                self._frames.popitem(last=False)
+            self._site_state = _SiteState(
+                site, short_name(site), menu.addresses(), menu, feed_addresses(site), frames
+            )
+        return self._site_state
+
+    def _render_frame(self, menu: Menu, key: FrameKey) -> PageFrame:
+        heading = placeholder("heading")
+        page = Page(
+            url=_stand_in_url(menu, key),
+            title=heading if key.repeats_heading else placeholder("title"),
+            description=placeholder("description"),
+            content=placeholder("content"),
+            is_passing=key.is_passing,
+        )
+        context = context_of(
+            page,
+            section=key.section,
+            nav=menu.entries,
+            base=placeholder("base"),
+            own=placeholder("own"),
+            address=placeholder("address") if self._site_url and menu.is_public else None,
+            feeds=key.feeds,
+            config=with_names(
+                self.config,
+                heading,
+                name=placeholder("name"),
+                home=menu.home,
+                more=self._language_variables(
+                    menu.edition, menu.editions, "" if key.is_lost else placeholder("plain")
+                ),
+            ),
+        )
+        return PageFrame.of(self._template.drawn(context))
+
+
+def feed_addresses(site: Site) -> frozenset[str]:
+    """Return the addresses of all feeds among the files of ``site``."""
+    return frozenset(file.path for file in site.files if file.path.endswith(f"/{FEED}") or file.path == FEED)
+
+
+def main_language_url(page: Page, edition: Edition | None) -> str:
+    """Return the address of ``page`` in the main language, below the folder of each other language too."""
+    if page.url == NOT_FOUND_PAGE:
+        return ""
+    return page.url.removeprefix(edition.prefix) if edition is not None else page.url
+
+
+def _stand_in_url(menu: Menu, key: FrameKey) -> str:
+    if key.is_lost:
+        return NOT_FOUND_PAGE
+    if key.is_home:
+        return menu.home
+    return key.section if key.is_section and key.section is not None else placeholder("elsewhere")

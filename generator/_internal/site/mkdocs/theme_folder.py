@@ -1,0 +1,91 @@
+"""Finds theme files (the county's, then ours, then Material's) and translates the scripts' messages."""
+
+from __future__ import annotations
+
+import hashlib
+import json
+import re
+from functools import lru_cache
+from pathlib import Path, PurePosixPath
+from typing import TYPE_CHECKING
+
+from generator._internal.messages import _
+from generator._internal.model.finding import SetupError
+from generator._internal.model.site import File
+
+if TYPE_CHECKING:
+    from mkdocs.theme import Theme
+
+PACKAGE_THEME = Path(__file__).parent / "theme"
+# Loaded by search pages only: the script and its table of traditional characters.
+SEARCH_SCRIPTS = ("assets/search.js", "assets/traditional.js")
+# These two names carry no digest: browsers poll the worker for updates, other programs fetch the picture.
+WORKER = "sw.js"
+SHARE_PICTURE = "assets/share.png"
+# The scripts that contain messages; the search script gets its messages from the search page.
+SPEAKING_SCRIPTS = ("assets/cunwu.js", "assets/reader.js", "assets/qr.js")
+_MESSAGE = re.compile(r'\b_\("((?:[^"\\]|\\.)*)"')
+_DIGEST = re.compile(r"\.[0-9a-f]{8}(?=\.\w+$)")
+
+
+def place_theme(theme: Theme) -> None:
+    """Insert the package's templates in the search path, after the county's and before Material's."""
+    if str(PACKAGE_THEME) not in theme.dirs:
+        theme.dirs.insert(0 if theme.custom_dir is None else 1, str(PACKAGE_THEME))
+
+
+def published_name(theme: Theme, name: str) -> str:
+    """Return ``name`` with a digest of the content, so that browsers may keep the file for ever."""
+    return with_digest(name, content_of(theme, name))
+
+
+def with_digest(name: str, content: bytes) -> str:
+    """Return ``name`` with a digest of ``content`` before its suffix."""
+    path = PurePosixPath(name)
+    return str(path.with_name(f"{path.stem}.{hashlib.sha256(content).hexdigest()[:8]}{path.suffix}"))
+
+
+def content_of(theme: Theme, name: str) -> bytes:
+    """Return the content of ``name``, be it the theme's own name or a published one."""
+    source = _source_of(theme, name) or _source_of(theme, _DIGEST.sub("", name))
+    if source is None:
+        raise SetupError(_("mkdocs.yml：外观里没有 {file}").format(file=name))
+    content = source.read_bytes()
+    return compact(content, source.suffix) if source.is_relative_to(PACKAGE_THEME) else content
+
+
+@lru_cache(maxsize=32)
+def compact(content: bytes, suffix: str) -> bytes:
+    """Return a style sheet or script of this package without its comments and indents, for slow lines."""
+    if suffix == ".css":
+        content = re.sub(rb"/\*.*?\*/", b"", content, flags=re.DOTALL)
+        return re.sub(rb"\s*([{};])\s*", rb"\1", content).strip()
+    if suffix == ".js":
+        return re.sub(rb"^[ \t]*(//.*)?\n?", b"", content, flags=re.MULTILINE)
+    return content
+
+
+def _source_of(theme: Theme, name: str) -> Path | None:
+    for folder in theme.dirs:
+        path = Path(folder, name)
+        # "../" in a name, or a link on the way, would publish a file of the machine that builds.
+        if path.is_file() and path.resolve().is_relative_to(Path(folder).resolve()):
+            return path
+    return None
+
+
+def script_messages(theme: Theme) -> tuple[str, ...]:
+    """Return every message of the scripts."""
+    texts = (content_of(theme, name).decode() for name in SPEAKING_SCRIPTS)
+    return tuple(
+        dict.fromkeys(json.loads(f'"{literal}"') for text in texts for literal in _MESSAGE.findall(text))
+    )
+
+
+def words_file(theme: Theme, code: str) -> File:
+    """Return the script with the translated messages of the current language, whose tag is ``code``."""
+    words = {
+        message: translation for message in script_messages(theme) if (translation := _(message)) != message
+    }
+    content = f"self.cunwuWords = {json.dumps(words, ensure_ascii=False, indent=0)};\n".encode()
+    return File(with_digest(f"assets/words.{code}.js", content), content)

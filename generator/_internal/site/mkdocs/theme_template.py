@@ -1,0 +1,190 @@
+"""Loads Material's template with a county's configuration, and trims its style sheets."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from pathlib import Path
+from types import SimpleNamespace
+from typing import TYPE_CHECKING
+from urllib.parse import urlsplit
+
+import jinja2
+from jinja2.ext import Extension
+
+from generator._internal.config.settings import Settings
+from generator._internal.messages import _
+from generator._internal.model.site import File, NavEntry, Page, Site
+from generator._internal.site.mkdocs.mkdocs_config import (
+    load_configuration,
+    short_name,
+    site_address,
+    theme_folder,
+    with_names,
+)
+from generator._internal.site.mkdocs.site_menu import NOT_FOUND_PAGE, PASSING_ROBOTS
+from generator._internal.site.mkdocs.theme_folder import (
+    SEARCH_SCRIPTS,
+    content_of,
+    published_name,
+    with_digest,
+)
+from generator._internal.site.templating.template_compiler import HashedBytecodeCache
+from generator._internal.site.templating.template_sandbox import cache_for, sandboxed, template_error
+
+if TYPE_CHECKING:
+    from mkdocs.config.defaults import MkDocsConfig
+
+_INDENT = re.compile(r"^[ \t]+", re.MULTILINE)
+
+
+class StripIndent(Extension):
+    """Removes the indentation of a template, which a browser collapses anyway.
+
+    Indentation is a seventh of the frame of every page. No template of Material's or ours
+    has preformatted text.
+    """
+
+    def preprocess(self, source: str, name: str | None, filename: str | None = None) -> str:
+        """Return the text of a template as it is to be compiled."""
+        return _INDENT.sub("", source)
+
+
+# Styles for the language switch and for right-to-left scripts.
+TONGUES = "assets/tongues.css"
+_MATERIAL_STYLE = re.compile(r'href="\./(assets/stylesheets/[^"]+)"')
+_MAIN = "main.html"
+
+
+@dataclass(slots=True)
+class ThemeTemplate:
+    """Material's template with the county's configuration and the trimmed style sheets.
+
+    ``look`` is the folder of the county's own templates.
+    """
+
+    config: MkDocsConfig
+    template: jinja2.Template
+    look: Path
+    tongues: str
+    styles: tuple[File, ...] = ()
+
+    @classmethod
+    def of(cls, root: Path, settings: Settings, cache: Path | None) -> ThemeTemplate:
+        """Return the template of the county at ``root``; raises SetupError if its theme is broken."""
+        config = load_configuration(root, settings)
+        custom_theme = theme_folder(config, root)
+        environment = sandboxed(config.theme.get_env(), custom_theme)
+        environment.filters["url"] = url_from_base
+        environment.globals["_"] = _
+        folder = cache_for(cache, type(environment)) if cache is not None else None
+        environment.bytecode_cache = HashedBytecodeCache(folder)
+        environment.add_extension(StripIndent)
+        environment.trim_blocks = environment.lstrip_blocks = True  # a page is a third smaller without
+        try:
+            template = environment.get_template(_MAIN)
+        except Exception as error:
+            _raise_setup_error(error, custom_theme)
+            raise
+        theme_template = cls(config, template, custom_theme, published_name(config.theme, TONGUES))
+        theme_template.styles = tuple(theme_template._trimmed_styles(settings))
+        config.extra["styles"] = [file.path for file in theme_template.styles]
+        config.extra["search"] = [published_name(config.theme, name) for name in SEARCH_SCRIPTS]
+        return theme_template
+
+    def drawn(self, context: Mapping[str, object]) -> str:
+        """Return the rendered template; raises SetupError for an error in a county's template."""
+        try:
+            return self.template.render(context)
+        except Exception as error:
+            _raise_setup_error(error, self.look)
+            raise
+
+    def _trimmed_styles(self, settings: Settings) -> Iterator[File]:
+        """Yield Material's style sheets, trimmed to the rules that our pages use."""
+        from generator._internal.site.mkdocs.css_trimmer import trim
+
+        site = sample_site(settings)
+        (probe,) = site.pages
+        context = context_of(
+            probe,
+            section=probe.section,
+            nav=site.nav,
+            base=base_of(probe.url, site_address(settings)),
+            own=home_of(probe, site, site_address(settings)),
+            address=site_address(settings) or None,
+            feeds=(),
+            config=with_names(self.config, site.name, name=short_name(site), home=site.url),
+        )
+        page = self.drawn(context)
+        theme = self.config.theme
+        extra_css = "".join(content_of(theme, name).decode() for name in self.config.extra_css)
+        for name in dict.fromkeys(_MATERIAL_STYLE.findall(page)):
+            content = trim(content_of(theme, name).decode(), page, extra_css).encode()
+            yield File(with_digest(name, content), content)
+
+
+def _raise_setup_error(error: Exception, custom_theme: Path) -> None:
+    """Raise SetupError if ``error`` comes from one of the county's templates in ``custom_theme``."""
+    setup_error = template_error(error, _MAIN, custom_theme)
+    if setup_error is not None:
+        raise setup_error from error
+
+
+def context_of(
+    page: Page,
+    *,
+    section: str | None,
+    nav: Sequence[NavEntry],
+    base: str,
+    own: str,
+    address: str | None,
+    feeds: Sequence[str],
+    config: MkDocsConfig,
+) -> dict[str, object]:
+    """Return the variables of Material's templates, under the names that MkDocs uses."""
+    meta: dict[str, object] = {"description": page.description or page.title, "feeds": feeds}
+    if section is not None:
+        meta["section"] = section
+    if page.is_passing:
+        meta["robots"] = PASSING_ROBOTS
+    stand_in = SimpleNamespace(
+        url=page.url, title=page.title, content=page.content, meta=meta, canonical_url=address, toc=()
+    )
+    nav_items = SimpleNamespace(items=nav)
+    return {"config": config, "nav": nav_items, "page": stand_in, "base_url": base, "home_url": own}
+
+
+def sample_site(settings: Settings) -> Site:
+    """Return a site of one empty page, to see what the templates put around any page."""
+    return Site(settings.title, "", (NavEntry(settings.title, ""),), (Page("", settings.title, "", ""),))
+
+
+def base_of(url: str, site_url: str) -> str:
+    """Return the relative path from the page at ``url`` to the output folder, ending in "/"."""
+    # The 404 page is served at any address, so only an absolute path finds its style sheet.
+    if url == NOT_FOUND_PAGE and site_url:
+        return urlsplit(site_url).path or "/"
+    return "../" * url.count("/") or "./"
+
+
+def home_of(page: Page, site: Site, site_url: str) -> str:
+    """Return the relative path from ``page`` to the home of its site, ending in "/"."""
+    if page.url.startswith(site.url):
+        return base_of(page.url[len(site.url) :], site_url)
+    return f"{base_of(page.url, site_url)}{site.url}"
+
+
+@jinja2.pass_context
+def url_from_base(context: jinja2.runtime.Context, url: str) -> str:
+    """Return ``url`` relative to the page; unlike MkDocs' filter this one preserves placeholders.
+
+    Addresses below the site's home start from there, because most links stay within the village.
+    """
+    home = context["config"]["extra"]["home"]
+    if home and url.startswith(home):
+        return f"{context['home_url']}{url[len(home) :]}"
+    if urlsplit(url).scheme or url.startswith(("/", "#")):
+        return url
+    return f"{context['base_url']}{url}"

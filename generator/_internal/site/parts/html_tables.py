@@ -1,0 +1,272 @@
+"""Renders rows as HTML that shows as cards on a phone and as a table on a wide screen."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from functools import cache
+from itertools import repeat
+from operator import is_
+from typing import Any
+
+from markupsafe import Markup, escape
+
+from generator._internal.messages import _, ngettext, translate_term
+from generator._internal.model.item import Field, TableSchema
+from generator._internal.model.receipt import ROLE
+from generator._internal.model.table import Table
+from generator._internal.site.templating.escaping import escape_html, needs_escaping
+
+# The columns that a folded row shows beside its name: the date, and an amount or a status.
+_LINE_ROLES = {"date": "line day", "income": "line in", "expense": "line out", "balance": "line left"}
+_SUMS = ("amount", "closing", "votes", "count")
+_STATES = ("post", "outcome", "stage", "category")
+# A row is folded only if that hides at least this many columns.
+_WORTH_FOLDING = 3
+_LEADING_ROLES = ("lead", "person", "candidate", "stage", "round", "body", "series")
+
+
+@dataclass(frozen=True, slots=True)
+class TableLayout:
+    """How the rows of one schema are set: the order of columns and the HTML around their cells.
+
+    ``opens`` stands before each cell, after what opens the row. On a phone a folded row is one line
+    until it is tapped.
+    """
+
+    fields: tuple[Field, ...]
+    head: str
+    opens: tuple[str, ...]
+
+    @property
+    def is_folded(self) -> bool:
+        """Return whether the cell that names a row opens it, and so can hold no link."""
+        return "<summary>" in self.opens[0]
+
+    @classmethod
+    def of(cls, schema: TableSchema, hidden: Sequence[str] = (), *, folded: bool = False) -> TableLayout:
+        """Return the layout for ``schema``: the column that names the row comes first.
+
+        Where rows are ``folded`` and have enough columns, a phone shows a line of each: name, day and sum.
+        """
+        visible = [field for field in schema.fields if field.name not in hidden]
+        lead = next((f for role in _LEADING_ROLES for f in visible if f.role == role), visible[0])
+        fields = (lead, *(field for field in visible if field is not lead))
+        head = "".join(f'<th scope="col"{_classes(field)}>{escape(heading(field))}</th>' for field in fields)
+        line = _summary_columns(fields[1:]) if folded else {}
+        if len(fields) - 1 - len(line) < _WORTH_FOLDING:
+            line = {}
+        labels = [
+            f'</td><td{_classes(field, line.get(field.name, ""))} data-label="{escape(heading(field))}">'
+            for field in fields[1:]
+        ]
+        if not line:
+            return cls(fields, head, ('<td class="lead">', *labels))
+        labels[0] = f"</summary></details>{labels[0]}"
+        return cls(fields, head, ('<td class="lead"><details><summary>', *labels))
+
+    @classmethod
+    def of_filled(cls, table: Table) -> TableLayout:
+        """Return the layout for ``table`` without the empty optional columns and the column of receipts."""
+        return cls.of(table.schema, unfilled_columns(table))
+
+
+def unfilled_columns(table: Table) -> tuple[str, ...]:
+    """Return the optional columns of ``table`` that are empty, and the column of receipts."""
+    return tuple(
+        field.name
+        for field in table.schema.fields
+        if field.role == ROLE
+        or (not field.is_required and all(cell is None for cell in table.column(field.name)))
+    )
+
+
+def heading(field: Field) -> str:
+    """Return the heading of a column, with its unit."""
+    if field.unit:
+        return _("{name}（{unit}）").format(name=translate_term(field.name), unit=translate_term(field.unit))
+    return translate_term(field.name)
+
+
+def _summary_columns(fields: Sequence[Field]) -> dict[str, str]:
+    """Return the columns that stand in the line of a folded row, each with its further classes."""
+    by_role = {field.role: field.name for field in reversed(fields) if field.role}
+    if "closing" in by_role:
+        # The closing balance is more useful than income and expense, which are often zero.
+        by_role = {role: name for role, name in by_role.items() if role not in ("income", "expense")}
+    line = {by_role[role]: classes for role, classes in _LINE_ROLES.items() if role in by_role}
+    if "income" in by_role:
+        return line
+    sums = [field.name for field in fields if field.is_numeric and field.unit == "元"]
+    named = (by_role[role] for role in (*_SUMS, *_STATES) if role in by_role)
+    # Without an amount or a status, the last money column shows the progress: 已完成.
+    rest = next(named, sums[-1] if sums else None)
+    if rest is not None:
+        line[rest] = _LINE_ROLES["balance"] if rest == by_role.get("closing") else "line"
+    if "date" not in by_role:
+        kinds = ("group",) if "balance" in by_role else ("group", "category", "entity")
+        kind = next((by_role[role] for role in kinds if by_role.get(role, rest) != rest), None)
+        line |= {kind: _LINE_ROLES["date"]} if kind is not None else {}
+    return line
+
+
+def _classes(field: Field, further: str = "") -> str:
+    """Return the class attribute of a column's cells, with ``further`` classes."""
+    classes = " ".join(name for name in (_kind_of(field), further) if name)
+    return f' class="{classes}"' if classes else ""
+
+
+def _kind_of(field: Field) -> str:
+    if field.is_numeric:
+        # Quantity and rate are secondary; the amount keeps a line of its own.
+        return "num rate" if field.role in ("quantity", "standard") else "num"
+    if field.role == ROLE:
+        return "papers"
+    # Dates, codes and words from a list are read in one piece.
+    is_short = field.type == "date" or field.role in ("voucher", "number") or "enum" in field.constraints
+    return "short" if is_short else ""
+
+
+def rows_html(
+    table: Table,
+    form: TableLayout,
+    caption: str = "",
+    *,
+    total: tuple[str, str] = ("", ""),
+    drawn: Mapping[str, Sequence[str]] | None = None,
+    keys: Sequence[str] = (),
+) -> Markup:
+    """Return the whole table; an empty table says so.
+
+    ``total`` is the column and the word that mark a total row; ``drawn`` are columns whose cells are finished
+    HTML; ``keys`` give the rows their anchors.
+    """
+    caption = caption or ngettext("共 {count} 条，全部列出", len(table)).format(count=len(table))
+    drawn = drawn or {}
+    columns = [
+        drawn[field.name]
+        if field.name in drawn
+        else format_column(field, table.column(field.name), table.texts.get(field.name, ()))
+        for field in form.fields
+    ]
+    pieces: list[str | Sequence[str]] = list(_openings(table, total, keys))
+    for opening, column in zip(form.opens, columns, strict=True):
+        pieces += (opening, column)
+    rows = _interleave((*pieces, "</td></tr>\n"), len(table))
+    if not len(table):
+        nothing = escape(_("没有记录"))
+        rows = [f'<tr><td class="lead" colspan="{len(form.fields)}">{nothing}</td></tr>\n']
+    head = f"<caption>{escape_html(caption)}</caption><thead><tr>{form.head}</tr></thead>"
+    whole = "".join((f'<table class="rows">{head}<tbody>\n', *rows, "</tbody></table>"))
+    return Markup(whole)  # noqa: S704 (every cell is escaped where its column is drawn)
+
+
+def _openings(table: Table, total: tuple[str, str], keys: Sequence[str]) -> Iterator[str | Sequence[str]]:
+    """Yield the pieces of the rows' opening tags; a total row gets the class "sum"."""
+    label, word = total
+    tag, end = ('<tr id="n', '">') if keys else ("<tr", ">")
+    yield tag
+    if keys:
+        yield keys
+    if label:
+        other = '" class="sum">' if keys else ' class="sum">'
+        yield [other if value == word else end for value in table.column(label)]
+    else:
+        yield end
+
+
+def _interleave(pieces: Sequence[str | Sequence[str]], count: int) -> list[str]:
+    """Return the pieces of ``count`` rows in order; a piece is one text for all rows, or one per row.
+
+    The list is filled column by column, so that the caller joins the whole table once.
+    """
+    width = len(pieces)
+    interleaved = [""] * (width * count)
+    for position, piece in enumerate(pieces):
+        interleaved[position::width] = [piece] * count if isinstance(piece, str) else piece
+    return interleaved
+
+
+def places_of(field: Field) -> int | None:
+    """Return how many decimals a number column shows, or None for as many as were written."""
+    if field.type == "integer":
+        return 0
+    if field.step is not None:
+        return max(0, -int(field.step.as_tuple().exponent))
+    return None
+
+
+def format_column(field: Field, values: Sequence[Any], texts: Sequence[str] = ()) -> list[str]:
+    """Return the cells of a column as text for people, already escaped.
+
+    ``texts`` are the cells as written, where they are known: most numbers are printed as they are written.
+    """
+    if field.is_numeric:
+        # Years, articles and ordinals are integers that no one writes with thousands marks.
+        if field.type == "integer" and not field.unit:
+            return ["" if value is None else str(value) for value in values]
+        places = places_of(field)
+        if texts and (written := _format_from_texts(values, texts, places)) is not None:
+            return written
+        form = ",f" if places is None else f",.{places}f"
+        return ["" if value is None else format(value, form) for value in values]
+    is_enum = "enum" in field.constraints
+    if field.type == "string" and not is_enum:
+        cells = ["" if value is None else value for value in values]
+        # Few cells need escaping: one search of the whole column saves a call per cell.
+        return list(map(escape_html, cells)) if needs_escaping("\n".join(cells)) else cells
+    # Enum values and dates repeat, so each distinct value is formatted once.
+    formatted = {value: _escaped_cell(value, is_enum=is_enum) for value in set(values)}
+    return [formatted[value] for value in values]
+
+
+def _escaped_cell(value: Any, *, is_enum: bool) -> str:
+    if value is None:
+        return ""
+    return escape_html(translate_term(value) if is_enum else value)
+
+
+def _format_from_texts(values: Sequence[Any], texts: Sequence[str], places: int | None) -> list[str] | None:
+    """Return formatted numbers derived from their source texts; None if a text is not plain enough."""
+    distinct = list(set(texts))  # rates, quantities and empty cells repeat
+    if not are_plain_numbers(distinct, places):
+        return None
+    if sum(map(is_, values, repeat(None))) != texts.count(""):
+        return None
+    if places is None:
+        return list(texts)
+    end = 4 + places if places else 3
+    grouped = {text: f"{text[:-end]},{text[-end:]}" for text in distinct if len(text) > end}
+    return list(map(grouped.get, texts, texts) if grouped else texts)
+
+
+def are_plain_numbers(texts: Sequence[str], places: int | None) -> bool:
+    """Return whether all ``texts`` are numbers below a million with so many ``places``, or empty."""
+    return _plain_numbers_pattern(places).fullmatch("\n".join(texts)) is not None
+
+
+@cache
+def _plain_numbers_pattern(places: int | None) -> re.Pattern[str]:
+    """Return the pattern of lines that are each empty or a plain number."""
+    if places is None:
+        number = r"(?:[1-9][0-9]{0,2}|0)(?:\.[0-9]+)?"
+    else:
+        number = "(?:[1-9][0-9]{0,5}|0)" + (rf"\.[0-9]{{{places}}}" if places else "")
+    # Written out like this it is searched three times as fast as with an optional number.
+    return re.compile(rf"(?:{number}|)(?:\n{number}|\n)*")
+
+
+def format_cell(field: Field, value: Any) -> str:
+    """Return one cell as plain text for people, not escaped."""
+    if value is None:
+        return ""
+    if field.is_numeric and (field.type != "integer" or field.unit):
+        places = places_of(field)
+        return f"{value:,f}" if places is None else f"{value:,.{places}f}"
+    return translate_term(str(value)) if "enum" in field.constraints else str(value)
+
+
+def paragraphs(text: str) -> tuple[str, ...]:
+    """Return the paragraphs of a text, blank lines left out."""
+    return tuple(line.strip() for line in text.splitlines() if line.strip())

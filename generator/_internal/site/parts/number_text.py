@@ -1,0 +1,92 @@
+"""Words for numbers and days, as a villager says them in the language of the page."""
+
+from __future__ import annotations
+
+from datetime import date
+from decimal import ROUND_HALF_UP, Decimal
+
+from generator._internal.messages import N_, _, translate_term
+from generator._internal.messages.translate import cached_per_language
+from generator._internal.model.period import month_name
+
+_WAN = Decimal(10_000)
+_YI = Decimal(100_000_000)
+_KILO, _MEGA = 1000, 1_000_000
+YUAN = "元"
+
+
+def amount(value: Decimal | int, places: int = 2) -> str:
+    """Return a number with thousands marks: 12,345.60."""
+    return f"{value:,.{places}f}"
+
+
+def in_unit(figure: str, unit: str) -> str:
+    """Return a figure with its unit: 12,345.60 元."""
+    if unit == YUAN:
+        return _("{figure} 元").format(figure=figure)
+    return _("{figure} {unit}").format(figure=figure, unit=translate_term(unit))
+
+
+def join_sentences(first: str, second: str) -> str:
+    """Return two sentences, one after the other: Chinese leaves nothing between them, other languages do."""
+    return _("{first}{second}").format(first=first, second=second)
+
+
+def rounded_amount(value: Decimal, unit: str = YUAN) -> str:
+    """Return a number as one says it: 12.3 万元 from ten thousand up, else to the unit's own places.
+
+    Rounding is the same in every language: in a language without 万, 12.3 万元 is ¥123,000.
+    """
+    if abs(value) < _WAN:
+        return in_unit(plain_amount(value), unit)
+    tenths, scale = _tenth(value / _WAN), _WAN
+    message = N_("{number} 万元") if unit == YUAN else N_("{number} 万{unit}")
+    if abs(tenths) >= _WAN:
+        tenths, scale = _tenth(value / _YI), _YI
+        message = N_("{number} 亿元") if unit == YUAN else N_("{number} 亿{unit}")
+    if abs(tenths) >= _WAN:
+        tenths, scale = _tenth(value / _YI / _WAN), _YI * _WAN
+        message = N_("{number} 万亿元") if unit == YUAN else N_("{number} 万亿{unit}")
+    return _(message).format(number=f"{tenths:,}", unit=translate_term(unit), full=f"{tenths * scale:,.0f}")
+
+
+def _tenth(value: Decimal) -> Decimal:
+    return value.quantize(Decimal("0.1"), ROUND_HALF_UP)
+
+
+def plain_amount(value: Decimal) -> str:
+    """Return a number with thousands marks, and with decimals only where it has any: 88,200 but 304.50."""
+    whole = value.to_integral_value()
+    return f"{whole:,}" if value == whole else f"{value:,.2f}"
+
+
+def dialled_digits(phone: str) -> str:
+    """Return a phone number as it is dialled: digits and "+" only."""
+    return "".join(character for character in phone if character.isdigit() or character == "+")
+
+
+def size_text(size: int) -> str:
+    """Return a file size such as 12 KB or 3.4 MB; kilobytes are rounded up, so a small file is not 0."""
+    if size < _MEGA:
+        return _("{size} KB").format(size=-(-size // _KILO))
+    return _("{size} MB").format(size=(Decimal(size) / _MEGA).quantize(Decimal("0.1"), ROUND_HALF_UP))
+
+
+@cached_per_language(4_096)
+def day(value: date | None) -> str:
+    """Return a date with its year: 2026 年 3 月 5 日."""
+    if value is None:
+        return ""
+    return _("{year} 年 {month} 月 {day} 日").format(
+        year=value.year, month=value.month, day=value.day, month_name=month_name(value.month)
+    )
+
+
+@cached_per_language(4_096)
+def month_day(value: date | None) -> str:
+    """Return a date without its year: 3 月 5 日."""
+    if value is None:
+        return ""
+    return _("{month} 月 {day} 日").format(
+        month=value.month, day=value.day, month_name=month_name(value.month)
+    )

@@ -1,0 +1,57 @@
+"""Splits the lists of the portal and the audit site into pages when there are many villages."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from typing import Any, TypeVar
+
+from generator._internal.model.village import Township
+
+# A longer list is too long to scroll through on a phone.
+MAX_VILLAGES_ON_ONE_PAGE = 100
+_VILLAGES = ("village", "community")
+_COUNTY_DIGITS = 6
+
+T = TypeVar("T")
+
+
+def villages_of(summaries: Sequence[Mapping[str, Any]]) -> list[Mapping[str, Any]]:
+    """Return the summaries of villages and communities, without offices."""
+    return [summary for summary in summaries if summary["kind"] in _VILLAGES]
+
+
+def is_paged(summaries: Sequence[Mapping[str, Any]]) -> bool:
+    """Return whether there are too many villages for one page."""
+    return len(villages_of(summaries)) > MAX_VILLAGES_ON_ONE_PAGE
+
+
+def parts_of(entries: Iterable[tuple[T, int]], most: int) -> Iterator[list[T]]:
+    """Yield weighted entries in parts that weigh at most ``most``; a heavier entry gets its own part."""
+    part: list[T] = []
+    size = 0
+    for entry, weight in entries:
+        if part and size + weight > most:
+            yield part
+            part, size = [], 0
+        part.append(entry)
+        size += weight
+    if part:
+        yield part
+
+
+def part_url(base: str, number: int) -> str:
+    """Return the address of a part, counted from 1: the first one is at ``base`` itself."""
+    return base if number == 1 else f"{base}{number}/"
+
+
+def township_titles(townships: Sequence[Township]) -> dict[str, str]:
+    """Return the title of each township by folder; equal names get their county's code added."""
+    counts: dict[str, int] = {}
+    for township in townships:
+        counts[township.name] = counts.get(township.name, 0) + 1
+    return {
+        township.folder: f"{township.name}（{township.code[:_COUNTY_DIGITS]}）"
+        if counts[township.name] > 1
+        else township.name
+        for township in townships
+    }

@@ -1,0 +1,89 @@
+"""Shows the status of an obligation in a few words and a colour."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from datetime import date
+
+from generator._internal.checks.calendar.obligations import Obligation, ObligationStatus
+from generator._internal.diff.redaction import redact_text
+from generator._internal.messages import N_, _, ngettext
+from generator._internal.site.parts.number_text import day, month_day
+
+
+@dataclass(frozen=True, slots=True)
+class Badge:
+    """A state on a coloured ground; ``tone`` is ok, late, due, nil or held.
+
+    ``due`` is the day that a script may count to; the words do not change from one day to the next.
+    """
+
+    text: str
+    tone: str
+    due: date | None = None
+
+
+_TONES = {
+    ObligationStatus.ON_TIME: "ok",
+    ObligationStatus.LATE: "late",
+    ObligationStatus.POSTED: "ok",
+    ObligationStatus.UNPOSTED: "due",
+    ObligationStatus.NIL: "nil",
+    ObligationStatus.OVERDUE: "late",
+    ObligationStatus.DUE: "due",
+    ObligationStatus.SUGGESTED: "due",
+}
+_TITLES = {
+    ObligationStatus.ON_TIME: N_("按时公开"),
+    ObligationStatus.LATE: N_("迟公开"),
+    ObligationStatus.POSTED: N_("已公开"),
+    ObligationStatus.UNPOSTED: N_("未登记张贴"),
+    ObligationStatus.NIL: N_("本期无"),
+    ObligationStatus.OVERDUE: N_("逾期"),
+    ObligationStatus.DUE: N_("未到期"),
+    ObligationStatus.SUGGESTED: N_("还没公开"),
+}
+
+
+def state_titles() -> dict[str, str]:
+    """Return each state in a few words, by the value of the state."""
+    return {state.value: _(title) for state, title in _TITLES.items()}
+
+
+def chip_of(obligation: Obligation) -> Badge:
+    """Return the badge of an obligation; a status that may change tomorrow carries its date."""
+    if obligation.resource is not None and obligation.resource.is_held_back:
+        return Badge(_("待更正"), "held")
+    if obligation.display is not None and obligation.display.is_running and not obligation.days_late:
+        end = obligation.display.end
+        return Badge(_("公示至 {day}").format(day=month_day(end)), "ok", end)
+    if obligation.display is not None and obligation.display.is_short:
+        return Badge(
+            ngettext("公示不足 {days} 天", obligation.display.least).format(days=obligation.display.least),
+            "late",
+        )
+    due = obligation.due.day if obligation.due is not None else None
+    if obligation.state is ObligationStatus.DUE:
+        text = _("还没公开")  # the day may be past when the page is read
+    elif obligation.state is ObligationStatus.LATE:
+        text = ngettext("迟 {days} 天公开", obligation.days_late).format(days=obligation.days_late)
+    else:
+        text = _(_TITLES[obligation.state])
+    is_counted = obligation.state in (ObligationStatus.OVERDUE, ObligationStatus.DUE)
+    return Badge(text, _TONES[obligation.state], due if is_counted else None)
+
+
+def note_of(obligation: Obligation, times: int = 0) -> str:
+    """Return when an obligation was met or is due, and how many ``times`` its record was corrected."""
+    if obligation.is_open and obligation.due is not None:
+        if obligation.due.is_binding:
+            return _("应在 {day}前公开").format(day=day(obligation.due.day))
+        return _("建议在 {day}前公开").format(day=day(obligation.due.day))
+    if obligation.state is ObligationStatus.NIL:
+        reason = redact_text(obligation.publication.note) if obligation.publication is not None else ""
+        nothing = _("村里登记：本期没有这一项")
+        return _("{nothing}，{why}").format(nothing=nothing, why=reason) if reason else nothing
+    posted = _("已在网上公开，没有张贴登记")
+    if obligation.publication is not None and obligation.publication.posted_from is not None:
+        posted = _("{day}张贴").format(day=day(obligation.publication.posted_from))
+    return posted + (ngettext(" · 更正 {count} 次", times).format(count=times) if times else "")

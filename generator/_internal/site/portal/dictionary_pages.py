@@ -1,0 +1,221 @@
+"""The data dictionary, which explains each item and each column to readers of the tables."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from typing import Any
+
+from generator._internal.checks.elections import election_articles, recalls
+from generator._internal.checks.elections.quorum import BODIES, MODES, Body, Mode
+from generator._internal.checks.registry import CHECK_TITLES
+from generator._internal.config.catalogue.describe_field import kind_of, rules_of
+from generator._internal.config.catalogue.statutes import Statutes
+from generator._internal.config.county_config import CountyConfig
+from generator._internal.messages import N_, _, translate_term
+from generator._internal.model.item import CADENCES, DisclosureItem, TableSchema
+from generator._internal.model.site import File, Page
+from generator._internal.site.downloads.data_package import item_descriptor
+from generator._internal.site.portal.guide_page import guide_url
+from generator._internal.site.portal.required_disclosures_page import codes_door
+from generator._internal.site.renderer import Renderer
+
+DICTIONARY = "dictionary/"
+KIND_TITLES = {"village": N_("村"), "community": N_("社区"), "township": N_("乡镇"), "county": N_("县")}
+CADENCE_TITLES = dict(
+    zip(
+        CADENCES,
+        (N_("每月"), N_("每季度"), N_("每半年"), N_("每年"), N_("事项发生后"), N_("长期公开")),
+        strict=True,
+    )
+)
+_DURING = {"full": N_("公示期内显示全名"), "mask": N_("公示期内只显示姓氏")}
+_AFTER = {"totals": N_("期满只留户数和合计，名单删除"), "mask": N_("期满只显示姓氏")}
+_STYLES = {
+    "surname": N_("只显示姓氏（张**）"),
+    "hidden": N_("不显示（**）"),
+    "alias": N_("用编号代替姓名"),
+    "public": N_("公开履职的姓名，照写"),
+}
+# Keys of a rule whose values are not columns of the item.
+_NOT_COLUMNS = (
+    "at_least",
+    "more_than",
+    "basis",
+    "threshold",
+    "times",
+    "words",
+    "schemes",
+)
+# Further such keys, in a rule that names another item.
+_OF_THE_OTHER = ("item", "to", "other", "total")
+
+
+def dictionary_pages(config: CountyConfig, renderer: Renderer) -> Iterator[Page]:
+    """Yield the front of the dictionary, and a page for each item and for the register."""
+    items = config.catalogue.latest()
+    yield _front(config, items, renderer)
+    yield from (_item(config, item, renderer) for item in (*items, config.catalogue.register))
+
+
+def dictionary_files(config: CountyConfig) -> Iterator[File]:
+    """Yield the schema of each item, and of the register, as a JSON descriptor."""
+    for item in (*config.catalogue.latest(), config.catalogue.register):
+        descriptor = json.dumps(item_descriptor(item), ensure_ascii=False, indent=1)
+        yield File(f"{DICTIONARY}{item.name}.json", f"{descriptor}\n".encode())
+
+
+def _front(config: CountyConfig, items: Sequence[DisclosureItem], renderer: Renderer) -> Page:
+    groups = config.item_groups((*items, config.catalogue.register))
+    content = renderer.content(
+        "dictionary.html.j2", DICTIONARY, categories=groups, door=codes_door(config.codes)
+    )
+    return Page(DICTIONARY, _("数据字典"), _("公开项目和各列的说明"), content, section=DICTIONARY)
+
+
+def _item(config: CountyConfig, item: DisclosureItem, renderer: Renderer) -> Page:
+    url = f"{DICTIONARY}{item.name}/"
+    keys = dict.fromkeys(key for keys in item.basis.values() for key in keys)
+    articles = [config.law.articles[key] for key in keys]
+    tables = [(_("各列") if not item.is_document else _("开头"), list(_rows(item.schema)))]
+    tables += [(translate_term(part.title or name), list(_rows(part))) for name, part in item.parts.items()]
+    view = {
+        "name": item.name,
+        "title": translate_term(item.title),
+        "question": translate_term(item.question),
+        "description": translate_term(item.description),
+        "facts": [
+            (_("多久公开一次"), _(CADENCE_TITLES[item.cadence])),
+            (_("谁公开"), _("、").join(_(KIND_TITLES[kind]) for kind in item.applies_to)),
+            (
+                _("对应的制度"),
+                _("、").join(translate_term(i.title) for i in config.institutions if item.name in i.items)
+                or _("无"),
+            ),
+            *_disclosures(config, item),
+            *privacy_lines(item),
+        ],
+        "tables": tables,
+        "checks": list(check_descriptions(item, config.law)),
+        "guide": "" if item is config.catalogue.register else guide_url(item),
+        "basis": [
+            (
+                _("{article}（{act}）").format(article=a.named, act=translate_term(a.act)),
+                translate_term(a.summary),
+            )
+            for a in articles
+        ],
+    }
+    content = renderer.content("dictionary_item.html.j2", url, view=view)
+    return Page(url, translate_term(item.title), translate_term(item.question), content, section=DICTIONARY)
+
+
+def _disclosures(config: CountyConfig, item: DisclosureItem) -> Iterator[tuple[str, str]]:
+    """Yield the required disclosures of collective finance that an item covers, if any."""
+    disclosures = config.codes.disclosed_by(item.name)
+    if disclosures:
+        yield (
+            _("对应的财务公开内容"),
+            _("、").join(translate_term(disclosure.title) for disclosure in disclosures),
+        )
+
+
+def _rows(schema: TableSchema) -> Iterator[dict[str, str]]:
+    for field in schema.fields:
+        yield {
+            "name": translate_term(field.name),
+            "kind": kind_of(field),
+            "rules": _("；").join(rules_of(field, schema)),
+            "example": field.example,
+            "aliases": _("、").join(field.aliases),
+        }
+
+
+def privacy_lines(item: DisclosureItem) -> Iterator[tuple[str, str]]:
+    """Yield name and value of each fact about ``item`` and persons."""
+    if not item.is_private:
+        yield _("是否列受益人"), _("不列")
+    else:
+        yield _("是否列受益人"), _("列姓名，放在不公开的目录里")
+        yield (
+            _("姓名怎样显示"),
+            _("{during}；{after}").format(
+                during=_(_DURING[item.names_during]), after=_(_AFTER[item.names_after])
+            ),
+        )
+    styles = [
+        f"{translate_term(field.name)}{_('：')}{_(_STYLES[field.privacy])}"
+        for field in item.all_fields
+        if field.privacy
+    ]
+    if styles:
+        yield _("遮盖"), _("；").join(styles)
+    forbidden = _("身份证号、账号、电话、住址") + (_("、出生年月、病情和原因") if item.is_private else "")
+    yield _("不许有的列"), forbidden
+
+
+def check_descriptions(item: DisclosureItem, book: Statutes) -> Iterator[str]:
+    """Yield each check of ``item`` once: what it asks, of which columns, by which articles."""
+    for name, options in item.laws.items():
+        title = _(CHECK_TITLES[name])
+        rules = options.get("rules")
+        if not isinstance(rules, list):
+            sources = dict.fromkeys(book.articles[key].citation for key in cited_by(item, name))
+            basis = _("、").join(sources)
+            yield _("{title}（{basis}）").format(title=title, basis=basis) if basis else title
+            continue
+        details = dict.fromkeys(filter(None, (_detail(rule, book) for rule in rules)))
+        yield _("{title}：{details}").format(title=title, details=_("；").join(details)) if details else title
+
+
+def _detail(rule: Mapping[str, Any], book: Statutes) -> str:
+    columns: dict[str, None] = {}
+    for key, value in rule.items():
+        if (
+            isinstance(value, dict)
+            or key in _NOT_COLUMNS
+            or key.startswith("other_")
+            or ("item" in rule and key in _OF_THE_OTHER)
+        ):
+            continue
+        columns.update(dict.fromkeys(value if isinstance(value, list) else [value]))
+    keys = dict.fromkeys(key for keys in rule.get("articles", {}).values() for key in keys)
+    sources = [book.articles[key].citation for key in keys] or [rule.get("basis", "")]
+    shown = _("、").join(map(translate_term, columns))
+    basis = _("、").join(dict.fromkeys(translate_term(source) for source in sources if source))
+    return _("{columns}（{basis}）").format(columns=shown, basis=basis) if basis else shown
+
+
+def cited_by(item: DisclosureItem, law: str) -> tuple[str, ...]:
+    """Return the keys of the articles built into the check ``law`` for ``item``; most checks have none."""
+    options = item.laws[law]
+    found: list[str] = []
+    if law == "majority" and "rounds" in options:
+        modes = [mode for kind in item.applies_to for mode in MODES.get(kind, {}).values()]
+        found += [key for mode in modes for key in _keys_of_mode(mode)]
+    if law == "majority" and "votes" in options:
+        part = item.parts[options["votes"]]
+        words = part.field_named(part.name_of("body") or "").constraints["enum"]
+        found += [key for word in words for key in _keys_of_body(BODIES[word])]
+    if law == "contest":
+        found += _of_kinds(election_articles.ARTICLES.values(), item)
+    if law == "recall":
+        found += [
+            key
+            for kind in item.applies_to
+            for keys in recalls.ARTICLES.get(kind, {}).values()
+            for key in keys
+        ]
+    return tuple(dict.fromkeys(found))
+
+
+def _keys_of_mode(mode: Mode) -> tuple[str, ...]:
+    return (*mode.turnout, *mode.elected, *mode.again)
+
+
+def _keys_of_body(body: Body) -> tuple[str, ...]:
+    return (*body.attend, *body.households, *body.agree, *body.notice, *body.size)
+
+
+def _of_kinds(questions: Iterable[election_articles.ByKind], item: DisclosureItem) -> list[str]:
+    return [key for question in questions for kind in item.applies_to for key in question.get(kind, ())]

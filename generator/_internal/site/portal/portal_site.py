@@ -1,0 +1,389 @@
+"""The portal: townships and villages, the county's own disclosures, the data dictionary."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+from functools import partial
+from heapq import nlargest
+from itertools import chain, groupby
+from types import MappingProxyType
+from typing import Any
+
+from generator._internal.config.county_config import CountyConfig
+from generator._internal.config.settings import Settings
+from generator._internal.messages import _, translate_term
+from generator._internal.messages.languages import SOURCE, Language
+from generator._internal.messages.translate import spoken_language
+from generator._internal.model.site import File, NavEntry, Page, Site
+from generator._internal.model.village import Township
+from generator._internal.site.cached_parts import (
+    CachedPart,
+    LazyPage,
+    Remember,
+    Summary,
+    by_township,
+    made_of,
+    without_cache,
+)
+from generator._internal.site.feeds.atom_feeds import (
+    NEWEST_OF_COUNTY,
+    Posted,
+    county_feed,
+    feed_url,
+    newest_posted,
+)
+from generator._internal.site.feeds.correction_feeds import (
+    CORRECTIONS,
+    county_correction_feed,
+    newest_corrections,
+)
+from generator._internal.site.household_comparison import households_digest
+from generator._internal.site.households_page import HOUSEHOLDS, households_page
+from generator._internal.site.localised_sites import ONCE, build_per_language, placed_page
+from generator._internal.site.page_views import ListLink, MenuEntry
+from generator._internal.site.parts.pagination import is_paged, township_titles, villages_of
+from generator._internal.site.parts.pinyin import letter_of, order_of, typed
+from generator._internal.site.parts.qr_code import qr_svg
+from generator._internal.site.portal.desk_tutorial_page import how_page, how_pictures
+from generator._internal.site.portal.dictionary_pages import (
+    DICTIONARY,
+    KIND_TITLES,
+    dictionary_files,
+    dictionary_pages,
+)
+from generator._internal.site.portal.downloads_page import DOWNLOADS, NO_DOWNLOADS, Downloads, downloads_page
+from generator._internal.site.portal.guide_page import guide_page
+from generator._internal.site.portal.required_disclosures_page import codes_door, codes_page
+from generator._internal.site.renderer import Renderer
+from generator._internal.site.search.county_search import TitlesOf, county_search_page, search_parts
+from generator._internal.site.search.village_names import names_fingerprint, names_pages, names_parts
+from generator._internal.site.search.village_search import search_entry, search_url
+
+ABOUT_CODE = "about-qr/"
+OFFLINE = "offline/"
+
+
+def village_lines(summaries: Sequence[Summary]) -> dict[str, list[ListLink]]:
+    """Return the villages of each township, by its folder, as lines of a list."""
+    lines: dict[str, list[ListLink]] = {}
+    for s in villages_of(summaries):
+        line = ListLink(s["name"], _("已撤销") if s["closed"] else "", None, f"{s['slug']}/")
+        lines.setdefault(s["township"], []).append(line)
+    return lines
+
+
+def portal_site(
+    config: CountyConfig,
+    townships: Sequence[Township],
+    summaries: Sequence[Summary],
+    renderer: Renderer,
+    titles: Mapping[str, Mapping[str, Any]] = MappingProxyType({}),
+    downloads: Downloads = NO_DOWNLOADS,
+    readings: Mapping[str, Page] = MappingProxyType({}),
+) -> Site:
+    """Return the portal, all of it, in one language; ``titles`` are the villages' own lists, by address."""
+    site, parts = portal_plan(config, townships, summaries, renderer, titles.get, downloads, readings)
+    outputs = [output for part in parts for output in part.make()]
+    pages = tuple(output[1]() for output in outputs if not isinstance(output, File))
+    return replace(site, pages=pages, files=tuple(output for output in outputs if isinstance(output, File)))
+
+
+def portal_plan(
+    config: CountyConfig,
+    townships: Sequence[Township],
+    summaries: Sequence[Summary],
+    renderer: Renderer,
+    titles: TitlesOf,
+    downloads: Downloads,
+    readings: Mapping[str, Page],
+    remember: Remember = without_cache,
+    main: TitlesOf | None = None,
+) -> tuple[Site, tuple[CachedPart, ...]]:
+    """Return the portal without pages, with empty feeds, and the parts that make all of it.
+
+    ``summaries`` cover all villages and offices, in order of folder. ``titles`` returns a village's list of
+    titles (``titles_file``). ``main`` is given outside the main language and returns the main language's
+    list; the plan then has only the files with translated text. ``downloads`` are the county-wide files, if
+    any. ``readings`` hold the villagers' chapter of the manual by language, and are looked up only when a
+    page needs them.
+    """
+    nav = _nav(townships, summaries)
+    grouped = by_township(villages_of(summaries))
+    compared = [
+        remember(f"households {folder}", villages, households_digest) for folder, villages in grouped.items()
+    ]
+    is_compared = any(compared)
+    entries = partial(_home_entries, config, summaries, readings, downloads, is_compared=is_compared)
+    parts = [
+        CachedPart("pages", nav, partial(_static_pages, config, renderer, readings)),
+        CachedPart(
+            "names",
+            (nav, names_fingerprint(summaries), townships, is_compared, bool(downloads.files)),
+            partial(_name_pages, config, townships, summaries, renderer, entries),
+        ),
+        *search_parts(townships, summaries, titles, main, remember),
+    ]
+    if is_compared:
+        parts.append(CachedPart(HOUSEHOLDS, (nav, compared), partial(_households, summaries, renderer)))
+    if downloads.files:
+        parts.append(CachedPart(DOWNLOADS, (nav, downloads), partial(_downloads, downloads, renderer)))
+    site = Site(translate_term(config.settings.title), "", nav, ())
+    if main is not None:
+        return site, tuple(parts)
+    feeds = _feed_parts(config, by_township(summaries), titles, remember)
+    parts += [CachedPart("files", "", partial(_static_files, config)), *feeds]
+    return replace(site, files=tuple(File(feed.name, b"") for feed in feeds)), tuple(parts)
+
+
+def portal_plans(
+    config: CountyConfig,
+    townships: Sequence[Township],
+    summaries: Sequence[Summary],
+    renderer: Renderer,
+    titles: Callable[[str], TitlesOf],
+    downloads: Downloads,
+    readings: Mapping[str, Page],
+    remember: Remember,
+) -> tuple[tuple[Language | None, Site, tuple[CachedPart, ...]], ...]:
+    """Return the portal's plan in each language of the county, the main one with the files first.
+
+    ``titles`` takes a language's address prefix and returns the lookup of titles in that language.
+    """
+    parts: list[tuple[CachedPart, ...]] = []
+
+    def plan(prefix: str) -> Site:
+        def remembered(name: str, villages: Sequence[Summary], make: Callable[..., Any]) -> Any:
+            return remember(f"{prefix}{name}", villages, make)
+
+        main = titles("") if prefix else None
+        localised = renderer.below(prefix) if prefix else renderer
+        site, planned = portal_plan(
+            config, townships, summaries, localised, titles(prefix), downloads, readings, remembered, main
+        )
+        parts.append(tuple(_prefixed_part(part, prefix) for part in planned) if prefix else planned)
+        return site
+
+    sites = build_per_language(config.languages, plan)
+    return tuple(
+        (language, site, site_parts) for (language, site), site_parts in zip(sites, parts, strict=True)
+    )
+
+
+def _prefixed_part(part: CachedPart, prefix: str) -> CachedPart:
+    """Return ``part`` with a language's ``prefix`` before its name and all its paths."""
+
+    def make() -> Iterator[LazyPage | File]:
+        for output in part.make():
+            if isinstance(output, File):
+                yield replace(output, path=f"{prefix}{output.path}")
+            elif output[0] not in ONCE:
+                yield f"{prefix}{output[0]}", partial(_prefixed_page, output[1], prefix)
+
+    return replace(part, name=f"{prefix}{part.name}", make=make)
+
+
+def _prefixed_page(make: Callable[[], Page], prefix: str) -> Page:
+    return placed_page(make(), "", prefix)
+
+
+def _reading_page(readings: Mapping[str, Page]) -> Page | None:
+    """Return the villagers' chapter in the current language, or else in the source language."""
+    language = spoken_language()
+    return readings.get(language.code if language is not None else SOURCE) or readings.get(SOURCE)
+
+
+def _static_pages(
+    config: CountyConfig, renderer: Renderer, readings: Mapping[str, Page]
+) -> Iterator[LazyPage]:
+    """Yield the pages that depend on no village."""
+    reading = _reading_page(readings)
+    pages = [
+        *([reading] if reading is not None else []),
+        *dictionary_pages(config, renderer),
+        *(guide_page(config, item, renderer, DICTIONARY, KIND_TITLES) for item in config.catalogue.latest()),
+        *([codes_page(config, renderer, DICTIONARY)] if codes_door(config.codes) else []),
+        how_page(renderer, DICTIONARY),
+        offline_page(renderer),
+        about_code_page(config.settings, renderer),
+        Page("404.html", _("没有这一页"), "", renderer.content("lost.html.j2", "")),
+    ]
+    return made_of(pages)
+
+
+def _name_pages(
+    config: CountyConfig,
+    townships: Sequence[Township],
+    summaries: Sequence[Summary],
+    renderer: Renderer,
+    entries: Callable[[], Sequence[MenuEntry]],
+) -> Iterator[LazyPage]:
+    """Yield the pages that list villages by name."""
+    names = names_parts(townships, summaries) if is_paged(summaries) else ()
+    pages = [
+        _home(config, townships, summaries, renderer, entries()),
+        county_search_page(config, townships, summaries, renderer, names),
+        *names_pages(names, renderer),
+    ]
+    return made_of(pages)
+
+
+def _households(summaries: Sequence[Summary], renderer: Renderer) -> Iterator[LazyPage]:
+    return made_of([households_page(villages_of(summaries), renderer)])
+
+
+def _downloads(downloads: Downloads, renderer: Renderer) -> Iterator[LazyPage]:
+    return made_of([downloads_page(downloads, renderer)])
+
+
+def _static_files(config: CountyConfig) -> tuple[File, ...]:
+    return (*dictionary_files(config), *how_pictures())
+
+
+def _feed_parts(
+    config: CountyConfig, grouped: Mapping[str, Sequence[Summary]], titles: TitlesOf, remember: Remember
+) -> tuple[CachedPart, CachedPart]:
+    def posted_of(villages: Sequence[Summary]) -> list[Posted]:
+        entries = ((s["slug"], listing) for s in villages if (listing := titles(s["slug"])) is not None)
+        return newest_posted(entries)
+
+    def newest(what: str, make: Callable[[Sequence[Summary]], Any]) -> list[Any]:
+        entries = (remember(f"{what} {folder}", villages, make) for folder, villages in grouped.items())
+        return nlargest(NEWEST_OF_COUNTY, chain.from_iterable(entries))
+
+    posted = newest("posted", posted_of)
+    corrected = newest("corrected", partial(newest_corrections, config))
+    return (
+        CachedPart(feed_url(""), posted, lambda: (county_feed(config, posted),)),
+        CachedPart(feed_url(CORRECTIONS), corrected, lambda: (county_correction_feed(config, corrected),)),
+    )
+
+
+def _nav(townships: Sequence[Township], summaries: Sequence[Summary]) -> tuple[NavEntry, ...]:
+    entries = [NavEntry(_("首页"), "")]
+    if not is_paged(summaries):
+        entries += [NavEntry(township.name, f"{township.folder}/") for township in townships]
+    if any(summary["kind"] == "county" for summary in summaries):
+        entries.append(NavEntry(_("县里公开的"), "county/"))
+    entries.append(NavEntry(_("数据字典"), DICTIONARY))
+    entries.append(search_entry(""))
+    return tuple(entries)
+
+
+def _home_entries(
+    config: CountyConfig,
+    summaries: Sequence[Summary],
+    readings: Mapping[str, Page],
+    downloads: Downloads,
+    *,
+    is_compared: bool,
+) -> list[MenuEntry]:
+    """Return the home page's links other than those to villages."""
+    entries = [
+        MenuEntry(_("搜索"), _("找村名，找各村公开的标题"), search_url("")),
+        MenuEntry(_("数据字典"), _("每张表每一列是什么意思"), DICTIONARY),
+    ]
+    if (reading := _reading_page(readings)) is not None:
+        entries.insert(1, MenuEntry(_("怎样看"), _("看懂账、颜色、提问、大字和朗读"), reading.url))
+    if is_compared:
+        entries.append(MenuEntry(_("每户多少钱"), _("和户数相近的村比，不排名次"), HOUSEHOLDS))
+    if downloads.files:
+        entries.append(MenuEntry(_("下载数据"), _("全县各村公开的数据，供统计和分析"), DOWNLOADS))
+    if any(summary["kind"] == "county" for summary in summaries):
+        entries.insert(
+            0, MenuEntry(translate_term(config.settings.county_name), _("补贴标准、通知"), "county/")
+        )
+    return entries
+
+
+def _home(
+    config: CountyConfig,
+    townships: Sequence[Township],
+    summaries: Sequence[Summary],
+    renderer: Renderer,
+    entries: Sequence[MenuEntry],
+) -> Page:
+    settings = config.settings
+    common = {
+        "title": translate_term(settings.title),
+        "count": len(villages_of(summaries)),
+        "doors": entries,
+        "contacts": [(translate_term(c.title), c.phone, translate_term(c.hours)) for c in settings.contacts],
+    }
+    lines = village_lines(summaries)
+    if is_paged(summaries):
+        letters = township_doors(townships, summaries, lines)
+        content = renderer.content("portal_townships.html.j2", "", letters=letters, **common)
+    else:
+        content = renderer.content(
+            "portal.html.j2",
+            "",
+            townships=[(t.name, f"{t.folder}/", lines.get(t.folder, [])) for t in townships],
+            typed={line.title: typed(line.title) for links in lines.values() for line in links},
+            **common,
+        )
+    return Page("", translate_term(settings.title), translate_term(settings.title), content, section="")
+
+
+def about_code_page(settings: Settings, renderer: Renderer) -> Page:
+    """Return the page; without an address on the web it shows no code."""
+    site = f"{settings.site_url.rstrip('/')}/" if settings.site_url else ""
+    content = renderer.content(
+        "about_code.html.j2",
+        ABOUT_CODE,
+        site=site,
+        code=qr_svg(site, _("本站网址的二维码")) if site else "",
+        contacts=[(translate_term(c.title), c.phone, translate_term(c.hours)) for c in settings.contacts],
+    )
+    title = _("二维码是什么，怎样看真假")
+    return Page(ABOUT_CODE, title, _("墙上的二维码通到哪里，怎样核对纸上和网上是不是一样"), content)
+
+
+def offline_page(renderer: Renderer) -> Page:
+    """Return the page that stands in for one that is not on the phone."""
+    content = renderer.content("offline.html.j2", OFFLINE)
+    return Page(OFFLINE, _("没有网络时怎么看"), _("打开过的页，没有网络也能看"), content, section="")
+
+
+@dataclass(frozen=True, slots=True)
+class TownshipLink:
+    """One township: how many villages it has and what is typed for its name.
+
+    ``villages`` are listed here only where the township has no page that lists them.
+    """
+
+    title: str
+    url: str
+    count: int
+    typed: str
+    villages: Sequence[ListLink] = ()
+
+
+def township_doors(
+    townships: Sequence[Township],
+    summaries: Sequence[Mapping[str, Any]],
+    lines_of: Mapping[str, Sequence[ListLink]],
+) -> tuple[tuple[str, tuple[TownshipLink, ...]], ...]:
+    """Return the townships below the letters that their names begin with.
+
+    ``lines_of`` are the villages of each township, by folder, as lines of a list.
+    """
+    slugs = {summary["slug"] for summary in summaries}
+    counts = Counter(summary["township"] for summary in villages_of(summaries))
+    titles = township_titles(townships)
+    links = []
+    for township in sorted(townships, key=lambda entry: order_of(entry.name)):
+        has_page = township.folder in slugs
+        links.append(
+            TownshipLink(
+                titles[township.folder],
+                f"{township.folder}/",
+                counts[township.folder],
+                typed(township.name),
+                () if has_page else lines_of.get(township.folder, ()),
+            )
+        )
+    return tuple(
+        (letter, tuple(group)) for letter, group in groupby(links, key=lambda link: letter_of(link.title))
+    )

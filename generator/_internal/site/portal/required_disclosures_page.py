@@ -1,0 +1,72 @@
+"""The page that maps the required disclosures of collective finance to items, and lists the accounts."""
+
+from __future__ import annotations
+
+from generator._internal.config.catalogue.code_lists import CodeLists
+from generator._internal.config.county_config import CountyConfig
+from generator._internal.messages import _, translate_term
+from generator._internal.model.site import Page
+from generator._internal.site.page_views import MenuEntry
+from generator._internal.site.renderer import Renderer
+
+# No item can have this address: names of items have no hyphen.
+CODES = "dictionary/finance-codes/"
+
+
+def codes_door(codes: CodeLists) -> MenuEntry | None:
+    """Return the link to the page, or None if the page would be empty."""
+    if not codes.disclosures and not codes.accounts:
+        return None
+    return MenuEntry(_title(codes), _("每一项在哪里公开，科目现在叫什么、以前叫什么"), CODES)
+
+
+def _title(codes: CodeLists) -> str:
+    count = sum(1 for disclosure in codes.disclosures if disclosure.number)
+    return _("财务公开 {count} 项和会计科目").format(count=count)
+
+
+def codes_page(config: CountyConfig, renderer: Renderer, section: str) -> Page:
+    """Return the page, to be marked in the menu as part of ``section``."""
+    codes = config.codes
+    versions = config.catalogue.versions
+    titles = {name: item_versions[-1].title for name, item_versions in versions.items()}
+    titles[config.catalogue.register.name] = config.catalogue.register.title
+    title = _title(codes)
+    view = {
+        "title": title,
+        "disclosure_source": translate_term(codes.disclosure_source),
+        "disclosures": [
+            (
+                _("{number}、{title}").format(number=group, title=translate_term(group_title)),
+                [
+                    {
+                        "number": str(disclosure.number or ""),
+                        "title": translate_term(disclosure.title),
+                        "items": [
+                            (translate_term(titles[item]), f"dictionary/{item}/") for item in disclosure.items
+                        ],
+                        "categories": _("、").join(map(translate_term, disclosure.categories)),
+                    }
+                    for disclosure in codes.disclosures
+                    if disclosure.group == group
+                ],
+            )
+            for group, group_title in codes.disclosure_groups.items()
+        ],
+        "account_source": translate_term(codes.account_source),
+        "account_count": len(codes.accounts),
+        "accounts": [
+            (translate_term(group_title), [account for account in codes.accounts if account.group == group])
+            for group, group_title in codes.account_groups.items()
+        ],
+        "retired": [
+            (
+                translate_term(old.name),
+                _("、").join(map(translate_term, old.successors)),
+                translate_term(old.note),
+            )
+            for old in codes.retired
+        ],
+    }
+    content = renderer.content("codes.html.j2", CODES, view=view)
+    return Page(CODES, title, _("财务公开的每一项在哪里"), content, section=section)

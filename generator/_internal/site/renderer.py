@@ -1,0 +1,144 @@
+"""Renders views into page content through Jinja templates."""
+
+from __future__ import annotations
+
+import copy
+from collections.abc import Callable
+from pathlib import Path
+from typing import Any
+
+import jinja2
+from markupsafe import Markup
+
+from generator._internal.messages import _, ngettext, translate_term
+from generator._internal.messages.translate import spoken_language
+from generator._internal.model.item import DisclosureItem
+from generator._internal.model.spoken_references import spoken_row
+from generator._internal.site.parts.number_text import day, dialled_digits
+from generator._internal.site.templating.escaping import no_break, small_suffix
+from generator._internal.site.templating.template_compiler import (
+    LocalisedBytecodeCache,
+    TranslatingCodeGenerator,
+)
+from generator._internal.site.templating.template_sandbox import cache_for, environment_kind, template_error
+
+TEMPLATES = Path(__file__).parent / "templates"
+_MACROS = {"parts": "_parts.html.j2", "corrections": "_corrections.html.j2"}
+
+
+class Renderer:
+    """Turns views into HTML; made once per process. Every template knows ``parts`` and ``corrections``.
+
+    ``theme`` may hold ``items/<item>.html.j2`` of the county's own; ``cache`` is a folder for compiled
+    templates.
+    """
+
+    def __init__(self, theme: Path, cache: Path | None = None) -> None:
+        loader = jinja2.ChoiceLoader([jinja2.FileSystemLoader(theme), jinja2.FileSystemLoader(TEMPLATES)])
+        kind = environment_kind(theme)
+        if cache is not None:
+            cache = cache_for(cache, kind)
+        self._environment = kind(
+            loader=loader,
+            bytecode_cache=LocalisedBytecodeCache(cache),
+            autoescape=True,
+            undefined=jinja2.StrictUndefined,
+            trim_blocks=True,
+            lstrip_blocks=True,
+            auto_reload=False,
+            extensions=["jinja2.ext.i18n"],
+        )
+        self._environment.code_generator_class = TranslatingCodeGenerator
+        self._environment.install_gettext_callables(  # type: ignore[attr-defined]
+            _, lambda one, _many, n: ngettext(one, n), newstyle=True
+        )
+        self._environment.filters["day"] = day
+        self._environment.filters["said"] = translate_term
+        self._environment.filters["anchor"] = tel_link
+        self._environment.filters["spoken"] = spoken_row
+        self._environment.filters["whole"] = no_break
+        self._environment.filters["aside"] = small_suffix
+        self._theme = theme
+        self._prefix = ""
+        self._environments: dict[str, jinja2.Environment] = {}
+        self._templates: dict[tuple[str, str], jinja2.Template] = {}
+        self._item_templates = frozenset(
+            path.relative_to(theme).as_posix() for path in sorted((theme / "items").glob("*.html.j2"))
+        )
+
+    def below(self, prefix: str) -> Renderer:
+        """Return a renderer for another language, whose pages lie below ``prefix`` ("en/")."""
+        other = copy.copy(self)
+        other._prefix = prefix
+        return other
+
+    def content(self, template: str, url: str, **context: Any) -> str:
+        """Return ``template`` filled for the page at ``url``; ``link`` in it makes addresses relative.
+
+        ``data`` is the relative path to the page's folder in the main language, which holds the files; in the
+        main language itself it is "".
+        """
+        data = relative_link_function(url, self._prefix)(f"{url}.").removesuffix(".") if self._prefix else ""
+        try:
+            return self._template(template).render(
+                link=relative_link_function(url, self._prefix), data=data, **context
+            )
+        except Exception as error:
+            setup_error = template_error(error, template, self._theme)
+            if setup_error is None:
+                raise
+            raise setup_error from error
+
+    def _template(self, name: str) -> jinja2.Template:
+        """Return a template compiled for the current language."""
+        language = spoken_language()
+        code = language.code if language is not None else ""
+        template = self._templates.get((code, name))
+        if template is None:
+            template = self._templates[code, name] = self._environment_in(code).get_template(name)
+            # Jinja copies the globals for every page, and a dict copies much faster than a ChainMap.
+            template.globals = dict(template.globals)
+        return template
+
+    def _environment_in(self, code: str) -> jinja2.Environment:
+        """Return the environment of the current language, whose tag is ``code``."""
+        if code not in self._environments:
+            environment = self._environment.overlay()
+            environment.globals = dict(self._environment.globals)
+            # The macros are globals: an import in a template would be resolved again for each page.
+            for name, template in _MACROS.items():
+                environment.globals[name] = environment.get_template(template).module
+            self._environments[code] = environment
+        return self._environments[code]
+
+    def template_for(self, item: DisclosureItem) -> str:
+        """Return the county's own template for the item, or its layout's."""
+        name = f"items/{item.name}.html.j2"
+        return name if name in self._item_templates else f"layouts/{item.layout}.html.j2"
+
+
+def relative_link_function(url: str, prefix: str = "") -> Callable[[str], str]:
+    """Return a function from addresses below the output folder to links relative to ``url``.
+
+    ``url`` and the targets are written without a language's ``prefix``. Links to pages stay in the language;
+    other files exist once for all languages.
+    """
+    base = "../" * url.count("/")
+    above = base + "../" * prefix.count("/")
+
+    def link(target: str) -> str:
+        if prefix and not _is_page(target):
+            return f"{above}{target}"
+        return f"{base}{target}" or "./"
+
+    return link
+
+
+def _is_page(target: str) -> bool:
+    path = target.partition("#")[0]
+    return not path or path.endswith("/")
+
+
+def tel_link(phone: str) -> Markup:
+    """Return a phone number as the target of a call: digits only."""
+    return Markup(f"tel:{dialled_digits(phone)}")  # noqa: S704 (nothing but digits)

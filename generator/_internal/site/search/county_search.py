@@ -1,0 +1,166 @@
+"""The portal's search: villages by name and pinyin, and their page titles by township."""
+
+from __future__ import annotations
+
+import gzip
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from functools import partial
+from typing import Any, TypeAlias
+
+from generator._internal.config.county_config import CountyConfig
+from generator._internal.messages import _
+from generator._internal.model.site import File, Page
+from generator._internal.model.village import Township
+from generator._internal.site.cached_parts import CachedPart, Remember, Summary, by_township, without_cache
+from generator._internal.site.page_views import ListLink
+from generator._internal.site.parts.pagination import is_paged, township_titles
+from generator._internal.site.parts.pinyin import order_of, spelling
+from generator._internal.site.renderer import Renderer
+from generator._internal.site.search.village_names import (
+    NamesPart,
+    names_files,
+    names_fingerprint,
+    names_index,
+)
+from generator._internal.site.search.village_search import by_letter, compact, search_url, search_words
+
+# Returns the list of titles that the site at an address holds (``titles_file``); None where it has none.
+TitlesOf: TypeAlias = Callable[[str], Mapping[str, Any] | None]
+VILLAGES = "villages.json"
+
+
+def county_search_page(
+    config: CountyConfig,
+    townships: Sequence[Township],
+    summaries: Sequence[Summary],
+    renderer: Renderer,
+    names: Sequence[NamesPart] = (),
+) -> Page:
+    """Return the county's search page; without scripts it is a list of all villages from A to Z.
+
+    Where there are too many for one page it leads to ``names``, the pages of them.
+    """
+    url = search_url("")
+    titles = (
+        township_titles(townships) if names else {township.folder: township.name for township in townships}
+    )
+    by_name = [] if names else sorted(summaries, key=lambda summary: order_of(summary["name"]))
+    lines = (ListLink(s["name"], titles.get(s["township"], ""), None, f"{s['slug']}/") for s in by_name)
+    with_villages = {summary["township"] for summary in summaries}
+    description = _("在{village}公开的内容里找").format(village=config.settings.county_name)
+    content = renderer.content(
+        "search.html.j2",
+        url,
+        label=description,
+        how=_("村名可以打汉字，也可以打拼音或者拼音首字母，例如 qsc；也可以打要找的事，例如 道路硬化。"),
+        words=search_words() | (_more_words() if names else {}),
+        meant=config.everyday_words,
+        townships=[
+            (township.folder, titles[township.folder])
+            for township in townships
+            if township.folder in with_villages
+        ],
+        heading=_("全部村和单位，按拼音排"),
+        letters=by_letter(lines),
+        names=names,
+        doors=(ListLink(_("没有网络时怎么看"), "", None, "offline/"),),
+    )
+    return Page(url, _("搜索"), description, content, section=url)
+
+
+def _more_words() -> dict[str, str]:
+    """Return the script's additional messages for a county whose index is loaded in parts."""
+    return {
+        "common": _("「{query}」很多村名里都有，请再打一个字。"),
+        "choose": _("要找各村公开的标题，请先选乡镇。"),
+    }
+
+
+def search_parts(
+    townships: Sequence[Township],
+    summaries: Sequence[Summary],
+    titles: TitlesOf,
+    main: TitlesOf | None = None,
+    remember: Remember = without_cache,
+) -> Iterator[CachedPart]:
+    """Yield the list of all villages, and for each township a file of its villages' ``titles``.
+
+    The list gives each township file's compressed size in kB, so that a phone can show it before loading.
+    With many villages the names are in files by letter instead. In another language each title is paired with
+    the ``main`` language's, so that both are found. Village names are the same in every language, and are
+    listed in the main language only.
+    """
+    grouped = by_township(summaries)
+    shards: list[tuple[str, str, int]] = []
+    for township in ("", *(township.folder for township in townships)):
+        villages = grouped.get(township, ())
+        size = remember(f"titles {township}", villages, partial(_shard_size, titles, main))
+        if size:
+            shards.append((township, _shard_name(township), size))
+            yield CachedPart(
+                f"titles {township}", "", partial(_shard_file, township, villages, titles, main), villages
+            )
+    if main is not None:
+        yield CachedPart(VILLAGES, shards, lambda: (_villages_file({}, shards),))
+        return
+    names_key = (names_fingerprint(summaries), townships)
+    if not is_paged(summaries):
+        yield CachedPart(
+            VILLAGES, (names_key, shards), lambda: (_villages_file(_rows(townships, summaries), shards),)
+        )
+        return
+    yield CachedPart("letters", names_key, partial(names_files, townships, summaries))
+    yield CachedPart(
+        VILLAGES, (names_key, shards), lambda: (_villages_file(names_index(townships, summaries), shards),)
+    )
+
+
+def _rows(townships: Sequence[Township], summaries: Sequence[Summary]) -> dict[str, Any]:
+    named = {township.folder: township.name for township in townships}
+    rows = [[s["slug"], s["name"], spelling(s["name"]), named.get(s["township"], "")] for s in summaries]
+    return {"villages": rows}
+
+
+def _villages_file(villages: Mapping[str, Any], shards: Sequence[tuple[str, str, int]]) -> File:
+    return File(f"{search_url('')}{VILLAGES}", compact({**villages, "shards": shards}))
+
+
+def _shard_size(titles: TitlesOf, main: TitlesOf | None, villages: Sequence[Summary]) -> int:
+    """Return the compressed size in kB of the file of the villages' titles; 0 if it would be empty."""
+    content = _shard(villages, titles, main)
+    return -(-len(gzip.compress(content, 1, mtime=0)) // 1000) if content else 0
+
+
+def _shard_file(
+    township: str, villages: Sequence[Summary], titles: TitlesOf, main: TitlesOf | None
+) -> Iterator[File]:
+    yield File(f"{search_url('')}{_shard_name(township)}", _shard(villages, titles, main))
+
+
+def _shard(villages: Sequence[Summary], titles: TitlesOf, main: TitlesOf | None) -> bytes:
+    """Return the titles of ``villages``, b"" where there are none."""
+    per_village = (_titles_of(village["slug"], titles, main) for village in villages)
+    entries = [entry for entry in per_village if entry is not None]
+    return compact(entries) if entries else b""
+
+
+def _titles_of(slug: str, titles: TitlesOf, main: TitlesOf | None) -> list[Any] | None:
+    """Return a village's address, name and titles, each with the ``main`` language's where that is another.
+
+    Pages without a title in the main language are left out; None if the village has no list of titles.
+    """
+    listing = titles(slug)
+    if listing is None:
+        return None
+    main_listing = listing if main is None else main(slug) or {"pages": []}
+    main_titles = {page[0]: page[1] for page in main_listing["pages"]}
+    pages = [page[:2] for page in listing["pages"] if page[0] in main_titles]
+    return [
+        slug,
+        listing["name"],
+        [page if page[1] == main_titles[page[0]] else [*page, main_titles[page[0]]] for page in pages],
+    ]
+
+
+def _shard_name(township: str) -> str:
+    return f"in-{township or 'county'}.json"

@@ -1,0 +1,179 @@
+"""Extracts the searchable lines of a published resource, each with its position on the page."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Sequence
+from datetime import date
+from html import unescape
+from typing import Any
+
+from generator._internal.messages import _
+from generator._internal.model.item import Field, TableSchema
+from generator._internal.model.resource import Resource
+from generator._internal.model.site import Page
+from generator._internal.model.table import Table
+from generator._internal.privacy.detectors.person_names import is_person_heading
+from generator._internal.site.parts.html_tables import format_cell, format_column
+from generator._internal.site.parts.number_text import YUAN, day
+from generator._internal.site.village.period.article_jumps import is_rule_book
+
+# Where a line stands: nowhere in particular, or in the n-th table row, article or step of the page.
+PLAIN, ROW, ARTICLE, STEP = "", "r", "a", "s"
+CELL = "\t"  # no blank between cells: two numbers side by side would look like one long one
+Group = tuple[str, int, list[str]]
+
+_SENTENCE_START, _SENTENCE_END = '<p class="say">', "</p>"
+_TAG = re.compile(r"<[^>]*>")
+_OFFICIALS = ("candidate", "member")
+_OFFICIAL_HEADING = re.compile("(?:候选|当选|法定代表|负责|联系)人$|书记$|主任$|[组站所]长$")
+_ROLE_ORDER = ("date", "lead", "income", "expense", "amount")
+_UNINDEXED_ROLES = ("balance", "receipts")
+_SHOWN_NAMES = ("", "public")
+_ORDINAL = "[0-9]"
+_COLUMNS: dict[int, tuple[TableSchema, tuple[Field, ...]]] = {}
+
+
+def lists_persons(schema: TableSchema) -> bool:
+    """Return whether the rows of a table are about persons who are no officials, be they named or coded."""
+    return any(
+        field.role == "person" or field.privacy not in _SHOWN_NAMES or is_person_heading(field.name)
+        for field in schema.fields
+    )
+
+
+def names_officials(field: Field) -> bool:
+    """Return whether a column names who stood for an office or holds it."""
+    return field.role in _OFFICIALS or _OFFICIAL_HEADING.search(field.name) is not None
+
+
+def sentences_of(page: Page) -> list[str]:
+    """Return the sentences in large type of a finished page."""
+    return [one_line(unescape(_TAG.sub("", text))) for text in _sentence_html(page.content)]
+
+
+def _sentence_html(content: str) -> Iterator[str]:
+    # ``find`` takes a third of the time of a regular expression: most of a page is a table.
+    start = content.find(_SENTENCE_START)
+    while start >= 0 and (end := content.find(_SENTENCE_END, start)) >= 0:
+        yield content[start + len(_SENTENCE_START) : end]
+        start = content.find(_SENTENCE_START, end)
+
+
+def document_texts(resource: Resource) -> Iterator[Group]:
+    """Yield what a document says outside tables: its text, its facts, its articles and steps."""
+    if not resource.item.is_document or not len(resource.table):
+        return
+    yield PLAIN, 0, list(_head_lines(resource.table))
+    articles = steps = 0
+    for table in resource.parts.values():
+        if not len(table):
+            continue
+        if is_rule_book(table):
+            yield ARTICLE, articles, list(_article_lines(table))
+            articles += len(table)
+        elif _is_steps(table.schema):
+            yield STEP, steps, list(_step_lines(table))
+            steps += len(table)
+
+
+def published_rows(resource: Resource, table: Table) -> Iterator[Group]:
+    """Yield the rows of a resource's tables as they follow one another on its page."""
+    if not resource.item.is_document:
+        yield ROW, 0, searchable_rows(table)
+        return
+    first = 0
+    for part in resource.parts.values():
+        if len(part) and not is_rule_book(part) and not _is_steps(part.schema):
+            yield ROW, first, searchable_rows(part)
+            first += len(part)
+
+
+def searchable_rows(table: Table) -> list[str]:
+    """Return each row as one line: when, what and how much, then the other cells.
+
+    A table that names persons yields no lines.
+    """
+    fields = [field for field in _columns(table.schema) if field.name in table.texts]
+    if not fields:
+        return []
+    columns = [_cells(field, table) for field in fields]
+    lines = list(map(CELL.join, zip(*columns, strict=True)))
+    if "\n" in "".join(lines):
+        lines = [one_line(line) for line in lines]
+    return lines
+
+
+def one_line(text: str) -> str:
+    """Return ``text`` without line ends, its cells still apart."""
+    return CELL.join(" ".join(cell.split()) for cell in text.split(CELL))
+
+
+def _columns(schema: TableSchema) -> tuple[Field, ...]:
+    # Keyed by identity, with the schema kept alive beside it: schemas live as long as the process.
+    cached = _COLUMNS.get(id(schema))
+    if cached is None or cached[0] is not schema:
+        fields = () if lists_persons(schema) else schema.fields
+        indexed = tuple(sorted((field for field in fields if not _is_unindexed(field)), key=_position_of))
+        cached = _COLUMNS[id(schema)] = (schema, indexed)
+    return cached[1]
+
+
+def _position_of(field: Field) -> int:
+    """Return where a column stands in a line, which begins as a sentence would."""
+    return _ROLE_ORDER.index(field.role) if field.role in _ROLE_ORDER else len(_ROLE_ORDER)
+
+
+def _is_unindexed(field: Field) -> bool:
+    """Return whether a column is left out of the index: ordinals, balances, receipts, officials' names."""
+    is_ordinal = not field.role and str(field.constraints.get("pattern", "")).startswith(_ORDINAL)
+    return is_ordinal or field.role in _UNINDEXED_ROLES or names_officials(field)
+
+
+def _cells(field: Field, table: Table) -> Sequence[str]:
+    texts = table.texts[field.name]
+    if not field.is_numeric:
+        return texts
+    unit = f" {field.unit}" if field.unit == YUAN else ""
+    # A zero is nothing to look for.
+    return [
+        f"{field.name} {number}{unit}" if text.strip("0.") else ""
+        for number, text in zip(format_column(field, table.column(field.name), texts), texts, strict=True)
+    ]
+
+
+def _is_steps(schema: TableSchema) -> bool:
+    return schema.name_of("stage") is not None
+
+
+def _article_lines(table: Table) -> Iterator[str]:
+    number, lead, text = (table.schema.name_of(role) for role in ("number", "lead", "text"))
+    for record in table.records():
+        article_number = record[number or ""]
+        parts = [_("第 {number} 条").format(number=article_number) if article_number is not None else ""]
+        parts += [str(record[lead] or "")] if lead else []
+        yield one_line(" ".join((*parts, str(record[text or ""] or ""))))
+
+
+def _step_lines(table: Table) -> Iterator[str]:
+    fields = _columns(table.schema)
+    for record in table.records():
+        yield CELL.join(_value(field, record[field.name]) for field in fields if field.name in record)
+
+
+def _head_lines(table: Table) -> Iterator[str]:
+    if lists_persons(table.schema):
+        return
+    record = next(table.records())
+    for field in table.schema.fields:
+        value = record.get(field.name)
+        if value is None or field.role in ("lead", *_UNINDEXED_ROLES) or names_officials(field):
+            continue
+        if field.role == "text":
+            yield from (one_line(line) for line in str(value).splitlines() if line.strip())
+        else:
+            yield f"{field.name} {_value(field, value)}"
+
+
+def _value(field: Field, value: Any) -> str:
+    return one_line(day(value) if isinstance(value, date) else format_cell(field, value))

@@ -1,0 +1,127 @@
+"""Splits the names of many villages into search files by letter, and into pages from A to Z."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from itertools import groupby
+from typing import Any
+
+from generator._internal.messages import _
+from generator._internal.model.site import File, Page
+from generator._internal.model.village import Township
+from generator._internal.site.cached_parts import Summary
+from generator._internal.site.page_views import ListLink
+from generator._internal.site.parts.pagination import part_url, parts_of, township_titles
+from generator._internal.site.parts.pinyin import letter_of, order_of, spelling
+from generator._internal.site.renderer import Renderer
+from generator._internal.site.search.village_search import compact, search_url
+from generator._internal.system.file_stats import digest
+
+# The keys of a summary that the lists of names depend on.
+_NAME_KEYS = ("slug", "name", "kind", "township", "closed")
+# Lines of one page of names.
+MOST = 200
+# A character is too common to search by if more than one name in this many contains it.
+_COMMON = 8
+# The file and folder for names that begin with no letter.
+_OTHER = "other"
+
+
+@dataclass(frozen=True, slots=True)
+class NamesPart:
+    """One page of names: those that begin with ``letter``, cut into parts where there are many."""
+
+    title: str
+    url: str
+    lines: tuple[ListLink, ...]
+
+
+def names_fingerprint(summaries: Sequence[Summary]) -> str:
+    """Return a digest of the names, kinds and townships of all villages and offices."""
+    return digest([tuple(summary[key] for key in _NAME_KEYS) for summary in summaries])
+
+
+def names_parts(townships: Sequence[Township], summaries: Sequence[Summary]) -> tuple[NamesPart, ...]:
+    """Return all villages and offices in order of their spelling, in parts that a phone can scroll."""
+    titles = township_titles(townships)
+    by_name = sorted(summaries, key=lambda summary: order_of(summary["name"]))
+    parts = []
+    for letter, group in groupby(by_name, key=lambda summary: letter_of(summary["name"])):
+        pages = list(parts_of(((summary, 1) for summary in group), MOST))
+        base = f"{search_url('')}{_folder(letter)}/"
+        for number, villages in enumerate(pages, start=1):
+            title = letter if len(pages) == 1 else f"{letter} {number}"
+            lines = tuple(
+                ListLink(s["name"], titles.get(s["township"], ""), None, f"{s['slug']}/") for s in villages
+            )
+            parts.append(NamesPart(title, part_url(base, number), lines))
+    return tuple(parts)
+
+
+def names_pages(parts: Sequence[NamesPart], renderer: Renderer) -> Iterator[Page]:
+    """Yield a page for each part, which leads to those before and after it."""
+    for position, part in enumerate(parts):
+        neighbours = [(_("前一页"), parts[position - 1])] if position else []
+        neighbours += [(_("后一页"), parts[position + 1])] if position + 1 < len(parts) else []
+        links = tuple(ListLink(word, other.title, None, other.url) for word, other in neighbours)
+        title = _("村和单位：{letter}").format(letter=part.title)
+        content = renderer.content("search_names.html.j2", part.url, title=title, part=part, doors=links)
+        yield Page(part.url, title, title, content, section=search_url(""))
+
+
+def names_files(townships: Sequence[Township], summaries: Sequence[Summary]) -> tuple[File, ...]:
+    """Return one file per letter, with the names that have a distinctive character under that letter.
+
+    A phone loads the one file whose letter begins what was typed, or the spelling of its first character
+    that is not ``common``.
+    """
+    positions = {township.folder: position for position, township in enumerate(townships)}
+    common = frozenset(common_marks(summaries))
+    entries: dict[str, list[tuple[str, str, int]]] = {}
+    for summary in summaries:
+        entry = (summary["slug"], summary["name"], positions.get(summary["township"], -1))
+        for letter in _letters(summary["name"], common):
+            entries.setdefault(letter, []).append(entry)
+    return tuple(
+        File(f"{search_url('')}names-{letter}.json", compact(names))
+        for letter, names in sorted(entries.items())
+    )
+
+
+def names_index(townships: Sequence[Township], summaries: Sequence[Summary]) -> dict[str, Any]:
+    """Return what the script must know beforehand: letters, how characters are spelled, the common ones."""
+    titles = township_titles(townships)
+    common = frozenset(common_marks(summaries))
+    characters = {
+        character for summary in summaries for character in summary["name"] if not character.isspace()
+    }
+    return {
+        "letters": sorted({letter for s in summaries for letter in _letters(s["name"], common)}),
+        "readings": {character: spelling(character) for character in sorted(characters)},
+        "common": "".join(sorted(common)),
+        "townships": [[township.folder, titles[township.folder]] for township in townships],
+    }
+
+
+def common_marks(summaries: Sequence[Summary]) -> list[str]:
+    """Return the characters that so many names have that a file of them would be nearly all names."""
+    counts = Counter(character for summary in summaries for character in set(summary["name"]))
+    return sorted(character for character, count in counts.items() if count * _COMMON > len(summaries))
+
+
+def _letters(name: str, common: frozenset[str]) -> set[str]:
+    """Return the letters under which a name is filed: those of all readings of its uncommon characters."""
+    distinctive = [character for character in name if character not in common and not character.isspace()]
+    return {_letter(reading) for character in distinctive for reading in spelling(character).split("/")} or {
+        _OTHER
+    }
+
+
+def _letter(reading: str) -> str:
+    return reading[0] if "a" <= reading[0] <= "z" else _OTHER
+
+
+def _folder(letter: str) -> str:
+    return letter.lower() if letter.isalpha() else _OTHER

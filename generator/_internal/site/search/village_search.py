@@ -1,0 +1,249 @@
+"""A village's search page, and its index in files small enough for a phone."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from itertools import groupby
+from typing import Any
+
+from generator._internal.messages import _, translate_term
+from generator._internal.model.item import DisclosureItem
+from generator._internal.model.resource import Resource
+from generator._internal.model.site import File, NavEntry, Page
+from generator._internal.site.page_views import ListLink
+from generator._internal.site.parts.pinyin import letter_of, order_of, typed
+from generator._internal.site.renderer import Renderer
+from generator._internal.site.search.search_text import (
+    PLAIN,
+    Group,
+    document_texts,
+    published_rows,
+    sentences_of,
+)
+from generator._internal.site.village.home_page import resource_title
+from generator._internal.site.village_data import VillageData
+
+# Bytes of one file before it is compressed: some 90 kB on the wire at worst.
+LIMIT = 250_000
+TITLES = "titles.json"
+_ENTRY_OVERHEAD = 100  # bytes that a page's entry takes beside its lines
+_STEP = 400  # lines that are kept together
+_Entry = tuple[str, str, str, list[Group]]
+
+
+def search_url(home: str) -> str:
+    """Return the address of the search page of the site at ``home``."""
+    return f"{home}search/"
+
+
+def search_entry(home: str) -> NavEntry:
+    """Return the menu entry for the search page of the site at ``home``."""
+    return NavEntry(_("搜索"), search_url(home))
+
+
+def search_page(book: VillageData, renderer: Renderer) -> Page:
+    """Return the village's search page; without scripts it is a list of all items from A to Z."""
+    url = search_url(book.url)
+    items = sorted(book.shown_items(), key=lambda item: order_of(translate_term(item.title)))
+    lines = (ListLink(translate_term(item.title), "", None, book.item_url(item.name)) for item in items)
+    description = _("在{village}公开的内容里找").format(village=book.village.name)
+    content = renderer.content(
+        "search.html.j2",
+        url,
+        label=description,
+        how=_("写几个字就能找，繁体、拼音也行。"),
+        words=search_words(),
+        heading=_("全部公开项目，按拼音排"),
+        letters=by_letter(lines),
+        doors=(ListLink(_("在全县找"), _("找村名，找各村的标题"), None, search_url("")),),
+    )
+    return Page(url, _("搜索"), description, content, section=url)
+
+
+def _spelt_titles(items: Iterable[DisclosureItem]) -> dict[str, list[str]]:
+    """Return titles of items and of their lists by what a reader types for them in pinyin."""
+    titles = (translate_term(title) for item in items for title in (item.title, *item.schemes.values()))
+    return {typed(title): [title] for title in titles if not title.isascii()}
+
+
+def search_words() -> dict[str, str]:
+    """Return the search script's messages; the script fills in the braces."""
+    return {
+        "count": _("共 {count} 条"),
+        "none": _("没有找到「{query}」。可以少打几个字再试。"),
+        "reading": _("正在读取…"),
+        "going": _("，还在找…"),
+        "failed": _("网络不通，没有读全，稍后再试。"),
+        "more": _("再显示 {count} 条"),
+        "colon": _("："),
+        "day": _("{month}月{day}日"),
+        "county": _("在全县 {count} 个乡镇的标题里找（约 {size} kB）"),
+    }
+
+
+def by_letter(lines: Iterable[ListLink]) -> tuple[tuple[str, tuple[ListLink, ...]], ...]:
+    """Return sorted ``lines`` below the letters that their titles begin with."""
+    return tuple(
+        (letter, tuple(group)) for letter, group in groupby(lines, key=lambda line: letter_of(line.title))
+    )
+
+
+def searchable(book: VillageData) -> list[Resource]:
+    """Return the resources to index, newest first; never a list of persons, even while on display."""
+    public = [resource for resource in book.checked_village.package.resources if not resource.item.is_private]
+    return sorted(public, key=lambda resource: resource.period.end, reverse=True)
+
+
+def index_files(book: VillageData, pages: Sequence[Page]) -> Iterator[File]:
+    """Yield the files of the index: all text outside tables first, then rows, the newest first."""
+    folder = search_url(book.url)
+    chunks = list(_chunks(_heads(book, pages), _rows(book, pages)))
+    for number, entries in enumerate(chunks):
+        index: dict[str, Any] = {"pages": entries, "more": len(chunks) - 1 - number}
+        if not number:
+            index["meant"] = {**book.config.everyday_words, **_spelt_titles(book.shown_items())}
+        yield File(f"{folder}{number}.json", compact(index))
+
+
+def titles_file(book: VillageData, digests: Mapping[str, str]) -> File:
+    """Return the village's list of titles, read by the county's search and feed and by readers' phones.
+
+    Each page stands with its address below the village, its title, the day it was posted or "", and the
+    beginning of the SHA-256 of its download or "" (``digests`` by path).
+    """
+    return _titles(book, _title_entries(book, digests))
+
+
+def translated_file(book: VillageData, digests: Mapping[str, str], pages: Sequence[Page]) -> File:
+    """Return the list of titles in the current language, with the note that search shows below each.
+
+    The index exists in the main language only, because its lines are the records as written.
+    """
+    notes = {book.resource_url(resource): _note(book, resource) for resource in searchable(book)}
+    captions = {
+        page.url: (page.title, notes.get(page.url, page.description))
+        for page in _searchable_pages(book, pages)
+    }
+    titled = [
+        [*entry, captions.pop(f"{book.url}{entry[0]}", ("", ""))[1]]
+        for entry in _title_entries(book, digests)
+    ]
+    return _titles(
+        book,
+        titled + [[_relative_url(book, url), title, "", "", note] for url, (title, note) in captions.items()],
+    )
+
+
+def _titles(book: VillageData, pages: list[list[str]]) -> File:
+    return File(f"{search_url(book.url)}{TITLES}", compact({"name": book.village.name, "pages": pages}))
+
+
+def _title_entries(book: VillageData, digests: Mapping[str, str]) -> list[list[str]]:
+    pages = [[f"{item.name}/", translate_term(item.title), "", ""] for item in book.shown_items()]
+    for resource in searchable(book):
+        posted = posted_on(book, resource)
+        url = _relative_url(book, book.resource_url(resource))
+        pages.append([url, resource_title(resource), posted, digests[resource.path][:8]])
+    return pages
+
+
+def _searchable_pages(book: VillageData, pages: Sequence[Page]) -> list[Page]:
+    """Return the pages of a village that may be found, in their order."""
+    private = {book.resource_url(r) for r in book.checked_village.package.resources if r.item.is_private}
+    excluded = {*private, search_url(book.url)}
+    return [page for page in pages if not page.is_passing and page.url not in excluded]
+
+
+def posted_on(book: VillageData, resource: Resource) -> str:
+    """Return the day on which a resource was last posted, "" when the register does not say."""
+    obligation = book.obligations.get(resource.path)
+    lines = [*obligation.corrections, obligation.publication] if obligation is not None else []
+    days = [line.posted_from for line in lines if line is not None and line.posted_from is not None]
+    posted = max((day for day in days if day <= book.checked_village.as_of), default=None)
+    return posted.isoformat() if posted is not None else ""
+
+
+def compact(value: Any) -> bytes:
+    """Return ``value`` as JSON without blanks."""
+    return json.dumps(value, ensure_ascii=False, separators=(",", ":")).encode("utf-8")
+
+
+def _heads(book: VillageData, pages: Sequence[Page]) -> Iterator[_Entry]:
+    page_by_url = {page.url: page for page in _searchable_pages(book, pages)}
+    items = {book.item_url(name): name for name in book.items}
+    resources = {book.resource_url(resource): resource for resource in searchable(book)}
+    for url, page in page_by_url.items():
+        if url not in resources:
+            lines = sentences_of(page) if url == book.url else list(_item_lines(book, items.get(url, "")))
+            yield _relative_url(book, url), page.title, page.description, _plain_groups(lines)
+    for url, resource in resources.items():
+        if url in page_by_url:
+            groups = (
+                _plain_groups(sentences_of(page_by_url[url])) if resource.item.layout != "election" else []
+            )
+            if resource.path in book.tables:
+                groups += document_texts(resource)
+            yield _relative_url(book, url), page_by_url[url].title, _note(book, resource), groups
+
+
+def _item_lines(book: VillageData, name: str) -> Iterator[str]:
+    """Yield the question that an item answers, and the titles of its lists of persons."""
+    if name:
+        yield translate_term(book.latest_item(name).question)
+        yield from dict.fromkeys(resource.title for resource in book.items[name] if resource.item.is_private)
+
+
+def _rows(book: VillageData, pages: Sequence[Page]) -> Iterator[tuple[str, Group]]:
+    urls = {page.url for page in pages if not page.is_passing}
+    for resource in searchable(book):
+        url, table = book.resource_url(resource), book.tables.get(resource.path)
+        if table is not None and url in urls:
+            for group in published_rows(resource, table):
+                yield _relative_url(book, url), group
+
+
+def _chunks(heads: Iterable[_Entry], rows: Iterable[tuple[str, Group]]) -> Iterator[list[_Entry]]:
+    """Yield entries in chunks below the size limit; a long page continues in the next chunk."""
+    chunk = list(heads)
+    entry_by_url = {url: entry for entry in chunk for url in entry[:1]}
+    size = sum(_ENTRY_OVERHEAD + _size(group) for entry in chunk for group in entry[3])
+    for url, (kind, first, lines) in rows:
+        for start, portion in _portions(lines):
+            more = _ENTRY_OVERHEAD + sum(map(len, portion)) * 3
+            if size + more > LIMIT and size:
+                yield chunk
+                chunk, entry_by_url, size = [], {}, 0
+            if url not in entry_by_url:
+                entry_by_url[url] = (url, "", "", [])
+                chunk.append(entry_by_url[url])
+            entry_by_url[url][3].append((kind, first + start, portion))
+            size += more
+    yield chunk
+
+
+def _portions(lines: list[str]) -> Iterator[tuple[int, list[str]]]:
+    """Yield lines in pieces of which each is well below the limit, with the place of its first line."""
+    for start in range(0, len(lines), _STEP):
+        yield start, lines[start : start + _STEP]
+
+
+def _size(group: Group) -> int:
+    return 3 * sum(map(len, group[2]))
+
+
+def _plain_groups(sentences: list[str]) -> list[Group]:
+    return [(PLAIN, 0, sentences)] if sentences else []
+
+
+def _relative_url(book: VillageData, url: str) -> str:
+    return url.removeprefix(book.url)
+
+
+def _note(book: VillageData, resource: Resource) -> str:
+    """Return the note below a search result's title: its period, or its category."""
+    if resource.is_held_back:
+        return _("待更正")
+    if resource_title(resource) != resource.title:
+        return f"{resource.period.title} · {translate_term(resource.item.title)}"
+    return translate_term(book.config.settings.categories[resource.item.category])

@@ -1,0 +1,161 @@
+"""A village's calendar of what is on display, missing and upcoming, as a page and an iCalendar file."""
+
+from __future__ import annotations
+
+from collections.abc import Container, Iterable, Iterator
+from dataclasses import dataclass, replace
+
+from generator._internal.checks.calendar.obligations import (
+    Obligation,
+    ObligationStatus,
+    UpcomingPeriod,
+    coming_of,
+)
+from generator._internal.messages import _, translate_again, translate_term
+from generator._internal.model.site import File
+from generator._internal.site.page_views import ListLink
+from generator._internal.site.parts.number_text import day
+from generator._internal.site.village.home_page import expected_items, missing_disclosures, obligation_line
+from generator._internal.site.village_data import VillageData
+
+_FOLD = 73  # octets a line, below the 75 of RFC 5545
+
+
+@dataclass(frozen=True, slots=True)
+class CalendarView:
+    """A village's calendar, in the order in which a reader asks.
+
+    The page may be read long after it was made: its lines name days, and never say what is so today.
+    """
+
+    on_display: tuple[ListLink, ...]
+    open: tuple[ListLink, ...]
+    coming: tuple[ListLink, ...]
+    nil: tuple[ListLink, ...]
+    file: str
+
+
+def calendar_url(book: VillageData) -> str:
+    """Return the address of the village's calendar."""
+    return f"{book.url}calendar/"
+
+
+def calendar_view(book: VillageData) -> CalendarView:
+    """Return the calendar of one village on its day of judgement."""
+    obligations = book.checked_village.obligations
+    shown = _shown_item_names(book)
+    return CalendarView(
+        # The badge already shows the last day of display.
+        on_display=tuple(
+            replace(obligation_line(book, obligation), note="")
+            for obligation in obligations
+            if _is_on_display(obligation)
+        ),
+        open=tuple(missing_disclosures(book)),
+        coming=tuple(_coming_line(book, coming, shown) for coming in _upcoming_periods(book)),
+        nil=tuple(
+            replace(obligation_line(book, obligation), chip=None)
+            for obligation in obligations
+            if obligation.state is ObligationStatus.NIL
+        ),
+        file=f"{book.url}calendar.ics",
+    )
+
+
+def _shown_item_names(book: VillageData) -> frozenset[str]:
+    return frozenset(item.name for item in book.shown_items())
+
+
+def _upcoming_periods(book: VillageData) -> tuple[UpcomingPeriod, ...]:
+    """Return the upcoming periods that are binding, or belong to an item that is expected of the village."""
+    expected = expected_items(book)
+    periods = coming_of(book.village, book.config, book.checked_village.as_of)
+    return tuple(coming for coming in periods if coming.due.is_binding or coming.item.name in expected)
+
+
+def _is_on_display(obligation: Obligation) -> bool:
+    return obligation.display is not None and obligation.display.is_running
+
+
+def _coming_line(book: VillageData, coming: UpcomingPeriod, shown: Container[str]) -> ListLink:
+    """Return the link for an upcoming period; an item without a page links to the data dictionary."""
+    name = coming.item.name
+    url = book.item_url(name) if name in shown else f"dictionary/{name}/"
+    return ListLink(_title(coming), _note(coming), None, url)
+
+
+def _title(coming: UpcomingPeriod) -> str:
+    return _("{period} {what}").format(period=coming.period.title, what=translate_term(coming.item.title))
+
+
+def _note(coming: UpcomingPeriod) -> str:
+    if coming.basis:
+        return _("应在 {day}前公开（{basis}）").format(
+            day=day(coming.due.day), basis=translate_again(coming.basis)
+        )
+    return _("建议在 {day}前公开").format(day=day(coming.due.day))
+
+
+def calendar_file(book: VillageData) -> File:
+    """Return the days that are still to come, and those that were missed, as an iCalendar file (RFC 5545)."""
+    lines = [
+        "BEGIN:VCALENDAR",
+        "VERSION:2.0",
+        "PRODID:-//cunwu//calendar//ZH",
+        f"X-WR-CALNAME:{_escape_ics(_name(book))}",
+    ]
+    expected = expected_items(book)
+    for obligation in book.checked_village.obligations:
+        if obligation.is_open and obligation.due is not None and obligation.item.name in expected:
+            title = f"{obligation.period.title} {obligation.item.title}"
+            lines += _event(
+                book,
+                obligation.item.name,
+                obligation.period.text,
+                title,
+                obligation.due.day.strftime("%Y%m%d"),
+            )
+    for coming in _upcoming_periods(book):
+        start = coming.due.day.strftime("%Y%m%d")
+        lines += _event(book, coming.item.name, coming.period.text, _title(coming), start)
+    lines.append("END:VCALENDAR")
+    text = "\r\n".join(folded for line in lines for folded in _folded(line)) + "\r\n"
+    return File(f"{book.url}calendar.ics", text.encode("utf-8"))
+
+
+def _name(book: VillageData) -> str:
+    return _("{village}公开日历").format(village=book.village.name)
+
+
+def _event(book: VillageData, item: str, period: str, title: str, start: str) -> Iterable[str]:
+    # DTSTAMP is the event's day: the same records must give the same bytes on every day.
+    return (
+        "BEGIN:VEVENT",
+        f"UID:{book.village.slug}-{item}-{period}@{book.village.code}",
+        f"DTSTAMP:{start}T000000Z",
+        f"DTSTART;VALUE=DATE:{start}",
+        f"SUMMARY:{_escape_ics(_('应公开：{title}').format(title=title))}",
+        "END:VEVENT",
+    )
+
+
+def _escape_ics(text: str) -> str:
+    for character in "\\;,":
+        text = text.replace(character, "\\" + character)
+    return text.replace("\n", "\\n")
+
+
+def _folded(line: str) -> Iterator[str]:
+    """Yield a content line folded to the length that RFC 5545 allows, never inside a character."""
+    if len(line.encode("utf-8")) <= _FOLD:
+        yield line
+        return
+    piece, size = "", 0
+    for character in line:
+        width = len(character.encode("utf-8"))
+        if size + width > _FOLD:
+            yield piece
+            piece, size = " ", 1
+        piece += character
+        size += width
+    yield piece

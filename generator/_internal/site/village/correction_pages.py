@@ -1,0 +1,236 @@
+"""Shows corrections on the page of each record and on the village's page of corrections."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Iterator
+
+from generator._internal.diff.diff_phrases import (
+    cell_text,
+    column_lines,
+    counts_text,
+    effect_text,
+    moves_text,
+    refusal_text,
+    row_label,
+)
+from generator._internal.diff.file_diff import TableChange
+from generator._internal.diff.redaction import redact_text
+from generator._internal.diff.table_diff import CellChange, RowAt, RowChange
+from generator._internal.history.corrections.correction_phrases import (
+    author_text,
+    no_reason_text,
+    record_title,
+    shown_lines,
+)
+from generator._internal.history.corrections.record_corrections import MOVED, Correction, kind_titles
+from generator._internal.messages import _, translate_term
+from generator._internal.model.site import File, NavEntry, Page
+from generator._internal.records.record_path import parse_record_path
+from generator._internal.site.feeds.atom_feeds import feed_url
+from generator._internal.site.parts.number_text import day
+from generator._internal.site.renderer import Renderer
+from generator._internal.site.village.correction_views import CorrectionsView, CorrectionView, offices_of
+from generator._internal.site.village_data import VillageData
+
+# Rows shown per correction on the record's page, and on the village's; the rest is only counted.
+_MOST_ROWS, _FIRST_ROWS = 60, 3
+_ChangedRow = tuple[int, int, RowAt | RowChange, TableChange]
+# Enough digits of a hash to distinguish versions and to find them in the publication log.
+_DIGITS = 12
+NAME = "corrections/replaced.json"
+
+
+def corrections_url(book: VillageData) -> str:
+    """Return the address of the village's page of corrections."""
+    return f"{book.url}corrections/"
+
+
+def corrections_entry(book: VillageData) -> Iterator[NavEntry]:
+    """Yield the menu's line for the page of corrections, where there is such a page."""
+    if book.corrections.is_told:
+        yield NavEntry(_("更正记录"), corrections_url(book))
+
+
+def period_corrections(book: VillageData, path: str) -> CorrectionsView | None:
+    """Return the corrections of the record at ``path``; None where there are none."""
+    corrections = book.corrections.of(path)
+    if not corrections:
+        return None
+    obligation = book.obligations.get(path)
+    posted = (
+        obligation.publication.posted_from
+        if obligation is not None and obligation.publication is not None
+        else None
+    )
+    logged = book.corrections.logged.get(path)
+    if logged is not None and (posted is None or logged <= posted):
+        first = _("首次公开：{day}（公开日志）").format(day=day(logged))
+    else:
+        first = _("首次公开：{day}张贴（未经日志证明）").format(day=day(posted)) if posted else ""
+    return CorrectionsView(first, tuple(correction_view(book, c, _MOST_ROWS) for c in corrections))
+
+
+def corrections_page(book: VillageData, renderer: Renderer) -> Iterator[Page]:
+    """Yield the page of all corrections of the village, if its corrections are known."""
+    if not book.corrections.is_told:
+        return
+    url = corrections_url(book)
+    entries = tuple(correction_view(book, c, _FIRST_ROWS) for c in book.corrections.entries)
+    content = renderer.content(
+        "corrections.html.j2",
+        url,
+        entries=entries,
+        is_shallow=book.corrections.is_shallow,
+        feed=feed_url(url),
+    )
+    title = _("更正记录")
+    description = _("{village}公开以后改过的内容").format(village=book.village.name)
+    yield Page(url, title, description, content, section=url)
+
+
+def correction_view(book: VillageData, correction: Correction, most: int = 0) -> CorrectionView:
+    """Return one correction as its page prints it, with its first ``most`` rows and how many more there are.
+
+    No cell is shown of a held-back record or of a list of persons. Any cell, old or new, that seems to hold
+    personal data is redacted.
+    """
+    resource = next((r for r in book.checked_village.package.resources if r.path == correction.path), None)
+    is_closed = resource is None or resource.is_held_back
+    offices = offices_of(book)
+    changed = [] if is_closed or not most else _changed_rows(correction)
+    rows = [_row(row, order, table, offices) for _line, order, row, table in changed[:most]]
+    if len(changed) > most:
+        more = (
+            _("还有 {count} 行，在这一份的网页上")
+            if most < _MOST_ROWS
+            else _("还有 {count} 行，用 cunwu diff 看全")
+        )
+        rows.append(more.format(count=len(changed) - most))
+    reason = redact_text(correction.reason, "", offices)
+    return CorrectionView(
+        title=_title(book, correction) if resource is None else resource.title,
+        url=book.resource_url(resource) if resource is not None else "",
+        heading=_heading(correction, offices),
+        reason=reason or no_reason_text(correction),
+        is_unexplained=not reason and correction.shown is None,
+        sums=(
+            *_log_evidence(book, correction),
+            *shown_lines(correction.shown),
+            *(() if is_closed else _sums(correction, offices)),
+        ),
+        rows=tuple(rows),
+        commit=correction.commit,
+        source=_source(correction),
+    )
+
+
+def _title(book: VillageData, correction: Correction) -> str:
+    """Return the title of a deleted record, with its village's folder if that was another one."""
+    subject = correction.subject
+    is_own = subject.village.endswith(book.village.folder) or subject.item is None
+    return record_title(correction) if is_own else f"{subject.village} {subject.title}"
+
+
+def _heading(correction: Correction, offices: frozenset[str]) -> str:
+    kind = kind_titles()[correction.kind]
+    parts = [day(correction.day), translate_term(redact_text(correction.role, "", offices)), kind]
+    if correction.reviewed:
+        parts.append(
+            _("{role}审核").format(role=translate_term(redact_text(correction.reviewed, "", offices)))
+        )
+    return " · ".join(part for part in parts if part)
+
+
+def _source(correction: Correction) -> str:
+    """Return who made a correction as far as the log proves it, and that the heading's role is a claim."""
+    author = author_text(correction)
+    proved = _("公开日志：{author}").format(author=author) if author else ""
+    claim = _("上面的身份是提交里自己写的") if correction.commit and correction.role else ""
+    return _("；").join(part for part in (proved, claim) if part)
+
+
+def _log_evidence(book: VillageData, correction: Correction) -> Iterator[str]:
+    """Yield what the publication log alone proves: another name, and the hash of a version that is lost."""
+    before, lost = correction.before, correction.lost
+    if before is not None and correction.kind == MOVED:
+        yield _("原来公开在「{title}」").format(title=parse_record_path(before.path, book.config).title)
+    if lost is not None:
+        notice = (
+            _("原来公开的内容在记录历史里找不到。") if lost is before else _("改成的内容在记录历史里找不到。")
+        )
+        proof = _("公开日志证明：{day}公开，校验值 {digest}")
+        yield notice + proof.format(day=day(lost.day), digest=lost.digest[:_DIGITS])
+
+
+def _sums(correction: Correction, offices: frozenset[str]) -> Iterator[str]:
+    """Yield the summary of a correction: rows, money, balances."""
+    refusal = correction.changes.refusal
+    if refusal is not None and correction.lost is None:
+        yield _("这一版和前一版没法逐行比较：{reason}").format(
+            reason=refusal_text(refusal, correction.changes.unread)
+        )
+    for table in correction.changes.tables:
+        entered = table.entered
+        counts = counts_text(len(entered.added), len(entered.removed), len(entered.changed))
+        summary = _("；").join(part for part in (counts, moves_text(entered.moves)) if part)
+        if summary:
+            yield f"{table.part} {summary}".strip()
+        elif entered.effects:
+            yield _("没有直接改动，余额变了")
+        for line in column_lines(table.difference.columns):
+            yield redact_text(line, "", offices)
+        for effect in entered.effects:
+            yield effect_text(effect, correction.followed_by if entered else 0)
+
+
+def _changed_rows(correction: Correction) -> list[_ChangedRow]:
+    """Return the rows that were entered, table by table in order of line: gone 0, changed 1, new 2."""
+    changed: list[_ChangedRow] = []
+    for table in correction.changes.tables:
+        entered = table.entered
+        rows: list[_ChangedRow] = [(row.line, 0, row, table) for row in entered.removed]
+        rows += [(change.after.line, 1, change, table) for change in entered.changed]
+        rows += [(row.line, 2, row, table) for row in entered.added]
+        changed += sorted(rows, key=lambda entry: entry[:2])
+    return changed
+
+
+def _row(row: RowAt | RowChange, order: int, table: TableChange, offices: frozenset[str]) -> str:
+    if isinstance(row, RowAt):
+        row_text = _whole_row(row, table, offices)
+        return _("新增 {row}").format(row=row_text) if order else _("删去 {row}").format(row=row_text)
+    label = redact_text(row_label(row.after, table.difference, table.schema), "", offices)
+    cells = _("；").join(cell_text(_redacted_cell(cell, offices)) for cell in row.cells)
+    return _("{row}：{cells}").format(row=label, cells=cells)
+
+
+def _whole_row(row: RowAt, table: TableChange, offices: frozenset[str]) -> str:
+    names = table.difference.columns.names
+    place = _("第 {line} 行").format(line=row.line) if row.line else _("一条")
+    cells = (
+        f"{translate_term(name)} {redact_text(cell, name, offices)}"
+        for name, cell in zip(names, row.cells, strict=True)
+        if cell
+    )
+    return _("{row}：{cells}").format(row=place, cells=_("，").join(cells))
+
+
+def _redacted_cell(cell: CellChange, offices: frozenset[str]) -> CellChange:
+    before, after = (redact_text(text, cell.column, offices) for text in (cell.before, cell.after))
+    return CellChange(cell.column, before, after)
+
+
+# The file beside the page of corrections that lists every version which is no longer public.
+# ``cunwu verify`` compares it with the publication log: a site that omits a version hides a correction.
+
+
+def replaced_file(book: VillageData) -> Iterator[File]:
+    """Yield the village's list, if its corrections are known."""
+    if book.corrections.is_told or book.corrections.replaced:
+        versions = [
+            {"record": version.path, "sha256": version.digest, "line": version.line}
+            for version in book.corrections.replaced
+        ]
+        content = json.dumps({"replaced": versions}, ensure_ascii=False, indent=1)
+        yield File(f"{book.url}{NAME}", f"{content}\n".encode())

@@ -1,0 +1,212 @@
+"""The page of one item: all its periods, and its figures over time."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from decimal import Decimal
+
+from markupsafe import Markup
+
+from generator._internal.checks.calendar.obligations import Obligation
+from generator._internal.messages import _, translate_term
+from generator._internal.model.item import DisclosureItem
+from generator._internal.model.period import Period
+from generator._internal.model.table import ZERO
+from generator._internal.site.ledger_summary import LedgerSummary
+from generator._internal.site.page_views import ChartGroup, ItemView, ListLink
+from generator._internal.site.parts.charts import BarChart, bar_chart, bar_percent
+from generator._internal.site.parts.number_text import amount
+from generator._internal.site.templating.escaping import escape_html
+from generator._internal.site.village.home_page import obligation_line
+from generator._internal.site.village.period.article_jumps import articles_of, is_rule_book, jumps_to
+from generator._internal.site.village.period.question_panel import item_asking
+from generator._internal.site.village.thing_links import item_things
+from generator._internal.site.village_data import VillageData
+
+_CHARTED_PERIODS = 12
+# This many elections, meetings or notices are named on the page of their category.
+_EVENTS = 3
+_Sides = tuple[Decimal, Decimal]
+
+
+def item_view(book: VillageData, item: DisclosureItem) -> ItemView:
+    """Return the view of one item in one village."""
+    obligations = [
+        obligation for obligation in book.checked_village.obligations if obligation.item.name == item.name
+    ]
+    articles = [book.config.law.articles[key] for key in item.basis.get(book.village.kind, ())]
+    return ItemView(
+        title=translate_term(item.title),
+        question=translate_term(item.question),
+        description=translate_term(item.description),
+        lines=tuple(obligation_line(book, obligation) for obligation in obligations),
+        charts=tuple(_charts(book, obligations)),
+        remarks=tuple(_remarks(book, item)),
+        basis=tuple((article.named, translate_term(article.summary)) for article in articles),
+        dictionary_url=f"dictionary/{item.name}/",
+        asking=item_asking(book, item),
+        things=item_things(book, item.name),
+    )
+
+
+def _remarks(book: VillageData, item: DisclosureItem) -> Iterator[str]:
+    """Yield a remark for each held-back period that the item's charts leave out."""
+    resources = book.items.get(item.name, ())
+    if any(resource.path in book.summaries for resource in resources):
+        for resource in reversed(resources):
+            if resource.is_held_back:
+                yield _("{title}待更正，没有计入下面的数").format(title=resource.title)
+
+
+def _charts(book: VillageData, obligations: list[Obligation]) -> Iterator[ChartGroup]:
+    newest_first = [
+        book.summaries[obligation.resource.path]
+        for obligation in obligations
+        if obligation.resource and obligation.resource.path in book.summaries
+    ]
+    summaries = list(reversed(newest_first[:_CHARTED_PERIODS]))
+    if len(summaries) < 2:
+        return
+    entities = dict.fromkeys(account.entity for summary in summaries for account in summary.accounts)
+    newest = summaries[-1]
+    for entity in entities:
+        charts = tuple(_entity_charts(summaries, entity))
+        table = comparison_table(list(reversed(newest_first)), entity, _CHARTED_PERIODS)
+        title = _("{entity}历期{closing}、{income}、{expense}").format(
+            entity=translate_term(entity),
+            closing=_("结余"),
+            income=translate_term(newest.income),
+            expense=translate_term(newest.expense),
+        )
+        if charts:
+            yield ChartGroup(title, charts, table)
+
+
+def _entity_charts(summaries: list[LedgerSummary], entity: str) -> Iterator[BarChart]:
+    newest = summaries[-1]
+    sides = (
+        (_("期末结余（{unit}）").format(unit=translate_term(newest.unit)), "closing", "plain"),
+        (
+            _("每期{side}（{unit}）").format(
+                side=translate_term(newest.income), unit=translate_term(newest.unit)
+            ),
+            "income",
+            "in",
+        ),
+        (
+            _("每期{side}（{unit}）").format(
+                side=translate_term(newest.expense), unit=translate_term(newest.unit)
+            ),
+            "expense",
+            "out",
+        ),
+    )
+    for title, figure, tone in sides:
+        chart = bar_chart(title, list(_series(summaries, entity, figure)), tone=tone)
+        if chart is not None:
+            yield chart
+
+
+def _series(summaries: list[LedgerSummary], entity: str, figure: str) -> Iterator[tuple[str, Decimal]]:
+    for summary in summaries:
+        for account in summary.accounts:
+            if account.entity == entity:
+                yield summary.resource.period.title, getattr(account, figure)
+
+
+def category_lines(
+    book: VillageData, category: str
+) -> Iterator[tuple[DisclosureItem, tuple[ListLink, ...], bool]]:
+    """Yield each item of a category with its newest lines, and whether there are more.
+
+    Each scheme gets one line; an item that is disclosed per event gets a few.
+    """
+    for item in book.shown_items():
+        if item.category == category:
+            obligations = [
+                obligation
+                for obligation in book.checked_village.obligations
+                if obligation.item.name == item.name
+            ]
+            shown = obligations[:_EVENTS] if item.cadence == "event" else _newest(obligations)
+            lines = tuple(obligation_line(book, obligation) for obligation in shown)
+            yield item, lines, len(obligations) > len(shown)
+
+
+def _newest(obligations: list[Obligation]) -> list[Obligation]:
+    """Return of each scheme the newest period, and the newest that is still to come."""
+    newest: dict[str | None, Obligation] = {}
+    for obligation in obligations:
+        newest.setdefault(obligation.resource.scheme if obligation.resource else None, obligation)
+    return list(newest.values())
+
+
+def rule_book_jumps(book: VillageData, item: DisclosureItem) -> tuple[tuple[str, str, str], ...]:
+    """Return address, title and everyday words of each article of an item's newest rule book."""
+    shown = [resource for resource in book.items.get(item.name, ()) if resource.path in book.tables]
+    for table in shown[-1].parts.values() if shown else ():
+        if is_rule_book(table):
+            url = book.resource_url(shown[-1])
+            jumps = jumps_to(articles_of(table), book.config)
+            return tuple((f"{url}#a{number}", title, words) for number, title, words in jumps)
+    return ()
+
+
+def comparison_table(summaries: Sequence[LedgerSummary], entity: str, most: int) -> Markup | None:
+    """Return the newest ``most`` periods of one entity with their two sides; None where no money moved.
+
+    Each bar has its figure as text, for print and screen readers. ``summaries`` are oldest first; if they
+    include the same periods of the year before, the sums of both years follow.
+    """
+    sides = {
+        summary.resource.period: (account.income, account.expense)
+        for summary in summaries
+        for account in summary.accounts
+        if account.entity == entity
+    }
+    shown = list(sides.items())[-most:]
+    longest = max((abs(value) for _period, pair in shown for value in pair), default=ZERO)
+    if not longest:
+        return None
+    newest = summaries[-1]
+    unit, income, expense = (
+        escape_html(translate_term(term)) for term in (newest.unit, newest.income, newest.expense)
+    )
+    rows = "".join(_row(period.title, pair, longest) for period, pair in reversed(shown))
+    years = list(_years(sides))
+    most_of_years = max((abs(value) for _title, pair in years for value in pair), default=ZERO) or longest
+    sums = "".join(_row(title, pair, most_of_years) for title, pair in years)
+    return Markup(  # noqa: S704 (headings and titles are escaped, the rest is numbers)
+        f'<table class="sheet over"><thead><tr><th scope="col">{unit}</th>'
+        f'<th scope="col" class="num">{income}</th><th scope="col" class="num">{expense}</th></tr></thead>'
+        f"<tbody>{rows}{sums}</tbody></table>"
+    )
+
+
+def _years(sides: dict[Period, _Sides]) -> Iterator[tuple[str, _Sides]]:
+    """Yield the sums of the newest year and of the same periods a year before, if all are published."""
+    year = max(period.end.year for period in sides)
+    this_year = [period for period in sides if period.end.year == year]
+    before = {
+        (period.start.month, period.end.month): period for period in sides if period.end.year == year - 1
+    }
+    last_year = [before.get((period.start.month, period.end.month)) for period in this_year]
+    if None in last_year:
+        return
+    last = max(period.end.month for period in this_year)
+    for row_year, periods in ((year, this_year), (year - 1, last_year)):
+        pairs = [sides[period] for period in periods if period is not None]
+        title = _("{year} 年到 {month} 月").format(year=row_year, month=last)
+        yield title, (sum((pair[0] for pair in pairs), ZERO), sum((pair[1] for pair in pairs), ZERO))
+
+
+def _row(title: str, pair: _Sides, longest: Decimal) -> str:
+    income, expense = pair
+    cells = _cell("in", income, longest) + _cell("out", expense, longest)
+    return f'<tr><th scope="row">{escape_html(title)}</th>{cells}</tr>'
+
+
+def _cell(tone: str, value: Decimal, longest: Decimal) -> str:
+    width = bar_percent(value, longest)
+    bar = f'<svg class="bar" aria-hidden="true"><rect width="{width}%" height="100%"/></svg>'
+    return f'<td class="num {tone}">{amount(value)}{bar}</td>'

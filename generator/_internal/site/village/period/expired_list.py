@@ -1,0 +1,119 @@
+"""The sentences that replace a list of persons while its names may not be shown."""
+
+from __future__ import annotations
+
+from datetime import date
+
+from markupsafe import Markup
+
+from generator._internal.checks.calendar.obligations import ObligationStatus
+from generator._internal.messages import _, ngettext, translate_term
+from generator._internal.model.list_commitment import COUNTED_UNITS, ListCommitment
+from generator._internal.model.resource import Resource
+from generator._internal.site.parts.number_text import amount, day, in_unit
+from generator._internal.site.public_table import Totals
+from generator._internal.site.templating.escaping import escape_html
+from generator._internal.site.village.summary_sentences import standard_words
+from generator._internal.site.village_data import VillageData
+
+
+def closed_sentences(book: VillageData, resource: Resource) -> tuple[str, ...]:
+    """Return the sentences for a list whose names are hidden; () for any other table."""
+    totals = book.closed.get(resource.path)
+    if totals is None:
+        return ()
+    obligation = book.obligations.get(resource.path)
+    if obligation is None or obligation.state is ObligationStatus.UNPOSTED:
+        reason = _("这份名单没有在公示，姓名不显示。")
+    elif obligation.display is None:
+        reason = _("登记簿里没有写这份名单公示到哪一天，所以姓名不显示。")
+    elif book.checked_village.as_of < obligation.display.start:
+        reason = _("这份名单从 {start} 起公示，现在还不显示姓名。").format(
+            start=day(obligation.display.start)
+        )
+    elif obligation.display.is_running:
+        reason = _(
+            "这份名单正在公示（{start} 至 {end}），但发布网站的机器上缺少它，姓名暂时显示不了；请到公开栏看。"
+        ).format(start=day(obligation.display.start), end=day(obligation.display.end))
+    elif max(book.checked_village.as_of, book.today or date.min) <= obligation.display.end:
+        reason = _("这个网站不是按今天的日期生成的，姓名不显示。")
+    else:
+        reason = over_sentence(obligation.display.start, obligation.display.end)
+    return (totals_sentence(resource, totals), own_entry_sentence(), reason)
+
+
+def own_entry_sentence() -> str:
+    """Return how a household learns of its own entry once names are not shown."""
+    return _("要查自己家的一份，本人到村里的服务窗口，或者打下面的电话。")
+
+
+def until_notice(book: VillageData, resource: Resource) -> Markup:
+    """Return the notice above a list on display: its last day, after which a script hides the list.
+
+    It is empty for other tables, and for a list that looks the same after its display.
+    """
+    item, obligation = resource.item, book.obligations.get(resource.path)
+    is_passing = item.is_private and resource.path in book.tables and item.names_during != item.names_after
+    if (
+        not is_passing
+        or obligation is None
+        or obligation.display is None
+        or not obligation.display.is_running
+    ):
+        return Markup("")
+    end = obligation.display.end
+    until = _("公示到 {day}为止。过了这一天，请不要再看、再转发这份名单。").format(day=day(end))
+    over = _("公示期已满（到 {day}为止），名单不再显示。手机上的日期不对的，请改好再打开。").format(
+        day=day(end)
+    )
+    return Markup(  # noqa: S704 (both sentences are escaped)
+        f'<p class="fix until" role="note" data-until="{end}" data-over="{escape_html(over)}">'
+        f"{escape_html(until)}</p>\n"
+    )
+
+
+def over_sentence(start: date, end: date) -> str:
+    """Return why the names of a list displayed from ``start`` to ``end`` are not shown any more."""
+    return _("公示期已满（{start} 至 {end}），名单不再显示。").format(start=day(start), end=day(end))
+
+
+def commitment_values(seal: ListCommitment) -> tuple[tuple[str, ...], ...]:
+    """Return for each number of a list commitment all wordings that the list's page may use.
+
+    A commitment does not record which of its columns are money, nor whether a zero is of an empty column.
+    """
+    rows = ngettext("{title}共 {count} 户（人）", seal.rows).format(title="", count=seal.rows).strip()
+    sums = (
+        tuple(
+            _("{name}合计 {total}").format(name=translate_term(name), total=shown)
+            for shown in (
+                amount(total),
+                f"{total:,}",
+                in_unit(amount(total), "元"),
+                *(in_unit(f"{total:,}", unit) for unit in COUNTED_UNITS),
+            )
+        )
+        for name, total in seal.totals.items()
+        if total
+    )
+    return ((rows,), *sums)
+
+
+def totals_sentence(resource: Resource, totals: Totals) -> str:
+    """Return how many rows a list had, and what its columns added up to."""
+    parts = [
+        ngettext("{title}共 {count} 户（人）", totals.rows).format(
+            title=resource.scheme or translate_term(resource.item.title), count=totals.rows
+        )
+    ]
+    for name, total in totals.sums.items():
+        field = resource.item.schema.field_named(name)
+        if not total and field.role != "amount":
+            continue  # nobody was counted: the column is empty
+        unit = field.unit or ("元" if field.role == "amount" else "")
+        shown = amount(total) if field.role == "amount" else f"{total:,}"
+        parts.append(
+            _("{name}合计 {total}").format(name=translate_term(name), total=in_unit(shown, unit).strip())
+        )
+    parts += standard_words(totals.standard)
+    return _("{text}。").format(text=_("，").join(parts))

@@ -1,0 +1,57 @@
+"""Links that filter a table's rows by villagers' group or by accounting entity."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Sequence
+from dataclasses import dataclass
+
+from generator._internal.messages import _, ngettext, translate_term
+from generator._internal.model.table import Table
+from generator._internal.site.village.period.question_replies import row_anchor
+
+_SEVERAL = 2
+
+
+@dataclass(frozen=True, slots=True)
+class GroupsView:
+    """The groups of a list: ``links`` are (group, how many rows it has, id of the first)."""
+
+    title: str
+    column: str
+    links: tuple[tuple[str, str, str], ...]
+
+
+def list_groups(table: Table, keys: Sequence[str]) -> GroupsView | None:
+    """Return the groups of a list of persons, or the entities of a ledger; None where there is one only.
+
+    Readers filter by where they live only: a column that identifies persons is never a search key.
+    """
+    schema = table.schema
+    if schema.name_of("person") is not None:
+        column, title = schema.name_of("group"), _("找自己家的，按{column}看：")
+    elif schema.name_of("account") is not None:
+        column, title = schema.name_of("entity"), _("只看一本账：")
+    else:
+        return None
+    if column is None or column not in table.values:
+        return None
+    groups = [str(group or "") for group in table.column(column)]
+    counts = Counter(groups)
+    if len(counts) < _SEVERAL:
+        return None
+    # A dict keeps the last value of a key, so the reversed order yields each group's first row.
+    first = dict(zip(reversed(groups), reversed(keys), strict=True))
+    return GroupsView(
+        title.format(column=translate_term(column)),
+        translate_term(column),
+        tuple(
+            (
+                translate_term(group),
+                ngettext("{count} 条", count).format(count=count),
+                row_anchor(first[group]),
+            )
+            for group, count in counts.items()
+            if group
+        ),
+    )

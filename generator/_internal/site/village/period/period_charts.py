@@ -1,0 +1,111 @@
+"""The bar charts on the page of one resource."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from decimal import Decimal
+
+from generator._internal.messages import _, translate_term
+from generator._internal.model.resource import Resource
+from generator._internal.model.table import ZERO, Table
+from generator._internal.site.ledger_summary import EntityTotals, LedgerSummary, by_category
+from generator._internal.site.parts.charts import BarChart, bar_chart
+from generator._internal.site.public_table import Totals
+
+# More bars than this explain nothing that the table does not.
+_COMPARED_ROWS = 12
+
+
+def period_charts(
+    resource: Resource, table: Table | None, summary: LedgerSummary | None, closed: Totals | None = None
+) -> Iterator[BarChart]:
+    """Yield the charts of one resource: plan against outcome, accounts, groups.
+
+    A ``closed`` list has no table, and gets only the chart of its groups.
+    """
+    if table is None:
+        yield from _group_charts(closed.groups if closed is not None else {})
+        return
+    yield from _plan_charts(resource, table)
+    if summary is not None:
+        for account in summary.accounts:
+            yield from _account_charts(summary, account)
+        return
+    group, money = table.schema.name_of("group"), table.schema.name_of("amount")
+    if group is not None and money is not None:
+        sums: dict[str, Decimal] = {}
+        for name, value in zip(table.column(group), table.amounts(money), strict=True):
+            sums[name] = sums.get(name, ZERO) + value
+        yield from _group_charts(sums)
+
+
+def _group_charts(sums: Mapping[str, Decimal]) -> Iterator[BarChart]:
+    """Yield what each group was paid as one chart."""
+    # One bar compares nothing, masked groups are one, and rows without a group belong to any of them.
+    if len(sums) > 1 and None not in sums:
+        chart = bar_chart(_("各组合计（元）"), list(sums.items()))
+        if chart is not None:
+            yield chart
+
+
+def _account_charts(summary: LedgerSummary, account: EntityTotals) -> Iterator[BarChart]:
+    entity = account.entity
+    titles = [
+        _("{entity}{side}分类（{unit}）").format(
+            entity=translate_term(entity), side=translate_term(side), unit=translate_term(summary.unit)
+        )
+        for side in (summary.income, summary.expense)
+    ]
+    if entity and summary.unit == "元":
+        titles = [
+            _("{entity}的钱从哪里来").format(entity=translate_term(entity)),
+            _("{entity}的钱花在哪里").format(entity=translate_term(entity)),
+        ]
+    sides = (
+        (titles[0], by_category([summary.income_by], entity), "in"),
+        (titles[1], by_category([summary.expense_by], entity), "out"),
+    )
+    for title, entries, tone in sides:
+        named = [(translate_term(label), value) for label, value in entries if label]
+        chart = bar_chart(title, named, tone=tone)
+        if chart is not None:
+            yield chart
+
+
+def _plan_charts(resource: Resource, table: Table) -> Iterator[BarChart]:
+    """Yield one chart of planned and actual amounts, from the columns of the item's ``budget`` check."""
+    rules = resource.item.laws.get("budget", {}).get("rules", ())
+    named = dict.fromkeys(name for rule in rules for name in (rule["plan"], rule["actual"]))
+    in_money = {f.name for f in table.schema.fields if f.unit == "元"}
+    compared = [name for name in named if name in in_money]
+    lead = table.schema.name_of("lead")
+    if len(compared) < 2 or lead is None:
+        return
+    plan, actual = compared[0], compared[-1]
+    entries: list[tuple[str, Decimal]] = []
+    rows = list(
+        zip(_chart_labels(resource, table, lead), table.column(plan), table.column(actual), strict=True)
+    )
+    for row, planned, outcome in rows if sum(row[0] != "" for row in rows) <= _COMPARED_ROWS else ():
+        # One bar compares nothing.
+        if row and planned is not None and outcome is not None:
+            entries += [
+                (f"{row} {translate_term(plan)}", planned),
+                (f"{row} {translate_term(actual)}", outcome),
+            ]
+    title = _("{plan}和{actual}（元）").format(plan=translate_term(plan), actual=translate_term(actual))
+    chart = bar_chart(title, entries, tone="pairs")
+    if chart is not None:
+        yield chart
+
+
+def _chart_labels(resource: Resource, table: Table, lead: str) -> list[str]:
+    """Return each row's label in the chart; of a long table only total rows get one, the others ""."""
+    if len(table) <= _COMPARED_ROWS:
+        return [str(name or "") for name in table.column(lead)]
+    total = resource.item.laws.get("total", {})
+    by = [name for name in total.get("by", ()) if name in table.values]
+    return [
+        " ".join(translate_term(str(word)) for word in key) if by and label == total.get("total") else ""
+        for label, key in zip(table.column(str(total.get("label", lead))), table.keys(by), strict=True)
+    ]

@@ -1,0 +1,395 @@
+"""Builds the view for the page of one resource."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from datetime import date, timedelta
+from decimal import Decimal
+from typing import Any
+
+from markupsafe import Markup, escape
+
+from generator._internal.checks.calendar.obligations import Obligation, legal_basis_of
+from generator._internal.messages import _, translate_term
+from generator._internal.messages.translate import cached_per_language, spoken_language
+from generator._internal.model.finding import Finding
+from generator._internal.model.item import TableSchema
+from generator._internal.model.receipt import ROLE
+from generator._internal.model.resource import UNSTATED, Resource
+from generator._internal.model.spoken_references import row_keys
+from generator._internal.model.table import Table
+from generator._internal.site.downloads.data_package import ResourceFiles, download_link
+from generator._internal.site.ledger_summary import LedgerSummary, covered_until
+from generator._internal.site.page_views import (
+    DocumentBlock,
+    Equation,
+    HeldBackNotice,
+    ListLink,
+    PeriodView,
+    SourceReference,
+)
+from generator._internal.site.parts.html_tables import (
+    TableLayout,
+    format_cell,
+    format_column,
+    heading,
+    paragraphs,
+    rows_html,
+    unfilled_columns,
+)
+from generator._internal.site.parts.number_text import amount, day, in_unit, month_day
+from generator._internal.site.parts.status_badges import chip_of
+from generator._internal.site.templating.escaping import escape_html
+from generator._internal.site.village.correction_pages import period_corrections
+from generator._internal.site.village.correction_views import newest_reason
+from generator._internal.site.village.home_page import dissolved_village_notice, resource_title
+from generator._internal.site.village.period.article_jumps import articles_of, is_rule_book, jumps_to
+from generator._internal.site.village.period.election_result import rounds_of
+from generator._internal.site.village.period.expired_list import closed_sentences
+from generator._internal.site.village.period.group_filter import list_groups
+from generator._internal.site.village.period.period_charts import period_charts
+from generator._internal.site.village.period.question_panel import period_asking
+from generator._internal.site.village.period.receipt_list import (
+    drawn_receipts,
+    hidden_columns,
+    period_receipts,
+)
+from generator._internal.site.village.period.table_warnings import notes_of
+from generator._internal.site.village.summary_sentences import ledger_sentence, list_sentence
+from generator._internal.site.village.thing_links import linked_cells, things_named
+from generator._internal.site.village_data import VillageData
+
+# Tables up to this many rows are not folded; more with receipts, which need a tap of their own.
+_FEW, _FEW_WITH_RECEIPTS = 3, 8
+_LAYOUTS: dict[tuple[int, tuple[str, ...], str, bool], tuple[TableSchema, TableLayout]] = {}
+# More columns of money do not fit on a phone.
+_MOST_ENTITIES = 3
+
+
+def period_view(book: VillageData, resource: Resource, published: ResourceFiles) -> PeriodView:
+    """Return the view of one resource, of which the files ``published`` are offered."""
+    obligation = book.obligations.get(resource.path)
+    table = book.tables.get(resource.path)
+    summary = book.summaries.get(resource.path)
+    before, after = _neighbours(book, resource)
+    # Compare only with the directly preceding period: months may be missing.
+    is_next = before is not None and before.period.end + timedelta(days=1) == resource.period.start
+    earlier = book.summaries.get(before.path) if before is not None and is_next else None
+    is_shown = table is not None
+    is_rows = is_shown and not resource.item.is_document
+    keys = row_keys(table, table.schema) if table is not None and is_rows else ()
+    title = resource_title(resource)
+    return PeriodView(
+        title=title,
+        subtitle=_subtitle(resource, summary, is_named=title != resource.title),
+        question=translate_term(resource.item.question),
+        chip=chip_of(obligation) if obligation is not None else None,
+        remark=_remark(book, resource),
+        held=_held_back_notice(book, resource) if resource.is_held_back else None,
+        equations=tuple(_equations(summary, resource, book.checked_village.as_of)),
+        sentences=tuple(_sentences(resource, table, summary, earlier)) or closed_sentences(book, resource),
+        corrections=tuple(newest_reason(book, resource.path)),
+        notes=notes_of(resource) if is_shown else (),
+        charts=tuple(period_charts(resource, table, summary, book.closed.get(resource.path))),
+        facts=_facts(resource) if is_shown and resource.item.is_document else (),
+        texts=_texts(resource) if is_shown else (),
+        rounds=rounds_of(resource, book.config.law) if is_shown else (),
+        blocks=tuple(_blocks(book, resource)) if is_shown else (),
+        table=_rows(book, resource, table, keys) if table is not None and is_rows else None,
+        statement=statement_html(resource, table) if table is not None and is_rows else None,
+        sign_off=_sign_off(obligation),
+        basis=tuple(
+            article.citation
+            for article in legal_basis_of(
+                resource.item, resource.village.kind, book.config, resource.period.end
+            )
+        ),
+        spreadsheet=published.copy.path if published.copy is not None else "",
+        download=download_link(book, resource, published, is_rows=is_rows),
+        proof=_source_reference(book, resource, published.digest),
+        older=_line(book, before),
+        newer=_line(book, after),
+        item_title=translate_term(resource.item.title),
+        item_url=book.item_url(resource.item.name),
+        closed=dissolved_village_notice(book),
+        home_url=book.url,
+        receipts=period_receipts(book, resource),
+        asking=period_asking(book, resource, title, keys),
+        corrected=period_corrections(book, resource.path),
+        groups=list_groups(table, keys) if table is not None and is_rows else None,
+        things=things_named(book, resource),
+    )
+
+
+def _layout(schema: TableSchema, hidden: tuple[str, ...] = (), *, folded: bool = False) -> TableLayout:
+    # Keyed by identity, with the schema kept alive beside it: schemas live as long as the process.
+    language = spoken_language()
+    key = (id(schema), hidden, language.code if language is not None else "", folded)
+    cached = _LAYOUTS.get(key)
+    if cached is None or cached[0] is not schema:
+        cached = _LAYOUTS[key] = (schema, TableLayout.of(schema, hidden, folded=folded))
+    return cached[1]
+
+
+def _neighbours(book: VillageData, resource: Resource) -> tuple[Resource | None, Resource | None]:
+    """Return what was disclosed before ``resource`` and after it."""
+    siblings = [r for r in book.items[resource.item.name] if r.slug == resource.slug]
+    position = next(index for index, sibling in enumerate(siblings) if sibling is resource)
+    before = siblings[position - 1] if position else None
+    return before, siblings[position + 1] if position + 1 < len(siblings) else None
+
+
+def _line(book: VillageData, resource: Resource | None) -> ListLink | None:
+    return ListLink(resource_title(resource), "", None, book.resource_url(resource)) if resource else None
+
+
+def _subtitle(resource: Resource, summary: LedgerSummary | None, *, is_named: bool) -> str:
+    if is_named:
+        return f"{resource.period.title} · {translate_term(resource.item.title)}"
+    if summary is not None and summary.income_count + summary.expense_count:
+        return _("{income} {incomes} 笔，{expense} {expenses} 笔 · 单位：{unit}").format(
+            income=translate_term(summary.income),
+            incomes=summary.income_count,
+            expense=translate_term(summary.expense),
+            expenses=summary.expense_count,
+            unit=translate_term(summary.unit),
+        )
+    return translate_term(resource.item.question)
+
+
+def _remark(book: VillageData, resource: Resource) -> str:
+    """Return a warning over a standing text of which there is a later version."""
+    if resource.item.cadence != "standing":
+        return ""
+    siblings = [r for r in book.items[resource.item.name] if r.slug == resource.slug]
+    if siblings[-1] is resource or siblings[-1].is_held_back:
+        return ""
+    return _("这是以前的版本，现在的是「{title}」").format(title=resource_title(siblings[-1]))
+
+
+def _rows(book: VillageData, resource: Resource, table: Table, keys: Sequence[str]) -> Markup:
+    options = resource.item.laws.get("total", {})
+    total = (str(options.get("label", "")), str(options.get("total", "")))
+    hidden = hidden_columns(table)
+    few = _FEW if table.schema.name_of(ROLE) in (None, *hidden) else _FEW_WITH_RECEIPTS
+    layout = _layout(table.schema, hidden, folded=len(table) > few)
+    linked = linked_cells(book, resource, table, folded=layout.is_folded)
+    drawn = {**linked, **drawn_receipts(book, resource, table)}
+    return rows_html(table, layout, total=total, drawn={**drawn, **named_openings(table, drawn)}, keys=keys)
+
+
+def _equations(summary: LedgerSummary | None, resource: Resource, as_of: date) -> Iterator[Equation]:
+    if summary is None:
+        return
+    last, before = covered_until(resource, as_of), month_day(resource.period.start - timedelta(days=1))
+    closing = _("＝ 本期结余（{day}）").format(day=month_day(last)) if last else _("＝ 本期结余")
+    for account in summary.accounts:
+        rows = [
+            (_("上期结余（{day}）").format(day=before), amount(account.opening)),
+            (_("＋ 本期{side}").format(side=translate_term(summary.income)), amount(account.income)),
+            (_("－ 本期{side}").format(side=translate_term(summary.expense)), amount(account.expense)),
+        ]
+        if account.moved:
+            rows.append((_("＋ 内部转账净额"), amount(account.moved)))
+        yield Equation(translate_term(account.entity), tuple(rows), (closing, amount(account.closing)))
+
+
+def _sentences(
+    resource: Resource, table: Table | None, summary: LedgerSummary | None, earlier: LedgerSummary | None
+) -> Iterator[str]:
+    if table is None:
+        return
+    if summary is not None:
+        previous = {account.entity: account for account in earlier.accounts} if earlier is not None else {}
+        for account in summary.accounts:
+            yield ledger_sentence(summary, account, previous.get(account.entity))
+    elif (
+        not resource.item.is_document and table.schema.name_of("amount") and table.schema.name_of("quantity")
+    ):
+        yield list_sentence(resource, table)
+    elif resource.item.layout == "statement" and (name := table.schema.name_of("amount")):
+        money, values = table.schema.field_named(name), [v for v in table.column(name) if v is not None]
+        if values:
+            yield _("合计 {total}。").format(total=in_unit(amount(sum(values)), money.unit))
+
+
+def _facts(resource: Resource) -> tuple[tuple[str, str], ...]:
+    record = next(resource.table.records(), {})
+    facts = []
+    for field in resource.item.schema.fields:
+        value: Any = record.get(field.name)
+        if value is None or field.role in ("text", "lead"):
+            continue
+        facts.append((heading(field), day(value) if field.type == "date" else format_cell(field, value)))
+    return tuple(facts)
+
+
+def _texts(resource: Resource) -> tuple[str, ...]:
+    name = resource.item.schema.name_of("text")
+    if name is None or not resource.item.is_document or not len(resource.table):
+        return ()
+    return paragraphs(resource.table.column(name)[0] or "")
+
+
+def _blocks(book: VillageData, resource: Resource) -> Iterator[DocumentBlock]:
+    for name, table in resource.parts.items():
+        title = translate_term(table.schema.title or name)
+        if not len(table):
+            continue
+        if is_rule_book(table):
+            articles = articles_of(table)
+            yield DocumentBlock(title, None, articles=articles, jumps=jumps_to(articles, book.config))
+        elif table.schema.name_of("stage") is not None:
+            yield DocumentBlock(title, None, stages=tuple(_stages(table)))
+        else:
+            hidden = unfilled_columns(table) if "ballots" in resource.item.laws else ()
+            yield DocumentBlock(
+                title, rows_html(table, _layout(table.schema, hidden, folded=len(table) > _FEW))
+            )
+
+
+def _stages(table: Table) -> Iterator[tuple[str, str, str]]:
+    stage, when = table.schema.name_of("stage"), table.schema.name_of("date")
+    others = [field for field in table.schema.fields if field.name not in (stage, when)]
+    for record in table.records():
+        notes = [format_cell(field, record[field.name]) for field in others if record[field.name] is not None]
+        yield (
+            translate_term(str(record[stage or ""] or "")),
+            day(record[when]) if when else "",
+            _("，").join(notes),
+        )
+
+
+def _held_back_notice(book: VillageData, resource: Resource) -> HeldBackNotice:
+    version = book.versions.of(resource.path)
+    return HeldBackNotice(
+        version=version.commit if version else _("尚未入库的修改"),
+        since=day(version.day) if version else "",
+        findings=tuple(_held_line(finding) for finding in resource.findings if finding.is_error),
+    )
+
+
+def _held_line(finding: Finding) -> tuple[str, str, str]:
+    where = []
+    if finding.place.line is not None:
+        where.append(_("第 {line} 行").format(line=finding.place.line))
+    if finding.place.column:
+        where.append(_("「{column}」").format(column=translate_term(finding.place.column)))
+    return " ".join(where), *finding.told()
+
+
+def _sign_off(obligation: Obligation | None) -> tuple[str, ...]:
+    if obligation is None or obligation.publication is None:
+        return (_("没有登记审核和张贴。"),)
+    line = obligation.publication
+    return _sign_off_lines(
+        line.prepared_by, line.reviewed_by, line.reviewed_on, line.posted_from, line.posted_to, line.location
+    )
+
+
+@cached_per_language(4_096)
+def _sign_off_lines(
+    prepared_by: str,
+    reviewed_by: str,
+    reviewed_on: date | None,
+    posted_from: date | None,
+    posted_to: date | None,
+    location: str,
+) -> tuple[str, ...]:
+    parts = [] if prepared_by == UNSTATED else [_("{role}编制").format(role=translate_term(prepared_by))]
+    if reviewed_by == UNSTATED:
+        parts.append(_("补录的旧表，原表没有写谁审核"))
+    else:
+        parts.append(_("{role} {day}审核").format(role=translate_term(reviewed_by), day=day(reviewed_on)))
+    if posted_from is not None:
+        posted = _("{start}张贴").format(start=day(posted_from))
+        if posted_to is not None:
+            posted = _("{start}至 {end}张贴").format(start=day(posted_from), end=day(posted_to))
+        parts.append(posted + (_("（{place}）").format(place=location) if location else ""))
+    return tuple(parts)
+
+
+def _source_reference(book: VillageData, resource: Resource, digest: str) -> SourceReference:
+    version = None if resource.item.is_private else book.versions.of(resource.path)
+    return SourceReference(
+        path=_("公开部分，原始名单不公开") if resource.item.is_private else resource.path,
+        commit=version.commit if version else (_("不公开") if resource.item.is_private else _("尚未入库")),
+        day=day(version.day) if version else "",
+        sha256=digest,
+    )
+
+
+def named_openings(table: Table, drawn: Mapping[str, Sequence[str]]) -> Mapping[str, Sequence[str]]:
+    """Return the lead column as HTML, with entity and account added to opening rows that look alike.
+
+    A ledger of several accounts begins with 上月结转 for each of them.
+    """
+    lead, category = map(table.schema.name_of, ("lead", "category"))
+    if lead is None or category is None:
+        return {}
+    names, kinds = table.column(lead), table.column(category)
+    openings = [row for row, (name, kind) in enumerate(zip(names, kinds, strict=True)) if name == kind]
+    accounts = [table.column(name) for role in ("entity", "account") if (name := table.schema.name_of(role))]
+    differing = [column for column in accounts if len({column[row] for row in openings}) > 1]
+    if not differing:
+        return {}
+    cells = list(drawn[lead]) if lead in drawn else format_column(table.schema.field_named(lead), names)
+    for row in openings:
+        owner = " ".join(escape_html(translate_term(column[row])) for column in differing if column[row])
+        cells[row] = _("{name}（{unit}）").format(name=cells[row], unit=owner) if owner else cells[row]
+    return {lead: cells}
+
+
+def statement_html(resource: Resource, table: Table) -> Markup | None:
+    """Return a statement with a column for each entity; None for a table that is laid out otherwise."""
+    schema = table.schema
+    roles = [schema.name_of(role) for role in ("entity", "kind", "lead", "amount")]
+    if resource.item.layout != "statement" or None in roles or not len(table):
+        return None
+    sums: dict[tuple[str, str], dict[str, Decimal]] = {}
+    for entity, kind, label, value in zip(*(table.column(name) for name in roles if name), strict=True):
+        line = sums.setdefault((kind or "", label or ""), {})
+        if entity in line or value is None:
+            return None
+        line[entity or ""] = value
+    entities = list(dict.fromkeys(entity for line in sums.values() for entity in line))
+    if len(entities) > _MOST_ENTITIES:
+        return None
+    total = str(resource.item.laws.get("total", {}).get("total", ""))
+    return Markup("").join(_lines(sums, entities, total))
+
+
+def _lines(sums: dict[tuple[str, str], dict[str, Decimal]], entities: list[str], total: str) -> list[Markup]:
+    heads = Markup("").join(
+        Markup('<th scope="col" class="num">{}</th>').format(translate_term(name)) for name in entities
+    )
+    lines = [
+        Markup('<table class="sheet"><thead><tr><th scope="col">{}</th>{}</tr></thead>').format(
+            _("元"), heads
+        )
+    ]
+    for kind in dict.fromkeys(kind for kind, _label in sums):
+        title = escape(translate_term(kind))
+        lines.append(
+            Markup('<tbody><tr><th colspan="{}" scope="rowgroup">{}</th></tr>').format(
+                len(entities) + 1, title
+            )
+        )
+        # The total row comes last.
+        labels = sorted(
+            (label for row_kind, label in sums if row_kind == kind), key=lambda label: label == total
+        )
+        for label in labels:
+            cells = Markup("").join(_cell(entity, sums[kind, label].get(entity)) for entity in entities)
+            opening = Markup('<tr class="sum">') if label == total else Markup("<tr>")
+            lines.append(
+                opening + Markup('<th scope="row">{}</th>{}</tr>').format(translate_term(label), cells)
+            )
+        lines.append(Markup("</tbody>"))
+    lines.append(Markup("</table>"))
+    return lines
+
+
+def _cell(entity: str, value: Decimal | None) -> Markup:
+    text = "" if value is None else amount(value)
+    return Markup('<td class="num" data-label="{}">{}</td>').format(translate_term(entity), text)

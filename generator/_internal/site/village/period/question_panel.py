@@ -1,0 +1,109 @@
+"""The panel with which a reader asks about a page or one of its rows."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from urllib.parse import quote
+
+from generator._internal.messages import _, translate_term
+from generator._internal.model.item import DisclosureItem
+from generator._internal.model.resource import Resource
+from generator._internal.model.spoken_references import reference_in, reference_of
+from generator._internal.model.village import Contact
+from generator._internal.site.parts.number_text import dialled_digits
+from generator._internal.site.village_data import VillageData
+
+
+@dataclass(frozen=True, slots=True)
+class AskingView:
+    """The panel on which a page can be asked about.
+
+    ``row`` is an example row number and ``column`` its column ("" if the page has no rows). ``message`` is
+    text to copy; ``replies`` are (title, note, address). ``said`` names the page on the telephone,
+    ``reference`` in writing.
+    """
+
+    reference: str
+    column: str
+    row: str
+    contact: tuple[str, str, str] | None
+    sms: str
+    email: str
+    form: str
+    message: str
+    replies: tuple[tuple[str, str, str], ...]
+    said: str = ""
+
+
+def period_asking(book: VillageData, resource: Resource, title: str, keys: Sequence[str]) -> AskingView:
+    """Return the panel of one resource's page, whose rows are called ``keys``."""
+    reference, item = reference_of(resource), resource.item
+    replies = tuple(
+        (
+            _("问第 {row} 号：{title}").format(row=reply.row, title=reply.title)
+            if reply.row
+            else reply.title,
+            reply.note,
+            f"{book.resource_url(reply.resource)}#{reply.anchor}",
+        )
+        for reply in book.replies.get(resource.path, ())
+    )
+    return _panel(book, reference, title, _key_column(item, keys), keys, replies)
+
+
+def row_asking(
+    book: VillageData, resource: Resource, title: str, row: str, replies: tuple[tuple[str, str, str], ...]
+) -> AskingView:
+    """Return the panel of a thing's page, which refers to one ``row`` of a resource."""
+    return _panel(book, f"{reference_of(resource)}-{row}", title, "", (), replies)
+
+
+def item_asking(book: VillageData, item: DisclosureItem) -> AskingView:
+    """Return the panel of an item's page."""
+    return _panel(book, reference_in(book.village.slug, item.name), translate_term(item.title), "", (), ())
+
+
+def _key_column(item: DisclosureItem, keys: Sequence[str]) -> str:
+    if not keys:
+        return ""
+    # Rows without a key of their own are counted from the top.
+    is_counted = keys[0] == "1" and list(keys) == [str(number) for number in range(1, len(keys) + 1)]
+    return (
+        _("从上往下数")
+        if is_counted or not item.schema.primary_key
+        else translate_term(item.schema.primary_key[0])
+    )
+
+
+def _panel(
+    book: VillageData,
+    reference: str,
+    title: str,
+    column: str,
+    keys: Sequence[str],
+    replies: tuple[tuple[str, str, str], ...],
+) -> AskingView:
+    asking = book.config.settings.asking
+    contact = next(iter(book.village.contacts or book.config.settings.contacts), None)
+    return AskingView(
+        reference=reference,
+        column=column,
+        row=keys[-1] if keys else "",
+        contact=(translate_term(contact.title), contact.phone, translate_term(contact.hours))
+        if contact
+        else None,
+        sms=f"sms:{dialled_digits(asking.sms)}?body={quote(_('问'))}%20{reference}%20" if asking.sms else "",
+        email=f"mailto:{asking.email}?subject={reference}" if asking.email else "",
+        form=asking.form_for(reference),
+        message=_message(book, contact, title, reference),
+        replies=replies,
+        said=_("{village}，{title}").format(village=book.village.name, title=title),
+    )
+
+
+def _message(book: VillageData, contact: Contact | None, title: str, reference: str) -> str:
+    text = _("我想问{village}的「{title}」，编号 {reference}。").format(
+        village=book.village.name, title=title, reference=reference
+    )
+    return f"{translate_term(contact.title)}{_('：')}{text}" if contact else text

@@ -1,0 +1,110 @@
+"""Lists receipts folded away, so that a phone loads pictures only when the reader opens them."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Mapping
+
+from markupsafe import Markup, escape
+
+from generator._internal.checks.receipt_checks import receipts_in, receipts_of
+from generator._internal.messages import _, ngettext
+from generator._internal.model.receipt import ROLE, Receipt, Stored
+from generator._internal.model.resource import Resource
+from generator._internal.model.table import Table
+from generator._internal.site.renderer import relative_link_function
+from generator._internal.site.village_data import VillageData
+
+
+def hidden_columns(table: Table) -> tuple[str, ...]:
+    """Return the optional columns of which a page has nothing to show: absent, or receipts of no row."""
+    return tuple(
+        field.name
+        for field in table.schema.fields
+        if field.is_optional
+        and (field.name not in table.texts or (field.role == ROLE and not any(table.texts[field.name])))
+    )
+
+
+def drawn_receipts(book: VillageData, resource: Resource, table: Table) -> Mapping[str, list[str]]:
+    """Return the cells of the column of receipts as HTML; nothing for a table without any."""
+    receipts_by_row = receipts_of(table)
+    name = table.schema.name_of(ROLE)
+    if not receipts_by_row or name is None:
+        return {}
+    url = book.resource_url(resource)
+    cells = [""] * len(table)
+    for index, receipts in receipts_by_row.items():
+        cells[index] = str(receipts_html(book, receipts, url))
+    return {name: cells}
+
+
+def period_receipts(book: VillageData, resource: Resource) -> Markup | None:
+    """Return the receipts of a whole period, or None where the register names none."""
+    receipts = tuple(dict.fromkeys(_register_receipts(book, resource)))
+    return receipts_html(book, receipts, book.resource_url(resource)) if receipts else None
+
+
+def receipts_html(book: VillageData, receipts: Iterable[Receipt], url: str, counted: str = "") -> Markup:
+    """Return receipts for the page at ``url``, one below the other, behind a line that counts them.
+
+    ``counted`` replaces that line, for lists that also hold photographs.
+    """
+    shown = list(receipts)
+    title = escape(counted or ngettext("票据 {count} 张", len(shown)).format(count=len(shown)))
+    entries = "".join(_entry(book, receipt, relative_link_function(url, book.prefix)) for receipt in shown)
+    shown_html = f'<details class="receipts"><summary>{title}</summary>{entries}</details>'
+    return Markup(shown_html)  # noqa: S704 (title and entries are escaped)
+
+
+def receipt_paths(book: VillageData) -> dict[str, Stored]:
+    """Return the stored receipts to publish with a village, sorted by output path.
+
+    These are the receipts named by the shown tables of public items; a held-back table publishes none.
+    """
+    if not book.receipts:
+        return {}
+    shown: dict[str, Stored] = {}
+    for resource in book.checked_village.package.resources:
+        table = book.tables.get(resource.path)
+        if table is None or resource.item.is_private:
+            continue
+        named = [receipt for receipts in receipts_of(table).values() for receipt in receipts]
+        for receipt in (*named, *_register_receipts(book, resource)):
+            stored = book.receipts.get(receipt.sha256)
+            if stored is not None and stored.is_sound:
+                shown[_path_of(book, stored)] = stored
+    return dict(sorted(shown.items()))
+
+
+def _register_receipts(book: VillageData, resource: Resource) -> list[Receipt]:
+    """Return the receipts that the register names for a period; none for private or held-back tables."""
+    if resource.item.is_private or resource.path not in book.tables:
+        return []
+    return [
+        receipt
+        for line in book.checked_village.package.publications
+        if line.receipts and (line.item, line.stem) == (resource.item.name, resource.stem)
+        for receipt in receipts_in(line.receipts)
+    ]
+
+
+def _path_of(book: VillageData, stored: Stored) -> str:
+    # Each village has its own copy, so that removing a receipt from one village cannot affect another.
+    return f"{book.url}receipts/{stored.name}"
+
+
+def _entry(book: VillageData, receipt: Receipt, link: Callable[[str], str]) -> str:
+    stored = book.receipts.get(receipt.sha256, Stored(receipt.sha256))
+    caption = escape(receipt.caption)
+    if not stored.is_sound:
+        reason = _("与登记的指纹不符，未展示") if stored.is_changed else _("票据图像暂缺")
+        return f'<p class="sub">{caption}{escape(_("："))}{escape(reason)}</p>'
+    target = link(_path_of(book, stored))
+    if stored.kind == "pdf":
+        size = _("PDF，{size} kB").format(size=max(1, round(stored.size / 1000)))
+        named = escape(_("{caption}（{size}）").format(caption=receipt.caption, size=size))
+        return f'<p><a href="{target}">{named}</a></p>'
+    return (
+        f'<figure><a href="{target}"><img src="{target}" alt="{caption}" loading="lazy" decoding="async" '
+        f'width="{stored.width}" height="{stored.height}"></a><figcaption>{caption}</figcaption></figure>'
+    )

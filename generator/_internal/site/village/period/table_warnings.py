@@ -1,0 +1,52 @@
+"""The warnings that readers see above a published table."""
+
+from __future__ import annotations
+
+from generator._internal.messages import _, translate_term
+from generator._internal.messages.findings.arithmetic_findings import ARITHMETIC_WORDING
+from generator._internal.messages.findings.legal_findings import STATUTES
+from generator._internal.model.finding import Finding
+from generator._internal.model.resource import Resource
+
+
+def public_warnings(resource: Resource) -> list[Finding]:
+    """Return the arithmetic and legal warnings of ``resource``.
+
+    Warnings that concern only the clerk (a missing list commitment, a format) are left out.
+    """
+    return [
+        finding
+        for finding in resource.findings
+        if not finding.is_error and (finding.code in ARITHMETIC_WORDING or finding.code in STATUTES)
+    ]
+
+
+def notes_of(resource: Resource) -> tuple[str, ...]:
+    """Return the public warnings of ``resource``, each with its row, without blame or hints."""
+    masked = _(
+        "为保护个人信息，这一份有的字已遮住（写作「某某」或「不公开」），下载的文件也一样；数目没有动。"
+    )
+    return ((masked,) if resource.is_masked else ()) + tuple(
+        _("{where}{message}。").format(where=_where(resource, finding), message=finding.told()[0])
+        for finding in public_warnings(resource)
+    )
+
+
+def _where(resource: Resource, finding: Finding) -> str:
+    column = translate_term(finding.place.column or "")
+    row = "" if resource.item.is_document or resource.item.is_private else _row(resource, finding.place.line)
+    if row and column:
+        return _("{row}的「{column}」：").format(row=row, column=column)
+    if row or column:
+        return _("{what}：").format(what=row or _("「{column}」").format(column=column))
+    return ""
+
+
+def _row(resource: Resource, line: int | None) -> str:
+    """Return how a reader finds a row: by its first cell, as the page shows it."""
+    table = resource.table
+    first = next((field for field in table.schema.fields if field.name in table.texts), None)
+    if first is None or line is None or line not in table.lines:
+        return ""
+    cell = table.texts[first.name][list(table.lines).index(line)]
+    return f"{translate_term(first.name)} {cell}" if cell else ""

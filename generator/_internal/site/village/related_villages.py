@@ -1,0 +1,70 @@
+"""Finds the villages that a home page links to: a township's villages, predecessors and successors."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import TYPE_CHECKING, NamedTuple
+
+from generator._internal.messages import N_
+from generator._internal.model.village import Village
+from generator._internal.records.find_files import County
+
+if TYPE_CHECKING:
+    from generator._internal.site.page_views import ListLink
+
+_KINDS = ("village", "community")
+# Translated later, when the page is rendered.
+_SUCCESSOR, _PREDECESSOR = N_("接续本村，以后的公开在这里"), N_("以前的公开在这里")
+_CLOSED = N_("已撤销")
+
+
+class VillageLink(NamedTuple):
+    """One village or office that a home page leads to; ``note`` says why."""
+
+    title: str
+    note: str
+    url: str
+
+    def line(self) -> ListLink:
+        """Return this link as a line of a list."""
+        from generator._internal.site.page_views import ListLink
+
+        return ListLink(self.title, self.note, None, self.url)
+
+
+class VillageRelations:
+    """An index of the relations between a county's villages; built once for all of them."""
+
+    def __init__(self, county: County) -> None:
+        self._by_township: dict[str, list[VillageLink]] = {}
+        self._by_slug: dict[str, Village] = {}
+        self._positions: dict[str, int] = {}
+        self._predecessors: dict[str, list[Village]] = {}
+        for position, village in enumerate(county.villages):
+            self._by_slug[village.slug], self._positions[village.slug] = village, position
+            if village.kind in _KINDS:
+                link = VillageLink(village.name, _CLOSED if village.valid_to else "", f"{village.slug}/")
+                self._by_township.setdefault(village.township, []).append(link)
+            for slug in dict.fromkeys(village.successors):
+                self._predecessors.setdefault(slug, []).append(village)
+
+    def of(self, office: Village) -> tuple[VillageLink, ...]:
+        """Return the links on the home page of ``office``.
+
+        A township lists its villages; a merged, split or moved village its successors and predecessors.
+        """
+        if office.kind == "township":
+            return tuple(self._by_township.get(office.township, ()))
+        return tuple(self._related(office)) if office.kind in _KINDS else ()
+
+    def _related(self, village: Village) -> Iterator[VillageLink]:
+        successors = {slug for slug in village.successors if slug in self._by_slug}
+        related = {*successors, *(other.slug for other in self._predecessors.get(village.slug, ()))}
+        for slug in sorted(related, key=self._positions.__getitem__):
+            note = _SUCCESSOR if slug in successors else _PREDECESSOR
+            yield VillageLink(self._by_slug[slug].name, note, f"{slug}/")
+
+
+def relatives_of(county: County, office: Village) -> tuple[ListLink, ...]:
+    """Return what the home page of one ``office`` lists."""
+    return tuple(link.line() for link in VillageRelations(county).of(office))

@@ -1,0 +1,273 @@
+"""Describes what a village's pages show of each record, for the publication log."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from decimal import Decimal
+
+from markupsafe import escape
+
+from generator._internal.checks.calendar.obligations import (
+    CORRECTED,
+    NOTHING_TO_REPORT,
+    Obligation,
+    legal_basis_of,
+)
+from generator._internal.checks.receipt_checks import receipts_of
+from generator._internal.diff.manual_changes import MONEY_ROLES
+from generator._internal.formats.cells.units import money_factor
+from generator._internal.history.corrections.shown_corrections import record_name
+from generator._internal.messages.languages import SOURCE
+from generator._internal.model.item import DisclosureItem
+from generator._internal.model.resource import Publication, Resource
+from generator._internal.model.shown_records import (
+    CLOSED,
+    CUT,
+    HELD,
+    MISSING,
+    NIL,
+    VILLAGE,
+    ShownVillage,
+    aspect_digest,
+    aspects_text,
+)
+from generator._internal.model.table import ZERO, Table
+from generator._internal.site.downloads.data_package import publish_resource
+from generator._internal.site.page_views import PeriodView
+from generator._internal.site.public_table import is_on_display
+from generator._internal.site.renderer import Renderer
+from generator._internal.site.village.period.election_result import rounds_of
+from generator._internal.site.village.period.period_page import period_view
+from generator._internal.site.village.period.receipt_list import hidden_columns
+from generator._internal.site.village.period.table_warnings import public_warnings
+from generator._internal.site.village_data import VillageData
+
+_FIGURE = re.compile("[0-9]+")
+# The checks whose options decide which figures a page prints or derives; the others only accept or refuse.
+_DRAWING_CHECKS = ("total", "running_balance", "continuity", "cross_total", "ballots")
+
+
+@dataclass(frozen=True, slots=True)
+class CountyLook:
+    """Digests of a county's own files: ``setup`` of all, ``frame`` of those that reach every page.
+
+    ``templates`` has one for each template that may draw a record, by its name.
+    """
+
+    setup: str
+    frame: str
+    templates: tuple[tuple[str, str], ...] = ()
+
+
+class ShownAspects:
+    """Describes villages; made once per process. ``own`` draws with the county's templates, ``stock`` not."""
+
+    def __init__(self, look: CountyLook, own: Renderer, stock: Renderer) -> None:
+        self._look, self._own, self._stock = look, own, stock
+        self._rules: dict[tuple[object, ...], str] = {}
+
+    def of(self, book: VillageData) -> ShownVillage:
+        """Return what the site of ``book`` shows."""
+        lines: dict[tuple[str, str], list[Publication]] = {}
+        for line in book.checked_village.package.publications:
+            lines.setdefault((line.item, line.stem), []).append(line)
+        records = {
+            record_name(resource): self._record(
+                book, resource, lines.get((resource.item.name, resource.stem), ())
+            )
+            for resource in book.checked_village.package.resources
+        }
+        for (item, stem), own in lines.items():
+            if nil := [_sign_off(line) + line.note for line in own if line.kind == NOTHING_TO_REPORT]:
+                records[f"{item}/{stem}.{NIL}"] = aspects_text(nil="yes", register=aspect_digest(*nil))
+        folder = f"{book.config.shown(book.config.settings.content)}/{book.village.folder}"
+        return ShownVillage(folder, {VILLAGE: self._village(book), **records})
+
+    def _village(self, book: VillageData) -> str:
+        village, settings = book.village, book.config.settings
+        names = (village.slug, village.name, village.code, village.kind, village.households)
+        county = (settings.county_name, settings.title, settings.is_demo, settings.filing_numbers)
+        asking = (settings.asking.form_url, settings.asking.email, settings.asking.sms)
+        phones = [[(c.title, c.phone, c.hours) for c in owner.contacts] for owner in (village, settings)]
+        categories = list(settings.categories.items())
+        languages = settings.languages or (SOURCE,)
+        rules = (settings.profile, sorted(settings.thresholds.items()), settings.suggested_days)
+        return aspects_text(
+            setup=aspect_digest(self._look.setup, rules),
+            village=aspect_digest(names, phones[0], village.valid_to, village.successors),
+            settings=aspect_digest(county, asking, phones[1], categories, languages),
+            look=self._look.frame,
+        )
+
+    def _record(self, book: VillageData, resource: Resource, lines: Sequence[Publication]) -> str:
+        obligation = book.obligations.get(resource.path)
+        first = obligation.publication if obligation is not None else None
+        register = aspects_text(
+            posted=first.posted_from.isoformat() if first is not None and first.posted_from else "",
+            until=first.posted_to.isoformat() if first is not None and first.posted_to else "",
+            register=aspect_digest(
+                *(_sign_off(line) for line in lines if line.kind != CORRECTED),
+                *(line.receipts for line in lines if line.receipts and line.kind != CORRECTED),
+            ),
+            declared="+".join(
+                aspect_digest(_sign_off(line), line.note, line.receipts)
+                for line in lines
+                if line.kind == CORRECTED
+            ),
+        )
+        if resource.is_held_back:
+            return ",".join(filter(None, (aspects_text(state=HELD), register)))
+        look, is_cut = self._drawn(book, resource)
+        own = aspects_text(
+            state=CUT if is_cut else _list_state(resource, obligation),
+            money=_money(book, resource),
+            rules=self._rules_of(book, resource),
+            cells=_cells(book, resource, obligation),
+            order=_order(resource),
+            receipts=_lost_receipts(book, resource, lines),
+            look=look,
+            unsealed="yes" if resource.item.is_private and resource.seal is None else "",
+        )
+        return ",".join(filter(None, (own, register)))
+
+    def _rules_of(self, book: VillageData, resource: Resource) -> str:
+        """Return a digest of what schema and statutes put on the page of a record."""
+        item, kind = resource.item, resource.village.kind
+        hidden = (
+            () if item.is_private else tuple(map(hidden_columns, (resource.table, *resource.parts.values())))
+        )
+        key = (id(item), kind, resource.period.end, resource.slug, hidden)
+        if key not in self._rules:
+            basis = [one.citation for one in legal_basis_of(item, kind, book.config, resource.period.end)]
+            titles = (item.title, item.schemes.get(resource.slug, ""), item.layout, item.category)
+            # A ledger's page states its numbers of entries in the place of the question.
+            question = "" if resource.path in book.summaries else item.question
+            names = (item.names_during, item.names_after) if item.is_private else ()
+            checks = [(name, item.laws[name]) for name in _DRAWING_CHECKS if name in item.laws]
+            columns = list(_columns(item, {name for names in hidden for name in names}))
+            self._rules[key] = aspect_digest(titles, question, columns, checks, names, basis)
+        return self._rules[key]
+
+    def _drawn(self, book: VillageData, resource: Resource) -> tuple[str, bool]:
+        """Return a digest of the county's templates if they change the page, and whether they cut it."""
+        own = self._own.template_for(resource.item)
+        used = [one for one in self._look.templates if one[0] == own or not one[0].startswith("items/")]
+        if not used:
+            return "", False
+        url, view = book.resource_url(resource), period_view(book, resource, publish_resource(book, resource))
+        drawn = "".join(self._own.content(own, url, view=view).split())
+        plain = "".join(self._stock.content(self._stock.template_for(resource.item), url, view=view).split())
+        if drawn == plain:
+            return "", False
+        pieces = ("".join(piece.split()) for piece in _contents(view))
+        return aspect_digest(used), any(piece in plain and piece not in drawn for piece in pieces)
+
+
+def _contents(view: PeriodView) -> Iterator[str]:
+    """Yield the HTML of a record's rows and texts."""
+    tables = (view.table, *(block.table for block in view.blocks))
+    yield from (str(table) for table in tables if table)
+    articles = (text for block in view.blocks for *_head, texts in block.articles for text in texts)
+    yield from (str(escape(text)) for text in (*view.texts, *articles, *(fact for _name, fact in view.facts)))
+
+
+def _columns(item: DisclosureItem, hidden: set[str]) -> Iterator[object]:
+    for schema in (item.schema, *item.parts.values()):
+        yield "" if schema is item.schema else schema.title
+        for field in schema.fields:
+            if field.name not in hidden:
+                yield field.name, field.type, field.role, field.unit, str(field.step), field.privacy
+
+
+def _sign_off(line: Publication) -> str:
+    days = f"{line.reviewed_on} {line.posted_from} {line.posted_to}"
+    return f"{line.kind}\n{line.prepared_by}\n{line.reviewed_by}\n{days}\n{line.location}"
+
+
+def _list_state(resource: Resource, obligation: Obligation | None) -> str:
+    if not resource.item.is_private:
+        return ""
+    if not is_on_display(obligation):
+        return CLOSED
+    return MISSING if resource.is_forgotten and resource.item.names_during != "totals" else ""
+
+
+def _money(book: VillageData, resource: Resource) -> str:
+    """Return the totals of income, expense and other amounts in 元, "0/1000.00/0"; "" without money.
+
+    Derived columns are left out: they follow a correction elsewhere, which is told there.
+    """
+    totals = dict.fromkeys(MONEY_ROLES, ZERO)
+    summary, closed = book.summaries.get(resource.path), book.closed.get(resource.path)
+    if summary is not None:
+        factor = money_factor(summary.unit) or ZERO
+        totals["income"] = factor * sum((account.income for account in summary.accounts), ZERO)
+        totals["expense"] = factor * sum((account.expense for account in summary.accounts), ZERO)
+    for table in (resource.table, *resource.parts.values()) if summary is None else ():
+        columns = [
+            f for f in table.schema.fields if f.is_numeric and not f.is_derived and money_factor(f.unit)
+        ]
+        roles = ("amount",) if resource.item.is_private else MONEY_ROLES
+        counted = [field for field in columns if field.role in roles]
+        for field in counted or (() if resource.item.is_private else columns[-1:]):
+            total = closed.sums.get(field.name, ZERO) if closed is not None else _sum(table, field.name)
+            factor = money_factor(field.unit) or ZERO
+            totals[field.role if field.role in totals else "amount"] += factor * total
+    if not any(totals.values()):
+        return ""
+    return "/".join(f"{total:.2f}" if total else "0" for total in totals.values())
+
+
+def _sum(table: Table, name: str) -> Decimal:
+    return sum(filter(None, table.values.get(name, ())), ZERO)
+
+
+def _cells(book: VillageData, resource: Resource, obligation: Obligation | None) -> str:
+    """Return a digest of what rules add to the cells or take from them: masks, warnings, lateness."""
+    if resource.item.is_private:
+        # A commitment vouches for a list. Without one there is no salt, so names are not digested.
+        public = [field.name for field in resource.item.schema.fields if not field.privacy]
+        unsealed = [resource.table.texts.get(name, ()) for name in public] if resource.seal is None else []
+        return aspect_digest(*map("\n".join, unsealed))
+    # Other cells are printed as their file has them, and the log has the digest of that.
+    masked = (resource.table, *resource.parts.values()) if resource.is_masked else ()
+    columns = [
+        "\n".join(table.texts[field.name])
+        for table in masked
+        for field in table.schema.fields
+        if field.name in table.texts and not field.is_numeric
+    ]
+    warnings = [
+        (one.code, one.place.line, one.place.column, str(one.facts.get("limit", "")))
+        for one in public_warnings(resource)
+    ]
+    display = obligation.display if obligation is not None else None
+    days_late, is_short = obligation.days_late if obligation is not None else 0, display and display.is_short
+    rounds = rounds_of(resource, book.config.law) if "ballots" in resource.item.laws else ()
+    # The figures of an election follow from the statutes; the words around them are the program's.
+    figures = [_FIGURE.findall(" ".join((*one.says, *one.notes))) for one in rounds]
+    return aspect_digest("\0".join(columns), warnings, days_late, bool(is_short), figures)
+
+
+def _order(resource: Resource) -> str:
+    """Return a digest of the order of the rows, which the comparison of two files leaves aside."""
+    if resource.item.is_private or resource.is_masked:
+        return ""
+    tables = (resource.table, *resource.parts.values())
+    firsts = (table.texts.get(table.schema.fields[0].name, ()) for table in tables if len(table) > 1)
+    return aspect_digest(*map("\n".join, firsts))
+
+
+def _lost_receipts(book: VillageData, resource: Resource, lines: Sequence[Publication]) -> str:
+    """Return how many receipts are named and not shown, and a digest of them; "" where all are shown."""
+    if resource.item.is_private or not book.receipts:
+        return ""
+    named = {receipt.sha256 for receipts in receipts_of(resource.table).values() for receipt in receipts}
+    lost = sorted(
+        digest
+        for digest, stored in book.receipts.items()
+        if not stored.is_sound and (digest in named or any(digest in line.receipts for line in lines))
+    )
+    return f"{len(lost)}/{aspect_digest(lost)}" if lost else ""

@@ -1,0 +1,116 @@
+"""Summarises figures in plain sentences that claim no more than the figures show."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from decimal import Decimal
+
+from generator._internal.messages import _, ngettext, translate_term
+from generator._internal.model.list_commitment import standard_of
+from generator._internal.model.resource import Resource
+from generator._internal.model.table import ZERO, Table
+from generator._internal.site.ledger_summary import EntityTotals, LedgerSummary, by_category
+from generator._internal.site.parts.number_text import (
+    amount,
+    in_unit,
+    join_sentences,
+    month_day,
+    rounded_amount,
+)
+
+
+def ledger_sentence(summary: LedgerSummary, account: EntityTotals, before: EntityTotals | None) -> str:
+    """Return what one entity received and spent in a period, against the period before."""
+    unit = summary.unit
+    income = _side(summary.income, account.income, before.income if before else None, unit)
+    expense = _side(summary.expense, account.expense, before.expense if before else None, unit)
+    if account.entity:
+        sentence = _("{entity}这一期{income}；{expense}。").format(
+            entity=translate_term(account.entity), income=income, expense=expense
+        )
+    else:
+        sentence = _("这一期{income}；{expense}。").format(income=income, expense=expense)
+    largest = summary.largest.get(account.entity)
+    if largest is None or unit != "元":
+        return sentence
+    facts = {"expense": translate_term(summary.expense), "label": translate_term(largest.label)}
+    figure = in_unit(amount(largest.amount), unit)
+    if largest.day:
+        largest_sentence = _("最大一笔{expense}是 {day}「{label}」{amount}。").format(
+            day=month_day(largest.day), amount=figure, **facts
+        )
+    else:
+        largest_sentence = _("最大一笔{expense}是「{label}」{amount}。").format(amount=figure, **facts)
+    return join_sentences(sentence, largest_sentence)
+
+
+def _side(name: str, now: Decimal, before: Decimal | None, unit: str) -> str:
+    """Return the phrase for income or expense, compared with the period before."""
+    facts = {"side": translate_term(name), "amount": rounded_amount(now, unit)}
+    if before is None:
+        return _("{side} {amount}").format(**facts)
+    if now == before:
+        return _("{side} {amount}，和上期一样").format(**facts)
+    difference = rounded_amount(abs(now - before), unit)
+    if now > before:
+        return _("{side} {amount}，比上期多 {difference}").format(difference=difference, **facts)
+    return _("{side} {amount}，比上期少 {difference}").format(difference=difference, **facts)
+
+
+def year_sentence(year: int, account: EntityTotals, summaries: list[LedgerSummary]) -> str:
+    """Return what one entity received and spent so far this year, and on what most."""
+    earned = by_category((summary.income_by for summary in summaries), account.entity)
+    paid = by_category((summary.expense_by for summary in summaries), account.entity)
+    return join_sentences(
+        _("{year} 年{entity}收入 {income}；花了 {expense}。").format(
+            year=year,
+            entity=translate_term(account.entity),
+            income=_with_largest_category(rounded_amount(account.income), earned),
+            expense=_with_largest_category(rounded_amount(account.expense), paid),
+        ),
+        _("每一笔都能查到。"),
+    )
+
+
+def _with_largest_category(total: str, parts: list[tuple[str, Decimal]]) -> str:
+    if not parts or not parts[0][1]:
+        return total
+    return _("{total}，最多的是{category}（{amount}）").format(
+        total=total, category=translate_term(parts[0][0]), amount=rounded_amount(parts[0][1])
+    )
+
+
+def list_sentence(resource: Resource, table: Table) -> str:
+    """Return how many rows a list has and what its amounts add up to."""
+    name = table.schema.name_of("amount")
+    count = len(table)
+    if name is None or not count:
+        return ngettext("共 {count} 条，全部列出。", count).format(count=count)
+    unit = table.schema.field_named(name).unit or "元"
+    amounts = [value for value in table.column(name) if value is not None] or [ZERO]
+    total = sum(amounts, ZERO)
+    parts = [
+        ngettext("{title}共 {count} 户（人），合计 {total}", count).format(
+            title=resource.scheme or translate_term(resource.item.title),
+            count=count,
+            total=in_unit(amount(total), unit),
+        )
+    ]
+    parts += standard_words(standard_of(table))
+    text = _("，").join(parts)
+    smallest, largest = min(amounts), max(amounts)
+    if smallest == largest:
+        return _("{text}。").format(text=text)
+    return _("{text}；最少 {smallest}，最多 {largest}。").format(
+        text=text, smallest=in_unit(amount(smallest), unit), largest=in_unit(amount(largest), unit)
+    )
+
+
+def standard_words(standard: Mapping[str, Decimal]) -> list[str]:
+    """Return the phrase for the rate at which a whole list was paid, if there is a single rate."""
+    return [
+        _("标准是每{measure} {standard}").format(
+            measure=translate_term(measure), standard=in_unit(amount(paid), "元")
+        )
+        for measure, paid in standard.items()
+    ]

@@ -1,0 +1,156 @@
+"""Finds the records of a village that concern the same thing: a road, a contract or a fund."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from functools import cached_property, lru_cache
+from typing import Any, TypeAlias
+
+from generator._internal.model.item import DisclosureItem, ThingRule
+from generator._internal.model.resource import Resource
+from generator._internal.model.spoken_references import is_sayable, row_keys
+from generator._internal.model.table import Table
+
+# The permanent identity of a thing: its item, and its key within that item.
+ThingId: TypeAlias = tuple[str, str]
+
+
+@dataclass(frozen=True, slots=True)
+class Entry:
+    """A row, or the head of a document, that concerns a thing; ``row`` is its key on the page."""
+
+    resource: Resource
+    table: Table
+    index: int
+    row: str
+
+    def cell(self, name: str | None) -> Any:
+        """Return the typed cell of the column ``name``; None where there is no such column."""
+        return self.table.column(name)[self.index] if name and name in self.table.values else None
+
+    def text(self, role: str) -> str:
+        """Return the words of the column that plays ``role``, "" where there are none."""
+        return str(self.cell(self.table.schema.name_of(role)) or "")
+
+
+@dataclass(frozen=True, slots=True)
+class Thing:
+    """A thing with its ``own`` rows, oldest first, and the ``others`` that name it by its key."""
+
+    id: ThingId
+    own: tuple[Entry, ...]
+    others: tuple[Entry, ...]
+
+    @property
+    def newest(self) -> Entry:
+        """Return the row with the thing's current status."""
+        return self.own[-1]
+
+    @property
+    def rule(self) -> ThingRule:
+        """Return the ``things`` rule of the thing's item."""
+        rule = self.newest.resource.item.things
+        assert rule is not None  # only rows of such items are ``own``
+        return rule
+
+    @property
+    def title(self) -> str:
+        """Return the thing's name, or its key if it has no name."""
+        return self.newest.text("lead") or self.id[1]
+
+
+class Things:
+    """The things of a village's shown tables; a list of persons holds none and names none."""
+
+    def __init__(self, resources: Iterable[Resource], tables: Mapping[str, Table]) -> None:
+        public = [resource for resource in resources if not resource.item.is_private]
+        self._shown = [(r, tables[r.path]) for r in public if r.path in tables]
+        self._held_back = [r for r in public if r.is_held_back and r.item.things is not None]
+
+    @cached_property
+    def by_id(self) -> Mapping[ThingId, Thing]:
+        """Return each thing by its item and key, in order of the first row that lists it."""
+        defining_rows: dict[ThingId, list[Entry]] = {}
+        citing_rows: dict[ThingId, list[Entry]] = {}
+        for resource, table in self._shown:
+            rule = resource.item.things
+            if rule is not None:
+                for entry, key in zip(_entries(resource, table), table.texts.get(rule.key, ()), strict=False):
+                    if is_sayable(key):
+                        defining_rows.setdefault((resource.item.name, key), []).append(entry)
+        for resource, table in self._shown if defining_rows else ():
+            entries: Sequence[Entry] = ()
+            citations = {(thing, index) for _column, index, thing in self._citations(resource.item, table)}
+            for thing, index in sorted(citations):
+                if thing in defining_rows:
+                    entries = entries or list(_entries(resource, table))
+                    citing_rows.setdefault(thing, []).append(entries[index])
+        return {
+            thing: Thing(thing, tuple(entries), tuple(citing_rows.get(thing, ())))
+            for thing, entries in defining_rows.items()
+        }
+
+    @property
+    def held(self) -> Iterator[tuple[ThingId, Resource]]:
+        """Yield the things that only held-back tables list, so that their addresses keep working."""
+        for resource in self._held_back:
+            column = resource.item.things.key if resource.item.things is not None else ""
+            for key in dict.fromkeys(resource.table.texts.get(column, ())):
+                if is_sayable(key) and (resource.item.name, key) not in self.by_id:
+                    yield (resource.item.name, key), resource
+
+    def named_in(self, resource: Resource, table: Table) -> Iterator[tuple[str, int, Thing]]:
+        """Yield column, row and thing where a cell of ``table`` names one by its key."""
+        for column, index, thing in self._citations(resource.item, table) if self.by_id else ():
+            if thing in self.by_id:
+                yield column, index, self.by_id[thing]
+
+    def said_of(self, text: str) -> tuple[str, Thing | None]:
+        """Return ``text`` without its bracketed citations of things, and the first thing cited."""
+        pattern = citation_pattern(tuple(self._item_by_word)) if self._item_by_word else None
+        match = pattern.search(text) if pattern else None
+        if pattern is None or match is None:
+            return text, None
+        return pattern.sub("", text).strip(), self.by_id.get((self._item_by_word[match[1]], match[2]))
+
+    @cached_property
+    def _item_by_word(self) -> Mapping[str, str]:
+        """Return the name of each item with things, by the word with which texts cite them."""
+        items = {resource.item.name: resource.item for resource, _table in self._shown}
+        return {item.things.cited: name for name, item in items.items() if item.things and item.things.cited}
+
+    def _citations(self, item: DisclosureItem, table: Table) -> Iterator[tuple[str, int, ThingId]]:
+        for rule in item.laws.get("reference", {}).get("rules", ()):
+            if "part" in rule or "other_part" in rule or not self._is_key(rule["item"], rule["to"]):
+                continue
+            for index, text in enumerate(table.texts.get(rule["column"], ())):
+                yield rule["column"], index, (rule["item"], text)
+        # A summary table cites a thing only to explain a total of many things.
+        if not self._item_by_word or "cross_total" in item.laws:
+            return
+        pattern = citation_pattern(tuple(self._item_by_word))
+        for field in table.schema.fields:
+            texts = table.texts.get(field.name, ())
+            if field.type != "string" or "enum" in field.constraints or not pattern.search("\n".join(texts)):
+                continue
+            for index, text in enumerate(texts):
+                for match in pattern.finditer(text):
+                    yield field.name, index, (self._item_by_word[match[1]], match[2])
+
+    def _is_key(self, item: str, column: str) -> bool:
+        rules = (r.item.things for r, _table in self._shown if r.item.name == item)
+        return any(rule is not None and rule.key == column for rule in rules)
+
+
+@lru_cache(maxsize=64)
+def citation_pattern(words: tuple[str, ...]) -> re.Pattern[str]:
+    """Return the pattern of a citation such as 「（项目 2026-02）」; its groups are the word and the key."""
+    return re.compile(rf"[（(]({'|'.join(map(re.escape, words))}) ?([A-Za-z0-9-]+)[）)]")
+
+
+def _entries(resource: Resource, table: Table) -> Iterator[Entry]:
+    keys = [""] * len(table) if resource.item.is_document else row_keys(table, table.schema)
+    for index, key in enumerate(keys):
+        yield Entry(resource, table, index, key)

@@ -1,0 +1,107 @@
+"""Links the cells that name a road or a contract to the page of that thing."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+
+from markupsafe import escape
+
+from generator._internal.messages import _, translate_term
+from generator._internal.model.resource import Resource
+from generator._internal.model.table import Table
+from generator._internal.site.page_views import ListLink
+from generator._internal.site.parts.html_tables import format_cell
+from generator._internal.site.parts.number_text import plain_amount
+from generator._internal.site.renderer import relative_link_function
+from generator._internal.site.village.thing_finder import Thing, ThingId
+from generator._internal.site.village_data import VillageData
+
+
+def linked_cells(
+    book: VillageData, resource: Resource, table: Table, *, folded: bool
+) -> Mapping[str, list[str]]:
+    """Return the columns in which things are named as HTML, each name a link to the thing's page.
+
+    The cell that opens a ``folded`` row cannot hold a link, so the key or category cell gets it.
+    """
+    if not book.things.by_id or resource.item.is_private:
+        return {}
+    link = relative_link_function(book.resource_url(resource), book.prefix)
+    things_by_column: dict[str, dict[int, dict[ThingId, Thing]]] = {}
+    rule, lead = resource.item.things, table.schema.name_of("lead")
+    if rule is not None and lead is not None:
+        for index, key in enumerate(table.texts.get(rule.key, ())):
+            if thing := book.things.by_id.get((resource.item.name, key)):
+                things_by_column.setdefault(lead, {})[index] = {thing.id: thing}
+    for column, index, thing in book.things.named_in(resource, table):
+        things_by_column.setdefault(column, {}).setdefault(index, {})[thing.id] = thing
+    if folded and lead is not None and lead in things_by_column:
+        rows = things_by_column.pop(lead)
+        beside = rule.key if rule is not None else table.schema.name_of("category")
+        if beside is not None:
+            things_by_column[beside] = {**rows, **things_by_column.get(beside, {})}
+    cells = {}
+    for column, rows in things_by_column.items():
+        field = table.schema.field_named(column)
+        html = [str(escape(format_cell(field, value))) for value in table.column(column)]
+        for index, things in rows.items():
+            for thing in things.values():
+                html[index] = _linked(html[index], thing, link(book.thing_url(thing.id)))
+        cells[column] = html
+    return cells
+
+
+def _linked(text: str, thing: Thing, target: str) -> str:
+    """Return ``text``, which is escaped, with a link to ``thing`` in or behind it."""
+    if text.startswith("<a"):
+        return text  # no link stands within another
+    for space in (" ", ""):
+        name = f"{thing.rule.cited}{space}{thing.id[1]}"
+        if thing.rule.cited and name in text:
+            return text.replace(name, f'<a href="{target}">{name}</a>', 1)
+    if text in (thing.id[1], escape(thing.title)):
+        return f'<a href="{target}">{text}</a>'
+    return f'{text} <a href="{target}">{thing.rule.cited} {thing.id[1]}</a>'
+
+
+def things_named(book: VillageData, resource: Resource) -> tuple[ListLink, ...]:
+    """Return links to the things that a document names."""
+    table = book.tables.get(resource.path)
+    if table is None or not resource.item.is_document:
+        return ()
+    things = {thing.id: thing for _column, _index, thing in book.things.named_in(resource, table)}
+    return tuple(thing_line(book, thing) for thing in things.values())
+
+
+def item_things(book: VillageData, item: str) -> tuple[ListLink, ...]:
+    """Return the things in an item's newest record with their status, unfinished ones first."""
+    things = [thing for thing in book.things.by_id.values() if thing.id[0] == item]
+    newest = max((thing.newest.resource.period for thing in things), default=None)
+    shown = [thing for thing in things if thing.newest.resource.period == newest]
+    return tuple(thing_line(book, thing) for thing in sorted(shown, key=_is_finished))
+
+
+def _is_finished(thing: Thing) -> bool:
+    """Return whether the last step was taken."""
+    return bool(thing.rule.steps) and thing.newest.cell(list(thing.rule.steps)[-1]) is not None
+
+
+def thing_line(book: VillageData, thing: Thing) -> ListLink:
+    """Return a link to a thing, with its name, its status, and the amounts paid and agreed."""
+    note = _("，").join((*states_of(thing)[:1], *_sums(thing)))
+    return ListLink(thing.title, note, None, book.thing_url(thing.id))
+
+
+def states_of(thing: Thing) -> tuple[str, ...]:
+    """Return the cells that give a thing's current status."""
+    entry, schema = thing.newest, thing.newest.table.schema
+    cells = (format_cell(schema.field_named(name), entry.cell(name)) for name in thing.rule.now)
+    return tuple(cell for cell in cells if cell)
+
+
+def _sums(thing: Thing) -> Iterator[str]:
+    done, whole = (thing.newest.cell(name) for name in (thing.rule.done, thing.rule.of))
+    if done is not None and whole:
+        yield _("{done} {sum} / {whole}").format(
+            done=translate_term(thing.rule.done), sum=plain_amount(done), whole=plain_amount(whole)
+        )

@@ -1,0 +1,297 @@
+"""The page of one thing, such as a road from vote to last payment, from all records that name it."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from datetime import date
+
+from markupsafe import Markup
+
+from generator._internal.checks.receipt_checks import receipts_of
+from generator._internal.messages import _, ngettext, translate_term
+from generator._internal.model.receipt import Receipt
+from generator._internal.model.resource import Resource
+from generator._internal.model.site import Page
+from generator._internal.site.page_views import ListLink
+from generator._internal.site.parts.charts import BarChart, bar_chart
+from generator._internal.site.parts.html_tables import format_cell, heading
+from generator._internal.site.parts.number_text import day, in_unit, month_day, plain_amount
+from generator._internal.site.renderer import Renderer, relative_link_function
+from generator._internal.site.village.home_page import resource_title
+from generator._internal.site.village.period.question_panel import AskingView, row_asking
+from generator._internal.site.village.period.question_replies import row_anchor
+from generator._internal.site.village.period.receipt_list import receipts_html
+from generator._internal.site.village.thing_finder import Entry, Thing, ThingId, citation_pattern
+from generator._internal.site.village.thing_links import states_of
+from generator._internal.site.village_data import VillageData
+
+# Events beyond this number are folded away.
+_MAX_UNFOLDED = 20
+# The roles of the columns that hold a row's amounts.
+_SUMS = ("income", "expense", "amount", "closing")
+
+
+@dataclass(frozen=True, slots=True)
+class ThingEvent:
+    """A past or planned event of a thing; ``url`` links to its record, if there is one."""
+
+    when: str
+    title: str
+    note: str
+    url: str
+    is_ahead: bool
+
+
+@dataclass(frozen=True, slots=True)
+class ThingView:
+    """One thing: its status, the amounts paid and agreed, its events, and other records that name it.
+
+    ``latest`` is what happened last; ``ahead`` are the steps that are still to come; ``earlier`` events are
+    folded away.
+    """
+
+    title: str
+    state: str
+    says: str
+    chart: BarChart | None
+    latest: ThingEvent | None
+    events: tuple[ThingEvent, ...]
+    earlier: tuple[ThingEvent, ...]
+    ahead: tuple[str, ...]
+    records: tuple[ListLink, ...]
+    receipts: Markup | None
+    corrections: tuple[ListLink, ...]
+    facts: tuple[tuple[str, str], ...]
+    listed: tuple[ListLink, ...]
+    asking: AskingView
+
+
+def thing_pages(book: VillageData, renderer: Renderer) -> Iterator[Page]:
+    """Yield a page for each thing of a village."""
+    for thing in book.things.by_id.values():
+        url, view = book.thing_url(thing.id), thing_view(book, thing)
+        content = renderer.content("thing.html.j2", url, view=view)
+        description = _("，").join(text for text in (view.state, view.says) if text) or view.title
+        yield Page(url, view.title, description, content, section=book.item_url(thing.id[0]))
+    for held, resource in dict(book.things.held).items():
+        yield _held_page(book, held, resource)
+
+
+def _held_page(book: VillageData, thing: ThingId, resource: Resource) -> Page:
+    """Return the placeholder page of a thing whose table is held back."""
+    url, (item, key) = book.thing_url(thing), thing
+    title = f"{translate_term(resource.item.title)} {key}"
+    notice = _("{title}待更正，更正前不公布数字").format(title=resource.title)
+    target = relative_link_function(url, book.prefix)(book.resource_url(resource))
+    content = Markup('<h1>{}</h1>\n<p class="held"><a href="{}">{}</a></p>\n').format(title, target, notice)
+    return Page(url, title, notice, content, section=book.item_url(item))
+
+
+def thing_view(book: VillageData, thing: Thing) -> ThingView:
+    """Return the view of one thing."""
+    sentence, chart = _progress(thing)
+    happened = _events(book, thing)
+    newest = thing.newest
+    url = book.thing_url(thing.id)
+    receipts = [
+        receipt
+        for entry in (*thing.own, *thing.others)
+        for receipt in receipts_of(entry.table).get(entry.index, ())
+    ]
+    return ThingView(
+        title=thing.title,
+        state=_("，").join(states_of(thing)),
+        says=sentence,
+        chart=chart,
+        latest=next((event for event in reversed(happened) if not event.is_ahead), None),
+        events=happened[-_MAX_UNFOLDED:],
+        earlier=happened[:-_MAX_UNFOLDED],
+        ahead=tuple(_ahead(thing)),
+        records=tuple(_records(book, thing)),
+        receipts=_pictures(book, tuple(dict.fromkeys(receipts)), url) if receipts else None,
+        corrections=tuple(_corrections(book, thing)),
+        facts=tuple(_facts(newest)),
+        listed=tuple(
+            ListLink(resource_title(entry.resource), _amounts_text(entry), None, _url(book, entry))
+            for entry in reversed(thing.own)
+        ),
+        asking=row_asking(book, newest.resource, thing.title, newest.row, tuple(_replies(book, thing))),
+    )
+
+
+def _pictures(book: VillageData, receipts: Sequence[Receipt], url: str) -> Markup:
+    """Return the photographs of a work and the receipts of its payments."""
+    counted = ngettext("照片和票据 {count} 张", len(receipts)).format(count=len(receipts))
+    return receipts_html(book, receipts, url, counted)
+
+
+def _progress(thing: Thing) -> tuple[str, BarChart | None]:
+    """Return what was paid of what was agreed as a sentence, and as two bars where the two differ."""
+    rule, entry = thing.rule, thing.newest
+    done, whole = entry.cell(rule.done), entry.cell(rule.of)
+    if done is None or not whole:
+        return "", None
+    names = [translate_term(name) for name in (rule.done, rule.of)]
+    unit = entry.table.schema.field_named(rule.done).unit
+    percent = int(done * 100 / whole)
+    sentence = _("{done} {sum}，是{whole}的 {percent}%").format(
+        done=names[0], sum=in_unit(plain_amount(done), unit), whole=names[1], percent=percent
+    )
+    # Two bars of one length show nothing.
+    return sentence, None if done == whole else bar_chart("", [(names[1], whole), (names[0], done)])
+
+
+def _events(book: VillageData, thing: Thing) -> tuple[ThingEvent, ...]:
+    """Return what happened in order of days: steps of its own row, and rows and documents that name it."""
+    dated: list[tuple[date, int, str, str, str]] = []
+    documents = [entry for entry in thing.others if _is_document(entry)]
+    for order, (when, word, note) in enumerate(_steps(thing)):
+        if when is None:
+            continue
+        # A document of the same day, such as the tender, belongs to this step.
+        document = next((entry for entry in documents if _day_of(entry) == when), None)
+        if document is None:
+            dated.append((when, order, word, note, ""))
+        else:
+            documents.remove(document)
+            dated.append((when, order, word, note or _part_counts(document), _url(book, document)))
+    for entry in (*documents, *(entry for entry in thing.others if not _is_document(entry))):
+        if (when := _day_of(entry)) is not None:
+            note = _part_counts(entry) if _is_document(entry) else _amounts_text(entry)
+            dated.append((when, len(dated), _title(thing, entry), note, _url(book, entry)))
+    dated.sort(key=lambda event: event[:2])
+    events = []
+    year = 0
+    for when, _order, title, note, url in dated:
+        day_text = month_day(when) if when.year == year else day(when)
+        events.append(ThingEvent(day_text, title, note, url, when > book.checked_village.as_of))
+        year = when.year
+    return tuple(events)
+
+
+def _part_counts(entry: Entry) -> str:
+    """Return the length of each list for which the document states a count: 各家报价 4 家."""
+    counts = []
+    for rule in entry.resource.item.laws.get("counts", {}).get("rules", ()):
+        part = entry.resource.parts.get(rule.get("part", ""))
+        if part is not None and rule["stated"] in entry.table.values:
+            unit = entry.table.schema.field_named(rule["stated"]).unit
+            counts.append(f"{translate_term(part.schema.title)} {in_unit(str(len(part)), unit)}".strip())
+    return _("，").join(counts)
+
+
+def _steps(thing: Thing) -> Iterator[tuple[date | None, str, str]]:
+    """Yield day, title and remark of each step; in a text cell, the remark follows the day."""
+    for column, word in thing.rule.steps.items():
+        cell = thing.newest.cell(column)
+        if isinstance(cell, str):
+            first, _space, rest = cell.partition(" ")
+            try:
+                yield date.fromisoformat(first), translate_term(word), rest
+            except ValueError:
+                yield None, translate_term(word), cell
+        else:
+            yield cell, translate_term(word), ""
+
+
+def _ahead(thing: Thing) -> Iterator[str]:
+    """Yield the steps after the last one that was taken, where any was."""
+    steps = list(_steps(thing))
+    taken = [index for index, (when, _word, _note) in enumerate(steps) if when is not None]
+    if taken:
+        yield from (word for _when, word, _note in steps[taken[-1] + 1 :])
+
+
+def _records(book: VillageData, thing: Thing) -> Iterator[ListLink]:
+    """Yield the records without a day that name the thing, the newest first."""
+    for entry in reversed(thing.others):
+        if _day_of(entry) is None:
+            title = _("{record}：{title}").format(
+                record=resource_title(entry.resource), title=_title(thing, entry)
+            )
+            yield ListLink(title, _amounts_text(entry), None, _url(book, entry))
+
+
+def _title(thing: Thing, entry: Entry) -> str:
+    """Return what a row says, without the name and number of the thing whose page it is on."""
+    if _is_document(entry):
+        return translate_term(entry.resource.item.title)
+    text = entry.text("lead") or translate_term(entry.resource.item.title)
+    if thing.rule.cited:
+        text = citation_pattern((thing.rule.cited,)).sub("", text).strip()
+    return text.removeprefix(thing.title).strip() or text
+
+
+def _amounts_text(entry: Entry) -> str:
+    """Return a row's non-zero amounts with their column names; a dated row's only amount without name."""
+    schema = entry.table.schema
+    amounts = []
+    for role in _SUMS:
+        name = schema.name_of(role)
+        value = entry.cell(name)
+        if name is not None and value:
+            amounts.append(
+                (translate_term(name), in_unit(plain_amount(value), schema.field_named(name).unit))
+            )
+    if len(amounts) == 1 and schema.name_of("date"):
+        return amounts[0][1]
+    return _("，").join(f"{name} {figure}" for name, figure in amounts)
+
+
+def _corrections(book: VillageData, thing: Thing) -> Iterator[ListLink]:
+    """Yield the corrections in which the row of the thing, or one that names it, came, went or changed."""
+    entries = {entry.resource.path: entry for entry in (*thing.own, *thing.others)}
+    for correction in book.corrections.entries:
+        entry = entries.get(correction.path)
+        if entry is None:
+            continue
+        rows = [
+            row
+            for table in correction.changes.tables
+            for row in (
+                *table.entered.removed,
+                *table.entered.added,
+                *(change.after for change in table.entered.changed),
+            )
+        ]
+        if any(_is_named_in(thing, cell) for row in rows for cell in row.cells):
+            title = _("更正了{title}").format(title=resource_title(entry.resource))
+            url = f"{book.resource_url(entry.resource)}#corrections"
+            yield ListLink(title, day(correction.day), None, url)
+
+
+def _is_named_in(thing: Thing, cell: str) -> bool:
+    if cell == thing.id[1]:
+        return True
+    cited = citation_pattern((thing.rule.cited,)).findall(cell) if thing.rule.cited else ()
+    return any(key == thing.id[1] for _word, key in cited)
+
+
+def _replies(book: VillageData, thing: Thing) -> Iterator[tuple[str, str, str]]:
+    """Yield what was asked about the rows of a thing and answered: title, note and address."""
+    for entry in (*thing.own, *thing.others):
+        for reply in book.replies.get(entry.resource.path, ()):
+            if reply.row == entry.row:
+                yield reply.title, reply.note, f"{book.resource_url(reply.resource)}#{reply.anchor}"
+
+
+def _facts(entry: Entry) -> Iterator[tuple[str, str]]:
+    for field in entry.table.schema.fields:
+        value = entry.cell(field.name)
+        if value is not None and field.role not in ("lead", "receipts"):
+            yield heading(field), day(value) if isinstance(value, date) else format_cell(field, value)
+
+
+def _url(book: VillageData, entry: Entry) -> str:
+    url = book.resource_url(entry.resource)
+    return f"{url}#{row_anchor(entry.row)}" if entry.row else url
+
+
+def _day_of(entry: Entry) -> date | None:
+    when = entry.cell(entry.table.schema.name_of("date"))
+    return when if isinstance(when, date) else None
+
+
+def _is_document(entry: Entry) -> bool:
+    return entry.resource.item.is_document

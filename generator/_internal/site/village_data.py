@@ -1,0 +1,212 @@
+"""One checked village, with the lookups that its pages share."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass, field, replace
+from datetime import date
+
+from generator._internal.checks.calendar.obligations import Obligation
+from generator._internal.checks.check_village import CheckedVillage, check_village
+from generator._internal.config.county_config import CountyConfig
+from generator._internal.diff.redaction import without_names
+from generator._internal.git.queries import LastCommits
+from generator._internal.history.corrections.published_corrections import read_corrections, read_histories
+from generator._internal.history.corrections.record_corrections import (
+    NO_CORRECTIONS,
+    Correction,
+    CorrectionHistory,
+)
+from generator._internal.history.corrections.register_corrections import corrected_lines, with_register
+from generator._internal.history.corrections.shown_corrections import with_shown
+from generator._internal.history.timeline import VillageHistory
+from generator._internal.model.item import CADENCES, DisclosureItem
+from generator._internal.model.receipt import Stored
+from generator._internal.model.resource import Package, Resource
+from generator._internal.model.shown_records import ShownVillage
+from generator._internal.model.table import Table
+from generator._internal.model.village import Village
+from generator._internal.privacy.detectors.named_facts import masked_text
+from generator._internal.privacy.redact.mask_records import masked_village
+from generator._internal.site.ledger_summary import LedgerSummary, is_money_table, summarise
+from generator._internal.site.public_table import Totals, public_table, totals_of_closed
+from generator._internal.site.village.period.question_replies import Reply, replies_in
+from generator._internal.site.village.thing_finder import ThingId, Things
+
+
+@dataclass(frozen=True, slots=True)
+class VillageData:
+    """A checked village: obligations, public tables and ledger summaries by path, resources by item.
+
+    A list that may not be shown today has no table; its totals are in ``closed``. ``receipts`` are the stored
+    receipts by SHA-256, ``replies`` the published answers by path. ``prefix`` is the folder of the current
+    language ("en/"); the addresses returned here do not include it.
+    """
+
+    checked_village: CheckedVillage
+    config: CountyConfig
+    versions: LastCommits
+    obligations: Mapping[str, Obligation]
+    summaries: Mapping[str, LedgerSummary]
+    tables: Mapping[str, Table]
+    closed: Mapping[str, Totals]
+    items: Mapping[str, tuple[Resource, ...]]
+    receipts: Mapping[str, Stored] = field(default_factory=dict)
+    replies: Mapping[str, tuple[Reply, ...]] = field(default_factory=dict)
+    corrections: CorrectionHistory = NO_CORRECTIONS
+    prefix: str = ""
+    things: Things = field(default_factory=lambda: Things((), {}))
+    shown: ShownVillage | None = None
+    # The real day, where the village is judged as on another.
+    today: date | None = None
+
+    @property
+    def village(self) -> Village:
+        """Return the village itself."""
+        return self.checked_village.package.village
+
+    @property
+    def url(self) -> str:
+        """Return the address of the village's home."""
+        return f"{self.village.slug}/"
+
+    def item_url(self, item: str) -> str:
+        """Return the address of an item's page."""
+        return f"{self.url}{item}/"
+
+    def category_url(self, category: str) -> str:
+        """Return the address of a category's page."""
+        return f"{self.url}topics/{category}/"
+
+    def resource_url(self, resource: Resource) -> str:
+        """Return the address of a resource's page."""
+        return f"{self.url}{resource.item.name}/{resource.stem}/"
+
+    def thing_url(self, thing: ThingId) -> str:
+        """Return the address of a thing's page; "no-" keeps it apart from the addresses of periods."""
+        item, key = thing
+        return f"{self.item_url(item)}no-{key}/"
+
+    def latest_item(self, name: str) -> DisclosureItem:
+        """Return the newest version of an item."""
+        return self.config.catalogue.versions[name][-1]
+
+    def shown_items(self) -> list[DisclosureItem]:
+        """Return the items that this village discloses or owes by law.
+
+        They are sorted by category; within one, the county's featured items lead, then the most frequent.
+        """
+        order, featured = list(self.config.settings.categories), self.config.settings.doors
+        owed = {
+            obligation.item.name for obligation in self.checked_village.obligations if _has_a_page(obligation)
+        }
+        items = [self.latest_item(name) for name in owed | set(self.items)]
+        return sorted(
+            items,
+            key=lambda item: (
+                order.index(item.category),
+                item.name not in featured,
+                CADENCES.index(item.cadence),
+                item.name,
+            ),
+        )
+
+
+def _has_a_page(obligation: Obligation) -> bool:
+    """Return whether an obligation is in the register or has a binding due date; others are suggestions."""
+    return obligation.publication is not None or (obligation.due is not None and obligation.due.is_binding)
+
+
+def village_data(
+    checked_village: CheckedVillage,
+    config: CountyConfig,
+    versions: LastCommits,
+    receipts: Mapping[str, Stored] | None = None,
+    corrections: CorrectionHistory = NO_CORRECTIONS,
+) -> VillageData:
+    """Return the data of a checked village; ``receipts`` are the stored receipts by SHA-256.
+
+    The corrections in the village's register are added to ``corrections``. Here, for everything that is
+    shown, names with an illness, with welfare or with a child are masked.
+    """
+    checked_village = masked_village(checked_village, config.root)
+    resources = checked_village.package.resources
+    obligations = {
+        obligation.resource.path: obligation
+        for obligation in checked_village.obligations
+        if obligation.resource is not None
+    }
+    items: dict[str, list[Resource]] = {}
+    for resource in resources:
+        items.setdefault(resource.item.name, []).append(resource)
+    projected = {r.path: public_table(r, obligations.get(r.path)) for r in resources if not r.is_held_back}
+    tables = {path: table for path, table in projected.items() if table is not None}
+    return VillageData(
+        checked_village=checked_village,
+        config=config,
+        versions=versions,
+        obligations=obligations,
+        summaries={r.path: summarise(r) for r in resources if is_money_table(r)},
+        tables=tables,
+        closed={
+            r.path: totals_of_closed(r) for r in resources if r.path in projected and r.path not in tables
+        },
+        items={name: tuple(item_resources) for name, item_resources in items.items()},
+        receipts=receipts or {},
+        replies=replies_in(resources, tables),
+        things=Things(resources, tables),
+        corrections=_for_readers(corrections, checked_village.package, config),
+    )
+
+
+def _for_readers(corrections: CorrectionHistory, package: Package, config: CountyConfig) -> CorrectionHistory:
+    """Return the corrections with their names masked, and with those of the masked ``package``'s register."""
+    masked = replace(corrections, entries=tuple(map(_without_names, corrections.entries)))
+    return with_register(masked, corrected_lines(package, config))
+
+
+def _without_names(correction: Correction) -> Correction:
+    changes, gone = without_names(correction.changes), without_names(correction.gone)
+    return replace(correction, changes=changes, gone=gone, reason=masked_text(correction.reason))
+
+
+def load_village(
+    records: tuple[Package, Mapping[str, Stored]],
+    config: CountyConfig,
+    as_of: date,
+    history: VillageHistory,
+    describe: Callable[[VillageData], ShownVillage] | None = None,
+    today: date | None = None,
+) -> VillageData:
+    """Return what pages and exports show of a village, judged as on ``as_of``.
+
+    ``records`` are its package and what is stored of its receipts, as ``read_with_receipts`` returns them.
+    With ``describe``, which says what the pages will show, the corrections include how that is new.
+    Outside a demonstration a list shows its names only if it is on display on the real day ``today`` too.
+    """
+    package, stored = records
+    versions, timeline = history
+    checked_village = check_village(package, config, as_of)
+    corrections = read_corrections(checked_village, timeline, config)
+    today = None if today == as_of or config.settings.is_demo else today
+    if today is not None:
+        obligations = tuple(_closed_unless_displayed(one, today) for one in checked_village.obligations)
+        checked_village = replace(checked_village, obligations=obligations)
+    book = village_data(checked_village, config, versions, stored, corrections)
+    shown = describe(book) if describe is not None else None
+    whole = with_shown(corrections, timeline.logged, checked_village, config, shown)
+    if whole.entries != corrections.entries:
+        book = replace(book, corrections=_for_readers(whole, book.checked_village.package, config))
+    return replace(book, shown=shown, today=today)
+
+
+def _closed_unless_displayed(obligation: Obligation, today: date) -> Obligation:
+    display = obligation.display
+    if display is None or not obligation.item.is_private or display.start <= today <= display.end:
+        return obligation
+    return replace(obligation, display=replace(display, is_running=False))
+
+
+def read_history(village: Village, config: CountyConfig) -> VillageHistory:
+    """Return the history of one village's records, from git and the publication log."""
+    return read_histories(config, [village.folder])[village.folder]

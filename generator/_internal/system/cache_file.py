@@ -1,0 +1,99 @@
+"""Checksummed cache files, for what workers and other verbs cache outside the build's database."""
+
+from __future__ import annotations
+
+import errno
+import hashlib
+import os
+import shutil
+from collections.abc import Iterator
+from contextlib import contextmanager
+from pathlib import Path
+
+from generator._internal.messages import _
+from generator._internal.model.finding import HaltError
+from generator._internal.system.atomic_write import replacing, write_all
+
+PARTIAL = ".part"
+_DIGITS = 32
+_FULL = (errno.ENOSPC, errno.EDQUOT, errno.EFBIG)
+_NO_FOLDER = (errno.EEXIST, errno.ENOTDIR)
+
+
+def read_cache(path: Path) -> bytes | None:
+    """Return the content cached at ``path``; None where the file is missing or damaged."""
+    try:
+        with open(path, "rb", buffering=0) as file:  # noqa: PTH123 (thousands of files)
+            found = file.read()
+    except OSError:
+        return None
+    head, content = found[:_DIGITS], found[_DIGITS + 1 :]
+    return content if head == _digest(content) else None
+
+
+def write_cache(path: Path, content: bytes, writer: str = "") -> None:
+    """Keep ``content`` at ``path``, whole or not at all; raises HaltError where it cannot be written.
+
+    ``writer`` is a name that only this process has, where others may keep the same.
+    """
+    make_folder(str(path.parent))
+    write_bytes_atomic(str(path), _digest(content) + b"\n" + content, writer)
+
+
+def remove_file(path: Path) -> None:
+    """Remove a file, or a folder in its place; raises HaltError."""
+    with os_errors_as_messages(str(path)):
+        try:
+            path.unlink(missing_ok=True)
+        except (IsADirectoryError, PermissionError):
+            if not path.is_dir():
+                raise
+            shutil.rmtree(path)
+
+
+def make_folder(folder: str) -> bool:
+    """Make ``folder`` and those above it, and return whether it is new; raises HaltError if it cannot be."""
+    with os_errors_as_messages(folder):
+        try:
+            os.mkdir(folder)  # noqa: PTH102 (paths stay text on the hot path)
+        except (FileExistsError, FileNotFoundError) as found:
+            os.makedirs(folder, exist_ok=True)  # noqa: PTH103
+            return isinstance(found, FileNotFoundError)
+    return True
+
+
+def write_bytes_atomic(path: str, content: bytes, writer: str = "") -> None:
+    """Write a file at once, in the place of whatever bears its name: a reader sees the old one or the new.
+
+    Raises HaltError; where writing fails nothing is left of the new one.
+    """
+    with (
+        os_errors_as_messages(path),
+        replacing(path, partial_name(path, writer), clears_folders=True) as file,
+    ):
+        write_all(file, content)
+
+
+@contextmanager
+def os_errors_as_messages(path: str) -> Iterator[None]:
+    """Say what a person can do about it where ``path`` cannot be written; raises HaltError."""
+    try:
+        yield
+    except OSError as error:
+        file = error.filename if isinstance(error.filename, str) else path
+        if error.errno in _FULL:
+            problem = _("磁盘满了，写不下 {file}。写好的网页都是完整的；腾出空间以后再运行一次，会接着做完")
+        elif error.errno in _NO_FOLDER:
+            problem = _("{file} 应当是文件夹，那里却有一个文件：请移走它，再运行一次")
+        else:
+            problem = _("写不了 {file}：请看看文件夹的权限，是不是只读的盘，再运行一次（{reason}）")
+        raise HaltError(problem.format(file=file, reason=error.strerror)) from error
+
+
+def partial_name(path: str, writer: str = "") -> str:
+    """Return where a file that replaces another is written before it takes its place."""
+    return f"{path}.{writer}{PARTIAL}" if writer else f"{path}{PARTIAL}"
+
+
+def _digest(content: bytes) -> bytes:
+    return hashlib.blake2b(content, digest_size=_DIGITS // 2).hexdigest().encode()

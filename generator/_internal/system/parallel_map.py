@@ -1,0 +1,129 @@
+"""The one process pool: spreads the same work on many tasks over this machine's cores."""
+
+from __future__ import annotations
+
+import gc
+import os
+import sys
+import threading
+from collections import deque
+from collections.abc import Callable, Iterator, Sequence
+from functools import partial
+from typing import TYPE_CHECKING, Any, TypeVar
+
+from generator._internal.messages import _
+from generator._internal.model.finding import SetupError
+
+if TYPE_CHECKING:
+    from concurrent.futures import Executor, Future
+    from multiprocessing.context import BaseContext
+
+# So few tasks are not worth starting processes for.
+_FEW = 4
+# Tasks queued for each process, so that none runs idle.
+_WAITING = 4
+# From this many tasks on, workers are spawned: a fork would inherit too much of the parent's memory.
+_MANY = 500
+_Task = TypeVar("_Task")
+_Result = TypeVar("_Result")
+_tool: Any = None
+
+
+def parallel_map(
+    work: Callable[..., _Result],
+    tasks: Sequence[_Task],
+    *,
+    workers: int = 0,
+    make_tool: Callable[[], object] | None = None,
+    lost: Callable[[_Task], _Result] | None = None,
+) -> Iterator[_Result]:
+    """Yield what ``work`` makes of each of ``tasks``, in their order; raises what ``work`` raises.
+
+    Without ``workers`` there are as many processes as this machine has cores. ``make_tool`` makes what each
+    process needs only once; ``work`` takes it before its task. ``lost`` says what came of a task whose
+    process was ended from outside; without it that raises SetupError.
+    """
+    workers = min(workers or os.cpu_count() or 1, len(tasks))
+    if workers <= 1 or len(tasks) <= _FEW:
+        yield from map(work if make_tool is None else partial(work, make_tool()), tasks)
+        return
+    from concurrent.futures import ProcessPoolExecutor
+
+    with ProcessPoolExecutor(workers, process_context(len(tasks)), _begin, (make_tool,)) as pool:
+        try:
+            do = partial(_do, work, make_tool is not None)
+            for task, future in submit_in_order(pool, do, tasks, _WAITING * workers):
+                yield _result(task, future, lost)
+        finally:
+            pool.shutdown(cancel_futures=True)
+
+
+def process_context(tasks: int) -> BaseContext:
+    """Return how processes for so many tasks start: forked, with the loaded set-up, or afresh."""
+    import multiprocessing
+
+    return multiprocessing.get_context("fork" if sys.platform == "linux" and tasks < _MANY else "spawn")
+
+
+def submit_in_order(
+    pool: Executor, work: Callable[[_Task], _Result], tasks: Sequence[_Task], most: int
+) -> Iterator[tuple[_Task, Future[_Result]]]:
+    """Yield each task with its future; no more than ``most`` are in the ``pool`` at a time.
+
+    A submitted task is held twice, once of them pickled.
+    """
+    from concurrent.futures import Future
+    from concurrent.futures.process import BrokenProcessPool
+
+    waiting: deque[tuple[_Task, Future[_Result]]] = deque()
+    for task in tasks:
+        if len(waiting) >= most:
+            yield waiting.popleft()
+        try:
+            future = pool.submit(work, task)
+        except BrokenProcessPool as error:
+            future = Future()
+            future.set_exception(error)
+        waiting.append((task, future))
+    yield from waiting
+
+
+def _result(task: _Task, future: Future[_Result], lost: Callable[[_Task], _Result] | None) -> _Result:
+    from concurrent.futures.process import BrokenProcessPool
+
+    try:
+        return future.result()
+    except BrokenProcessPool:
+        if lost is None:
+            raise SetupError(_("工作进程中断，可能是内存不足")) from None
+        return lost(task)
+
+
+def _begin(make_tool: Callable[[], object] | None) -> None:
+    global _tool  # noqa: PLW0603 (one for each process is what it is for)
+    exit_with_parent()
+    _tool = make_tool() if make_tool is not None else None
+    # Everything loaded so far lives until the end, so the garbage collector may skip it.
+    gc.collect()
+    gc.freeze()
+
+
+def _do(work: Callable[..., _Result], has_tool: bool, task: object) -> _Result:
+    return work(_tool, task) if has_tool else work(task)
+
+
+def exit_with_parent() -> None:
+    """End this process at once when the one that started it is killed.
+
+    Otherwise it would wait for work for ever, and hold the lock of a build that is no more.
+    """
+    import multiprocessing
+
+    parent = multiprocessing.parent_process()
+
+    def watch() -> None:
+        if parent is not None:
+            parent.join()
+            os._exit(1)
+
+    threading.Thread(target=watch, daemon=True).start()

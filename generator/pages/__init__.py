@@ -1,1 +1,0 @@
-"""Records become pages: no reading, no writing, no clock."""
