@@ -159,13 +159,13 @@ def install(bare: Path, folder: Path) -> None:
 
 def bring_files(folder: Path) -> None:
     """Write a made-up list of thirty villages, and a picture for a receipt."""
-    book = Workbook()
-    sheet = book.worksheets[0]
+    workbook = Workbook()
+    sheet = workbook.worksheets[0]
     sheet.append(("乡镇", "村名", "区划代码"))
     for number, name in enumerate(first + second for first in "青白红金银黄" for second in "石沙桥岭湾"):
         town = number // 15
         sheet.append((("清溪镇", "白云镇")[town], f"{name}村", f"99990{town + 1}{201 + number}000"))
-    book.save(folder / "root/名单.xlsx")
+    workbook.save(folder / "root/名单.xlsx")
     Image.new("L", (400, 300), 200).save(folder / "opt/收据.png")
 
 

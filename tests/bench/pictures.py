@@ -80,11 +80,11 @@ def read_tables(count: int, root: Path) -> Counter[str]:
         rows = ledger_rows(rng, rng.randrange(8, 28))
         picture = photographed(ledger_page(rows), rng)
         report = import_tables([("a.jpg", picture)], config, ImportOptions(writes=False), DAY)
-        remarks = [remark for _file, remark in report.all_remarks() if remark.finding.is_error]
-        told = {remark.cell: remark.finding.message for remark in remarks}
+        findings = [finding for _file, finding in report.all_remarks() if finding.finding.is_error]
+        told = {finding.cell: finding.finding.message for finding in findings}
         read = [[cell.text for cell in row] for row in report.books["a.jpg"].grids[0].rows]
         start = next((place for place, row in enumerate(read) if row[0] == HEADING[0]), 1)
-        found += Counter(tables=1, accepted_unasked=not remarks)
+        found += Counter(tables=1, accepted_unasked=not findings)
         for line, row in enumerate([list(HEADING), *rows], start=start):
             for column, text in enumerate(row):
                 is_right = line < len(read) and [*read[line], *[""] * 9][column] == text
@@ -92,7 +92,7 @@ def read_tables(count: int, root: Path) -> Counter[str]:
                 is_proposed = not is_right and bool(text) and text.replace(",", "") in message
                 found += Counter(cells=1, wrong=not is_right, right_value_told=is_proposed)
                 is_amount = column >= FIRST_AMOUNT
-                found += Counter(wrong_amounts_accepted=not is_right and is_amount and not remarks)
+                found += Counter(wrong_amounts_accepted=not is_right and is_amount and not findings)
     return found
 
 

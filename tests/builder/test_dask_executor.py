@@ -162,12 +162,12 @@ def test_a_machine_that_would_build_something_else_is_refused(
     tmp_path: Path, change: dict[str, Any], said: str
 ):
     county = copy_sample(tmp_path / "county", *LIGHT)
-    places = BuildPaths.below(county)
-    order = BuildContext(load_config(county), config_digest(county), AS_OF, places.site, places.states)
-    brief = replace(brief_of(order), **change)
+    paths = BuildPaths.below(county)
+    context = BuildContext(load_config(county), config_digest(county), AS_OF, paths.site, paths.states)
+    worker_config = replace(brief_of(context), **change)
 
     with pytest.raises(SetupError, match=said):
-        run_batch(brief, [], str(tmp_path / "scratch"))
+        run_batch(worker_config, [], str(tmp_path / "scratch"))
 
 
 def git(folder: Path, *arguments: str) -> None:

@@ -42,12 +42,12 @@ class Weighing:
         self.kept = 0
 
     def run_jobs(self, tasks: Sequence[VillageJob], order: BuildContext) -> Iterator[Result]:
-        for task in tasks:
-            slug = task.village.slug
+        for job in tasks:
+            slug = job.village.slug
             stamps = {f"{slug}/manifest.json": (1, 1)}
-            summary = summary_of(int(slug[1:]), task.village.name, task.village.township)
+            summary = summary_of(int(slug[1:]), job.village.name, job.village.township)
             site = BuiltSite(
-                task.inputs, AS_OF, None, stamps, pack_text(json.dumps(summary)), root=slug.zfill(64)
+                job.inputs, AS_OF, None, stamps, pack_text(json.dumps(summary)), root=slug.zfill(64)
             )
             yield BuildResult(slug, 40, 120, 0, site=site)
         gc.collect()

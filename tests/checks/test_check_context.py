@@ -56,7 +56,7 @@ def test_the_context_of_a_county_holds_its_law_thresholds_and_holidays():
 
     context = CheckContext.of(config, date(2026, 3, 10))
 
-    assert context.book is config.law
+    assert context.statutes is config.law
     assert context.thresholds is config.settings.thresholds
     assert context.workdays.is_workday(date(2026, 2, 14))
     assert not context.others

@@ -40,9 +40,9 @@ def test_a_sheet_with_findings_comes_back_marked(root, wrong, tmp_path):
     assert done.returncode == 1
     path = tmp_path / "改" / "待修改-三月 账.xlsx"
     assert f"要改的地方标在 {path}" in done.stdout
-    book = openpyxl.load_workbook(io.BytesIO(path.read_bytes()))
-    assert book.sheetnames == ["要改的地方", "3月"]
-    assert book["3月"]["J4"].comment is not None
+    workbook = openpyxl.load_workbook(io.BytesIO(path.read_bytes()))
+    assert workbook.sheetnames == ["要改的地方", "3月"]
+    assert workbook["3月"]["J4"].comment is not None
     assert wrong.read_bytes() == before
 
 

@@ -29,8 +29,8 @@ def test_a_form_is_taken_filled_in_and_imported_without_options(root, tmp_path):
     assert taken.returncode == 0, taken.stderr
     path = out / "溪口村2026年3月财务收支.xlsx"
     assert f"已写 {path}" in taken.stdout
-    book = openpyxl.load_workbook(io.BytesIO(path.read_bytes()))
-    sheet: Any = book.active
+    workbook = openpyxl.load_workbook(io.BytesIO(path.read_bytes()))
+    sheet: Any = workbook.active
     rows = (
         ["001", "2026-03-01", None, "上月结转", "村集体", "银行", "上月结转", None, None, 11479.5],
         ["002", "2026-03-01", None, "上月结转", "村集体", "现金", "上月结转", None, None, 150],
@@ -38,7 +38,7 @@ def test_a_form_is_taken_filled_in_and_imported_without_options(root, tmp_path):
     for number, row in enumerate(rows, start=5):
         for place, value in enumerate(row, start=1):
             sheet.cell(number, place).value = value
-    book.save(path)
+    workbook.save(path)
 
     done = cunwu("import", path, "--root", root)
 

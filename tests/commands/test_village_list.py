@@ -68,8 +68,8 @@ def test_every_layout_gives_the_same_villages(tmp_path: Path, layout: str, encod
 
 
 def test_a_workbook_may_merge_cells_and_hold_codes_as_numbers(tmp_path: Path):
-    book = Workbook()
-    sheet = book.worksheets[0]
+    workbook = Workbook()
+    sheet = workbook.worksheets[0]
     for row in (
         ["安和县村级区划代码表"],
         ["乡镇", None, "村（社区）"],
@@ -81,11 +81,11 @@ def test_a_workbook_may_merge_cells_and_hold_codes_as_numbers(tmp_path: Path):
         sheet.append(row)
     for cells in ("A1:D1", "A2:B2", "C2:D2", "A4:A5", "B4:B5"):
         sheet.merge_cells(cells)
-    book.save(tmp_path / "名单.xlsx")
+    workbook.save(tmp_path / "名单.xlsx")
     assert planned(tmp_path / "名单.xlsx") == THREE
 
     sheet["C6"].font = Font(strike=True)
-    book.save(tmp_path / "名单.xlsx")
+    workbook.save(tmp_path / "名单.xlsx")
     with pytest.raises(ListError, match="第 6 行 C 列：这一行隐藏或划掉了"):
         planned(tmp_path / "名单.xlsx")
 

@@ -75,12 +75,12 @@ EDITORS = "editors:\n  - {name: bzy, role: 报账员, places: [qingxi/qingshi], 
 
 def test_everybody_is_known_by_name_and_by_account(tmp_path: Path):
     listed(tmp_path, EDITORS + "keepers:\n  - {name: admin, role: 县管理员}\n" + GOOD)
-    staff = load_staff(tmp_path)
+    people = load_staff(tmp_path)
 
-    assert [one.role for one in staff.named("bzy")] == ["报账员"]
-    assert staff.named("@bzy") == staff.named("org/team") == staff.named("bzy")
-    assert staff.named("nobody") == ()
-    assert (staff.keeps("admin"), staff.keeps("bzy")) == (True, False)
+    assert [one.role for one in people.named("bzy")] == ["报账员"]
+    assert people.named("@bzy") == people.named("org/team") == people.named("bzy")
+    assert people.named("nobody") == ()
+    assert (people.keeps("admin"), people.keeps("bzy")) == (True, False)
     assert [person.name for person in load_staff(tmp_path).reviewers] == ["qingshi-1"]
 
 

@@ -93,9 +93,9 @@ def server(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFact
             (work / "site" / path).write_text("田某甲", encoding="utf-8")
     (work / "site/404.html").write_text("没有这一页", encoding="utf-8")
     write_last_days(work / "site", trees, today - timedelta(days=5))
-    serving = ServerOptions(work / "site", name=NAME, listen=f"127.0.0.1:{port}", lists=("subsidy",))
+    options = ServerOptions(work / "site", name=NAME, listen=f"127.0.0.1:{port}", lists=("subsidy",))
     run, config = (nginx, nginx_config) if request.param == "nginx" else (caddy, caddy_config)
-    with run(config(serving), work / request.param, port) as running:
+    with run(config(options), work / request.param, port) as running:
         yield running
 
 

@@ -21,18 +21,18 @@ from tests.engine.reading import links_in, words_in
 def test_the_filled_chrome_equals_material_s_own_rendering(
     root: Path, settings: Settings, village: Site, portal: Site, site_url: str
 ):
-    shell = PageRenderer(root, replace(settings, site_url=site_url))
+    page_renderer = PageRenderer(root, replace(settings, site_url=site_url))
     sites = [village, portal, village_named("白水村", "baishui/"), village]
 
     for site in sites:
         for page in site.pages:
-            assert shell.render(site, page) == shell.render_uncached(site, page), page.url
+            assert page_renderer.render(site, page) == page_renderer.render_uncached(site, page), page.url
 
 
 def test_the_address_of_a_page_is_told_when_the_county_has_one(root: Path, settings: Settings, village: Site):
-    shell = PageRenderer(root, replace(settings, site_url="https://cunwu.example.cn/gongkai"))
+    page_renderer = PageRenderer(root, replace(settings, site_url="https://cunwu.example.cn/gongkai"))
 
-    html = shell.render(village, village.pages[2])
+    html = page_renderer.render(village, village.pages[2])
 
     assert '<link rel="canonical" href="https://cunwu.example.cn/gongkai/qingshi/finance/">' in html
 
@@ -68,18 +68,18 @@ def test_a_mark_of_the_chrome_within_a_page_is_left_alone(shell: PageRenderer, v
 
 
 def test_villages_of_one_menu_share_their_frames_and_strangers_are_forgotten(root: Path, settings: Settings):
-    shell = PageRenderer(root, settings)
+    page_renderer = PageRenderer(root, settings)
     for number in range(30):
         site = village_named(f"{number}村", f"v{number}/")
         for page in site.pages:
-            shell.render(site, page)
-    shared = len(shell._frames)
+            page_renderer.render(site, page)
+    shared = len(page_renderer._frames)
     for number in range(30):
         page = Page("w/", "", "", "")
-        shell.render(Site("村", "w/", (NavEntry(f"{number}", "w/"),), (page,)), page)
+        page_renderer.render(Site("村", "w/", (NavEntry(f"{number}", "w/"),), (page,)), page)
 
     assert shared == 1
-    assert len(shell._frames) <= 8
+    assert len(page_renderer._frames) <= 8
 
 
 def test_the_current_entry_is_marked_and_its_category_stands_open(shell: PageRenderer, village: Site):
@@ -119,9 +119,9 @@ def test_links_are_relative_and_nothing_comes_from_elsewhere(
 def test_the_page_for_lost_addresses_finds_its_style_from_anywhere(
     root: Path, settings: Settings, portal: Site
 ):
-    shell = PageRenderer(root, replace(settings, site_url="https://cunwu.example.cn/gongkai/"))
+    page_renderer = PageRenderer(root, replace(settings, site_url="https://cunwu.example.cn/gongkai/"))
 
-    html = shell.render(portal, portal.pages[2])
+    html = page_renderer.render(portal, portal.pages[2])
 
     assert 'href="/gongkai/assets/' in html
     assert "noindex" in html and "canonical" not in html
@@ -147,13 +147,13 @@ def test_a_root_without_mkdocs_yml_is_a_broken_set_up(tmp_path: Path, settings: 
 
 
 def test_a_site_that_is_not_public_has_no_address_on_the_web(root: Path, settings: Settings, village: Site):
-    shell = PageRenderer(root, replace(settings, site_url="https://cunwu.example/"))
+    page_renderer = PageRenderer(root, replace(settings, site_url="https://cunwu.example/"))
     board = replace(village, is_public=False)
 
     for page in village.pages:
         if not page.is_passing:
-            assert f"https://cunwu.example/{page.url}" in shell.render(village, page)
-        hidden = shell.render(board, page)
-        assert hidden == shell.render_uncached(board, page)
+            assert f"https://cunwu.example/{page.url}" in page_renderer.render(village, page)
+        hidden = page_renderer.render(board, page)
+        assert hidden == page_renderer.render_uncached(board, page)
         assert "cunwu.example" not in hidden
         assert "about-qr" not in hidden

@@ -51,9 +51,9 @@ def test_a_site_without_feeds_is_kept_by_no_browser(shell: PageRenderer, fed: Si
 def test_a_page_tells_other_programs_its_title_and_what_it_says(
     root: Path, settings: Settings, village: Site
 ):
-    shell = PageRenderer(root, replace(settings, site_url="https://cunwu.example.cn/gongkai"))
+    page_renderer = PageRenderer(root, replace(settings, site_url="https://cunwu.example.cn/gongkai"))
     page = village.pages[3]
-    found = dict(_META.findall(shell.render(village, page)))
+    found = dict(_META.findall(page_renderer.render(village, page)))
 
     assert unescape(found["og:title"]) == unescape(found["og:description"]) == NASTY
     assert found["og:url"] == "https://cunwu.example.cn/gongkai/qingshi/finance/2026-03/"

@@ -49,10 +49,10 @@ def test_plain_mkdocs_build_prints_one_village(
 
     build(load_config(str(root / "mkdocs.yml"), site_dir=str(tmp_path)))
 
-    shell = PageRenderer(root, settings)
+    page_renderer = PageRenderer(root, settings)
     for page in village.pages:
         theirs = (tmp_path / page.path).read_text("utf-8")
-        ours = shell.render(village, page)
+        ours = page_renderer.render(village, page)
         assert words_in(theirs, "html") == words_in(ours, "html"), page.url
         assert links_of(theirs, page) == links_of(ours, page), page.url
     assert (tmp_path / village.files[0].path).read_bytes() == village.files[0].content

@@ -74,13 +74,13 @@ def test_a_server_looks_at_what_is_pushed_and_takes_deletions(repo: Repo, tmp_pa
 
 def test_a_leak_is_purged(repo: Repo):
     repo.commit("误传", c=f"电话\n{PHONE}\n")
-    spellings = ValuePatterns.of([PHONE])
-    require_fit(repo.root, spellings)
-    found = survey(repo.root, spellings, (), embedded_texts)
+    patterns = ValuePatterns.of([PHONE])
+    require_fit(repo.root, patterns)
+    found = survey(repo.root, patterns, (), embedded_texts)
 
     done = purge_history(
         repo.root,
-        PurgeRequest(spellings, (), "mobile", "县管理员", "误传", date(2026, 1, 2)),
+        PurgeRequest(patterns, (), "mobile", "县管理员", "误传", date(2026, 1, 2)),
         found,
         embedded_texts,
         None,

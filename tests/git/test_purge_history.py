@@ -48,8 +48,8 @@ def clean(repository: Repo, *paths: str, spellings: ValuePatterns = SPELLINGS) -
     require_fit(repository.root, spellings)
     found = look_over(repository, *paths, spellings=spellings)
     require_reachable(found)
-    order = PurgeRequest(spellings, paths, "mobile", "县管理员", "误传", date(2026, 11, 22))
-    return purge_history(repository.root, order, found, embedded_texts, None)
+    request = PurgeRequest(spellings, paths, "mobile", "县管理员", "误传", date(2026, 11, 22))
+    return purge_history(repository.root, request, found, embedded_texts, None)
 
 
 def short(commit: str) -> str:
@@ -87,9 +87,9 @@ def test_a_number_is_replaced_however_it_is_spelled(written: str, encoding: str)
     ["王小明", "王 小明", "王　小　明", "王·小明", r"\u738b\u5c0f\u660e", "%E7%8E%8B%E5%B0%8F%E6%98%8E"],
 )
 def test_a_name_is_replaced_however_it_is_spelled(written: str):
-    spellings = ValuePatterns.of(["王小明"])
+    patterns = ValuePatterns.of(["王小明"])
 
-    assert spellings.removed_from_text(f"户主：{written}。") == f"户主：{REMOVED}。"
+    assert patterns.removed_from_text(f"户主：{written}。") == f"户主：{REMOVED}。"
 
 
 def test_a_name_does_not_run_from_one_row_to_the_next():
@@ -105,10 +105,10 @@ def test_other_numbers_and_other_people_stay():
 
 
 def test_of_values_that_begin_alike_the_whole_of_each_is_replaced():
-    spellings = ValuePatterns.of(["王小", "王小明", "王大", "王小明天", "12345", "1234567", "1234567890"])
+    patterns = ValuePatterns.of(["王小", "王小明", "王大", "王小明天", "12345", "1234567", "1234567890"])
     text = "王小。王小明。王大。王小明天。王中。12345 1234567；1 2 3 4 5 6 7 8 9 0；1234"
 
-    assert spellings.removed_from_text(text) == (
+    assert patterns.removed_from_text(text) == (
         f"{REMOVED}。{REMOVED}。{REMOVED}。{REMOVED}。王中。{REMOVED} {REMOVED}；{REMOVED}；1234"
     )
 
@@ -187,7 +187,7 @@ def test_a_value_is_gone_from_every_version_branch_tag_message_name_and_author(r
 
 
 def test_notes_links_and_messages_in_an_old_encoding_are_rewritten_too(repository: Repo):
-    spellings = ValuePatterns.of([PHONE, "王小明"])
+    patterns = ValuePatterns.of([PHONE, "王小明"])
     repository.commit(a="公告")
     repository.git("notes", "add", "-m", f"电话 {PHONE}")
     (repository.root / "link").symlink_to(f"/照片/{PHONE}")
@@ -197,7 +197,7 @@ def test_notes_links_and_messages_in_an_old_encoding_are_rewritten_too(repositor
     repository.git("-c", "i18n.commitEncoding=gb18030", "commit", "--quiet", "--file", message)
     message.unlink()
 
-    assert clean(repository, spellings=spellings).is_clean
+    assert clean(repository, spellings=patterns).is_clean
 
     assert repository.git("log", "-1", "--skip=1", "--format=%s") == f"姓名{REMOVED}"
     assert (repository.root / "link").readlink() == Path(f"/照片/{REMOVED}")

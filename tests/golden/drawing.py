@@ -48,11 +48,11 @@ def draw_all(root: Path) -> dict[str, str]:
     config = load_config(root)
     files = sorted(path for path in (root / "content").rglob("*") if path.is_file())
     by_path = {path.relative_to(root).as_posix(): LastCommit("0a1b2c3", date(2026, 10, 13)) for path in files}
-    book = open_village(config, "liuhe", AS_OF, LastCommits("0a1b2c3", by_path, frozenset()))
+    village_data = open_village(config, "liuhe", AS_OF, LastCommits("0a1b2c3", by_path, frozenset()))
     renderer = Renderer(root / "site_config" / "theme")
     county = walk_county(config)
-    summaries = [summary_of(book)]
-    village = draw(book)
+    summaries = [summary_of(village_data)]
+    village = draw(village_data)
     portal = portal_site(config, county.townships, summaries, renderer)
     titles = {item.name: item.title for item in config.catalogue.latest()}
     audit = draw_audit(county.townships, summaries, AS_OF, renderer, titles)

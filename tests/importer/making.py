@@ -51,19 +51,19 @@ def xlsx(
     after: Callable[[Any], None] | None = None,
 ) -> bytes:
     """Return a workbook of today; ``after`` may do to it what a clerk does with the mouse."""
-    book = openpyxl.Workbook()
-    first: Any = book.active
+    workbook = openpyxl.Workbook()
+    first: Any = workbook.active
     first.title = sheet
     for name, content in ((sheet, rows), *(more or {}).items()):
-        page = first if name == sheet else book.create_sheet(name)
+        page = first if name == sheet else workbook.create_sheet(name)
         for row in content:
             page.append(list(row))
     for reference in merges:
         first.merge_cells(reference)
     if after is not None:
-        after(book)
+        after(workbook)
     buffer = io.BytesIO()
-    book.save(buffer)
+    workbook.save(buffer)
     return buffer.getvalue()
 
 

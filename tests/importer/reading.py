@@ -70,11 +70,11 @@ def read(
 ) -> Read:
     """Return what ``content`` becomes."""
     config, walked = county()
-    book, said = open_workbook(content, file)
+    workbook, said = open_workbook(content, file)
     known = confirmed or ColumnMapping()
     knowledge = ImportContext(
         CountyIndex(config.catalogue.versions, walked.villages), confirmed=lambda _village, _item: known
     )
-    found = recognise_tables(book, asked or GivenIdentity(), knowledge)
-    remarks = [*said, *found.remarks, *(r for draft in found.drafts for r in draft.remarks)]
-    return Read(found, list(dict.fromkeys(f"{r.cell}:{r.finding.code}" for r in remarks)))
+    found = recognise_tables(workbook, asked or GivenIdentity(), knowledge)
+    findings = [*said, *found.findings, *(r for draft in found.drafts for r in draft.findings)]
+    return Read(found, list(dict.fromkeys(f"{r.cell}:{r.finding.code}" for r in findings)))

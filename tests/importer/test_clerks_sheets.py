@@ -39,12 +39,12 @@ def lines(report: ImportReport, number: int = 0) -> list[str]:
 
 
 def errors(report: ImportReport) -> list[str]:
-    found = [remark for _file, remark in report.all_remarks() if remark.finding.is_error]
-    return [f"{remark.cell}:{remark.finding.code}" for remark in found]
+    found = [finding for _file, finding in report.all_remarks() if finding.finding.is_error]
+    return [f"{finding.cell}:{finding.finding.code}" for finding in found]
 
 
 def told(report: ImportReport) -> set[str]:
-    return {remark.finding.code for _file, remark in (*report.all_remarks(), *report.read_back())}
+    return {finding.finding.code for _file, finding in (*report.all_remarks(), *report.read_back())}
 
 
 def said(**constants: str) -> ColumnMapping:
@@ -72,7 +72,7 @@ def test_a_ledger_is_known_by_its_headings_and_its_usual_names(title: str):
 
     report = put(("账.xlsx", xlsx([[f"青石村2026年10月{title}"], heading, row])))
 
-    assert [placed.draft.item.name for placed in report.placed] == ["finance"]
+    assert [imported.draft.item.name for imported in report.placed] == ["finance"]
     assert errors(report) == []
 
 
@@ -258,7 +258,7 @@ PEOPLE = [["田 某甲", 572], ["罗　某乙", 220], ["向某丙", 110]]
 
 
 def people(report: ImportReport) -> list[tuple[str, str, str]]:
-    return [(row["组"], row["户主"], row["金额"]) for placed in report.placed for row in placed.rows()]
+    return [(row["组"], row["户主"], row["金额"]) for imported in report.placed for row in imported.rows()]
 
 
 def test_a_list_of_names_and_amounts_is_enough():

@@ -27,7 +27,7 @@ def imported(title: str, sheet: str, merges: Sequence[str] = (), **answers: str)
 
 
 def column(report: ImportReport, name: str) -> list[str]:
-    return [record.cells[name] for placed in report.placed for record in placed.draft.records]
+    return [record.cells[name] for imported in report.placed for record in imported.draft.records]
 
 
 def stops(report: ImportReport) -> list[str]:
@@ -177,7 +177,9 @@ def test_a_state_that_contradicts_payment_stops_at_its_row_and_is_quoted(
     report = imported(LIST, f"姓名,金额,{heading};田某甲,150,{usual};李某乙,150,{state};王某丙,150,{usual}")
 
     assert stops(report) == ["C4:sheet-state"]
-    assert any(f"「{state or '（空）'}」" in remark.finding.message for _file, remark in report.all_remarks())
+    assert any(
+        f"「{state or '（空）'}」" in finding.finding.message for _file, finding in report.all_remarks()
+    )
 
 
 def test_a_state_that_the_clerk_leaves_out_is_still_told():

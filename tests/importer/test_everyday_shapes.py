@@ -161,7 +161,7 @@ def test_a_longer_heading_is_taken_for_the_one_column_that_it_names_and_that_is_
 
     found = report.placed[0].rows()[0]
     assert (found["名称"], found["发包"], found["闲置"]) == ("五组水塘", "10", "0")
-    assert "sheet-heading-likely" in {remark.finding.code for _file, remark in report.read_back()}
+    assert "sheet-heading-likely" in {finding.finding.code for _file, finding in report.read_back()}
 
 
 def test_of_two_words_that_tell_a_category_the_later_counts():

@@ -187,11 +187,11 @@ def test_a_file_that_cannot_be_read_is_refused_in_one_remark(name: str):
 
 
 def test_two_encodings_are_told_at_the_line_where_the_second_begins():
-    _book, (remark,) = open_workbook(mixed(), "表.csv")
+    _workbook, (finding,) = open_workbook(mixed(), "表.csv")
 
-    assert remark.finding.place.line == 4
-    assert "UTF-8" in remark.finding.message
-    assert "GB18030" in remark.finding.message
+    assert finding.finding.place.line == 4
+    assert "UTF-8" in finding.finding.message
+    assert "GB18030" in finding.finding.message
 
 
 def test_macros_are_told_of_and_not_looked_at():
@@ -207,9 +207,9 @@ def test_macros_are_told_of_and_not_looked_at():
 def test_a_workbook_cut_anywhere_is_read_or_refused(length: int):
     content = xlsx(PLAIN)
 
-    book, remarks = open_workbook(content[:length], "表.xlsx")
+    workbook, findings = open_workbook(content[:length], "表.xlsx")
 
-    assert book.grids or remarks
+    assert workbook.grids or findings
 
 
 def test_a_workbook_with_a_spoilt_part_is_read_or_refused():
@@ -222,6 +222,6 @@ def test_a_workbook_with_a_spoilt_part_is_read_or_refused():
                 content, lambda name, old, spoilt=spoilt, part=part: part if name == spoilt else old
             )
 
-            book, remarks = open_workbook(changed, "表.xlsx")
+            workbook, findings = open_workbook(changed, "表.xlsx")
 
-            assert book.grids or remarks, spoilt
+            assert workbook.grids or findings, spoilt

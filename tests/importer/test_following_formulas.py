@@ -47,9 +47,9 @@ def edited(*grids: Grid, **cells: str) -> Workbook:
     ids=lambda value: str(value)[:20],
 )
 def test_a_formula_follows_only_where_it_is_understood(formula, saved, expected):
-    book = edited(sheet([[100, 3, None, saved]], {"D1": formula}), A1="1,200.50")
+    workbook = edited(sheet([[100, 3, None, saved]], {"D1": formula}), A1="1,200.50")
 
-    assert book.grids[0].rows[0][3].number == Decimal(expected)
+    assert workbook.grids[0].rows[0][3].number == Decimal(expected)
 
 
 def test_a_long_chain_of_balances_follows_whichever_way_it_runs():
@@ -60,15 +60,15 @@ def test_a_long_chain_of_balances_follows_whichever_way_it_runs():
 
 
 def test_a_formula_that_was_typed_over_keeps_what_was_typed():
-    book = edited(sheet([[1, 2, 3]], {"B1": "A1+1", "C1": "B1+1"}), A1="5", B1="20")
+    workbook = edited(sheet([[1, 2, 3]], {"B1": "A1+1", "C1": "B1+1"}), A1="5", B1="20")
 
-    assert [cell.text for cell in book.grids[0].rows[0]] == ["5", "20", "21"]
+    assert [cell.text for cell in workbook.grids[0].rows[0]] == ["5", "20", "21"]
 
 
 def test_the_next_months_sheet_follows():
-    book = edited(sheet([[100]], {}), sheet([[100]], {"A1": "'账'!A1"}, "10月"), A1="90")
+    workbook = edited(sheet([[100]], {}), sheet([[100]], {"A1": "'账'!A1"}, "10月"), A1="90")
 
-    assert book.grids[1].rows[0][0].number == 90
+    assert workbook.grids[1].rows[0][0].number == 90
 
 
 @pytest.mark.parametrize(

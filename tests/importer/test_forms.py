@@ -136,9 +136,9 @@ NAMED: dict[str, tuple[str, bytes, str]] = {
 def test_what_is_no_table_is_called_by_its_name(name: str):
     file, content, word = NAMED[name]
 
-    _book, [remark] = open_workbook(content, file)
+    _workbook, [finding] = open_workbook(content, file)
 
-    assert word in remark.finding.message
+    assert word in finding.finding.message
 
 
 def test_the_mark_of_an_open_workbook_has_words_of_its_own():

@@ -19,9 +19,9 @@ MONEY = Field("金额", "number", {}, unit="元", step=Decimal("0.01"))
 
 
 def test_a_new_workbook_tells_its_formulas():
-    book, content = openpyxl.Workbook(), io.BytesIO()
-    book.active.append([1, 2, "=SUM(A1:B1)"])
-    book.save(content)
+    workbook, content = openpyxl.Workbook(), io.BytesIO()
+    workbook.active.append([1, 2, "=SUM(A1:B1)"])
+    workbook.save(content)
 
     assert dict(open_workbook(content.getvalue(), "a.xlsx")[0].grids[0].formulas) == {(0, 2): "SUM(A1:B1)"}
 

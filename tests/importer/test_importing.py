@@ -63,7 +63,7 @@ def put(root: Path, *contents: bytes, name: str = "账.xlsx", **wishes: object) 
 
 
 def told(report: ImportReport) -> list[str]:
-    return [f"{remark.cell}:{remark.finding.code}" for _file, remark in report.all_remarks()]
+    return [f"{finding.cell}:{finding.finding.code}" for _file, finding in report.all_remarks()]
 
 
 def tree(root: Path) -> dict[str, bytes]:
@@ -77,7 +77,7 @@ def test_a_sheet_is_written_as_the_canonical_file(root):
 
     assert (root / MARCH).read_text(encoding="utf-8") == WRITTEN
     assert told(report) == [":sheet-register-open"]
-    assert [placed.state for placed in report.placed] == ["new"]
+    assert [imported.state for imported in report.placed] == ["new"]
 
 
 def test_importing_the_same_sheet_twice_changes_nothing(root):
@@ -87,7 +87,7 @@ def test_importing_the_same_sheet_twice_changes_nothing(root):
     report = put(root, xlsx([*SHEET, FOOT]))
 
     assert tree(root) == before
-    assert [placed.state for placed in report.placed] == ["same"]
+    assert [imported.state for imported in report.placed] == ["same"]
     assert told(report) == []
 
 
@@ -107,9 +107,9 @@ def test_a_foot_that_leaves_things_open_is_proposed_and_not_written(root):
     report = put(root, xlsx([*SHEET, ["公示期：2026年4月8日至4月22日"]]))
 
     assert (root / REGISTER).read_bytes() == before
-    (remark,) = [remark for _file, remark in report.all_remarks()]
-    assert "编制、审核" in remark.finding.message
-    assert "财务收支,2026-03,1,公开,,,,2026-04-08,2026-04-22,," in remark.finding.hint
+    (finding,) = [finding for _file, finding in report.all_remarks()]
+    assert "编制、审核" in finding.finding.message
+    assert "财务收支,2026-03,1,公开,,,,2026-04-08,2026-04-22,," in finding.finding.hint
 
 
 def test_a_dry_run_writes_nothing_and_says_the_same(root):
@@ -120,7 +120,7 @@ def test_a_dry_run_writes_nothing_and_says_the_same(root):
     assert tree(root) == before
     wet = put(root, xlsx([*SHEET, FOOT]))
     assert told(dry) == told(wet)
-    assert [placed.state for placed in dry.placed] == [placed.state for placed in wet.placed]
+    assert [imported.state for imported in dry.placed] == [imported.state for imported in wet.placed]
 
 
 def test_other_rows_are_never_overwritten_unasked(root):
@@ -181,7 +181,7 @@ def test_the_same_rows_in_another_spelling_are_left_as_they_are(root):
 
     report = put(root, xlsx(SHEET))
 
-    assert [placed.state for placed in report.placed] == ["same"]
+    assert [imported.state for imported in report.placed] == ["same"]
     assert path.read_bytes() == before
 
 
@@ -227,7 +227,7 @@ def test_a_cell_that_the_check_cannot_read_keeps_the_table_from_being_written(
     report = put(root, xlsx(changed(SHEET, row, column, value)))
 
     assert told(report)[0] == told_at
-    assert [placed.state for placed in report.placed] == ["held"]
+    assert [imported.state for imported in report.placed] == ["held"]
     assert tree(root) == before
 
 
@@ -291,7 +291,7 @@ def test_a_personal_number_in_a_column_that_is_kept_is_refused_and_repeated_nowh
 
     report = put(root, xlsx(changed(LIST, 3, column, f"田某乙 {secret}")))
 
-    assert any(remark.finding.code.startswith("private-") for _file, remark in report.all_remarks())
+    assert any(finding.finding.code.startswith("private-") for _file, finding in report.all_remarks())
     assert tree(root) == before
     assert secret not in _all_text(report)
 
@@ -333,8 +333,8 @@ def test_what_the_county_has_allowed_is_allowed(root):
     (root / "site_config/privacy_allow.yaml").write_text(allowed[0], encoding="utf-8")
     taken = put(root, xlsx(sheet))
 
-    assert [placed.state for placed in refused.placed] == ["held"]
-    assert [placed.state for placed in taken.placed] == ["new"]
+    assert [imported.state for imported in refused.placed] == ["held"]
+    assert [imported.state for imported in taken.placed] == ["new"]
 
 
 def test_what_was_confirmed_is_remembered_for_the_next_month(root):
@@ -347,8 +347,8 @@ def test_what_was_confirmed_is_remembered_for_the_next_month(root):
 
     public = (root / "mappings/dong/xi.yaml").read_text(encoding="utf-8")
     assert public.endswith('finance:\n  columns:\n    "借": "收入"\n')
-    assert [placed.rows()[2]["收入"] for placed in report.placed] == ["1800.00"]
-    assert [placed.rows()[2]["类别"] for placed in report.placed] == ["租赁收入"]
+    assert [imported.rows()[2]["收入"] for imported in report.placed] == ["1800.00"]
+    assert [imported.rows()[2]["类别"] for imported in report.placed] == ["租赁收入"]
 
 
 @pytest.mark.parametrize("file", ["_county.yaml", "dong/_township.yaml", "dong/xi.yaml"])
@@ -423,13 +423,13 @@ def test_a_link_on_the_way_is_not_followed(root, tmp_path):
 def test_a_files_name_leads_nowhere(root, name):
     report = put(root, xlsx(SHEET), name=name)
 
-    assert {placed.target.path for placed in report.placed} == {root / MARCH}
+    assert {imported.target.path for imported in report.placed} == {root / MARCH}
 
 
 def test_a_village_may_be_told_apart_from_its_office(root):
     report = put(root, text([["东镇溪口村2026年3月财务收支"], HEADING, *ROWS]), name="账.csv")
 
-    assert [placed.target.path for placed in report.placed] == [root / MARCH]
+    assert [imported.target.path for imported in report.placed] == [root / MARCH]
 
 
 def _asked(root: Path, *, village: str) -> GivenIdentity:
@@ -445,7 +445,9 @@ def test_a_category_said_of_the_whole_sheet_is_neither_that_of_the_carry_over_no
     report = put(root, xlsx([TITLE, *(row for (row,) in rows)]), confirmed=said, writes=False)
 
     assert [row["类别"] for row in report.placed[0].rows()] == ["上月结转", "上月结转", "其他支出"]
-    errors = [remark.finding for _file, remark in report.all_remarks() if remark.finding.is_error]
+    errors = [
+        cell_finding.finding for _file, cell_finding in report.all_remarks() if cell_finding.finding.is_error
+    ]
     assert [finding.message for finding in errors] == ["收入 1,800.00 的类别是「其他支出」"]
 
 
@@ -464,6 +466,6 @@ def test_a_table_leaves_out_what_follows_where_the_others_do(root: Path):
 
     report = put(root, xlsx(SHEET))
 
-    assert [placed.state for placed in report.placed] == ["new"]
+    assert [imported.state for imported in report.placed] == ["new"]
     balances = [line.split(",")[9] for line in (root / MARCH).read_text("utf-8").splitlines()]
     assert balances == ["结余", "", "", ""]

@@ -30,16 +30,16 @@ def sheet_of(root: Path) -> list[list[str | None]]:
 
 
 def imported(root: Path, rows: list[list[str | None]], **wishes: bool) -> tuple[ImportedTable, ImportReport]:
-    asked = GivenIdentity("finance", spot_in(root).village)
+    given = GivenIdentity("finance", spot_in(root).village)
     report = import_tables(
-        [("二月.xlsx", xlsx(rows))], load_config(root), ImportOptions(asked, replaces=True, **wishes), AS_OF
+        [("二月.xlsx", xlsx(rows))], load_config(root), ImportOptions(given, replaces=True, **wishes), AS_OF
     )
     assert len(report.placed) == 1, report.all_remarks()
     return report.placed[0], report
 
 
 def codes(report: ImportReport) -> list[str]:
-    found = [remark.finding.code for _file, remark in report.all_remarks()]
+    found = [finding.finding.code for _file, finding in report.all_remarks()]
     return [code for code in found if code.startswith("sheet-receipts")]
 
 
@@ -53,9 +53,9 @@ def root(tmp_path: Path) -> Path:
 def test_the_same_sheet_changes_nothing(root: Path):
     before = (root / LEDGER).read_bytes()
 
-    placed, report = imported(root, sheet_of(root))
+    imported_table, report = imported(root, sheet_of(root))
 
-    assert (placed.state, codes(report)) == (SAME, [])
+    assert (imported_table.state, codes(report)) == (SAME, [])
     assert (root / LEDGER).read_bytes() == before
 
 
@@ -65,10 +65,10 @@ def test_a_row_that_is_added_leaves_the_receipts_where_they_were(root: Path):
         ["006", "2026-02-25", "记-004", "付水费", "村集体", "现金", "水电费", None, "10.00", "140.00"]
     )
 
-    placed, report = imported(root, rows)
+    imported_table, report = imported(root, rows)
 
     lines = (root / LEDGER).read_text(encoding="utf-8").splitlines()
-    assert (placed.state, codes(report)) == (REPLACED, [])
+    assert (imported_table.state, codes(report)) == (REPLACED, [])
     assert lines[0].endswith(",票据")
     assert [line.rpartition(",")[2] for line in lines[1:]] == [
         "",
@@ -83,9 +83,9 @@ def test_a_row_that_is_added_leaves_the_receipts_where_they_were(root: Path):
 def test_a_row_that_is_gone_is_said_aloud(root: Path):
     rows = [row for row in sheet_of(root) if row[0] != "004"]
 
-    placed, report = imported(root, rows)
+    imported_table, report = imported(root, rows)
 
-    assert (placed.state, codes(report)) == (REPLACED, ["sheet-receipts-gone"])
+    assert (imported_table.state, codes(report)) == (REPLACED, ["sheet-receipts-gone"])
     assert "sha256" not in (root / LEDGER).read_text(encoding="utf-8")
 
 
@@ -93,11 +93,11 @@ def test_a_row_that_is_no_longer_the_same_payment_is_said_aloud(root: Path):
     rows = sheet_of(root)
     rows[5][3] = "修五组水渠"
 
-    _placed, report = imported(root, rows)
+    _imported, report = imported(root, rows)
 
     assert codes(report) == ["sheet-receipts-moved"]
-    (remark,) = [one for _file, one in report.all_remarks() if one.finding.code == "sheet-receipts-moved"]
-    assert "摘要" in remark.finding.message
+    (finding,) = [one for _file, one in report.all_remarks() if one.finding.code == "sheet-receipts-moved"]
+    assert "摘要" in finding.finding.message
     assert f"sha256:{'4d' * 32}" in (root / LEDGER).read_text(encoding="utf-8")
 
 
@@ -106,9 +106,9 @@ def test_a_table_that_cannot_be_read_is_not_replaced_while_it_names_receipts(roo
     rows = sheet_of(root)
     written(root, LEDGER, text.replace("摘要", "事项", 1))
 
-    placed, report = imported(root, rows)
+    imported_table, report = imported(root, rows)
 
-    assert (placed.state, codes(report)) == (HELD, ["sheet-receipts-unread"])
+    assert (imported_table.state, codes(report)) == (HELD, ["sheet-receipts-unread"])
     assert (root / LEDGER).read_text(encoding="utf-8") == text.replace("摘要", "事项", 1)
 
 
@@ -118,9 +118,9 @@ def test_a_new_table_has_no_column_that_nobody_filled_in(tmp_path: Path):
     before = (root / LEDGER).read_bytes()
     (root / LEDGER).unlink()
 
-    placed, _report = imported(root, rows)
+    imported_table, _report = imported(root, rows)
 
-    assert placed.state == NEW
+    assert imported_table.state == NEW
     assert (root / LEDGER).read_bytes() == before
 
 
@@ -130,9 +130,9 @@ def test_a_downloaded_table_imports_back_to_the_same_bytes(tmp_path: Path, has_r
     named_in_ledger(root, 4, *([RECEIPT] if has_receipts else []))
     content = (root / LEDGER).read_bytes()
     (root / LEDGER).unlink()
-    asked = GivenIdentity("finance", spot_in(root).village, Period.parse("2026-02"))
+    given = GivenIdentity("finance", spot_in(root).village, Period.parse("2026-02"))
 
-    report = import_tables([("a.csv", content)], load_config(root), ImportOptions(asked), AS_OF)
+    report = import_tables([("a.csv", content)], load_config(root), ImportOptions(given), AS_OF)
 
-    assert [placed.state for placed in report.placed] == [NEW]
+    assert [imported.state for imported in report.placed] == [NEW]
     assert (root / LEDGER).read_bytes() == content

@@ -100,7 +100,7 @@ def test_an_income_and_an_expense_under_one_date_are_not_made_one_record():
 def test_another_village_that_pays_does_not_get_the_ledger():
     report = imported(BOOK, f"日期,摘要,收入,支出,谁给的;{IN},6000,,青石村")
 
-    assert [placed.draft.village.slug for placed in report.placed] == ["shiqiao"]
+    assert [imported_table.draft.village.slug for imported_table in report.placed] == ["shiqiao"]
 
 
 def test_a_cancelled_entry_stops_at_its_row():

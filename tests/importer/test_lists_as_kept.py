@@ -91,7 +91,7 @@ def test_a_list_of_contracts_is_one_whatever_its_title_speaks_of():
 
     report = put(("表.xlsx", xlsx([["竹园村2026年集体资源发包台账"], heading, ["塘", "甲", "5年", 100]])))
 
-    assert [placed.draft.item.name for placed in report.placed] == ["contracts"]
+    assert [imported.draft.item.name for imported in report.placed] == ["contracts"]
 
 
 def test_a_column_that_says_income_or_expense_goes_before_every_other_word():

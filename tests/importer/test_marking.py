@@ -27,8 +27,8 @@ RED, YELLOW = "FFFFC7CE", "FFFFEB9C"
 def remarks_of(content: bytes, file: str) -> list[CellFinding]:
     found = read(content, file)
     drafts = found.understanding.drafts
-    _book, said = open_workbook(content, file)
-    return [*said, *found.understanding.remarks, *(r for draft in drafts for r in draft.remarks)]
+    _workbook, said = open_workbook(content, file)
+    return [*said, *found.understanding.findings, *(r for draft in drafts for r in draft.findings)]
 
 
 def marked(content: bytes, file: str = "账.xlsx") -> bytes:
@@ -156,7 +156,7 @@ def remarks_hiding(content: bytes) -> list[CellFinding]:
         hides=lambda value: bool(detect(value, offices=frozenset())),
     )
     found = recognise_tables(open_workbook(content, "账.xlsx")[0], GivenIdentity(), knowledge)
-    return [*found.remarks, *(remark for draft in found.drafts for remark in draft.remarks)]
+    return [*found.findings, *(finding for draft in found.drafts for finding in draft.findings)]
 
 
 def test_a_text_that_looks_like_a_formula_stays_a_text():
@@ -171,9 +171,9 @@ def test_a_text_that_looks_like_a_formula_stays_a_text():
 def test_a_remark_on_a_row_a_column_or_a_merged_cell_finds_its_place():
     rows = [["青石村2026年3月财务收支"], HEADING, *ENTRIES, [None, "不知是什么"]]
     content = xlsx(rows, sheet="3月", merges=["A1:K1", "B6:D6"])
-    remarks = remarks_of(content, "账.xlsx")
+    findings = remarks_of(content, "账.xlsx")
     moved = [
-        CellFinding(r.finding, r.sheet, cell) for r in remarks[:1] for cell in ("6", "C", "C6", "B1", "")
+        CellFinding(r.finding, r.sheet, cell) for r in findings[:1] for cell in ("6", "C", "C6", "B1", "")
     ]
 
     book = opened(marked_copy(content, open_workbook(content, "账.xlsx")[0], moved))
@@ -206,9 +206,9 @@ def test_a_marked_copy_has_the_columns_that_the_sheet_lacks_with_their_words_to_
     content = xlsx([["青石村2026年10月收支明细账"], *rows], sheet="10月")
     config = county()[0]
     report = import_tables([("账.xlsx", content)], config, ImportOptions(writes=False), date(2026, 12, 18))
-    remarks = [remark for _file, remark in report.all_remarks()]
+    findings = [finding for _file, finding in report.all_remarks()]
 
-    book = opened(marked_copy(content, report.books["账.xlsx"], remarks))
+    book = opened(marked_copy(content, report.books["账.xlsx"], findings))
 
     sheet = book["10月"]
     assert [sheet.cell(2, column).value for column in (6, 7, 8)] == ["主体", "账户", "类别"]
@@ -227,9 +227,9 @@ def test_a_marked_copy_speaks_of_the_sheet_and_of_no_command():
     )
     config = county()[0]
     report = import_tables([("账.xlsx", content)], config, ImportOptions(writes=False), date(2026, 12, 18))
-    remarks = [remark for _file, remark in report.all_remarks()]
+    findings = [finding for _file, finding in report.all_remarks()]
 
-    book = opened(marked_copy(content, report.books["账.xlsx"], remarks))
+    book = opened(marked_copy(content, report.books["账.xlsx"], findings))
 
     texts = [str(cell.value) for row in book["要改的地方"].iter_rows(min_row=4) for cell in row]
     assert len(texts) > 6

@@ -19,8 +19,8 @@ QUESTION = "sheet-month-differs"
 def months(report: ImportReport) -> dict[str, int]:
     assert errors(report) == []
     return {
-        placed.draft.period.text: sum(bool(row["收入"] or row["支出"]) for row in placed.rows())
-        for placed in report.placed
+        imported.draft.period.text: sum(bool(row["收入"] or row["支出"]) for row in imported.rows())
+        for imported in report.placed
     }
 
 

@@ -114,9 +114,9 @@ def test_a_conditional_format_that_strikes_out_is_told_with_its_range():
         '<calcext:condition calcext:apply-style-name="struck"/></calcext:conditional-format>'
     )
 
-    [remark] = read(ods(TABLE, more=more), "账.ods").understanding.remarks
+    [finding] = read(ods(TABLE, more=more), "账.ods").understanding.findings
 
-    assert remark.finding.message == "A3:K5 有会把字划掉的条件格式，划掉的也读了"
+    assert finding.finding.message == "A3:K5 有会把字划掉的条件格式，划掉的也读了"
 
 
 def test_a_note_is_no_part_of_a_cell():

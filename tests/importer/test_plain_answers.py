@@ -64,7 +64,7 @@ def test_only_what_is_hidden_and_holds_something_is_told(rows: set[int], columns
     cells = [[text_cell("甲"), text_cell("乙")], [BLANK, BLANK]]
     grid = Grid("Sheet1", cells, hidden_rows=frozenset(rows), hidden_columns=frozenset(columns))
 
-    assert [remark.finding.code for remark in hidden_parts(grid, speaker())] == codes
+    assert [finding.finding.code for finding in hidden_parts(grid, speaker())] == codes
 
 
 def test_above_a_list_of_persons_only_the_words_of_its_form_are_repeated():

@@ -40,7 +40,7 @@ def column(report: ImportReport, name: str) -> list[str]:
 
 
 def hint(report: ImportReport) -> str:
-    return next(remark.finding.hint for _file, remark in report.all_remarks() if remark.finding.is_error)
+    return next(finding.finding.hint for _file, finding in report.all_remarks() if finding.finding.is_error)
 
 
 @pytest.mark.parametrize("label", ["上月银行账户余额", "上月结转（银行存款）", "9月结余", "接上月", "老底子"])
@@ -178,7 +178,7 @@ def test_a_figure_above_a_list_is_left_out_with_a_reminder():
     report = sheet(LIST, "上级下达|98000", "姓名|金额", "田某甲|550")
 
     assert column(report, "金额") == ["550.00"]
-    assert "sheet-above-heading" in [remark.finding.code for _file, remark in report.all_remarks()]
+    assert "sheet-above-heading" in [finding.finding.code for _file, finding in report.all_remarks()]
 
 
 @pytest.mark.parametrize("last", ["|过次页|6000|3100", "第1页 共2页"])
@@ -379,7 +379,7 @@ def test_two_sides_that_are_each_numbered_from_one_are_numbered_anew():
 def test_a_converted_unit_is_read_back():
     report = sheet(LIST, "单位：万元", "姓名|金额", "田某甲|0.055")
 
-    assert "sheet-unit-applied" in [remark.finding.code for _file, remark in report.read_back()]
+    assert "sheet-unit-applied" in [finding.finding.code for _file, finding in report.read_back()]
 
 
 def test_a_sum_in_a_note_states_no_unit():
@@ -437,14 +437,14 @@ def test_a_cell_that_no_reading_accounts_for_stops_the_import():
     account = account_for(grid, [0], {0: [{0: "摘要"}]}, ())
 
     found = without_fate(account, (), FindingFactory("表.xlsx", "表", bool))
-    assert [(remark.cell, remark.finding.code) for remark in found] == [("B1", "sheet-cell-unplaced")]
+    assert [(finding.cell, finding.finding.code) for finding in found] == [("B1", "sheet-cell-unplaced")]
     assert found[0].finding.is_error
 
 
 def test_the_filing_columns_of_a_bank_s_export_draw_no_reminder():
     report = sheet(LEDGER, f"{PLAIN[0]}|交易渠道|对手信息", f"{PLAIN[1]}|网银|某养殖场")
 
-    assert "sheet-heading-left" not in [remark.finding.code for _file, remark in report.all_remarks()]
+    assert "sheet-heading-left" not in [finding.finding.code for _file, finding in report.all_remarks()]
     assert [span.cells for _file, span in report.account if span.fate is Fate.LEFT_OUT] == ["E3", "F3"]
 
 

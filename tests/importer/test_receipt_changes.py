@@ -39,8 +39,8 @@ def change(root: Path, row: int, receipt: Receipt = NEW, *, is_taken: bool = Fal
 
 
 def imported(root: Path, *changes: ReceiptChange) -> tuple[ImportedTable, ImportReport]:
-    asked = GivenIdentity("finance", spot_in(root).village, read_stem(Path(LEDGER).stem)[0])
-    wishes = ImportOptions(asked, receipts=changes, replaces=True, writes=False)
+    given = GivenIdentity("finance", spot_in(root).village, read_stem(Path(LEDGER).stem)[0])
+    wishes = ImportOptions(given, receipts=changes, replaces=True, writes=False)
     report = import_tables([("二月.csv", (root / LEDGER).read_bytes())], load_config(root), wishes, AS_OF)
     assert len(report.placed) == 1, report.all_remarks()
     return report.placed[0], report
@@ -51,27 +51,27 @@ def cells_of(placed: ImportedTable) -> list[str]:
 
 
 def codes(report: ImportReport) -> list[str]:
-    found = [remark.finding.code for _file, remark in report.all_remarks()]
+    found = [finding.finding.code for _file, finding in report.all_remarks()]
     return [code for code in found if code.startswith("sheet-receipts")]
 
 
 def test_without_changes_the_same_file_comes_out(root: Path):
-    placed, _report = imported(root)
+    imported_table, _report = imported(root)
 
-    assert placed.state == SAME
-    assert placed.target.content == (root / LEDGER).read_bytes()
+    assert imported_table.state == SAME
+    assert imported_table.target.content == (root / LEDGER).read_bytes()
 
 
 def test_a_receipt_stands_beside_its_row_and_nothing_else_changes(root: Path):
     before = (root / LEDGER).read_text(encoding="utf-8").splitlines()
 
-    placed, report = imported(root, change(root, 4))
+    imported_table, report = imported(root, change(root, 4))
 
-    lines = placed.target.content.decode().splitlines()
-    assert (placed.state, codes(report)) == (REPLACED, [])
+    lines = imported_table.target.content.decode().splitlines()
+    assert (imported_table.state, codes(report)) == (REPLACED, [])
     assert [line.rpartition(",")[0] for line in lines] == before
-    assert cells_of(placed)[3] == f"收据 sha256:{NEW.sha256}"
-    assert sum(map(bool, cells_of(placed))) == 1
+    assert cells_of(imported_table)[3] == f"收据 sha256:{NEW.sha256}"
+    assert sum(map(bool, cells_of(imported_table))) == 1
 
 
 def test_it_joins_those_that_stand_there_and_is_taken_away_again(root: Path):
@@ -87,19 +87,19 @@ def test_it_joins_those_that_stand_there_and_is_taken_away_again(root: Path):
 def test_the_same_picture_with_another_caption_stands_there_once(root: Path):
     named_in_ledger(root, 4, OLD)
 
-    placed, _report = imported(root, change(root, 4, Receipt("路灯", OLD.sha256)))
+    imported_table, _report = imported(root, change(root, 4, Receipt("路灯", OLD.sha256)))
 
-    assert cells_of(placed)[3] == f"路灯 sha256:{OLD.sha256}"
+    assert cells_of(imported_table)[3] == f"路灯 sha256:{OLD.sha256}"
 
 
 def test_a_row_that_is_gone_takes_its_receipt_along_and_that_is_said_once(root: Path):
     gone = ReceiptChange(LEDGER, ("999",), ("x",), NEW)
 
-    placed, report = imported(root, gone, change(root, 4, NEW))
-    _placed, silent = imported(root, ReceiptChange(LEDGER, ("999",), ("x",), NEW, is_taken=True))
+    imported_table, report = imported(root, gone, change(root, 4, NEW))
+    _imported, silent = imported(root, ReceiptChange(LEDGER, ("999",), ("x",), NEW, is_taken=True))
 
     assert codes(report) == ["sheet-receipts-gone"]
-    assert cells_of(placed)[3]
+    assert cells_of(imported_table)[3]
     assert codes(silent) == []
 
 
@@ -107,16 +107,18 @@ def test_a_row_that_says_something_else_now_is_pointed_out(root: Path):
     was = change(root, 4)
     other = ReceiptChange(was.shown, was.key, (*was.words[:1], "另一笔", *was.words[2:]), NEW)
 
-    _placed, report = imported(root, other)
+    _imported, report = imported(root, other)
 
-    (remark,) = [one for _f, one in report.all_remarks() if one.finding.code == "sheet-receipts-moved"]
-    assert not remark.finding.is_error
-    assert was.key[0] in remark.finding.message
+    (finding,) = [one for _f, one in report.all_remarks() if one.finding.code == "sheet-receipts-moved"]
+    assert not finding.finding.is_error
+    assert was.key[0] in finding.finding.message
 
 
 def test_a_receipt_of_another_table_is_none_of_this_one(root: Path):
     was = change(root, 4)
 
-    placed, report = imported(root, ReceiptChange("content/dong/xi/finance/2026-01.csv", was.key, (), NEW))
+    imported_table, report = imported(
+        root, ReceiptChange("content/dong/xi/finance/2026-01.csv", was.key, (), NEW)
+    )
 
-    assert (placed.state, codes(report)) == (SAME, [])
+    assert (imported_table.state, codes(report)) == (SAME, [])

@@ -56,7 +56,7 @@ def column(report: ImportReport, name: str = "类别") -> list[str]:
 
 
 def told(report: ImportReport) -> set[str]:
-    return {remark.finding.code for _file, remark in (*report.all_remarks(), *report.read_back())}
+    return {finding.finding.code for _file, finding in (*report.all_remarks(), *report.read_back())}
 
 
 def sample(*rows: list[object], more: tuple[str, ...] = ()) -> ImportReport:
@@ -131,7 +131,7 @@ def test_a_wrong_amount_is_not_reported_as_a_missing_category(amounts, code):
     report = sample(["付电费", *amounts])
 
     assert code in told(report)
-    assert not [remark for _file, remark in report.read_back() if remark.finding.place.column == "类别"]
+    assert not [finding for _file, finding in report.read_back() if finding.finding.place.column == "类别"]
 
 
 @pytest.mark.parametrize(

@@ -58,16 +58,16 @@ def test_groups_in_the_column_of_names_are_asked_about_once():
 
 @pytest.mark.parametrize(("stated", "is_passed"), [(880, True), (990, False)])
 def test_a_summary_sheet_is_passed_only_if_it_agrees_with_the_lists(stated: int, is_passed: bool):
-    book, content = Workbook(), BytesIO()
+    workbook, content = Workbook(), BytesIO()
     sheets = {
         "一组": "户主,面积,金额;田某甲,5,550;李某乙,3,330",
         "汇总": f"组别,户数,面积,金额;一组,2,8,{stated}",
     }
     for name, rows in sheets.items():
-        sheet = book.create_sheet(name)
+        sheet = workbook.create_sheet(name)
         for row in [[LAND], *rows_of(rows)]:
             sheet.append(row)
-    book.save(content)
+    workbook.save(content)
 
     assert (stops(put(("表.xlsx", content.getvalue()))) == []) is is_passed
 

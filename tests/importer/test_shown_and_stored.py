@@ -216,7 +216,7 @@ def test_an_unknown_village_is_named_even_in_a_list_of_persons(name, is_quoted):
         *([village, "一组", "田某甲", 3, 110, 330] for village in ("石桥村", name)),
     ]
 
-    remarks = read(xlsx(rows)).understanding.drafts[0].remarks
+    findings = read(xlsx(rows)).understanding.drafts[0].findings
 
-    (message,) = [r.finding.message for r in remarks if r.finding.code == "sheet-village-unknown"]
+    (message,) = [r.finding.message for r in findings if r.finding.code == "sheet-village-unknown"]
     assert (name in message) == is_quoted

@@ -121,7 +121,7 @@ def test_the_unit_in_a_format_is_named_where_it_does_not_fit():
     found = read(new_book(30, "[$US$-409]0.00", INCOME))
     [draft] = found.understanding.drafts
 
-    assert "「US$」" in next(r.finding.message for r in draft.remarks if r.cell == "H4")
+    assert "「US$」" in next(r.finding.message for r in draft.findings if r.cell == "H4")
 
 
 @BOOKS

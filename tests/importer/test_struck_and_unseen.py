@@ -18,7 +18,7 @@ TABLE = [TITLE, HEADING, *ENTRIES]
 
 def said_of(content: bytes) -> list[tuple[str, str]]:
     """Return code and message of what is told of struck and unseen cells."""
-    found = read(content).understanding.remarks
+    found = read(content).understanding.findings
     codes = ("sheet-struck", "sheet-unseen")
     return [(r.finding.code, r.finding.message) for r in found if r.finding.code.startswith(codes)]
 

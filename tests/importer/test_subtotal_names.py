@@ -22,7 +22,7 @@ FIRST, SECOND = ("1|甲某一|300", "2|甲某二|400"), ("3|甲某三|350", "4|�
 
 def codes(report: ImportReport) -> list[str]:
     """Return the findings that the clerk sees as errors or reminders, but that on the day of posting."""
-    found = (remark.finding.code for _file, remark in report.all_remarks() if not remark.is_routine)
+    found = (finding.finding.code for _file, finding in report.all_remarks() if not finding.is_routine)
     return [code for code in found if code.startswith("sheet-") and code != "sheet-register-open"]
 
 
@@ -63,7 +63,7 @@ def test_households_above_another_village_s_subtotal_go_to_that_village():
     report = sheet(LIST, PAID, *FIRST, "石桥村小计||700", "3|甲某三|700", "竹园村小计||700", "合计||1400")
 
     assert errors(report) == []
-    assert sorted(len(placed.rows()) for placed in report.placed) == [1, 2]
+    assert sorted(len(imported.rows()) for imported in report.placed) == [1, 2]
 
 
 def test_entries_are_of_the_account_that_their_subtotal_names():
@@ -109,11 +109,11 @@ def test_a_total_that_counts_them_all_makes_them_entries():
 
 def indented(*rows: str) -> ImportReport:
     """Return what becomes of a ledger whose rows below the first entry are indented by their style."""
-    book, saved = openpyxl.Workbook(), io.BytesIO()
+    workbook, saved = openpyxl.Workbook(), io.BytesIO()
     for number, row in enumerate((LEDGER, PLAIN[0], *rows), start=1):
-        book.active.append([cell(text) for text in row.split("|")])
-        book.active.cell(number, 2).alignment = Alignment(horizontal="left", indent=int(number > 3))
-    book.save(saved)
+        workbook.active.append([cell(text) for text in row.split("|")])
+        workbook.active.cell(number, 2).alignment = Alignment(horizontal="left", indent=int(number > 3))
+    workbook.save(saved)
     return put(("表.xlsx", saved.getvalue()))
 
 

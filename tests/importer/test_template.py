@@ -44,13 +44,13 @@ def typed(text: str, kind: str) -> Any:
 
 def filled(content: bytes, item: DisclosureItem, rows: list[dict[str, str]]) -> bytes:
     """Return a template after a clerk has typed rows into it."""
-    book = openpyxl.load_workbook(io.BytesIO(content))
-    sheet: Any = book.active
+    workbook = openpyxl.load_workbook(io.BytesIO(content))
+    sheet: Any = workbook.active
     for number, row in enumerate(rows, start=FIRST_ROW):
         for place, column in enumerate(item.schema.fields, start=1):
             sheet.cell(number, place).value = typed(row[column.name], column.type)
     buffer = io.BytesIO()
-    book.save(buffer)
+    workbook.save(buffer)
     return buffer.getvalue()
 
 
@@ -86,8 +86,8 @@ def test_a_template_that_nobody_filled_in_gives_no_row(item: DisclosureItem):
 
 @pytest.mark.parametrize("item", TABLES, ids=ids(TABLES))
 def test_a_template_shows_every_column_with_a_note_and_lets_only_cells_be_written(item: DisclosureItem):
-    book = openpyxl.load_workbook(io.BytesIO(template_bytes(item, village="青石村", period="2026年9月")))
-    sheet: Any = book.active
+    workbook = openpyxl.load_workbook(io.BytesIO(template_bytes(item, village="青石村", period="2026年9月")))
+    sheet: Any = workbook.active
     # Receipts are attached, never typed.
     columns = [column for column in item.schema.fields if column.role != "receipts"]
 
@@ -117,8 +117,8 @@ def test_the_same_template_is_the_same_bytes():
 
 def test_a_note_says_what_which_unit_which_rule_and_an_example():
     item = next(item for item in TABLES if item.name == "finance")
-    book = openpyxl.load_workbook(io.BytesIO(template_bytes(item, village="", period="")))
-    sheet: Any = book.active
+    workbook = openpyxl.load_workbook(io.BytesIO(template_bytes(item, village="", period="")))
+    sheet: Any = workbook.active
     comment = sheet["H3"].comment
 
     assert comment is not None

@@ -95,7 +95,7 @@ def test_a_loan_or_a_cadre_s_insurance_is_not_sorted_by_its_other_words(summary:
     report = sheet(BOOK, PLAIN, "10-05|收承包费|600|", f"10-12|{summary}||400")
 
     assert column(report, "类别")[-1] == "其他支出"
-    assert "sheet-category-unsure" in [remark.finding.code for remark in report.placed[0].draft.remarks]
+    assert "sheet-category-unsure" in [finding.finding.code for finding in report.placed[0].draft.findings]
 
 
 def test_columns_of_categories_that_take_turns_are_one_side_once_the_clerk_says_so():

@@ -80,7 +80,7 @@ def test_an_area_is_converted_from_the_unit_that_the_sheet_states(sheet: str):
     report = imported(RESOURCES, sheet)
 
     assert (stops(report), column(report, "面积")) == ([], ["1.5"])
-    assert "sheet-area-converted" in [remark.finding.code for _file, remark in report.all_remarks()]
+    assert "sheet-area-converted" in [finding.finding.code for _file, finding in report.all_remarks()]
 
 
 def test_an_area_that_does_not_convert_exactly_stops():
@@ -135,7 +135,7 @@ def test_a_village_as_a_caption_gets_the_households_below():
     report = imported(LAND, "序号,户主,金额;石桥村;1,田某甲,300;青石村;2,李某乙,500")
 
     assert stops(report) == []
-    assert [placed.draft.village.name for placed in report.placed] == ["石桥村", "青石村"]
+    assert [imported_table.draft.village.name for imported_table in report.placed] == ["石桥村", "青石村"]
 
 
 @pytest.mark.parametrize("remark", ["卡号有误未到账", "外出未领取", "下季度补发", "款已退回", "退出"])

@@ -33,15 +33,15 @@ def put(root: Path, *books: bytes, **wishes: object) -> ImportReport:
 
 
 def stops(report: ImportReport) -> set[str]:
-    return {remark.finding.code for _file, remark in report.all_remarks() if remark.finding.is_error}
+    return {finding.finding.code for _file, finding in report.all_remarks() if finding.finding.is_error}
 
 
 def read_back(report: ImportReport) -> set[str]:
-    return {remark.finding.code for _file, remark in report.read_back()}
+    return {finding.finding.code for _file, finding in report.read_back()}
 
 
 def closings(report: ImportReport) -> dict[str, int]:
-    return {tally.names[-1]: int(tally.result) for tally in report.placed[-1].verdict.tallies}
+    return {sums.names[-1]: int(sums.result) for sums in report.placed[-1].verdict.tallies}
 
 
 @pytest.fixture(scope="module")

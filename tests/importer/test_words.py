@@ -32,6 +32,6 @@ def test_every_code_is_shown_by_a_test(code: str):
 def test_no_message_has_an_unfilled_blank():
     for case in CASES:
         found = read(case.make(), case.file, case.asked(), case.confirmed).understanding
-        for remark in [*found.remarks, *(r for draft in found.drafts for r in draft.remarks)]:
-            words = remark.finding.message + remark.finding.hint
+        for finding in [*found.findings, *(r for draft in found.drafts for r in draft.findings)]:
+            words = finding.finding.message + finding.finding.hint
             assert not re.search(r"None|（）|「」|\{|\}", words), words

@@ -209,10 +209,10 @@ def test_every_role_is_told():
 
 
 def test_every_law_is_told_with_its_options_and_an_example_that_has_no_others():
-    known = {law.name: {*law.options, *law.rule_options} for law in ALL_CHECKS} | {
+    known = {check.name: {*check.options, *check.rule_options} for check in ALL_CHECKS} | {
         CONTINUITY: {"by", "opening", "closing"}
     }
-    needed = {law.name: {*law.needs, *law.rule_needs} for law in ALL_CHECKS} | {CONTINUITY: set()}
+    needed = {check.name: {*check.needs, *check.rule_needs} for check in ALL_CHECKS} | {CONTINUITY: set()}
     rows = {named(row[0])[0]: row for row in rows_below("schemas", "Laws")}
 
     assert sorted(rows) == sorted(known)

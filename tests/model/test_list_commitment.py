@@ -56,10 +56,10 @@ def slow_root(rows: list[tuple[str, ...]], salt: bytes) -> str:
 
 
 def test_a_seal_counts_and_adds_up_what_can_be_added_up():
-    seal = commitment_of(table(*ROWS), SALT)
+    commitment = commitment_of(table(*ROWS), SALT)
 
-    assert seal.rows == 3
-    assert seal.totals == {"人数": 6, "金额": Decimal("300.00")}
+    assert commitment.rows == 3
+    assert commitment.totals == {"人数": 6, "金额": Decimal("300.00")}
 
 
 @given(st.lists(st.tuples(st.text(), st.integers(), st.just("1.00"), st.just("2.00")), max_size=20))
@@ -110,9 +110,9 @@ def paid(**groups: int) -> Table:
 
 
 def test_a_seal_keeps_the_standard_and_what_each_group_was_paid():
-    seal = commitment_of(paid(一组=5, 二组=6), SALT)
+    commitment = commitment_of(paid(一组=5, 二组=6), SALT)
 
-    assert (seal.standard, seal.groups) == ({"亩": 110}, {"一组": 1100, "二组": 1320})
+    assert (commitment.standard, commitment.groups) == ({"亩": 110}, {"一组": 1100, "二组": 1320})
 
 
 def test_where_one_group_has_few_households_no_group_s_total_is_kept_for_it_could_be_reckoned():
@@ -135,9 +135,9 @@ def test_a_group_that_is_masked_is_not_told_afterwards_either():
 
 def test_a_seal_that_says_less_binds_its_list_and_one_that_says_otherwise_does_not():
     table = paid(一组=5, 二组=6)
-    seal = commitment_of(table, SALT)
+    commitment = commitment_of(table, SALT)
 
-    assert seal.binds(table, SALT)
-    assert replace(seal, standard={}, groups={}).binds(table, SALT)
-    assert not replace(seal, groups={"一组": Decimal(1000), "二组": Decimal(1420)}).binds(table, SALT)
-    assert not replace(seal, root="0" * 64).binds(table, SALT)
+    assert commitment.binds(table, SALT)
+    assert replace(commitment, standard={}, groups={}).binds(table, SALT)
+    assert not replace(commitment, groups={"一组": Decimal(1000), "二组": Decimal(1420)}).binds(table, SALT)
+    assert not replace(commitment, root="0" * 64).binds(table, SALT)

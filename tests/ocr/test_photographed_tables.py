@@ -38,7 +38,7 @@ def imported(root: Path, *pictures: bytes, **wishes: bool) -> ImportReport:
 
 
 def asked(report: ImportReport) -> list[tuple[str, str]]:
-    found = [remark.finding for _file, remark in report.all_remarks()]
+    found = [cell_finding.finding for _file, cell_finding in report.all_remarks()]
     return [(finding.code, finding.message) for finding in found if finding.code.startswith("picture-")]
 
 
@@ -72,8 +72,10 @@ def test_a_figure_that_the_balances_contradict_is_told_with_what_would_fit(root:
     assert code == "picture-figure"
     assert wrong.replace(",", "") in message
     assert spent.replace(",", "") in message
-    assert [placed.state for placed in report.placed] == ["held"]
-    assert [placed.state for placed in imported(root, photo, has_compared=True).placed] == ["held"]
+    assert [imported_table.state for imported_table in report.placed] == ["held"]
+    assert [imported_table.state for imported_table in imported(root, photo, has_compared=True).placed] == [
+        "held"
+    ]
 
 
 def test_figures_that_nothing_proves_are_asked_about(root: Path):
@@ -99,8 +101,8 @@ def test_several_photographs_make_one_table(root: Path):
 
     report = imported(root, *pages)
 
-    (placed,) = report.placed
-    assert len(placed.draft.records) == 10
+    (imported_table,) = report.placed
+    assert len(imported_table.draft.records) == 10
     assert asked(report) == []
 
 
@@ -134,7 +136,7 @@ WHITE, DOT = Image.new("RGB", (800, 600), "white"), Image.new("1", (40, 40))
     ids=["blank", "pixels", "pages", "text", "damaged"],
 )
 def test_what_is_no_table_gets_one_clear_sentence(name: str, make: Callable[[], bytes], code: str):
-    book, said = open_workbook(make(), name)
+    workbook, said = open_workbook(make(), name)
 
-    assert book.grids == ()
-    assert [remark.finding.code for remark in said] == [code]
+    assert workbook.grids == ()
+    assert [finding.finding.code for finding in said] == [code]

@@ -32,4 +32,4 @@ def books(config: CountyConfig) -> dict[str, VillageData]:
 
 @pytest.fixture(scope="session")
 def sites(books: dict[str, VillageData]) -> dict[str, Site]:
-    return {name: draw(book) for name, book in books.items()}
+    return {name: draw(village_data) for name, village_data in books.items()}

@@ -52,7 +52,7 @@ class SmallCounty:
         (root / "content_private").mkdir()
         self.write("content/yunxi/township.yaml", TOWNSHIP)
         self.write("content/yunxi/liuhe/village.yaml", VILLAGE)
-        self._promises: CountyConfig | None = None
+        self._config: CountyConfig | None = None
 
     def write(self, path: str, text: str | bytes) -> None:
         """Write a file below the root."""
@@ -74,9 +74,9 @@ class SmallCounty:
 
     def book(self, as_of: date = AS_OF, versions: LastCommits = NO_VERSIONS) -> VillageData:
         """Return the village, judged."""
-        if self._promises is None:
-            self._promises = load_config(self.root)
-        return open_village(self._promises, "liuhe", as_of, versions)
+        if self._config is None:
+            self._config = load_config(self.root)
+        return open_village(self._config, "liuhe", as_of, versions)
 
     def site(self, as_of: date = AS_OF, versions: LastCommits = NO_VERSIONS) -> Site:
         """Return the village's pages."""

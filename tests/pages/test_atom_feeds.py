@@ -84,8 +84,8 @@ def test_every_feed_of_the_sample_keeps_the_rules_and_leads_to_pages(sites: dict
 def test_each_item_of_which_something_was_disclosed_has_a_feed_of_its_own_and_so_have_corrections(
     books: dict[str, VillageData], sites
 ):
-    book, site = books["qingshi"], sites["qingshi"]
-    disclosed = {name for name in book.items if not book.latest_item(name).is_private}
+    village_data, site = books["qingshi"], sites["qingshi"]
+    disclosed = {name for name in village_data.items if not village_data.latest_item(name).is_private}
 
     assert {file.path for file in feeds_of(site)} == {
         "qingshi/feed.xml",

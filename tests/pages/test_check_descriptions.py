@@ -9,7 +9,7 @@ from tests.sample import ROOT
 
 
 def test_every_law_has_a_title():
-    assert sorted(CHECK_TITLES) == sorted([*(law.name for law in ALL_CHECKS), "continuity"])
+    assert sorted(CHECK_TITLES) == sorted([*(check.name for check in ALL_CHECKS), "continuity"])
     assert all(CHECK_TITLES.values())
 
 

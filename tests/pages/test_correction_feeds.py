@@ -35,12 +35,13 @@ def corrected(corrections: Corrections) -> str:
 
 
 def county_feed(corrections: Corrections, times: int = 1) -> File:
-    book = corrections.book()
-    [news] = correction_news(book)
+    village_data = corrections.book()
+    [news] = correction_news(village_data)
     many = [news | {"commit": f"{news['commit']}{number or ''}"} for number in range(times)]
     one = {"slug": "liuhe", "name": "六合村", "news": many}
     return county_correction_feed(
-        book.config, newest_corrections(book.config, [one, {"slug": "yuantou", "name": "源头村"}])
+        village_data.config,
+        newest_corrections(village_data.config, [one, {"slug": "yuantou", "name": "源头村"}]),
     )
 
 
@@ -112,9 +113,9 @@ def test_no_list_of_persons_is_in_a_feed_of_corrections(corrections: Corrections
         text = f'rows: "{rows}"\ntotals: {{}}\nroot: {"a" * 64}\n'
         corrections.county.write(seal, text)
         corrections.records.commit("2026-10-12")
-    book = corrections.book()
+    village_data = corrections.book()
     timeline = read_timeline(corrections.county.root / "content", "content")
-    found = read_corrections(book.checked_village, timeline, book.config)
+    found = read_corrections(village_data.checked_village, timeline, village_data.config)
 
-    assert all(one.subject.name != "subsidy" for one in found.entries) or correction_news(book) == []
-    assert held_to_the_rules(next(correction_feed(book))) == []
+    assert all(one.subject.name != "subsidy" for one in found.entries) or correction_news(village_data) == []
+    assert held_to_the_rules(next(correction_feed(village_data))) == []

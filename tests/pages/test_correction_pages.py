@@ -113,16 +113,16 @@ def test_the_village_lists_all_its_corrections_and_leads_to_their_pages(correcti
 
 
 def test_without_history_there_is_no_page_that_could_claim_anything(corrections: Corrections):
-    book = replace(corrections.book(), corrections=CorrectionHistory())
-    site = draw(book)
+    village_data = replace(corrections.book(), corrections=CorrectionHistory())
+    site = draw(village_data)
 
-    assert all(page.url != corrections_url(book) for page in site.pages)
-    assert all(entry.url != corrections_url(book) for entry in site.nav)
+    assert all(page.url != corrections_url(village_data) for page in site.pages)
+    assert all(entry.url != corrections_url(village_data) for entry in site.nav)
 
 
 def test_a_clone_of_the_end_of_history_says_that_older_corrections_cannot_be_seen(corrections: Corrections):
-    book = corrections.book()
-    cut = replace(book, corrections=replace(book.corrections, is_shallow=True))
+    village_data = corrections.book()
+    cut = replace(village_data, corrections=replace(village_data.corrections, is_shallow=True))
 
     assert "更早改过的看不到" in page_at(draw(cut), "corrections/").content
 

@@ -55,16 +55,18 @@ def test_no_list_of_persons_is_in_the_zip_even_while_it_hangs(county: SmallCount
 
 
 def test_the_bytes_say_nothing_of_the_day_or_the_machine(county: SmallCounty):
-    book = county.book()
-    published = {r.path: publish_resource(book, r) for r in book.checked_village.package.resources}
-    content = zipped_package(book, published).content
+    village_data = county.book()
+    published = {
+        r.path: publish_resource(village_data, r) for r in village_data.checked_village.package.resources
+    }
+    content = zipped_package(village_data, published).content
     with zipfile.ZipFile(io.BytesIO(content)) as archive:
         entries = archive.infolist()
 
     assert {entry.date_time for entry in entries} == {(1980, 1, 1, 0, 0, 0)}
     assert {entry.compress_type for entry in entries} == {zipfile.ZIP_STORED}
     assert [entry.filename for entry in entries] == sorted(entry.filename for entry in entries)
-    assert zipped_package(book, dict(reversed(published.items()))).content == content
+    assert zipped_package(village_data, dict(reversed(published.items()))).content == content
 
 
 def test_the_home_page_says_how_large_the_zip_is(county: SmallCounty):

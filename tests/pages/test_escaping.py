@@ -111,12 +111,12 @@ def shell(village: SmallCounty, config) -> PageRenderer:
 def printed(county: SmallCounty, shell: PageRenderer, text: str) -> dict[str, Parsed]:
     """Return every page of the village and of the portal in which every free text says ``text``."""
     fill(county, text)
-    book = county.book()
-    assert [finding for finding in book.checked_village.findings if finding.is_error] == []
-    village = draw(book)
+    village_data = county.book()
+    assert [finding for finding in village_data.checked_village.findings if finding.is_error] == []
+    village = draw(village_data)
     renderer = Renderer(Path(county.root) / "site_config" / "theme")
     pages = {page.url: Parsed(shell.render(village, page)) for page in village.pages}
-    portal = portal_site(book.config, TOWNSHIPS, [summary_of(book)], renderer)
+    portal = portal_site(village_data.config, TOWNSHIPS, [summary_of(village_data)], renderer)
     return pages | {f"portal {page.url}": Parsed(shell.render(portal, page)) for page in portal.pages[:1]}
 
 

@@ -13,10 +13,10 @@ from tests.sample import ROOT
 
 
 def rows_of(county: SmallCounty) -> list[tuple[str, dict[str, object]]]:
-    book = county.book(date(2026, 10, 20))
-    tables = item_tables(book.config.catalogue)
+    village_data = county.book(date(2026, 10, 20))
+    tables = item_tables(village_data.config.catalogue)
     by_name = {table.name: table for table in (*own_tables(), *tables.values())}
-    rows = [*village_rows(book.village), *judged_rows(book, tables)]
+    rows = [*village_rows(village_data.village), *judged_rows(village_data, tables)]
     return [
         (name, dict(zip([c.name for c in by_name[name].columns], row, strict=True))) for name, row in rows
     ]

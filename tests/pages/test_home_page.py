@@ -201,9 +201,9 @@ def test_what_was_never_published_and_no_law_sets_a_day_for_has_neither_door_nor
     county: SmallCounty,
 ):
     county.put("finance/2026-09.csv", SEPTEMBER)
-    book = county.book(date(2027, 3, 1))  # all yearly items of 2026 are suggested by now
-    shown = {item.name for item in book.shown_items()}
-    calendar = calendar_view(book)
+    village_data = county.book(date(2027, 3, 1))  # all yearly items of 2026 are suggested by now
+    shown = {item.name for item in village_data.shown_items()}
+    calendar = calendar_view(village_data)
 
     assert "finance" in shown and "points" not in shown
     assert not any("积分制" in line.title for line in (*calendar.open, *calendar.coming))
@@ -215,10 +215,10 @@ def test_a_county_says_which_items_its_villages_keep(county: SmallCounty):
     settings.write_text(f"{text}items: [finance, notice]\n", encoding="utf-8")
     county.put("notice/2026-09-01.yaml", NOTICE)
     county.put("mediation/2026.csv", "不是表")
-    book = county.book(date(2026, 10, 20))
+    village_data = county.book(date(2026, 10, 20))
 
     # What was published all the same is not hidden.
-    assert {item.name for item in book.shown_items()} == {"finance", "notice", "mediation"}
+    assert {item.name for item in village_data.shown_items()} == {"finance", "notice", "mediation"}
 
 
 def test_a_village_of_three_items_answers_first_and_has_doors_for_these_alone(county: SmallCounty):

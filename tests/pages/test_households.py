@@ -190,16 +190,16 @@ def test_a_quarter_is_told_when_each_of_its_months_is_published(county: SmallCou
 
 
 def test_a_village_says_its_own_figures_and_leads_to_the_strips(county: SmallCounty):
-    book = county.book()
-    checked_village = book.checked_village
-    village = replace(book.village, households=300)
-    book = replace(
-        book,
+    village_data = county.book()
+    checked_village = village_data.checked_village
+    village = replace(village_data.village, households=300)
+    village_data = replace(
+        village_data,
         checked_village=replace(checked_village, package=replace(checked_village.package, village=village)),
     )
 
-    assert own_lines(book)[0].endswith("村集体收入每户 8.00 元")
-    content = page_at(draw(book), "").content
+    assert own_lines(village_data)[0].endswith("村集体收入每户 8.00 元")
+    content = page_at(draw(village_data), "").content
     assert 'href="../households/"' in content
     assert "每户 8.00 元" in content
 

@@ -66,8 +66,8 @@ def test_what_is_held_back_is_marked_in_the_list_and_left_out_of_the_charts(coun
             f"finance/{month}.csv", ledger(*rows).replace("2026-09", month).replace("1000.00", "1000.00")
         )
     county.put("finance/2026-09.csv", ledger(*rows).replace("30.00", "三十"))
-    book = county.book()
-    view = view_of(book, "finance")
+    village_data = county.book()
+    view = view_of(village_data, "finance")
     held = [line.title for line in view.lines if line.chip.text == "待更正"]
 
     assert "2026年9月 财务收支" in held

@@ -58,10 +58,10 @@ def test_a_layout_draws_the_rows_of_a_new_schema(county: SmallCounty, layout: st
         county.put("thing/2026Q3.yaml", f"标题: 水渠的事\n明细:\n  - {{{row}}}\n")
     else:
         county.put("thing/2026Q3.csv", f"{','.join(ROW)}\n{','.join(ROW.values())}\n")
-    book = county.book()
+    village_data = county.book()
     found = Parsed(page_at(county.site(), "thing/2026Q3/").content)
 
-    assert book.checked_village.package.resources[0].findings == ()
+    assert village_data.checked_village.package.resources[0].findings == ()
     assert found.rows() == [SHOWN]
     assert found.texts("h1") == (["水渠的事"] if is_document else ["2026年第三季度 某事"])
     assert found.unbalanced == []

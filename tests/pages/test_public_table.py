@@ -127,12 +127,12 @@ def _with_names(county: SmallCounty, names: str) -> None:
 def test_the_private_file_is_named_nowhere_and_its_bytes_are_not_hashed(county: SmallCounty):
     county.put_private("subsidy/2026Q3--elderly.csv", LIST)
     county.register(POSTED)
-    book = county.book(date(2026, 10, 30))
+    village_data = county.book(date(2026, 10, 30))
     site = county.site(date(2026, 10, 30))
     content = page_at(site, URL).content
 
     assert "content_private" not in content
-    assert book.items["subsidy"][0].sha256 not in "".join(page.content for page in site.pages)
+    assert village_data.items["subsidy"][0].sha256 not in "".join(page.content for page in site.pages)
 
 
 def test_a_forgotten_list_looks_as_it_did_when_its_display_had_ended(county: SmallCounty):
@@ -162,14 +162,14 @@ def test_a_relief_list_taken_down_tells_neither_surname_nor_group(books):
 
 
 def test_a_list_that_is_deleted_still_tells_the_standard_and_what_each_group_was_paid(county: SmallCounty):
-    seal = ListCommitment(
+    commitment = ListCommitment(
         rows=12,
         totals={"金额": Decimal("2750.00")},
         root="0f" * 32,
         standard={"亩": Decimal("110.00")},
         groups={"一组": Decimal("1100.00"), "二组": Decimal("1650.00")},
     )
-    county.put("subsidy/2026Q1--farmland.sealed.yaml", commitment_text(seal))
+    county.put("subsidy/2026Q1--farmland.sealed.yaml", commitment_text(commitment))
     text = Parsed(page_at(county.site(), "subsidy/2026Q1--farmland/").content).text
 
     assert "共 12 户（人），金额合计 2,750.00 元，标准是每亩 110.00 元。" in text

@@ -38,9 +38,11 @@ def test_a_period_says_how_it_stands(county: SmallCounty, content, register, tod
         county.put("finance/2026-09.csv", content)
     if register:
         county.register(register)
-    book = county.book(date.fromisoformat(today))
+    village_data = county.book(date.fromisoformat(today))
     (line,) = [
-        x for x in item_view(book, book.latest_item("finance")).lines if x.title == "2026年9月 财务收支"
+        x
+        for x in item_view(village_data, village_data.latest_item("finance")).lines
+        if x.title == "2026年9月 财务收支"
     ]
 
     assert (line.chip.text, line.chip.tone, line.note) == (text, tone, note)
@@ -51,8 +53,8 @@ def test_a_community_without_a_binding_date_is_never_overdue(county: SmallCounty
     path.write_text(
         path.read_text(encoding="utf-8").replace("kind: village", "kind: community"), encoding="utf-8"
     )
-    book = county.book(date(2026, 12, 31))
-    lines = item_view(book, book.latest_item("finance")).lines
+    village_data = county.book(date(2026, 12, 31))
+    lines = item_view(village_data, village_data.latest_item("finance")).lines
 
     assert {line.chip.text for line in lines} == {"还没公开"}
     assert lines[1].note == "建议在 2026 年 11 月 15 日前公开"

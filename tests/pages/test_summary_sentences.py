@@ -18,11 +18,11 @@ AUGUST = """\
 
 
 def sentences(county: SmallCounty, stem: str = "2026-09") -> list[str]:
-    book = county.book()
-    resources = {r.stem: r for r in book.items["finance"]}
-    summary = book.summaries[resources[stem].path]
+    village_data = county.book()
+    resources = {r.stem: r for r in village_data.items["finance"]}
+    summary = village_data.summaries[resources[stem].path]
     before = (
-        book.summaries.get(resources["2026-08"].path)
+        village_data.summaries.get(resources["2026-08"].path)
         if "2026-08" in resources and stem != "2026-08"
         else None
     )
@@ -111,8 +111,8 @@ def test_a_year_tells_what_brought_and_what_took_most(county: SmallCounty):
             "7,修路,村委会,银行,工程建设,,250.00,51795.60",
         ),
     )
-    book = county.book()
-    summaries = list(book.summaries.values())
+    village_data = county.book()
+    summaries = list(village_data.summaries.values())
     account = summaries[-1].accounts[0]
 
     assert year_sentence(2026, account, summaries) == (
@@ -141,7 +141,7 @@ LIST = "编号,组,户主,数量,单位,标准,金额,备注\n"
 )
 def test_a_list_says_how_many_and_how_much(county: SmallCounty, rows: str, said: str):
     county.put_private("subsidy/2026Q3--farmland.csv", LIST + rows)
-    book = county.book()
-    (resource,) = book.items["subsidy"]
+    village_data = county.book()
+    (resource,) = village_data.items["subsidy"]
 
     assert list_sentence(resource, resource.table) == said

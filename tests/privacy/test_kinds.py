@@ -103,9 +103,9 @@ def test_an_allowance_that_nothing_needs_is_told(tmp_path: Path):
     root = county_at(tmp_path)
     entry = "allow:\n  - {file: content/dong/xi/**, kind: mobile, reason: 值班电话, role: 镇纪委}\n"
     written(root, "site_config/privacy_allow.yaml", entry)
-    allowances = load_allowances(root)
+    allowlist = load_allowances(root)
 
-    assert [leak.kind for leak in allowances.unused()] == ["allowance-unused"]
+    assert [leak.kind for leak in allowlist.unused()] == ["allowance-unused"]
 
 
 def test_what_the_county_allows_is_no_finding_and_after_its_last_day_is_one(tmp_path: Path):

@@ -72,10 +72,10 @@ def test_a_seal_that_cannot_be_read_is_named():
 def test_a_seal_is_published_as_it_stands_in_the_records_for_the_log_knows_its_hash():
     content = commitment_text(SEAL).encode().replace(b"\n", b"\r\n")
 
-    seal = read_commitment(content, FILE)
+    commitment = read_commitment(content, FILE)
 
-    assert seal == SEAL
-    assert isinstance(seal, ListCommitment) and seal_bytes(seal) == content
+    assert commitment == SEAL
+    assert isinstance(commitment, ListCommitment) and seal_bytes(commitment) == content
 
 
 @pytest.mark.parametrize("code", ["en", "zh-Hant"])
@@ -83,10 +83,10 @@ def test_a_page_is_held_against_its_seal_in_its_own_language(code: str, tmp_path
     config = load_config(county_at(tmp_path))
     villages = walk_county(config).villages
     (resource,) = (found for village in villages for found in PackageReader(config).read_lists(village))
-    assert resource.seal is not None
+    assert resource.commitment is not None
     with use_language(load_language(ROOT, code)):
         said = totals_sentence(resource, totals_of_closed(resource))
-    files = site(f'<html lang="{code}">{said}', resource.seal)
+    files = site(f'<html lang="{code}">{said}', resource.commitment)
     language = language_of_page(ROOT, files[PAGE])
 
     assert list(verify_commitments(files.get, sorted(files), [], language)) == []

@@ -153,11 +153,11 @@ def test_what_a_killed_publisher_signed_and_never_wrote_is_a_reminder_and_gone_w
         (tmp_path / path).write_bytes(written)
 
     found = list(verify_signatures([first, second], content, allowed))
-    book = open_logbook(tmp_path, None)
+    log = open_logbook(tmp_path, None)
 
     assert [(finding.code, finding.is_error) for finding in found] == [("log-signature-early", False)]
-    assert book.signatures == file_of(signed(first, key), signed(second, key))
-    assert book.stamps == ()
+    assert log.signatures == file_of(signed(first, key), signed(second, key))
+    assert log.stamps == ()
 
 
 def purged_by(root: Path, day: date, signer: Signer | None) -> LogEntry:

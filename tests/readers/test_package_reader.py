@@ -176,7 +176,7 @@ def packages(root: Path) -> tuple[CountyConfig, County, PackageReader]:
 
 
 def test_both_content_roots_are_read_and_private_bytes_stay_there(tmp_path: Path):
-    _promises, county, package_reader = packages(county_at(tmp_path))
+    _config, county, package_reader = packages(county_at(tmp_path))
 
     package = package_reader.read_package(county.villages[-1])
 

@@ -27,19 +27,23 @@ LEDGER = TableSchema(
 
 
 def test_a_seal_says_how_many_rows_there_were_and_what_they_came_to():
-    seal = read_commitment(SEAL.encode(), "a.sealed.yaml")
+    commitment = read_commitment(SEAL.encode(), "a.sealed.yaml")
 
-    assert not isinstance(seal, Finding)
-    assert (seal.rows, dict(seal.totals), seal.root) == (3, {"金额": Decimal("12.50")}, ROOT)
+    assert not isinstance(commitment, Finding)
+    assert (commitment.rows, dict(commitment.totals), commitment.root) == (
+        3,
+        {"金额": Decimal("12.50")},
+        ROOT,
+    )
 
 
 def test_a_seal_is_read_as_it_was_written_whatever_its_groups_are_called():
     groups = {"一组": Decimal("5.00"), '三组: "下湾" #1': Decimal("7.50"), "no": Decimal(0)}
-    seal = ListCommitment(
+    commitment = ListCommitment(
         12, {"金额": Decimal("12.50")}, ROOT, standard={"亩": Decimal("0.50")}, groups=groups
     )
 
-    assert read_commitment(commitment_text(seal).encode(), "a.sealed.yaml") == seal
+    assert read_commitment(commitment_text(commitment).encode(), "a.sealed.yaml") == commitment
 
 
 @pytest.mark.parametrize(

@@ -30,14 +30,15 @@ def bound(function: Any, arguments: Sequence[Any], keywords: dict[str, Any]) -> 
 
 def takes(function: Any, parameters: Sequence[str]) -> bool:
     """Return whether ``function`` takes the released ``parameters`` alike by position and by name."""
-    plain = [name for name in parameters if not name.startswith("*")]
+    instance = ["self"] if "self" in parameters else []
+    plain = [name for name in parameters if not name.startswith("*") and name != "self"]
     positional = [name.rstrip("=") for name in plain if not name.startswith(":")]
     keywords = {name.strip(":="): name for name in plain if name.startswith(":")}
     required = {name.lstrip(":"): name for name in plain if not name.endswith("=")}
     try:
-        bound(function, (), required)
-        by_name = bound(function, (), {**dict(zip(positional, positional, strict=True)), **keywords})
-        return bound(function, positional, keywords) == by_name
+        bound(function, instance, required)
+        by_name = bound(function, instance, {**dict(zip(positional, positional, strict=True)), **keywords})
+        return bound(function, [*instance, *positional], keywords) == by_name
     except (TypeError, ValueError):
         return False
 

@@ -78,12 +78,12 @@ def test_a_workbook_that_would_fill_the_memory_is_refused_in_little_of_it(name: 
     assert len(content) < MEGABYTE
     tracemalloc.start()
     try:
-        _book, remarks = open_workbook(content, "表.xlsx")
+        _workbook, findings = open_workbook(content, "表.xlsx")
         peak = tracemalloc.get_traced_memory()[1]
     finally:
         tracemalloc.stop()
 
-    assert {remark.finding.code for remark in remarks} == codes
+    assert {finding.finding.code for finding in findings} == codes
     assert peak < 24 * MEGABYTE
 
 

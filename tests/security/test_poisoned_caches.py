@@ -25,8 +25,8 @@ def county(tmp_path: Path) -> Repo:
 
 
 def require(root: Path) -> None:
-    places = BuildPaths.below(root)
-    require_own_output(root, (places.site, places.audit, places.states.parent))
+    paths = BuildPaths.below(root)
+    require_own_output(root, (paths.site, paths.audit, paths.states.parent))
 
 
 @pytest.mark.parametrize(

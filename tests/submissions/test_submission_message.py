@@ -30,13 +30,13 @@ def test_a_slip_is_read_as_it_was_written():
     said = {PREPARED: "报账员", REASON: "编制: 是别人: 写的", REVIEWED: "村务监督委员会（a-1）"}
     text = format_message(message_subject("待审核", SHEETS), SHEETS, said, ("desk/older",))
 
-    slip = parse_message(text)
+    message = parse_message(text)
 
-    assert slip.subject == "待审核：青石村 财务收支 2026-09 等 2 份"
-    assert slip.sheets == SHEETS
-    assert (slip.get(PREPARED), slip.get(REASON)) == ("报账员", "编制: 是别人: 写的")
-    assert slip.reviewer == ("村务监督委员会", "a-1")
-    assert slip.instead == ("desk/older",)
+    assert message.subject == "待审核：青石村 财务收支 2026-09 等 2 份"
+    assert message.sheets == SHEETS
+    assert (message.get(PREPARED), message.get(REASON)) == ("报账员", "编制: 是别人: 写的")
+    assert message.reviewer == ("村务监督委员会", "a-1")
+    assert message.instead == ("desk/older",)
 
 
 @pytest.mark.parametrize("text", ["", "一次普通的提交", "a\n\nb: c\n标题: x\n公开登记: y\n"])

@@ -102,8 +102,8 @@ class Clerk:
     """A clerk with a browser of their own at the desk of one county."""
 
     def __init__(self, root: Path, home: Path, *, lan: str = "", address: str = "127.0.0.1") -> None:
-        self.desk = AppContext.open(root, home, lambda: NOW, AccessControl(PORT, lan))
-        self._app = create_app(self.desk)
+        self.context = AppContext.open(root, home, lambda: NOW, AccessControl(PORT, lan))
+        self._app = create_app(self.context)
         # Every test has an app of its own; the process compiles their templates once.
         self._app.jinja_env.bytecode_cache = HashedBytecodeCache(None)
         self.client = self._app.test_client()
@@ -112,7 +112,12 @@ class Clerk:
     def beside(self) -> Clerk:
         """Return another clerk at the same desk, with another browser."""
         other = object.__new__(Clerk)
-        other.desk, other._app, other.address, other.host = self.desk, self._app, self.address, self.host
+        other.context, other._app, other.address, other.host = (
+            self.context,
+            self._app,
+            self.address,
+            self.host,
+        )
         other.client = self._app.test_client()
         return other
 
@@ -179,5 +184,5 @@ def waiting(clerk: Clerk) -> str:
 
 
 def reviewed(clerk: Clerk, address: str, **form: str) -> Page:
-    reviewer = clerk.desk.office.reviewers()[0].name
+    reviewer = clerk.context.office.reviewers()[0].name
     return clerk.post(address, {"reviewer": reviewer, "passphrase": PASSPHRASE, "act": "pass", **form})

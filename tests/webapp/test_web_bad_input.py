@@ -94,7 +94,7 @@ def test_a_name_is_shown_and_never_used_as_a_path(name: str, shown: str):
 
 def test_a_file_with_a_path_for_a_name_stays_below_the_home(clerk: Clerk):
     page = clerk.put_in("..\\..\\x.csv", ledger())
-    folder = clerk.desk.home / work_of(page)[1:]
+    folder = clerk.context.home / work_of(page)[1:]
 
     assert sorted(path.name for path in folder.iterdir()) == ["0.bin", "work.json"]
     assert "都对上了" in page.text
@@ -201,7 +201,7 @@ def test_a_bug_is_answered_in_chinese_with_what_to_do(clerk: Clerk, monkeypatch:
     def broken() -> None:
         raise ZeroDivisionError
 
-    monkeypatch.setattr(clerk.desk.counties, "now", broken)
+    monkeypatch.setattr(clerk.context.counties, "now", broken)
     page = clerk.get("/")
 
     assert page.status == 500

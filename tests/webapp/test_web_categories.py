@@ -28,7 +28,7 @@ def test_a_category_is_confirmed_in_its_cell_or_in_the_form(tmp_path: Path, way:
         form |= {"spelling.0": SUMMARY, "of.0": "类别", "word.0": category}
         page = clerk.follow(clerk.post(f"{work_of(page)}/words", form))
 
-    imported = clerk.desk.read(clerk.desk.uploads.load(work_of(page)[-16:]))
+    imported = clerk.context.read(clerk.context.uploads.load(work_of(page)[-16:]))
     (submission,) = build_submissions(imported, {"role": "报账员"})
     ((path, content),) = submission.beside.items()
     assert path == county / "content_private/qingxi/qingshi/answers.yaml"

@@ -33,5 +33,5 @@ def test_one_answer_in_the_form_settles_a_question_about_a_column(
     form = {"version": page.field("version"), "file": "表.xlsx", "sheet": "Sheet1"}
     clerk.post(f"{work_of(page)}/words", form | {"heading.0": heading, "column.0": answer})
 
-    imported = clerk.desk.read(clerk.desk.uploads.load(work_of(page)[-16:]))
+    imported = clerk.context.read(clerk.context.uploads.load(work_of(page)[-16:]))
     assert (imported.questions, len(imported.tables)) == (0, 1)

@@ -68,18 +68,18 @@ def test_a_text_that_is_pasted_into_a_filled_form_is_not_lost(clerk: Clerk):
 
 
 def test_each_statement_of_a_workbook_is_handed_in_for_its_quarter(clerk: Clerk):
-    book, buffer = Workbook(), BytesIO()
+    workbook, buffer = Workbook(), BytesIO()
     for name, text in (("甲", BALANCE), ("乙", INCOME.replace("2026年度", "2026年第三季度"))):
-        sheet = book.create_sheet(name)
+        sheet = workbook.create_sheet(name)
         for line in text.splitlines():
             sheet.append(line.split(","))
-    book.save(buffer)
+    workbook.save(buffer)
 
     clerk.put_in("报表.xlsx", buffer.getvalue())
-    for upload in list(clerk.desk.uploads.listed(clerk.desk.clock())):
+    for upload in list(clerk.context.uploads.listed(clerk.context.clock())):
         hand_in(clerk, clerk.get(f"/works/{upload.key}"))
 
-    assert {path for one in clerk.desk.office.submissions() for path in one.paths} == {
+    assert {path for one in clerk.context.office.submissions() for path in one.paths} == {
         f"content/qingxi/qingshi/{item}/2026Q3.yaml" for item in ("interim_balance", "interim_income")
     }
 
@@ -90,13 +90,13 @@ def test_every_document_of_the_sample_comes_back_whole_from_its_blank_form():
         item = catalogue.governing(path.parts[-2], read_stem(path.stem)[0])
         assert item is not None
         fields = tidy_fields(item, fields_of(item, path.read_bytes()))
-        book, buffer = load_workbook(BytesIO(document_template_bytes(item, "青石村"))), BytesIO()
+        workbook, buffer = load_workbook(BytesIO(document_template_bytes(item, "青石村"))), BytesIO()
         for row, column in enumerate(item.schema.fields, start=2):
-            book.worksheets[0].cell(row, 2).value = fields.get(column.name)
-        for sheet, (part, schema) in zip(book.worksheets[1:], item.parts.items(), strict=True):
+            workbook.worksheets[0].cell(row, 2).value = fields.get(column.name)
+        for sheet, (part, schema) in zip(workbook.worksheets[1:], item.parts.items(), strict=True):
             for cells in rows_of(fields, part):
                 sheet.append([cells.get(column.name) for column in schema.fields])
-        book.save(buffer)
+        workbook.save(buffer)
 
         found = recognise_document(item, read_source("表.xlsx", buffer.getvalue()))
 

@@ -145,7 +145,7 @@ def test_two_notices_of_one_day_are_two(clerk: Clerk):
     hand_in(clerk, filled(clerk, begun(clerk, "notice"), NOTICE))
     hand_in(clerk, filled(clerk, begun(clerk, "notice"), NOTICE | {"标题": "停水"}))
 
-    paths = {path for one in clerk.desk.office.submissions() for path in one.paths}
+    paths = {path for one in clerk.context.office.submissions() for path in one.paths}
     assert paths == {FILE, FILE.replace("2026-11-20", "2026-11-20--2")}
 
 
@@ -319,13 +319,13 @@ def test_a_document_that_was_returned_opens_in_its_form_again(clerk: Clerk):
 
 
 def test_a_blank_form_that_was_filled_in_goes_in_as_it_is(clerk: Clerk):
-    book = load_workbook(BytesIO(clerk.get("/forms/village_rules.xlsx?village=qingshi").content))
-    head, articles = book["村规民约"], book["条款"]
+    workbook = load_workbook(BytesIO(clerk.get("/forms/village_rules.xlsx?village=qingshi").content))
+    head, articles = workbook["村规民约"], workbook["条款"]
     head["B2"], head["B3"] = "青石村村规民约（2026 年版）", "2026年11月1日"
     for place, text in enumerate((1, "防火", "进山不带火种。"), start=1):
         articles.cell(2, place).value = text
     buffer = BytesIO()
-    book.save(buffer)
+    workbook.save(buffer)
 
     page = clerk.put_in("填好的.xlsx", buffer.getvalue())
 

@@ -29,7 +29,7 @@ def phone_of(clerk: Clerk) -> Clerk:
 
 
 def invitation(clerk: Clerk) -> str:
-    return clerk.desk.gate.invitation.partition(f":{PORT}")[2]
+    return clerk.context.gate.invitation.partition(f":{PORT}")[2]
 
 
 def test_a_name_that_is_not_the_desk_s_is_refused(clerk: Clerk):
@@ -81,7 +81,7 @@ def test_this_machine_sees_the_code_to_scan(clerk: Clerk):
     page = clerk.get("/")
 
     assert "<svg" in page.html
-    assert clerk.desk.gate.invitation in page.text
+    assert clerk.context.gate.invitation in page.text
 
 
 def test_without_lan_nobody_else_comes_in(county: Path, tmp_path: Path):
@@ -89,7 +89,7 @@ def test_without_lan_nobody_else_comes_in(county: Path, tmp_path: Path):
     stranger = clerk.beside()
     stranger.address = PHONE
 
-    assert clerk.desk.gate.invitation == ""
+    assert clerk.context.gate.invitation == ""
     assert stranger.get("/?token=").status == 403
 
 

@@ -129,7 +129,7 @@ def test_a_figure_that_is_none_or_a_reason_with_a_telephone_is_not_stored(clerk:
     refused = give(clerk, page, **form)
     assert refused.status in (400, 422)
     assert "13912345678" not in refused.html
-    assert not clerk.desk.uploads.load(work_of(page)[-16:]).figures
+    assert not clerk.context.uploads.load(work_of(page)[-16:]).figures
 
 
 def test_a_list_without_a_total_is_held_against_the_payment_order(tmp_path: Path):

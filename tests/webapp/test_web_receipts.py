@@ -72,7 +72,7 @@ def signed_off(clerk: Clerk) -> Page:
     place = {"role": "村务监督委员会", "places": "qingxi/qingshi"}
     clerk.post("/reviewers/new", place | {"passphrase": PASSPHRASE, "again": PASSPHRASE})
     (address,) = re.findall(r'href="(/review/[0-9a-f]{16})"', clerk.get("/review").html)
-    reviewer = clerk.desk.office.reviewers()[0].name
+    reviewer = clerk.context.office.reviewers()[0].name
     form = {"reviewer": reviewer, "passphrase": PASSPHRASE, "act": "pass"}
     return clerk.follow(clerk.post(address, form))
 
@@ -250,7 +250,7 @@ def test_a_page_that_was_open_before_a_receipt_came_can_still_be_saved(clerk: Cl
 def test_receipts_of_a_whole_period_stay_in_the_register_when_the_desk_adds_a_line(
     clerk: Clerk, county: Path
 ):
-    known = clerk.desk.snapshot()
+    known = clerk.context.snapshot()
     village = known.county.village_named("qingshi")
     assert village is not None
     spot = ReceiptTarget(village, known.config.catalogue.versions["finance"][-1], "2026-09")

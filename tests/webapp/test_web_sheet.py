@@ -89,7 +89,7 @@ def test_a_cell_that_nobody_touched_is_not_mended(clerk: Clerk):
     sent = {"version": page.field("version"), "file": "账.csv", "sheet": "账", **form}
     clerk.post(f"{work_of(page)}/cells", sent)
 
-    assert clerk.desk.uploads.load(work_of(page)[-16:]).mends == {}
+    assert clerk.context.uploads.load(work_of(page)[-16:]).mends == {}
 
 
 def test_the_title_may_be_mended_too(clerk: Clerk):
@@ -135,7 +135,7 @@ def test_a_heading_that_is_not_known_is_mapped_and_remembered_with_what_is_hande
     page = clerk.follow(clerk.post(f"{work_of(page)}/words", form | words))
 
     assert "都对上了" in page.text
-    read = clerk.desk.read(clerk.desk.uploads.load(work_of(page)[-16:]))
+    read = clerk.context.read(clerk.context.uploads.load(work_of(page)[-16:]))
     assert [path.relative_to(county).as_posix() for path in read.report.confirmed] == [
         "mappings/qingxi/qingshi.yaml"
     ]
@@ -239,19 +239,19 @@ def test_a_form_that_is_out_of_date_is_shown_beside_what_stands_and_overwrites_n
     assert "别的窗口先改过了" in late.text
     assert "3000 4000" in late.text
     key = work_of(first)[-16:]
-    assert clerk.desk.uploads.load(key).mends["账.csv", "账", "H4"] == "3000"
+    assert clerk.context.uploads.load(key).mends["账.csv", "账", "H4"] == "3000"
     form = {name: late.field(name) for name in ("pending", "version", "file", "sheet")}
     clerk.follow(clerk.post(f"{work_of(first)}/cells", form))
-    assert clerk.desk.uploads.load(key).mends["账.csv", "账", "H4"] == "4000"
+    assert clerk.context.uploads.load(key).mends["账.csv", "账", "H4"] == "4000"
 
 
 def test_a_work_can_be_thrown_away_with_its_files(clerk: Clerk):
     page = clerk.put_in("账.csv", ledger())
-    assert (clerk.desk.home / work_of(page)[1:] / "0.bin").is_file()
+    assert (clerk.context.home / work_of(page)[1:] / "0.bin").is_file()
 
     clerk.post(f"{work_of(page)}/drop")
 
-    assert not (clerk.desk.home / work_of(page)[1:]).exists()
+    assert not (clerk.context.home / work_of(page)[1:]).exists()
     assert clerk.get(work_of(page)).status == 404
 
 

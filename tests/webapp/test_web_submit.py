@@ -35,7 +35,7 @@ def test_what_is_handed_in_waits_and_the_clerk_s_files_are_gone(clerk: Clerk, co
     home = clerk.follow(page)
     assert "已提交，等第二个人审核：青石村 财务收支 2026-10" in home.text
     assert "报账员编制" in home.text
-    assert list((clerk.desk.home / "works").iterdir()) == []
+    assert list((clerk.context.home / "works").iterdir()) == []
     assert not (county / TARGET).exists()
     assert git(county, "status", "--porcelain") == ""
 
@@ -152,7 +152,9 @@ def test_the_second_clerk_is_shown_the_difference_and_nothing_is_lost(clerk: Cle
     assert "别人先交了同一期" in clash.text
     assert "摘要： 修水渠 → 修灌溉水渠" in clash.text
     assert "两份都不会丢" in clash.text
-    assert len([one for one in clerk.desk.office.submissions() if one.state is SubmissionStatus.WAITING]) == 1
+    assert (
+        len([one for one in clerk.context.office.submissions() if one.state is SubmissionStatus.WAITING]) == 1
+    )
     assert "乙.csv" in other.get("/").text
 
 
@@ -169,7 +171,7 @@ def test_the_second_clerk_may_go_over_it_and_both_are_kept(clerk: Clerk):
     form = {"version": clash.field("version"), "over": clash.field("over"), "role": "报账员"}
     other.follow(other.post(f"{work_of(second)}/submit", form))
 
-    states = sorted(one.state.value for one in clerk.desk.office.submissions())
+    states = sorted(one.state.value for one in clerk.context.office.submissions())
     assert states == ["stale", "waiting"]
 
 
@@ -212,7 +214,7 @@ def test_the_passphrase_is_nowhere_on_disk(clerk: Clerk, county: Path):
     enrolled(clerk)
     reviewed(clerk, waiting(clerk))
 
-    for folder in (county, clerk.desk.home):
+    for folder in (county, clerk.context.home):
         for path in folder.rglob("*"):
             assert not path.is_file() or PASSPHRASE.encode() not in path.read_bytes(), path
 
@@ -268,7 +270,7 @@ def published(clerk: Clerk, **form: str) -> str:
 
 
 def signed(clerk: Clerk, **form: str) -> dict[str, str]:
-    reviewer = clerk.desk.office.reviewers()[0].name
+    reviewer = clerk.context.office.reviewers()[0].name
     return {"reviewer": reviewer, "passphrase": PASSPHRASE, **form}
 
 
@@ -348,7 +350,7 @@ def test_each_village_s_committee_signs_its_own_part_of_what_was_handed_in_toget
 
     assert "青石村 财务收支 2026-10、竹园村 财务收支 2026-10" in told
     assert "放进来的原表已从本程序删去" in told
-    parts = [one.titles for one in clerk.desk.office.submissions()]
+    parts = [one.titles for one in clerk.context.office.submissions()]
     assert sorted(parts) == [("竹园村 财务收支 2026-10",), ("青石村 财务收支 2026-10",)]
 
 
@@ -367,7 +369,7 @@ def test_a_name_is_not_taken_for_a_role_and_the_form_keeps_what_was_written(cler
     assert page.status == 409
     assert "这里写身份（例如报账员），不写姓名" in page.text
     assert page.field("place") == "村委会公开栏"
-    assert clerk.desk.office.submissions() == []
+    assert clerk.context.office.submissions() == []
 
 
 def test_posting_days_are_added_when_the_paper_hangs(clerk: Clerk, county: Path):
@@ -451,4 +453,4 @@ def test_who_signs_first_chooses_a_passphrase_where_there_is_something_to_sign(c
 
     assert "审核通过" in answer.text
     assert (county / TARGET).is_file()
-    assert len(clerk.desk.office.reviewers()) == 1
+    assert len(clerk.context.office.reviewers()) == 1

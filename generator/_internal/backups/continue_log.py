@@ -53,12 +53,12 @@ def commit_folder(repository: Path, folder: Path, message: str, *, parent: str) 
     run_git(repository, "update-ref", "HEAD", commit, *parents[1:])
 
 
-def later_lines(own: bytes, given: LogFile) -> Sequence[LogEntry]:
-    """Return the lines that ``given`` has beyond the log ``own``; raises SetupError where it has others."""
-    entries, faults = read_log(given.log)
+def later_lines(own: bytes, given_log: LogFile) -> Sequence[LogEntry]:
+    """Return the lines that ``given_log`` has beyond ``own``; raises SetupError where it has others."""
+    entries, faults = read_log(given_log.log)
     if faults or not entries:
         raise SetupError(_("--log 给的不是一份完整的公开日志。请换一份"))
-    if not is_append_only(own, given.log) and not is_append_only(given.log, own):
+    if not is_append_only(own, given_log.log) and not is_append_only(given_log.log, own):
         raise SetupError(_("--log 给的日志和仓库里的各有各的行，接不上。请核对是不是本县的"))
     return entries[own.count(b"\n") :]
 
@@ -96,16 +96,20 @@ def lost_records(repository: Path, lines: Sequence[LogEntry]) -> list[str]:
     return sorted(set(wanted.values()))
 
 
-def settle_log(state: ServerState, given: LogFile) -> None:
-    """Commit what ``given`` has beyond the repository's log, and let the server publish again."""
-    if len(given.log) > len(stored_log(state.repository)):
+def settle_log(state: ServerState, given_log: LogFile) -> None:
+    """Commit what ``given_log`` has beyond the repository's log, and let the server publish again."""
+    if len(given_log.log) > len(stored_log(state.repository)):
         signatures = stored_file(state.repository, SIGNATURES)
-        is_longer = is_append_only(signatures, given.signatures)
-        files = {LOG: given.log, SIGNATURES: given.signatures if is_longer else b"", **dict(given.stamps)}
+        is_longer = is_append_only(signatures, given_log.signatures)
+        files = {
+            LOG: given_log.log,
+            SIGNATURES: given_log.signatures if is_longer else b"",
+            **dict(given_log.stamps),
+        }
         with tempfile.TemporaryDirectory(prefix="cunwu-") as folder:
             for name in filter(files.get, files):
                 write_atomic(Path(folder, name), files[name])
-            message = _("登记第 {number} 次公开 [skip ci]").format(number=given.log.count(b"\n"))
+            message = _("登记第 {number} 次公开 [skip ci]").format(number=given_log.log.count(b"\n"))
             commit_folder(state.repository, Path(folder), message, parent=tip_of(state.repository))
     open_work(state)
     # The publishing script takes a working clone without this file for that of a new server.

@@ -98,7 +98,7 @@ class BuildReport:
 
 def run_build(
     root: Path,
-    places: BuildPaths,
+    paths: BuildPaths,
     *,
     as_of: date | Callable[[Settings], date],
     executor: BuildExecutor | None = None,
@@ -118,9 +118,9 @@ def run_build(
     """
 
     def run_steps() -> BuildReport:
-        with open_database(places.cache) as cache, ExitStack() as stack:
+        with open_database(paths.cache) as cache, ExitStack() as stack:
             tell_step(_("读设置和各村的名称"))
-            build = _Build(root, places, as_of, tell, cache, stack, today)
+            build = _Build(root, paths, as_of, tell, cache, stack, today)
             if not build.finds_leaks_beside_villages():
                 tell_step(_("看哪些村有变化"))
                 jobs = build.find_jobs(is_whole=is_whole)
@@ -134,22 +134,22 @@ def run_build(
                 build.write_portal()
             return build.report
 
-    with build_lock(places.states, patience=patience, tell=tell):
-        require_own_output(root, (places.site, places.audit, places.states.parent))
-        forget_purged(root, places)
+    with build_lock(paths.states, patience=patience, tell=tell):
+        require_own_output(root, (paths.site, paths.audit, paths.states.parent))
+        forget_purged(root, paths)
         try:
             return run_steps()
         except PurgedListsError as purged:
-            forget_purged(root, places, purged.folder)
+            forget_purged(root, paths, purged.folder)
         except DamagedCacheError:
             # The next try must not meet a purge of lists as well.
-            forget_purged(root, places, lists_folder(root))
-            delete_database(places.cache)
+            forget_purged(root, paths, lists_folder(root))
+            delete_database(paths.cache)
         try:
             return run_steps()
         except DamagedCacheError as error:
             # Even a new cache fails, so the fault is the folder's.
-            with os_errors_as_messages(str(places.cache)):
+            with os_errors_as_messages(str(paths.cache)):
                 raise OSError(0, str(error)) from error
 
 

@@ -21,26 +21,26 @@ class PurgedListsError(Exception):
         self.folder = folder
 
 
-def predates_erasure(root: Path, places: BuildPaths, private: Path | None) -> bool:
-    """Return whether ``places`` were filled before an erasure of the county, or of its lists ``private``."""
-    stamp = places.states / _STAMP
+def predates_erasure(root: Path, paths: BuildPaths, private: Path | None) -> bool:
+    """Return whether ``paths`` were filled before an erasure of the county, or of its lists ``private``."""
+    stamp = paths.states / _STAMP
     known = stamp.read_bytes() if stamp.is_file() else b""
     return any(note.digest.encode() not in known for note in county_erasures(root, private))
 
 
-def forget_purged(root: Path, places: BuildPaths, private: Path | None = None) -> None:
-    """Empty the folders of ``places`` unless they were filled after every erasure; hold the build lock."""
-    if not predates_erasure(root, places, private):
+def forget_purged(root: Path, paths: BuildPaths, private: Path | None = None) -> None:
+    """Empty the folders of ``paths`` unless they were filled after every erasure; hold the build lock."""
+    if not predates_erasure(root, paths, private):
         return
     # Most counties have no erasure, and every push waits for this import.
     from generator._internal.build.posters.expired_posters import NOTE as POSTER_NOTE
 
-    for folder in (places.site, places.audit, places.posters, places.states):
+    for folder in (paths.site, paths.audit, paths.posters, paths.states):
         with os_errors_as_messages(str(folder)):
             for path in list(folder.iterdir()) if folder.is_dir() else ():
                 if path.is_dir() and not path.is_symlink():
                     shutil.rmtree(path)
-                elif path not in (places.states / LOCK, places.posters / POSTER_NOTE):
+                elif path not in (paths.states / LOCK, paths.posters / POSTER_NOTE):
                     path.unlink()
     digests = "\n".join(note.digest for note in county_erasures(root, private))
-    write_bytes_atomic(str(places.states / _STAMP), digests.encode())
+    write_bytes_atomic(str(paths.states / _STAMP), digests.encode())

@@ -84,25 +84,25 @@ _COMMENTS = {
 class VillageBuilder:
     """Builds villages, one after the other; made once per process."""
 
-    def __init__(self, order: BuildContext) -> None:
-        self._context = order
-        self._reader = PackageReader(order.config)
-        root, cache = order.config.root, order.templates
+    def __init__(self, context: BuildContext) -> None:
+        self._context = context
+        self._reader = PackageReader(context.config)
+        root, cache = context.config.root, context.templates
         self._renderer = Renderer(root / "site_config" / "theme", cache)
         self._aspects = ShownAspects(read_county_look(root), self._renderer, Renderer(TEMPLATES, cache))
-        self._page_renderer = PageRenderer(root, order.config.settings, cache, order.setup)
-        self._gate = PrivacyGate(order.config, order.townships, order.as_of)
+        self._page_renderer = PageRenderer(root, context.config.settings, cache, context.setup)
+        self._gate = PrivacyGate(context.config, context.townships, context.as_of)
 
-    def build(self, task: VillageJob) -> BuildResult | BlockedByPrivacy:
+    def build(self, job: VillageJob) -> BuildResult | BlockedByPrivacy:
         """Read, check, render and write one village, unless its site on disk is what that would give.
 
         Writes only after every page is rendered, and records and pages have passed the privacy scan.
         """
-        context, village, former = self._context, task.village, task.former
+        context, village, former = self._context, job.village, job.former
         config, slug = context.config, village.slug
         listing = list_files(village, config)
-        commits, timeline = task.past.part()
-        surroundings = f"{task.villages!r}{replace(timeline, logged='').mark}"
+        commits, timeline = job.past.part()
+        surroundings = f"{job.villages!r}{replace(timeline, logged='').mark}"
         digest = village_digest(
             village, listing, context.terms, commits, surroundings, store_of(config.settings)
         )
@@ -116,20 +116,22 @@ class VillageBuilder:
         # Records are checked once; lazy messages can be worded again in each further language.
         with lazy_messages() if config.languages else nullcontext():
             records = read_with_receipts(self._reader, village, config, listing)
-            book = load_village(
+            village_data = load_village(
                 records, config, context.as_of, (commits, timeline), self._aspects.of, context.today
             )
-        sites = village_sites(book, self._renderer, tuple(link.line() for link in task.villages))
+        sites = village_sites(village_data, self._renderer, tuple(link.line() for link in job.villages))
         files = print_sites(self._page_renderer, sites)
-        files += [File(f"{book.url}{SHOWN}", book.shown.content())] if book.shown else []
+        files += (
+            [File(f"{village_data.url}{SHOWN}", village_data.shown.content())] if village_data.shown else []
+        )
         self._page_renderer.keep()
-        receipts = receipt_paths(book)
+        receipts = receipt_paths(village_data)
         # Every member of the ZIP is scanned as a file of its own.
         scanned = (file for file in files if not file.path.endswith(ZIP))
         if shown := self._gate.leaks_of_files(village, chain(scanned, self._receipts_to_scan(receipts))):
             return self._withhold(village, shown, on_disk)
         manifest = _manifest(files, receipts)
-        site = _built_site(book, sites[0][1], digest, timeline, manifest.root, len(leaks))
+        site = _built_site(village_data, sites[0][1], digest, timeline, manifest.root, len(leaks))
         files.append(File(manifest_path(slug), manifest.content(site.root)))
         written = write_files(context.output, chain(files, self._receipts(receipts)), on_disk, context.writer)
         pages = sum(len(edition.pages) for _language, edition in sites)
@@ -141,7 +143,7 @@ class VillageBuilder:
         path = manifest_path(slug)
         return replace(site, stamps={path: file_stat(self._context.output / path)})
 
-    def attempt(self, task: VillageJob) -> Result:
+    def attempt(self, job: VillageJob) -> Result:
         """Build one village; an exception becomes a BuildFailure, so that the other villages go on.
 
         Raises SetupError, which concerns every village.
@@ -149,14 +151,14 @@ class VillageBuilder:
         try:
             with gc_paused():
                 try:
-                    return self.build(task)
+                    return self.build(job)
                 finally:
                     # The garbage collector would otherwise visit every cell of the cached tables.
                     clear_balance_cache()
         except SetupError:
             raise
         except Exception:
-            return BuildFailure(task.village.slug, task.village.name, traceback.format_exc())
+            return BuildFailure(job.village.slug, job.village.name, traceback.format_exc())
 
     def _receipts(self, paths: Mapping[str, Stored]) -> Iterator[File]:
         """Yield receipts one by one: a village may have more of them than should be in memory at once."""
@@ -190,20 +192,20 @@ def _is_made_from(site: BuiltSite, digest: VillageDigest, timeline: Timeline) ->
 
 
 def _built_site(
-    book: VillageData, site: Site, digest: VillageDigest, timeline: Timeline, root: str, leaks: int
+    village_data: VillageData, site: Site, digest: VillageDigest, timeline: Timeline, root: str, leaks: int
 ) -> BuiltSite:
     """Return the record of a rendered village; ``leaks`` counts the privacy scan's warnings."""
-    findings = book.checked_village.findings
-    summary = summary_of(book) | {
+    findings = village_data.checked_village.findings
+    summary = summary_of(village_data) | {
         "titles": titles_digest(site),
-        "flagged": correction_facts(book),
-        "news": correction_news(book),
-        "per_household": household_facts(book),
+        "flagged": correction_facts(village_data),
+        "news": correction_news(village_data),
+        "per_household": household_facts(village_data),
     }
     return BuiltSite(
         fingerprint=_fingerprint(digest, timeline),
-        as_of=book.checked_village.as_of,
-        valid_until=_valid_until(book),
+        as_of=village_data.checked_village.as_of,
+        valid_until=_valid_until(village_data),
         summary=pack_text(json.dumps(summary, ensure_ascii=False, sort_keys=True)),
         errors=[finding_as_dict(finding) for finding in findings if finding.is_error],
         warnings=leaks + sum(not finding.is_error for finding in findings),
@@ -211,15 +213,17 @@ def _built_site(
         receipts=digest.receipts,
         root=root,
         records=digest.records,
-        first_line=harmless_first_line(book.checked_village, timeline, book.config, book.shown),
+        first_line=harmless_first_line(
+            village_data.checked_village, timeline, village_data.config, village_data.shown
+        ),
     )
 
 
-def _valid_until(book: VillageData) -> date | None:
+def _valid_until(village_data: VillageData) -> date | None:
     """Return the first later day on which the same records would make other pages."""
-    later = book.checked_village.next_change
-    tomorrow = book.checked_village.as_of + timedelta(days=1)
-    return min(later or tomorrow, tomorrow) if book.corrections.has_undated else later
+    later = village_data.checked_village.next_change
+    tomorrow = village_data.checked_village.as_of + timedelta(days=1)
+    return min(later or tomorrow, tomorrow) if village_data.corrections.has_undated else later
 
 
 def _manifest(files: Iterable[File], receipts: Mapping[str, Stored]) -> Manifest:
@@ -228,17 +232,17 @@ def _manifest(files: Iterable[File], receipts: Mapping[str, Stored]) -> Manifest
     return replace(made, files=made.files | {path: stored.sha256 for path, stored in receipts.items()})
 
 
-def print_site(shell: PageRenderer, site: Site) -> list[File]:
+def print_site(page_renderer: PageRenderer, site: Site) -> list[File]:
     """Return the finished pages of a site as files."""
-    return [File(page.path, shell.print(site, page)) for page in site.pages]
+    return [File(page.path, page_renderer.print(site, page)) for page in site.pages]
 
 
-def print_sites(shell: PageRenderer, sites: Iterable[tuple[Language | None, Site]]) -> list[File]:
+def print_sites(page_renderer: PageRenderer, sites: Iterable[tuple[Language | None, Site]]) -> list[File]:
     """Return the pages of a site in all its languages, and its files."""
     files: list[File] = []
     for language, site in sites:
         with use_language(language):
-            files += print_site(shell, site)
+            files += print_site(page_renderer, site)
         files += site.files
     return files
 
@@ -254,9 +258,9 @@ def titles_digest(site: Site) -> str:
     return hashlib.sha256(json.dumps(titles).encode()).hexdigest()[:16]
 
 
-def summary_of(book: VillageData) -> dict[str, Any]:
+def summary_of(village_data: VillageData) -> dict[str, Any]:
     """Return what the portal and the audit board say about a village."""
-    return obligation_summary(book.checked_village, len(book.corrections.entries))
+    return obligation_summary(village_data.checked_village, len(village_data.corrections.entries))
 
 
 def obligation_summary(checked_village: CheckedVillage, corrections: int) -> dict[str, Any]:

@@ -23,7 +23,7 @@ class CheckContext:
     ``others`` maps an item to its resources that are not held back, oldest first.
     """
 
-    book: Statutes
+    statutes: Statutes
     as_of: date
     thresholds: Mapping[str, Decimal]
     workdays: Workdays
@@ -36,7 +36,7 @@ class CheckContext:
 
     def articles(self, rule: Mapping[str, Any], resource: Resource, day: date) -> Iterator[Article]:
         """Yield the articles that ``rule`` cites for this kind of village, as far as in force on ``day``."""
-        yield from self.book.in_force(rule.get("articles", {}).get(resource.village.kind, ()), day)
+        yield from self.statutes.in_force(rule.get("articles", {}).get(resource.village.kind, ()), day)
 
 
 def rule_rows(resource: Resource, rule: Mapping[str, Any]) -> tuple[Table, Sequence[int]]:

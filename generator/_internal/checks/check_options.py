@@ -57,31 +57,31 @@ class CheckDefinition:
     mistake: str = ""
 
 
-def require_statement(item: DisclosureItem, law: CheckDefinition, options: Mapping[str, Any]) -> None:
-    """Raise SetupError when ``item`` gives the check ``law`` invalid options or lacks its columns."""
-    require_known(item, law, options, law.options)
-    needed = [*law.needs, *(key for option in options for key in law.needs_with.get(option, ()))]
+def require_statement(item: DisclosureItem, check: CheckDefinition, options: Mapping[str, Any]) -> None:
+    """Raise SetupError when ``item`` gives the check ``check`` invalid options or lacks its columns."""
+    require_known(item, check, options, check.options)
+    needed = [*check.needs, *(key for option in options for key in check.needs_with.get(option, ()))]
     for option in needed:
         if not options.get(option):
-            refuse(item, law.name, _("缺少「{key}」").format(key=option))
+            refuse(item, check.name, _("缺少「{key}」").format(key=option))
     for option, value in options.items():
-        _require_value(item, law, option, value, options)
-    if law.roles_unless not in options:
-        _require_roles(item, law, item.schema, law.roles)
-    for option, roles in law.part_roles.items():
+        _require_value(item, check, option, value, options)
+    if check.roles_unless not in options:
+        _require_roles(item, check, item.schema, check.roles)
+    for option, roles in check.part_roles.items():
         if option in options:
-            _require_filled(item, law, item.parts[options[option]], roles)
+            _require_filled(item, check, item.parts[options[option]], roles)
 
 
 def require_known(
-    item: DisclosureItem, law: CheckDefinition, written: Iterable[str], known: Mapping[str, int]
+    item: DisclosureItem, check: CheckDefinition, written: Iterable[str], known: Mapping[str, int]
 ) -> None:
     """Raise SetupError for the first key of ``written`` that is not in ``known``."""
     for key in written:
         if key not in known:
             allowed = "、".join(known)
             refuse(
-                item, law.name, _("不认识「{key}」，可以写的有：{allowed}").format(key=key, allowed=allowed)
+                item, check.name, _("不认识「{key}」，可以写的有：{allowed}").format(key=key, allowed=allowed)
             )
 
 
@@ -126,14 +126,14 @@ def _require_words(item: DisclosureItem, check: CheckDefinition, option: str, va
 
 
 def require_column(
-    item: DisclosureItem, law: CheckDefinition, schema: TableSchema, name: str, *, is_number: bool
+    item: DisclosureItem, check: CheckDefinition, schema: TableSchema, name: str, *, is_number: bool
 ) -> None:
     """Raise SetupError when ``schema`` has no column ``name``, or it is not the number it should be."""
     found = {column.name: column for column in schema.fields}.get(name)
     if found is None:
-        refuse(item, law.name, _("没有「{key}」这一列").format(key=name))
+        refuse(item, check.name, _("没有「{key}」这一列").format(key=name))
     if is_number and not found.is_numeric:
-        refuse(item, law.name, _("「{key}」这一列不是数字").format(key=name))
+        refuse(item, check.name, _("「{key}」这一列不是数字").format(key=name))
 
 
 def _require_roles(

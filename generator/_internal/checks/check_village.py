@@ -161,7 +161,7 @@ def commitment_findings(resource: Resource) -> Iterator[Finding]:
     """Yield a finding when a private list has no commitment, or no longer matches its commitment."""
     if not resource.item.is_private:
         return
-    if resource.seal is None or not resource.salt:
+    if resource.commitment is None or not resource.salt:
         yield Finding.of("seal-missing", Place(resource.path))
-    elif not resource.seal.binds(resource.table, resource.salt):
+    elif not resource.commitment.binds(resource.table, resource.salt):
         yield Finding.of("seal-stale", Place(resource.path))

@@ -49,31 +49,31 @@ _COMMON = {"part": PART, "where": WORDS}
 
 
 def require_rules(
-    item: DisclosureItem, law: CheckDefinition, options: Mapping[str, Any], catalogue: Catalogue
+    item: DisclosureItem, check: CheckDefinition, options: Mapping[str, Any], catalogue: Catalogue
 ) -> None:
-    """Raise SetupError when ``item`` gives the check ``law`` an invalid rule."""
+    """Raise SetupError when ``item`` gives the check ``check`` an invalid rule."""
     rules = options.get("rules")
     if set(options) != {"rules"} or not isinstance(rules, list) or not rules:
-        refuse(item, law.name, _("应写成 rules: [{…}, {…}]"))
-    option_kinds = {**_COMMON, **law.rule_options}
+        refuse(item, check.name, _("应写成 rules: [{…}, {…}]"))
+    option_kinds = {**_COMMON, **check.rule_options}
     for rule in rules:
         if not isinstance(rule, dict):
-            refuse(item, law.name, _("应写成 rules: [{…}, {…}]"))
-        require_known(item, law, rule, option_kinds)
-        for key in law.rule_needs:
+            refuse(item, check.name, _("应写成 rules: [{…}, {…}]"))
+        require_known(item, check, rule, option_kinds)
+        for key in check.rule_needs:
             if not any(rule.get(choice) for choice in key.split("|")):
-                refuse(item, law.name, _("缺少「{key}」").format(key=key))
+                refuse(item, check.name, _("缺少「{key}」").format(key=key))
         for key, other_key in (("over", "threshold"), ("threshold", "over")):
-            if key in rule and "over" in law.rule_options and other_key not in rule:
-                refuse(item, law.name, _("缺少「{key}」").format(key=other_key))
+            if key in rule and "over" in check.rule_options and other_key not in rule:
+                refuse(item, check.name, _("缺少「{key}」").format(key=other_key))
         for key in _NAMES:
             if not isinstance(rule.get(key, ""), str):
-                refuse(item, law.name, _("「{key}」应当是一个值").format(key=key))
+                refuse(item, check.name, _("「{key}」应当是一个值").format(key=key))
         if "part" in rule and rule["part"] not in item.parts:
-            refuse(item, law.name, _("没有「{key}」这一部分").format(key=rule["part"]))
-        for other in _versions_of_other(item, law, rule, catalogue):
+            refuse(item, check.name, _("没有「{key}」这一部分").format(key=rule["part"]))
+        for other in _versions_of_other(item, check, rule, catalogue):
             for key, value in rule.items():
-                _require_value(item, law, (key, value, option_kinds[key]), rule, other)
+                _require_value(item, check, (key, value, option_kinds[key]), rule, other)
 
 
 def _versions_of_other(

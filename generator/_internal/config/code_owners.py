@@ -12,7 +12,7 @@ from generator._internal.messages import _
 FORMS = ("github", "gitlab", "gitea", "gitlab-rules")
 
 
-def code_owners(staff: People, content: str, form: str, titles: dict[str, str] | None = None) -> str:
+def code_owners(everybody: People, content: str, form: str, titles: dict[str, str] | None = None) -> str:
     """Return who must agree to a change of which files, for the code host that ``form`` names.
 
     Reviewers own the places that they review, and keepers own the rest. Only people with an account on the
@@ -21,9 +21,9 @@ def code_owners(staff: People, content: str, form: str, titles: dict[str, str] |
     """
     place_titles = titles or {}
     if form == "gitlab-rules":
-        return _rules(staff, place_titles)
+        return _rules(everybody, place_titles)
     lines = [f"# {_('由 cunwu owners 根据 site_config/people.yaml 写成，不要手工改')}"]
-    for title, folder, people in _areas(staff, place_titles):
+    for title, folder, people in _areas(everybody, place_titles):
         owners = " ".join(f"@{account}" for account in _accounts(people))
         if not owners:
             lines.append(f"# {_('{title}：名单里没有人有账号').format(title=title)}")
@@ -34,12 +34,12 @@ def code_owners(staff: People, content: str, form: str, titles: dict[str, str] |
     return "".join(f"{line}\n" for line in lines)
 
 
-def _areas(staff: People, titles: dict[str, str]) -> Iterator[tuple[str, str, Sequence[Person]]]:
+def _areas(people: People, titles: dict[str, str]) -> Iterator[tuple[str, str, Sequence[Person]]]:
     """Yield each area with its owners, the widest first, since the last matching line wins."""
-    yield _("设置和发布流程"), "", staff.keepers
-    places = {place for person in staff.reviewers for place in person.places}
+    yield _("设置和发布流程"), "", people.keepers
+    places = {place for person in people.reviewers for place in person.places}
     for place in sorted(places, key=lambda place: (place != EVERYWHERE, place.count("/"), place)):
-        owners = [person for person in staff.reviewers if person.covers(place)]
+        owners = [person for person in people.reviewers if person.covers(place)]
         title = titles.get(place, _("全县") if place == EVERYWHERE else place)
         yield title, place, owners
 
@@ -56,10 +56,10 @@ def _pattern(folder: str, content: str, form: str) -> str:
     return f"/{path}/" if path else "*"
 
 
-def _rules(staff: People, titles: dict[str, str]) -> str:
+def _rules(everybody: People, titles: dict[str, str]) -> str:
     rules = [
         {"name": title, "approvals_required": 1, "usernames": _accounts(people)}
-        for title, _folder, people in _areas(staff, titles)
+        for title, _folder, people in _areas(everybody, titles)
         if _accounts(people)
     ]
     return json.dumps(rules, ensure_ascii=False, indent=1) + "\n"

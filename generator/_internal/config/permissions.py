@@ -21,7 +21,7 @@ class Permissions:
     ``roots`` are the content roots inside the repository, as paths from its top.
     """
 
-    staff: People
+    people: People
     top: str
     roots: tuple[str, ...]
     needs_signed_commits: bool = False

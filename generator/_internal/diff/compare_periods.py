@@ -22,7 +22,7 @@ _SUMMED_BY = ("entity", "category")
 
 
 def compare_periods(
-    state: Snapshot,
+    snapshot: Snapshot,
     config: CountyConfig,
     names: Mapping[str, str],
     periods: tuple[str, str],
@@ -34,7 +34,7 @@ def compare_periods(
     other tables are matched by their subject. ``below`` restricts the folders or files.
     """
     files, looked_at = [], 0
-    for path in sorted(state.marks):
+    for path in sorted(snapshot.marks):
         subject = parse_record_path(path, config)
         if subject.item is None or subject.item.is_document:
             continue
@@ -44,11 +44,11 @@ def compare_periods(
         stem = f"{periods[1]}--{slug}" if slug else periods[1]
         folder, _slash, name = path.rpartition("/")
         later = f"{folder}/{name.replace(subject.stem, stem, 1)}"
-        if later not in state.marks:
+        if later not in snapshot.marks:
             continue
         looked_at += 1
         other = parse_record_path(later, config)
-        changes = _changes(state.read(path), state.read(later), subject, other)
+        changes = _changes(snapshot.read(path), snapshot.read(later), subject, other)
         if changes:
             title = f"{names.get(subject.village, '')} {subject.title} → {other.title}".strip()
             files.append(FileDiff(other, title, "changed", redacted(changes)))

@@ -104,16 +104,16 @@ def renamed_between(content: Path, shown: str, before: str, after: str) -> dict[
 
 
 def as_published(
-    state: Snapshot, content: Path, shown: str, entries: Sequence[LogEntry], day: date, reader: BlobReader
+    snapshot: Snapshot, content: Path, shown: str, entries: Sequence[LogEntry], day: date, reader: BlobReader
 ) -> Snapshot:
-    """Return the files that were public on ``day``, or ``state`` itself if the log begins later.
+    """Return the files that were public on ``day``, or ``snapshot`` itself if the log begins later.
 
     The log decides, since a commit may claim a false date. A published version that is not in the history
     gets an id, but cannot be read.
     """
     until = sum(written <= day for written in days_of(entries))
     if not until:
-        return state
+        return snapshot
     blobs: dict[str, dict[str, None]] = {}
     prefix = git_output(content, "rev-parse", "--show-prefix") or ""
     for commit in list_commits(content):
@@ -124,13 +124,13 @@ def as_published(
     blob_ids: dict[str, str] = {}
     for path, digest in state_after(entries[:until]).items():
         versions = list(blobs.get(path, ()))
-        if path in state.marks and len(versions) < 2:
-            blob_ids[path] = state.marks[path]
+        if path in snapshot.marks and len(versions) < 2:
+            blob_ids[path] = snapshot.marks[path]
         elif path.endswith((".csv", ".yaml")):
             blob_ids[path] = next(
                 (blob for blob in versions if _has_digest(reader.read(blob), digest)), digest
             )
-    return replace(state, marks=blob_ids, read=lambda path: reader.read(blob_ids[path]))
+    return replace(snapshot, marks=blob_ids, read=lambda path: reader.read(blob_ids[path]))
 
 
 def _has_digest(content: bytes | None, digest: str) -> bool:

@@ -48,16 +48,16 @@ def village_rows(village: Village) -> Iterator[tuple[str, Row]]:
     )
 
 
-def judged_rows(book: VillageData, tables: _Tables) -> Iterator[tuple[str, Row]]:
+def judged_rows(village_data: VillageData, tables: _Tables) -> Iterator[tuple[str, Row]]:
     """Yield every row of a checked village, each with the name of its table.
 
     A held-back table appears among the periods but has no rows; lists of persons appear in neither.
     """
-    owner = _owner(book.village)
-    for resource in book.checked_village.package.resources:
+    owner = _owner(village_data.village)
+    for resource in village_data.checked_village.package.resources:
         if (resource.item.name, "") not in tables:
             continue
-        yield PERIODS, (*owner, *_period(book, resource))
+        yield PERIODS, (*owner, *_period(village_data, resource))
         if resource.is_held_back:
             continue
         parts = {"": resource.table, **resource.parts}
@@ -66,7 +66,7 @@ def judged_rows(book: VillageData, tables: _Tables) -> Iterator[tuple[str, Row]]
             before = (*owner, resource.period.text, resource.slug)
             for row in _record_rows(rows, table, numbered=resource.item.is_document):
                 yield table.name, (*before, *row)
-    for line in book.checked_village.package.publications:
+    for line in village_data.checked_village.package.publications:
         yield (
             PUBLICATIONS,
             (
@@ -75,7 +75,7 @@ def judged_rows(book: VillageData, tables: _Tables) -> Iterator[tuple[str, Row]]
                 *(line.location, line.note),
             ),
         )
-    yield from _correction_rows(book, tables, owner)
+    yield from _correction_rows(village_data, tables, owner)
 
 
 def log_rows(entries: Iterable[LogEntry]) -> Iterator[tuple[str, Row]]:

@@ -74,7 +74,7 @@ class FindingFactory:
     hides: Callable[[str], bool]
     hides_all: bool = False
 
-    def remark(
+    def finding(
         self,
         code: str,
         row: int | None = None,

@@ -31,7 +31,7 @@ class ImportedTable:
     draft: ParsedTable
     target: TargetFile
     state: str
-    remarks: list[CellFinding] = field(default_factory=list)
+    findings: list[CellFinding] = field(default_factory=list)
     hidden: set[tuple[int, str]] = field(default_factory=set)
     register: str = ""
     is_registered: bool = False
@@ -41,7 +41,7 @@ class ImportedTable:
     @property
     def is_proved(self) -> bool:
         """Return whether the table is 已核对: its amounts are proved, and nothing holds it back."""
-        errors = (remark.finding.code for remark in self.remarks if remark.finding.is_error)
+        errors = (finding.finding.code for finding in self.findings if finding.finding.is_error)
         is_doubted = any(not code.startswith(("seal-", "sheet-differs")) for code in errors)
         return self.state != HELD and not is_doubted and self.verdict.is_proved
 
@@ -100,7 +100,7 @@ class ImportReport:
     """
 
     placed: list[ImportedTable] = field(default_factory=list)
-    remarks: list[tuple[str, CellFinding]] = field(default_factory=list)
+    findings: list[tuple[str, CellFinding]] = field(default_factory=list)
     skipped: list[tuple[str, SkippedCells]] = field(default_factory=list)
     forms: dict[str, str] = field(default_factory=dict)
     books: dict[str, Workbook] = field(default_factory=dict)
@@ -112,11 +112,11 @@ class ImportReport:
 
     def all_remarks(self) -> list[tuple[str, CellFinding]]:
         """Return every error and reminder once, with the file that it is about."""
-        return [(file, remark) for file, remark in self._findings() if not remark.is_read_back]
+        return [(file, finding) for file, finding in self._findings() if not finding.is_read_back]
 
     def read_back(self) -> list[tuple[str, CellFinding]]:
         """Return what was filled in or left out by rule, with the file that it is about."""
-        return [(file, remark) for file, remark in self._findings() if remark.is_read_back]
+        return [(file, finding) for file, finding in self._findings() if finding.is_read_back]
 
     def book_to_mark(self, file: str) -> Workbook:
         """Return a file's sheets without the balances that we computed: they would come back as a proof."""
@@ -128,15 +128,19 @@ class ImportReport:
             for place, name in record.added.items()
             if name == table.draft.item.schema.name_of("balance")
         }
-        book = self.books[file]
-        grids = (grid.with_cells({p[1:]: BLANK for p in ours if p[0] == grid.name}) for grid in book.grids)
-        return replace(book, grids=tuple(grids))
+        workbook = self.books[file]
+        grids = (
+            grid.with_cells({p[1:]: BLANK for p in ours if p[0] == grid.name}) for grid in workbook.grids
+        )
+        return replace(workbook, grids=tuple(grids))
 
     def _findings(self) -> list[tuple[str, CellFinding]]:
-        of_tables = [(remark.file or table.file, remark) for table in self.placed for remark in table.remarks]
-        return list(dict.fromkeys([*self.remarks, *of_tables]))
+        of_tables = [
+            (finding.file or table.file, finding) for table in self.placed for finding in table.findings
+        ]
+        return list(dict.fromkeys([*self.findings, *of_tables]))
 
     @property
     def has_errors(self) -> bool:
         """Return whether any finding is an error."""
-        return any(remark.finding.is_error for _file, remark in self.all_remarks())
+        return any(finding.finding.is_error for _file, finding in self.all_remarks())

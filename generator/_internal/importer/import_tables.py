@@ -126,16 +126,16 @@ def import_tables(
     for name, content in sources:
         file = printable(name if options.keeps_folders else name.replace("\\", "/").rpartition("/")[2])
         if isinstance(content, Finding):
-            report.remarks.append((file, CellFinding(content)))
+            report.findings.append((file, CellFinding(content)))
             continue
-        book, file_findings = open_workbook(content, file)
-        if book.form:
-            report.forms[file] = book.form
-        report.books[file] = book
-        report.remarks += [(file, remark) for remark in file_findings]
-        rows, unplaced = answers_for(book, options.rows)
-        report.remarks += [(file, remark) for remark in unplaced]
-        for part, given in _edited_books(book, options):
+        workbook, file_findings = open_workbook(content, file)
+        if workbook.form:
+            report.forms[file] = workbook.form
+        report.books[file] = workbook
+        report.findings += [(file, finding) for finding in file_findings]
+        rows, unplaced = answers_for(workbook, options.rows)
+        report.findings += [(file, finding) for finding in unplaced]
+        for part, given in _edited_books(workbook, options):
             if not options.has_compared:
                 pictures |= {(file, grid.name): grid for grid in part.grids if grid.seen}
             # The next page of a print-out begins where the one before it ended.
@@ -144,7 +144,7 @@ def import_tables(
             balances = closings_before([draft for _file, draft in parsed], balances)
             recognised = recognise_tables(part, given, replace(context, closings=balances, rows=rows))
             report.account += [(file, span) for span in recognised.account]
-            report.remarks += [(file, remark) for remark in recognised.remarks]
+            report.findings += [(file, finding) for finding in recognised.findings]
             report.skipped += [(file, skipped) for skipped in recognised.skipped]
             for draft in recognised.drafts:
                 report.skipped += [(file, skipped) for skipped in draft.skipped]
@@ -159,10 +159,10 @@ def import_tables(
         _add_table(file, proved, verdict, config, options, report, as_of)
     _hold_unfinished(report)
     compare_given(report.placed, options.figures)
-    drafts = [placed.draft for placed in report.placed]
+    drafts = [imported.draft for imported in report.placed]
     added = [columns for draft in drafts for columns in draft.added]
     records = [record for draft in drafts for record in draft.records]
-    report.books = {file: completed(book, added, records) for file, book in report.books.items()}
+    report.books = {file: completed(workbook, added, records) for file, workbook in report.books.items()}
     check_tables(report, county, config, as_of, hides, read_package)
     hold_borrowed_openings(report)
     follow_corrections(report, read_package, config, as_of, replaces=options.replaces)
@@ -173,16 +173,18 @@ def import_tables(
     return report
 
 
-def _edited_books(book: Workbook, options: ImportOptions) -> Iterator[tuple[Workbook, GivenIdentity]]:
+def _edited_books(workbook: Workbook, options: ImportOptions) -> Iterator[tuple[Workbook, GivenIdentity]]:
     """Yield the edited workbook, or each sheet separately when single sheets have a given identity."""
-    edits = {(sheet, cell): text for (file, sheet, cell), text in options.mends.items() if file == book.file}
-    book = with_edits(book, edits) if edits else book
-    asked = options.files.get(book.file, options.asked)
-    if not any(file == book.file for file, _sheet in options.sheets):
-        yield book, asked
+    edits = {
+        (sheet, cell): text for (file, sheet, cell), text in options.mends.items() if file == workbook.file
+    }
+    workbook = with_edits(workbook, edits) if edits else workbook
+    given = options.files.get(workbook.file, options.asked)
+    if not any(file == workbook.file for file, _sheet in options.sheets):
+        yield workbook, given
         return
-    for grid in book.grids:
-        yield replace(book, grids=(grid,)), options.sheets.get((book.file, grid.name), asked)
+    for grid in workbook.grids:
+        yield replace(workbook, grids=(grid,)), options.sheets.get((workbook.file, grid.name), given)
 
 
 def _renamed_accounts(config: CountyConfig) -> dict[str, str]:
@@ -210,9 +212,9 @@ def _add_table(
     target = target_of(draft, config)
     if target is None:
         finding = Finding.of("sheet-no-private-root", Place(file), item=draft.item.title)
-        report.remarks.append((file, CellFinding(finding, draft.sheet)))
+        report.findings.append((file, CellFinding(finding, draft.sheet)))
         return
-    table = ImportedTable(file, draft, target, target.state, [*draft.remarks, *kept_findings, *new_findings])
+    table = ImportedTable(file, draft, target, target.state, [*draft.findings, *kept_findings, *new_findings])
     table.verdict = verdict
     report.placed.append(table)
     earlier = next((p for p in report.placed[:-1] if p.target.path == target.path), None)
@@ -227,7 +229,7 @@ def _add_table(
         earlier.state = HELD  # nothing says which is meant, nor that July and August are one payment
     elif base is not None and is_outside(target.path, base):
         _hold(table, Finding.of("file-link", Place(target.shown)))
-    elif not draft.is_sound or any(remark.finding.is_error for remark in kept_findings):
+    elif not draft.is_sound or any(cell_finding.finding.is_error for cell_finding in kept_findings):
         table.state = HELD
     elif clash := clash_with_records(table, config):
         _hold(table, clash)
@@ -241,20 +243,20 @@ def _add_table(
             "changed": len(changes.changed),
         }
         finding = Finding.of("sheet-differs", Place(target.shown), path=target.shown, **counts)
-        table.remarks.append(CellFinding(finding, draft.sheet))
+        table.findings.append(CellFinding(finding, draft.sheet))
 
 
 def _add_empty_period(
     file: str, draft: ParsedTable, config: CountyConfig, report: ImportReport, hides: Callable[[str], bool]
 ) -> None:
     """Propose the register line 本期无, unless the period has records or is registered already."""
-    report.remarks += [(file, remark) for remark in draft.remarks]
+    report.findings += [(file, cell_finding) for cell_finding in draft.findings]
     notice = Finding.of("sheet-nothing", Place(file), period=draft.period.title)
-    report.remarks.append((file, CellFinding(notice, draft.sheet)))
+    report.findings.append((file, CellFinding(notice, draft.sheet)))
     target = target_of(draft, config)
     if target is not None and target.state != NEW:
         finding = Finding.of("register-contradiction", Place(file), file=target.shown)
-        report.remarks.append((file, CellFinding(finding, draft.sheet)))
+        report.findings.append((file, CellFinding(finding, draft.sheet)))
         return
     lines = PackageReader(config).read_publications(draft.village)
     entry = entry_for(draft, lines, is_correction=False, config=config, hides=hides)
@@ -264,19 +266,19 @@ def _add_empty_period(
     report.nothing.append(empty)
     if not entry.is_complete:
         shown = config.shown(register_path(draft, config))
-        report.remarks.append((file, CellFinding(open_finding(entry, shown), draft.sheet)))
+        report.findings.append((file, CellFinding(open_finding(entry, shown), draft.sheet)))
 
 
 def _hold_unfinished(report: ImportReport) -> None:
     """Hold back the tables of a sheet of which another part has an error: it may hold their other half."""
-    broken = {(file, remark.sheet) for file, remark in report.remarks if remark.finding.is_error}
+    broken = {(file, finding.sheet) for file, finding in report.findings if finding.finding.is_error}
     for table in report.placed:
         if any((file, name) in broken for file, sheet in table.sheets for name in (sheet, "")):
             table.state = HELD
 
 
 def _hold(table: ImportedTable, finding: Finding) -> None:
-    table.remarks.append(CellFinding(finding, table.draft.sheet))
+    table.findings.append(CellFinding(finding, table.draft.sheet))
     table.state = HELD
 
 
@@ -289,5 +291,5 @@ def _confirmed_files(
         files |= changed
         if is_lost:
             finding = Finding.of("sheet-answers-forgotten", Place(tables[0].file))
-            report.remarks.append((tables[0].file, CellFinding(finding)))
+            report.findings.append((tables[0].file, CellFinding(finding)))
     return files

@@ -25,9 +25,9 @@ class Resource:
 
     ``path`` is relative to the root folder. ``table`` holds the rows (for a document, its head as one row),
     ``parts`` a document's lists. ``committed`` is None for a private resource, whose bytes never leave the
-    private root; its list commitment (``seal``) is stored in the public root, its ``salt`` beside its rows.
-    Of an expired list (``is_forgotten``) only the commitment remains. Of one that ``is_masked`` cells and
-    bytes are in their masked wording, and ``sha256`` is still that of the stored file.
+    private root; its list commitment (``commitment``) is stored in the public root, its ``salt`` beside its
+    rows. Of an expired list (``is_forgotten``) only the commitment remains. Of one that ``is_masked`` cells
+    and bytes are in their masked wording, and ``sha256`` is still that of the stored file.
     """
 
     village: Village
@@ -40,7 +40,7 @@ class Resource:
     parts: Mapping[str, Table] = field(default_factory=dict)
     findings: tuple[Finding, ...] = ()
     committed: bytes | None = None
-    seal: ListCommitment | None = None
+    commitment: ListCommitment | None = None
     salt: str = ""
     is_forgotten: bool = False
     is_masked: bool = False

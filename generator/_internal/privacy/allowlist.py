@@ -107,12 +107,12 @@ def _pattern(file: str) -> re.Pattern[str]:
     return re.compile("".join(words.get(part, re.escape(part)) for part in parts), re.DOTALL)
 
 
-def ruleset_hash(phones: Iterable[str], allowances: Allowlist, day: date) -> str:
+def ruleset_hash(phones: Iterable[str], allowlist: Allowlist, day: date) -> str:
     """Return the SHA-256 of the detectors' source, the office ``phones`` and the allowlist on ``day``."""
     digest = hashlib.sha256()
     folders = (Path(__file__).parent, Path(__file__).parents[1] / "formats")
     for path in sorted(file for one in folders for end in ("*.py", "*.txt") for file in one.rglob(end)):
         digest.update(hashlib.sha256(path.read_bytes()).digest())
-    allowed = [entry for entry in allowances.entries if entry.until is None or day <= entry.until]
+    allowed = [entry for entry in allowlist.entries if entry.until is None or day <= entry.until]
     digest.update(f"{sorted(phones)!r}\0{allowed!r}".encode())
     return digest.hexdigest()

@@ -152,7 +152,7 @@ def open_logbook(root: Path, served: Path | None) -> LogFile:
 
 def purge_lines(
     root: Path,
-    book: LogFile,
+    log: LogFile,
     moment: datetime,
     manifest: Manifest,
     private: Path | None = None,
@@ -163,12 +163,12 @@ def purge_lines(
 
     The lists lie in ``private``. Who erased a receipt is read from the commits after ``served``.
     """
-    logged = {entry.record for entry in book.entries}
+    logged = {entry.record for entry in log.entries}
     notes = [note for note in county_erasures(root, private) if note.digest not in logged]
     if not notes:
         return
-    blank = book.entry_for(manifest, state_after(book.entries), moment)
-    blank = replace(blank, site=book.entries[-1].site if book.entries else START)
+    blank = log.entry_for(manifest, state_after(log.entries), moment)
+    blank = replace(blank, site=log.entries[-1].site if log.entries else START)
     authors = authors_by_path(root, served, manifest.facts.get("commit", ""), pushes).get(ERASED, set())
     by = {ERASED: ",".join(sorted(authors, reverse=True))} if authors - {UNKNOWN} else {}
     reasons = erasure_reasons(root)

@@ -84,25 +84,26 @@ def read_salt(content: bytes, file: str) -> str | Finding:
     return text if _HEX.fullmatch(text) else Finding.of("seal-form", Place(file))
 
 
-def seal_bytes(seal: ListCommitment) -> bytes:
+def seal_bytes(commitment: ListCommitment) -> bytes:
     """Return the bytes that a commitment was read from, or serialise a new commitment."""
-    return seal.written or commitment_text(seal).encode()
+    return commitment.written or commitment_text(commitment).encode()
 
 
-def commitment_text(seal: ListCommitment) -> str:
+def commitment_text(commitment: ListCommitment) -> str:
     """Return the text of a ``.sealed.yaml`` file; equal commitments give equal bytes."""
     return "".join(
         (
             # Never translated: the publication log records the file's digest.
             N_("# 名单的承诺，由 cunwu privacy seal 写出，请勿手改。名单在不公开的目录里，公示期满后删除。"),
-            f'\nrows: "{seal.rows}"\n',
-            _block("totals", seal.totals) or "totals: {}\n",
-            _block("standard", seal.standard),
+            f'\nrows: "{commitment.rows}"\n',
+            _block("totals", commitment.totals) or "totals: {}\n",
+            _block("standard", commitment.standard),
             # Quoted, because a clerk's group names may hold characters that are special in YAML.
             _block(
-                "groups", {json.dumps(name, ensure_ascii=False): total for name, total in seal.groups.items()}
+                "groups",
+                {json.dumps(name, ensure_ascii=False): total for name, total in commitment.groups.items()},
             ),
-            f"root: {seal.root}\n",
+            f"root: {commitment.root}\n",
         )
     )
 

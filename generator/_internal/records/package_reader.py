@@ -115,19 +115,23 @@ class PackageReader:
             salt = read_salt(content, file.shown)
             # The salt of a deleted list is ignored; expiry removes both files.
             return salt if isinstance(salt, Finding) else resource and replace(resource, salt=salt)
-        seal = read_commitment(content, file.shown, file.parse_yaml)
-        if isinstance(seal, Finding):
-            return seal
-        return replace(resource, seal=seal) if resource else self._expired_list(village, file, content, seal)
+        commitment = read_commitment(content, file.shown, file.parse_yaml)
+        if isinstance(commitment, Finding):
+            return commitment
+        return (
+            replace(resource, commitment=commitment)
+            if resource
+            else self._expired_list(village, file, content, commitment)
+        )
 
     def _expired_list(
-        self, village: Village, file: SourceFile, content: bytes, seal: ListCommitment
+        self, village: Village, file: SourceFile, content: bytes, commitment: ListCommitment
     ) -> Resource | Finding:
         found = self._empty_resource(village, file, "csv")
         if isinstance(found, Finding):
             return found
         digest = hashlib.sha256(content).hexdigest()
-        return replace(found, sha256=digest, committed=content, seal=seal, is_forgotten=True)
+        return replace(found, sha256=digest, committed=content, commitment=commitment, is_forgotten=True)
 
     def _has_other_ending(self, file: SourceFile) -> bool:
         return file.suffix != suffix_of(self._config.catalogue.versions[file.item][-1])

@@ -84,10 +84,10 @@ class CheckJob:
 class CheckWorker:
     """The reader and the privacy gate of one worker process."""
 
-    def __init__(self, order: CheckJob) -> None:
-        self.config, self.as_of, self.language = order.config, order.as_of, order.language
-        self.package_reader = PackageReader(order.config)
-        self.guard = PrivacyGate(order.config, order.townships, order.as_of)
+    def __init__(self, job: CheckJob) -> None:
+        self.config, self.as_of, self.language = job.config, job.as_of, job.language
+        self.package_reader = PackageReader(job.config)
+        self.guard = PrivacyGate(job.config, job.townships, job.as_of)
 
 
 @dataclass(frozen=True, slots=True)

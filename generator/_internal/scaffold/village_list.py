@@ -77,14 +77,14 @@ def read_village_list(path: Path) -> list[ListRow]:
     content = read_bytes(str(path), file)
     if isinstance(content, Finding):
         raise ListError([f"{file}：{content.message}。{content.hint}"])
-    book, remarks = open_workbook(content, file)
-    problems = [f"{file}：{r.finding.message}。{r.finding.hint}" for r in remarks if r.finding.is_error]
-    if any(grid.seen for grid in book.grids):
+    workbook, findings = open_workbook(content, file)
+    problems = [f"{file}：{r.finding.message}。{r.finding.hint}" for r in findings if r.finding.is_error]
+    if any(grid.seen for grid in workbook.grids):
         problems.append(_("{file}：照片上的代码可能认错，请用电子表格").format(file=file))
     rows: list[ListRow] = []
-    for grid in () if problems else book.grids:
+    for grid in () if problems else workbook.grids:
         if not grid.is_hidden:
-            rows += _rows_of(grid, file if len(book.grids) == 1 else f"{file} {grid.name}", problems)
+            rows += _rows_of(grid, file if len(workbook.grids) == 1 else f"{file} {grid.name}", problems)
     if not rows and not problems:
         problems.append(_("{file}：没有找到村。要有「乡镇」「村名」「区划代码」三列").format(file=file))
     if problems:

@@ -75,17 +75,21 @@ def per_household(amount: Decimal, households: int) -> Decimal:
     return (amount / households).quantize(_CENT, ROUND_HALF_UP)
 
 
-def household_facts(book: VillageData) -> list[Fact]:
+def household_facts(village_data: VillageData) -> list[Fact]:
     """Return the sums of a village that can be compared: money by quarter, payments list by list.
 
     A quarter counts only when every month of it is published; each list gives its total, never a row.
     """
-    return [*_money(book), *_payments(book)]
+    return [*_money(village_data), *_payments(village_data)]
 
 
-def _money(book: VillageData) -> Iterator[Fact]:
-    name = main_ledger_item(book)
-    summaries = [book.summaries[r.path] for r in book.items.get(name or "", ()) if r.path in book.summaries]
+def _money(village_data: VillageData) -> Iterator[Fact]:
+    name = main_ledger_item(village_data)
+    summaries = [
+        village_data.summaries[r.path]
+        for r in village_data.items.get(name or "", ())
+        if r.path in village_data.summaries
+    ]
     quarters = [
         (quarter, list(group))
         for quarter, group in groupby(summaries, lambda s: Period.holding(s.resource.period.start, _QUARTER))
@@ -104,15 +108,17 @@ def _is_complete(quarter: Period, group: Sequence[LedgerSummary]) -> bool:
     return is_quarterly or (len(months) == len(periods) == _MONTHS)
 
 
-def _payments(book: VillageData) -> Iterator[Fact]:
-    lists = [r for r in book.checked_village.package.resources if r.item.is_private and not r.is_held_back]
+def _payments(village_data: VillageData) -> Iterator[Fact]:
+    lists = [
+        r for r in village_data.checked_village.package.resources if r.item.is_private and not r.is_held_back
+    ]
     by_scheme: dict[tuple[str, str], list[Resource]] = {}
     for resource in lists:
         by_scheme.setdefault((resource.item.name, resource.slug), []).append(resource)
     for resources in by_scheme.values():
         for resource in resources[-_MAX_PERIODS:]:
             column = resource.item.schema.name_of("amount")
-            closed = book.closed.get(resource.path)
+            closed = village_data.closed.get(resource.path)
             sums = closed.sums if closed is not None else totals_of(resource.table)
             if column is not None and column in sums:
                 yield _fact(resource.scheme or resource.item.title, "", resource.period, sums[column])

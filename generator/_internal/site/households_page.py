@@ -34,13 +34,13 @@ _ROWS_PER_PAGE, _UNKNOWN = 500, f"{HOUSEHOLDS}unknown/"
 _KINDS = {"village": N_("村"), "community": N_("社区")}
 
 
-def own_lines(book: VillageData) -> tuple[str, ...]:
+def own_lines(village_data: VillageData) -> tuple[str, ...]:
     """Return the village's figures per household for its home page; no other village is mentioned."""
-    households = book.village.households
+    households = village_data.village.households
     if not households:
         return ()
     newest: dict[tuple[str, str], dict[str, str]] = {}
-    for fact in household_facts(book):
+    for fact in household_facts(village_data):
         newest[fact["figure"], fact["entity"]] = fact
     return tuple(
         _("{period} {what}每户 {amount} 元").format(

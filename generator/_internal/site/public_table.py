@@ -58,8 +58,8 @@ class Totals:
 
 def totals_of_closed(resource: Resource) -> Totals:
     """Return the totals of a list; those of a deleted list come from its list commitment."""
-    if resource.is_forgotten and resource.seal is not None:
-        commitment = resource.seal
+    if resource.is_forgotten and resource.commitment is not None:
+        commitment = resource.commitment
         return Totals(commitment.rows, commitment.totals, commitment.standard, commitment.groups)
     table = resource.table
     return Totals(len(table), totals_of(table), standard_of(table), group_totals_of(table))

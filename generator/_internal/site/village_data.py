@@ -192,12 +192,12 @@ def load_village(
     if today is not None:
         obligations = tuple(_closed_unless_displayed(one, today) for one in checked_village.obligations)
         checked_village = replace(checked_village, obligations=obligations)
-    book = village_data(checked_village, config, versions, stored, corrections)
-    shown = describe(book) if describe is not None else None
+    loaded = village_data(checked_village, config, versions, stored, corrections)
+    shown = describe(loaded) if describe is not None else None
     whole = with_shown(corrections, timeline.logged, checked_village, config, shown)
     if whole.entries != corrections.entries:
-        book = replace(book, corrections=_for_readers(whole, book.checked_village.package, config))
-    return replace(book, shown=shown, today=today)
+        loaded = replace(loaded, corrections=_for_readers(whole, loaded.checked_village.package, config))
+    return replace(loaded, shown=shown, today=today)
 
 
 def _closed_unless_displayed(obligation: Obligation, today: date) -> Obligation:

@@ -53,11 +53,11 @@ def recorded_groups(site: BuiltSite) -> dict[str, Any]:
 def write_changed_groups(
     target: SiteTarget,
     sheets: Iterable[PageGroup],
-    state: BuiltSite,
+    built_site: BuiltSite,
     beside: Mapping[str, str],
     last: Callable[[Mapping[str, str]], File] | None = None,
 ) -> WriteResult:
-    """Write the groups that differ from what is on disk, then save ``state`` as the site's record.
+    """Write the groups that differ from what is on disk, then save ``built_site`` as the site's record.
 
     The files ``beside`` them are on disk already, each with its SHA-256. ``last`` makes the manifest from the
     SHA-256 of all other files.
@@ -80,8 +80,8 @@ def write_changed_groups(
     earlier = _begin(target, former, [*(path for path, _make in pending), *beside])
     written = write_files(target.folder, _render(pending, digests, last), earlier - {*beside, *unchanged})
     stats = unchanged | written.stamps | {path: file_stat(target.folder / path) for path in beside}
-    summary = pack_text(json.dumps(recorded_groups(state) | {"groups": groups, "files": digests}))
-    target.states.save({target.name: replace(state, stamps=stats, summary=summary)})
+    summary = pack_text(json.dumps(recorded_groups(built_site) | {"groups": groups, "files": digests}))
+    target.states.save({target.name: replace(built_site, stamps=stats, summary=summary)})
     return written
 
 

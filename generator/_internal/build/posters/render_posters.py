@@ -49,7 +49,7 @@ class Poster:
 class Posters:
     """A village's printable sheets; there are none while its records hold a leak."""
 
-    book: VillageData
+    village_data: VillageData
     leaks: tuple[Finding, ...]
     renderer: Renderer
     guard: PrivacyGate
@@ -59,11 +59,13 @@ class Posters:
         self, stem: str, items: Sequence[str] = (), *, paper: str = "a4", most_rows: int = MOST_ROWS
     ) -> Iterator[Poster]:
         """Yield a PDF for each disclosure of the period; raises SetupError where no PDF can be made."""
-        for resource in resources_for(self.book, stem, items):
-            view = poster_view(self.book, resource, most_rows=most_rows, log_head=self.log_head)
+        for resource in resources_for(self.village_data, stem, items):
+            view = poster_view(self.village_data, resource, most_rows=most_rows, log_head=self.log_head)
             html = poster_html(view, self.renderer, paper)
-            name = f"{self.book.village.slug}-{resource.item.name}-{resource.stem}-{paper}"
-            leaks = self.guard.leaks_of_files(self.book.village, [File(f"{name}.html", html.encode("utf-8"))])
+            name = f"{self.village_data.village.slug}-{resource.item.name}-{resource.stem}-{paper}"
+            leaks = self.guard.leaks_of_files(
+                self.village_data.village, [File(f"{name}.html", html.encode("utf-8"))]
+            )
             if leaks:
                 raise SetupError(_("{title}含有不该公开的个人信息，没有印").format(title=view.page.title))
             pdf = pdf_of(html)
@@ -72,11 +74,12 @@ class Posters:
                 file=File(f"{name}.pdf", pdf.content),
                 pages=pdf.pages,
                 is_held_back=resource.is_held_back,
-                is_closed=resource.path in self.book.closed,
+                is_closed=resource.path in self.village_data.closed,
                 is_cut=bool(view.left_out),
                 missing=pdf.missing,
                 is_list=resource.item.is_private,
-                is_lacking=resource.is_forgotten and is_on_display(self.book.obligations.get(resource.path)),
+                is_lacking=resource.is_forgotten
+                and is_on_display(self.village_data.obligations.get(resource.path)),
             )
 
 
@@ -95,9 +98,11 @@ def open_posters(root: Path, village: str, as_of: date, today: date | None = Non
     leaks = [leak for leak in guard.leaks_of_records(chosen) if leak.is_error]
     versions, _timeline = read_history(chosen, config)
     records = read_with_receipts(PackageReader(config), chosen, config)
-    book = load_village(records, config, as_of, (versions, NO_TIMELINE), today=max(as_of, today or as_of))
+    village_data = load_village(
+        records, config, as_of, (versions, NO_TIMELINE), today=max(as_of, today or as_of)
+    )
     renderer = Renderer(root / "site_config" / "theme")
-    return Posters(book, tuple(map(finding_of, leaks)), renderer, guard, _log_head(root))
+    return Posters(village_data, tuple(map(finding_of, leaks)), renderer, guard, _log_head(root))
 
 
 def _log_head(root: Path) -> str:

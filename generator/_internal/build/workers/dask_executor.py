@@ -62,16 +62,16 @@ class DaskExecutor:
     tell: Callable[[str], None] = field(default=lambda text: None)
     deliver: UploadHook | None = None
 
-    def run_jobs(self, tasks: Sequence[VillageJob], order: BuildContext) -> Iterator[Result]:
+    def run_jobs(self, tasks: Sequence[VillageJob], context: BuildContext) -> Iterator[Result]:
         """Yield the result of each job; raises SetupError where the cluster cannot be used, or is lost.
 
         Villages that were finished until then need not be built again.
         """
         if not tasks:
             return
-        brief = self._worker_config(order)
+        worker_config = self._worker_config(context)
         with self._client() as client, client.as_current():
-            run = _DaskRun(client, brief, self.patience, self.tell)
+            run = _DaskRun(client, worker_config, self.patience, self.tell)
             try:
                 yield from run.run_jobs(shards_of(tasks, self.portion))
             except Exception as error:
@@ -104,10 +104,10 @@ class DaskExecutor:
             ) from error
         return client
 
-    def _worker_config(self, order: BuildContext) -> WorkerConfig:
+    def _worker_config(self, context: BuildContext) -> WorkerConfig:
         if not self.remote:
-            return brief_of(order, deliver=self.deliver)
-        root, settings = order.config.root, order.config.settings
+            return brief_of(context, deliver=self.deliver)
+        root, settings = context.config.root, context.config.settings
         top = git_output(root, "rev-parse", "--show-toplevel")
         commit = git_output(root, "rev-parse", "--verify", "--quiet", "HEAD")
         if not top or not commit or git_output(settings.content, "rev-parse", "--show-toplevel") != top:
@@ -119,7 +119,7 @@ class DaskExecutor:
         if git_output(root, "status", "--porcelain", "--untracked-files=all", "--", *read):
             raise SetupError(_("有改动还没有提交：工作机取的是仓库里的，请先提交，再生成"))
         place = str(root.relative_to(top))
-        return brief_of(order, remote=self.remote, commit=commit, place=place, deliver=self.deliver)
+        return brief_of(context, remote=self.remote, commit=commit, place=place, deliver=self.deliver)
 
 
 @dataclass(slots=True)
@@ -127,7 +127,7 @@ class _DaskRun:
     """One build on a cluster, with the batches that are still running."""
 
     client: Any
-    brief: WorkerConfig
+    worker_config: WorkerConfig
     patience: float
     tell: Callable[[str], None]
     running: dict[Any, _Batch] = field(default_factory=dict)
@@ -154,7 +154,11 @@ class _DaskRun:
 
     def _submit(self, batch: _Batch) -> None:
         future = self.client.submit(
-            run_batch_on_worker, self.brief, batch.tasks, key=f"{batch.name}-{batch.strikes}", pure=False
+            run_batch_on_worker,
+            self.worker_config,
+            batch.tasks,
+            key=f"{batch.name}-{batch.strikes}",
+            pure=False,
         )
         self.running[future] = batch
 
@@ -205,11 +209,11 @@ class _DaskRun:
         raise SetupError(_("工作机都不在了：已经做好的都在，接上工作机再运行一次，接着做"))
 
 
-def run_batch_on_worker(brief: WorkerConfig, tasks: Sequence[VillageJob]) -> list[Result]:
+def run_batch_on_worker(worker_config: WorkerConfig, tasks: Sequence[VillageJob]) -> list[Result]:
     """Run a batch on the current Dask worker, which clones into its own local folder."""
     from distributed import get_worker
 
-    return run_batch(brief, tasks, str(Path(get_worker().local_directory) / "cunwu"))
+    return run_batch(worker_config, tasks, str(Path(get_worker().local_directory) / "cunwu"))
 
 
 class UploadHook(Protocol):
@@ -247,30 +251,30 @@ class WorkerConfig:
 
 
 def brief_of(
-    order: BuildContext,
+    context: BuildContext,
     *,
     remote: str = "",
     commit: str = "",
     place: str = "",
     deliver: UploadHook | None = None,
 ) -> WorkerConfig:
-    """Return ``order`` for remote workers; ``place`` is the county's path in the repository."""
-    settings = order.config.settings
+    """Return ``context`` for remote workers; ``place`` is the county's path in the repository."""
+    settings = context.config.settings
     shared = (settings.private_content, settings.receipts)
     return WorkerConfig(
-        root=place if remote else str(order.config.root),
+        root=place if remote else str(context.config.root),
         remote=remote,
         commit=commit,
         private_content=str(settings.private_content or ""),
-        private_place=os.path.relpath(settings.private_content or "", order.config.root),
+        private_place=os.path.relpath(settings.private_content or "", context.config.root),
         receipts=str(settings.receipts or ""),
         needed=tuple(str(folder) for folder in shared if folder is not None and folder.is_dir()),
-        setup=order.setup,
-        as_of=order.as_of,
-        today=order.today,
-        output=str(order.output),
-        states=str(order.states),
-        townships=order.townships,
+        setup=context.setup,
+        as_of=context.as_of,
+        today=context.today,
+        output=str(context.output),
+        states=str(context.states),
+        townships=context.townships,
         deliver=deliver,
     )
 
@@ -284,19 +288,19 @@ def shards_of(tasks: Sequence[VillageJob], largest: int = LARGEST) -> Iterator[t
             yield jobs[start : start + largest]
 
 
-def run_batch(brief: WorkerConfig, tasks: Sequence[VillageJob], scratch: str) -> list[Result]:
+def run_batch(worker_config: WorkerConfig, tasks: Sequence[VillageJob], scratch: str) -> list[Result]:
     """Build the villages of one batch in this process; ``scratch`` is the process's own folder.
 
     A batch may run twice when its first worker was lost: the output is the same, and unfinished files are
     removed. Raises SetupError where this machine cannot see the county.
     """
     with _lock:
-        builder = _builders.get(brief)
+        builder = _builders.get(worker_config)
         if builder is None:
-            builder = _open(brief, Path(scratch))
+            builder = _open(worker_config, Path(scratch))
             _builders.clear()
-            _builders[brief] = builder
-        return [_delivered(builder.attempt(job), brief) for job in tasks]
+            _builders[worker_config] = builder
+        return [_delivered(builder.attempt(job), worker_config) for job in tasks]
 
 
 def _delivered(result: Result, worker_config: WorkerConfig) -> Result:

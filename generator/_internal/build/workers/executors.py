@@ -17,7 +17,7 @@ if TYPE_CHECKING:
 class BuildExecutor(Protocol):
     """Runs the jobs of a build, on this machine or on others."""
 
-    def run_jobs(self, tasks: Sequence[VillageJob], order: BuildContext) -> Iterator[Result]:
+    def run_jobs(self, tasks: Sequence[VillageJob], context: BuildContext) -> Iterator[Result]:
         """Yield the result of each job, in any order; raises SetupError."""
         ...
 
@@ -28,7 +28,7 @@ class ProcessPool:
 
     workers: int
 
-    def run_jobs(self, tasks: Sequence[VillageJob], order: BuildContext) -> Iterator[Result]:
+    def run_jobs(self, tasks: Sequence[VillageJob], context: BuildContext) -> Iterator[Result]:
         """Yield the result of each job; a job whose process dies is a failure of its village."""
         if not tasks:
             return
@@ -40,7 +40,7 @@ class ProcessPool:
             _attempt,
             tasks,
             workers=self.workers,
-            make_tool=partial(VillageBuilder, order),
+            make_tool=partial(VillageBuilder, context),
             lost=_interrupted,
         )
 

@@ -36,7 +36,7 @@ ARTICLES: Mapping[str, ByKind] = {
 
 def in_force(context: CheckContext, question: str, resource: Resource, day: date) -> tuple[Article, ...]:
     """Return the articles on ``question`` that were in force in this village on ``day``."""
-    return context.book.in_force(ARTICLES[question].get(resource.village.kind, ()), day)
+    return context.statutes.in_force(ARTICLES[question].get(resource.village.kind, ()), day)
 
 
 def basis_of(context: CheckContext, question: str, resource: Resource, day: date) -> str:

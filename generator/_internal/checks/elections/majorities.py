@@ -63,7 +63,7 @@ def _turnout(resource: Resource, options: Options, context: CheckContext) -> Ite
     for row, line in by_role(rounds):
         if mode is None or row["round"] != options["first"]:
             continue
-        for article in context.book.in_force(mode.turnout, row["date"]):
+        for article in context.statutes.in_force(mode.turnout, row["date"]):
             if not reaches(article, row["voted"], row["registered"]):
                 place = Place(resource.path, line, role_names(rounds)["voted"])
                 facts = {key: row[key] for key in ("round", "voted", "registered")}
@@ -84,7 +84,7 @@ def _winners(resource: Resource, options: Options, context: CheckContext) -> Ite
             keys, whole, asked = mode.elected, count["voted"], _("参加投票 {whole} 人的{share}")
         else:
             keys, whole, asked = mode.again, count["returned"], _("收回选票 {whole} 张的{share}")
-        for article in context.book.in_force(keys, count["date"]):
+        for article in context.statutes.in_force(keys, count["date"]):
             if not reaches(article, row["votes"], whole):
                 place = Place(resource.path, line, role_names(results)["votes"])
                 facts = {"votes": row["votes"], "basis": cited(article.citation)}
@@ -116,7 +116,9 @@ def _attendance(
     votes, row, line = vote
     body = BODIES[row["body"]]
     is_by_household = bool(body.households) and row.get("by") == options.get("households", "")
-    for article in context.book.in_force(body.households if is_by_household else body.attend, row["date"]):
+    for article in context.statutes.in_force(
+        body.households if is_by_household else body.attend, row["date"]
+    ):
         if not reaches(article, row["present"], row["members"]):
             place = Place(resource.path, line, role_names(votes)["present"])
             counts = {key: row[key] for key in ("body", "members", "present")}
@@ -130,7 +132,7 @@ def _agreement(
     votes, row, line = vote
     names = role_names(votes)
     base = "members" if body.of_all else "present"
-    for article in context.book.in_force(body.agree, row["date"]):
+    for article in context.statutes.in_force(body.agree, row["date"]):
         if not reaches(article, row["yes"], row[base]):
             place = Place(resource.path, line, names["yes"])
             whole = _("全体成员") if body.of_all else _("到会人员")
@@ -144,7 +146,7 @@ def _size(
 ) -> Iterator[Finding]:
     votes, row, line = vote
     place = Place(resource.path, line, role_names(votes)["members"])
-    for article in context.book.in_force(body.size, row["date"]):
+    for article in context.statutes.in_force(body.size, row["date"]):
         size, least, most = row["members"], article.number("least"), article.number("most")
         facts = {"part": row["body"], "size": size, "unit": _("人"), "basis": cited(article.citation)}
         if size < least or (most and size > most):
@@ -164,7 +166,7 @@ def _notice(
     urgent = resource.table.column(options["urgent"])[0] if "urgent" in options else None
     if notice_day is None or urgent == options.get("is_urgent", ""):
         return
-    for article in context.book.in_force(body.notice, row["date"]):
+    for article in context.statutes.in_force(body.notice, row["date"]):
         least, days = article.number("days"), (row["date"] - notice_day).days
         if days < least:
             place = Place(resource.path, resource.table.line_of(0, options["notice"]), options["notice"])

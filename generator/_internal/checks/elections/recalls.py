@@ -46,21 +46,21 @@ def recall(resource: Resource, options: Options, context: CheckContext) -> Itera
     names = role_names(part)
     for row, line in by_role(part):
         articles = articles_of_recall(resource.village.kind, row, options)
-        for article in context.book.in_force(articles["signed"], row["asked"]):
+        for article in context.statutes.in_force(articles["signed"], row["asked"]):
             if not reaches(article, row["signers"], row["eligible"]):
                 place = Place(resource.path, line, names["signers"])
                 facts = {key: row[key] for key in ("by", "signers", "eligible")}
                 share, basis = share_words(article), cited(article.citation)
                 yield Finding.of("petition-few", place, share=share, basis=basis, **facts)
         is_valid = True
-        for article in context.book.in_force(articles["turnout"], row["date"]):
+        for article in context.statutes.in_force(articles["turnout"], row["date"]):
             if not reaches(article, row["voted"], row["registered"]):
                 is_valid = False
                 place = Place(resource.path, line, names["voted"])
                 facts = {"voted": row["voted"], "registered": row["registered"], "round": options["part"]}
                 share, basis = share_words(article), cited(article.citation)
                 yield Finding.of("majority-turnout", place, share=share, basis=basis, **facts)
-        for article in context.book.in_force(articles["passed"], row["date"]):
+        for article in context.statutes.in_force(articles["passed"], row["date"]):
             agreed = reaches(article, row["yes"], row["voted"])
             passed = row["outcome"] == options["passed"]
             if passed != agreed and (passed or is_valid):

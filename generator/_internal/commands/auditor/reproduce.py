@@ -73,14 +73,14 @@ def reproduce(commit: str, site: Path, root: Path, workers: int | None) -> None:
     ):
         checkout = county / root.relative_to(top)
         _restore_private_files(checkout, Path(work).resolve(), site, load_settings(root, needs_private=False))
-        places = BuildPaths(Path(work) / "site", Path(work) / "site-audit", Path(work) / "build" / "state")
-        report = run_build(checkout, places, as_of=day, workers=workers or os.cpu_count() or 1)
+        paths = BuildPaths(Path(work) / "site", Path(work) / "site-audit", Path(work) / "build" / "state")
+        report = run_build(checkout, paths, as_of=day, workers=workers or os.cpu_count() or 1)
         if report.failures:
             raise SetupError(_("{name} 没有生成，不能重做").format(name=report.failures[0].name))
-        mismatches = list(compare_sites(_files_of(site), _files_of(places.site)))
+        mismatches = list(compare_sites(_files_of(site), _files_of(paths.site)))
         lists = {item.name for item in load_config(checkout).catalogue.latest() if item.is_private}
         by_lists = [
-            mismatch for mismatch in mismatches if _is_caused_by_list(mismatch, lists, site, places.site)
+            mismatch for mismatch in mismatches if _is_caused_by_list(mismatch, lists, site, paths.site)
         ]
     for note in kept_notes(published):
         click.echo(note)

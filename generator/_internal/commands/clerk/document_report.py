@@ -65,11 +65,11 @@ def document_lines(documents: Sequence[ImportedDocument], *, is_dry: bool) -> It
         for part in draft.item.parts:
             if count := len(rows_of(document.fields, part)):
                 yield "  " + _("{title}：{text}").format(title=part, text=_("{count} 行").format(count=count))
-        missing = [remark.cell for remark in table.remarks if remark.finding.code == "cell-required"]
+        missing = [finding.cell for finding in table.findings if finding.finding.code == "cell-required"]
         if missing:
             options = " ".join(f"--set {name}=…" for name in missing[:_SHOWN_MISSING])
             yield "  " + _("原文没有写或认不准的，请这样补上：{options}").format(options=options)
-        twice = [remark.cell for remark in table.remarks if remark.finding.code == "key-duplicate"]
+        twice = [finding.cell for finding in table.findings if finding.finding.code == "key-duplicate"]
         for part in dict.fromkeys(name.partition(".")[0] for name in (*missing, *twice) if "." in name):
             yield "  " + _(
                 "「{part}」没有记数的，用 --set {part}=无 不填；去掉一行，用 --set {part}.2=无"

@@ -55,15 +55,17 @@ class FolderReport:
         """Take in the report of one village."""
         for key, entries in report_facts(report).items() if self.facts else ():
             self.facts[key] += entries
-        remarks = [entry for entry in report.all_remarks() if entry[1].finding.code != "sheet-register-open"]
-        broken = {file for file, remark in remarks if remark.finding.is_error}
+        findings = [entry for entry in report.all_remarks() if entry[1].finding.code != "sheet-register-open"]
+        broken = {file for file, finding in findings if finding.finding.is_error}
         self.sections["waiting"] += _period_lines(
-            [table for table in report.placed if any(r.finding.code == WAITING for r in table.remarks)]
+            [table for table in report.placed if any(r.finding.code == WAITING for r in table.findings)]
         )
-        for file in dict.fromkeys(file for file, remark in remarks if remark.finding.code != WAITING):
-            lines = finding_lines_of([remark for source, remark in remarks if source == file])
+        for file in dict.fromkeys(file for file, finding in findings if finding.finding.code != WAITING):
+            lines = finding_lines_of([finding for source, finding in findings if source == file])
             self.sections["errors" if file in broken else "reminders"] += [file, *lines]
-        self.counts.update("errors" if remark.finding.is_error else "warnings" for _file, remark in remarks)
+        self.counts.update(
+            "errors" if finding.finding.is_error else "warnings" for _file, finding in findings
+        )
         tables = [*report.placed, *(document.table for document in report.documents)]
         sound = [table for table in tables if table.is_sound]
         unproved = [table for table in sound if table.verdict.tallies and not table.is_proved]

@@ -38,7 +38,7 @@ def report_facts(report: ImportReport) -> dict[str, Any]:
     """Return what ``--format json`` prints."""
     return {
         "rows": [row for imported in report.placed for row in imported.rows()],
-        "findings": [_finding_facts(file, remark) for file, remark in report.all_remarks()],
+        "findings": [_finding_facts(file, finding) for file, finding in report.all_remarks()],
         "skipped": [
             {
                 "file": file,
@@ -65,7 +65,7 @@ def report_facts(report: ImportReport) -> dict[str, Any]:
             for empty in report.nothing
         ],
         "filled": [
-            _finding_facts(file, remark) | {"severity": "note"} for file, remark in report.read_back()
+            _finding_facts(file, finding) | {"severity": "note"} for file, finding in report.read_back()
         ],
         "account": account_facts(report),
         **following_facts(report),
@@ -73,12 +73,12 @@ def report_facts(report: ImportReport) -> dict[str, Any]:
     }
 
 
-def _finding_facts(file: str, remark: CellFinding) -> dict[str, Any]:
+def _finding_facts(file: str, finding: CellFinding) -> dict[str, Any]:
     return {
         "file": file,
-        "sheet": remark.sheet,
-        "cell": remark.cell,
-        **{key: value for key, value in finding_as_dict(remark.finding).items() if key != "file"},
+        "sheet": finding.sheet,
+        "cell": finding.cell,
+        **{key: value for key, value in finding_as_dict(finding.finding).items() if key != "file"},
     }
 
 
@@ -109,12 +109,12 @@ def _table_facts(imported: ImportedTable) -> dict[str, Any]:
 def report_lines(report: ImportReport, *, is_dry: bool) -> Iterator[str]:
     """Yield the findings and skipped rows of each file, then the outcome of each table."""
     # A line of the register is the next step, and no fault of the sheet.
-    remarks = [entry for entry in report.all_remarks() if entry[1].finding.code != "sheet-register-open"]
-    files = dict.fromkeys(file for file, _entry in (*remarks, *report.read_back(), *report.skipped))
+    findings = [entry for entry in report.all_remarks() if entry[1].finding.code != "sheet-register-open"]
+    files = dict.fromkeys(file for file, _entry in (*findings, *report.read_back(), *report.skipped))
     for file in files:
         form = report.forms.get(file, "")
         yield _("{file}（按 {form} 读）").format(file=file, form=_(_FORMS.get(form, form))) if form else file
-        yield from finding_lines_of([remark for source, remark in remarks if source == file])
+        yield from finding_lines_of([finding for source, finding in findings if source == file])
         yield from _skipped_lines(report, file)
         yield from _filled_lines(report, file)
         yield from account_lines(report, file)
@@ -136,20 +136,20 @@ def report_lines(report: ImportReport, *, is_dry: bool) -> Iterator[str]:
         title = f"{empty.draft.village.name} {empty.draft.item.title} {empty.draft.period.title}"
         yield _("{title}：{text}").format(title=title, text=_("本期无"))
         yield from _register_lines(report, empty)
-    errors = sum(1 for _file, remark in remarks if remark.finding.is_error)
+    errors = sum(1 for _file, finding in findings if finding.finding.is_error)
     unproved = sum(bool(table.verdict.tallies) and not table.is_proved for table in report.placed)
-    if not remarks and unproved:
+    if not findings and unproved:
         yield _("没有发现问题；{count} 张表未核对").format(count=unproved)
-    elif not remarks:
+    elif not findings:
         yield _("没有发现问题")
     else:
-        yield _("错误 {errors} 处，提醒 {warnings} 处").format(errors=errors, warnings=len(remarks) - errors)
+        yield _("错误 {errors} 处，提醒 {warnings} 处").format(errors=errors, warnings=len(findings) - errors)
 
 
-def finding_lines_of(remarks: Sequence[CellFinding]) -> Iterator[str]:
+def finding_lines_of(findings: Sequence[CellFinding]) -> Iterator[str]:
     """Yield the findings of one file, each at its cell."""
     rest = _("同类的还有 {count} 处没有列出 [{code}]，用 --format json 全部列出")
-    return finding_lines(map(_with_cell, remarks), rest, SHOWN_ALIKE)
+    return finding_lines(map(_with_cell, findings), rest, SHOWN_ALIKE)
 
 
 def _register_lines(report: ImportReport, imported: ImportedTable | EmptyPeriod) -> Iterator[str]:
@@ -157,7 +157,7 @@ def _register_lines(report: ImportReport, imported: ImportedTable | EmptyPeriod)
     if imported.is_registered:
         yield "  " + _("公开登记簿：{line}").format(line=imported.register)
         return
-    findings = (remark.finding for _file, remark in report.all_remarks())
+    findings = (finding.finding for _file, finding in report.all_remarks())
     asked = next(
         (
             f
@@ -176,19 +176,19 @@ def _register_lines(report: ImportReport, imported: ImportedTable | EmptyPeriod)
 def _filled_lines(report: ImportReport, file: str) -> Iterator[str]:
     """Yield what was done by rule, once for all cells of which the same is said."""
     cells: dict[tuple[str, str], list[str]] = {}
-    for source, remark in report.read_back():
+    for source, finding in report.read_back():
         if source == file:
-            cells.setdefault((remark.sheet, remark.finding.message), []).append(remark.cell)
+            cells.setdefault((finding.sheet, finding.finding.message), []).append(finding.cell)
     for (sheet, message), places in cells.items():
         rows = [int(digits) for place in places if (digits := place.lstrip(ascii_uppercase))]
         where = _("第 {rows} 行").format(rows=_ranges(sorted(set(rows)))) if rows else ""
         yield "  " + _("照规则 {where}：{message}").format(where=f"{sheet} {where}".strip(), message=message)
 
 
-def _with_cell(remark: CellFinding) -> dict[str, Any]:
+def _with_cell(finding: CellFinding) -> dict[str, Any]:
     """Return a finding with its cell in the clerk's sheet, or its line in a text file."""
-    cell = _("第 {line} 行").format(line=remark.cell) if remark.cell.isdigit() else remark.cell
-    return finding_as_dict(remark.finding) | {"line": None, "sheet": remark.sheet, "cell": cell}
+    cell = _("第 {line} 行").format(line=finding.cell) if finding.cell.isdigit() else finding.cell
+    return finding_as_dict(finding.finding) | {"line": None, "sheet": finding.sheet, "cell": cell}
 
 
 def _skipped_lines(report: ImportReport, file: str) -> Iterator[str]:
@@ -310,20 +310,20 @@ def verdict_facts(table: ImportedTable) -> dict[str, Any]:
     return {
         "proved": table.is_proved,
         "proved_by": [witness.value for witness in table.verdict.witnesses if table.is_proved],
-        "sums": [_tally_facts(tally) for tally in table.verdict.tallies],
+        "sums": [_tally_facts(sums) for sums in table.verdict.tallies],
         "read_back": list(read_back_lines(table)),
     }
 
 
-def _tally_facts(tally: TableSums) -> dict[str, Any]:
-    facts: dict[str, Any] = {"names": list(tally.names), "rows": tally.incomes + tally.expenses}
-    if tally.opening is None:
-        facts["total"] = _plain(tally.result)
+def _tally_facts(sums: TableSums) -> dict[str, Any]:
+    facts: dict[str, Any] = {"names": list(sums.names), "rows": sums.incomes + sums.expenses}
+    if sums.opening is None:
+        facts["total"] = _plain(sums.result)
     else:
-        amounts = {"opening": tally.opening, "income": tally.income, "expense": tally.expense}
-        facts |= {name: _plain(amount) for name, amount in {**amounts, "closing": tally.result}.items()}
-    given = tally.given
-    return facts | {"given": _plain(given.amount) if given else None, "outstanding": tally.outstanding()}
+        amounts = {"opening": sums.opening, "income": sums.income, "expense": sums.expense}
+        facts |= {name: _plain(amount) for name, amount in {**amounts, "closing": sums.result}.items()}
+    given = sums.given
+    return facts | {"given": _plain(given.amount) if given else None, "outstanding": sums.outstanding()}
 
 
 def _plain(amount: Decimal) -> str:

@@ -333,15 +333,15 @@ def _annotated(names: Mapping[Path, str], report: ImportReport, folder: Path) ->
     # Loaded here: only --mark needs openpyxl, which is slow to load.
     from generator._internal.importer.excel_output.annotated_workbook import marked_copy
 
-    remarks = report.all_remarks()
+    findings = report.all_remarks()
     for path, distinct in names.items():
         name = printable(distinct)
-        file_findings = [remark for file, remark in remarks if file == name]
+        file_findings = [finding for file, finding in findings if file == name]
         content = read_bytes(str(path), path.name)
         if not file_findings or isinstance(content, Finding):
             continue
-        book = report.books.get(name)
-        if book is None or not book.grids:
+        workbook = report.books.get(name)
+        if workbook is None or not workbook.grids:
             continue
         copy = marked_copy(content, report.book_to_mark(name), file_findings)
         target = _free_name(folder, path.stem.removeprefix(_("待修改-")), copy)

@@ -69,7 +69,7 @@ def poster(
         for finding in posters.leaks:
             click.echo(f"  {line_with_file(finding)}", err=True)
         raise SystemExit(1)
-    item_names = {name for item in posters.book.shown_items() for name in (item.name, item.title)}
+    item_names = {name for item in posters.village_data.shown_items() for name in (item.name, item.title)}
     for name in items:
         if name not in item_names:
             raise click.UsageError(_("这个村没有公开项目「{item}」").format(item=name))
@@ -100,7 +100,7 @@ def poster(
     if not count:
         raise click.UsageError(
             _("{village}在「{period}」没有公开过什么。期间写成 2026-09、2026Q3、2026").format(
-                village=posters.book.village.name, period=period
+                village=posters.village_data.village.name, period=period
             )
         )
     click.echo(_("共 {count} 份，在 {folder}").format(count=count, folder=out))

@@ -84,35 +84,37 @@ def comment(file: Path, host: str, api: str, repository: str, number: int) -> No
     click.echo(_("评论已更新") if was_there else _("已写评论"))
 
 
-def put_comment(thread: MergeRequest, text: str, token: str) -> bool:
+def put_comment(merge_request: MergeRequest, text: str, token: str) -> bool:
     """Post ``text`` on the merge request, replacing our earlier comment; return whether there was one.
 
     The first line of ``text`` is the marker that identifies the comment. Raises CommentError.
     """
     if len(text) > _LENGTH_LIMIT:
         text = text[:_LENGTH_LIMIT].rpartition("\n")[0] + "\n\n" + _("还有没列出的，见流程的日志。") + "\n"
-    request = _api_client(thread.host, token)
-    number = _earlier_comment(thread, text.partition("\n")[0], request)
+    request = _api_client(merge_request.host, token)
+    number = _earlier_comment(merge_request, text.partition("\n")[0], request)
     if number is None:
-        request("POST", thread.comments, {"body": text})
+        request("POST", merge_request.comments, {"body": text})
         return False
-    request("PUT" if thread.host == "gitlab" else "PATCH", thread.comment(number), {"body": text})
+    request(
+        "PUT" if merge_request.host == "gitlab" else "PATCH", merge_request.comment(number), {"body": text}
+    )
     return True
 
 
-def _earlier_comment(thread: MergeRequest, marker: str, request: _Request) -> int | None:
+def _earlier_comment(merge_request: MergeRequest, marker: str, request: _Request) -> int | None:
     """Return the id of the comment that starts with the marker; one that quotes it later does not count."""
     for page in range(1, _MOST_PAGES + 1):
         comments = request(
-            "GET", f"{thread.comments}?per_page={_PER_PAGE}&limit={_PER_PAGE}&page={page}", None
+            "GET", f"{merge_request.comments}?per_page={_PER_PAGE}&limit={_PER_PAGE}&page={page}", None
         )
         if not isinstance(comments, list):
-            raise CommentError(_("{host} 的回答看不懂").format(host=thread.host))
+            raise CommentError(_("{host} 的回答看不懂").format(host=merge_request.host))
         for entry in comments:
             if str(entry.get("body", "")).startswith(marker):
                 return int(entry["id"])
         # Gitea ignores paging and returns all comments every time.
-        if len(comments) < _PER_PAGE or thread.host == "gitea":
+        if len(comments) < _PER_PAGE or merge_request.host == "gitea":
             return None
     return None
 

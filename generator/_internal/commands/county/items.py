@@ -33,9 +33,9 @@ def items(root: Path, form: str) -> None:
 
 
 # This module kept its 0.1 name, so no former name is mapped for it: programs pass the config as ``promises``.
-def item_facts(item: DisclosureItem, promises: CountyConfig) -> dict[str, Any]:
+def item_facts(item: DisclosureItem, config: CountyConfig) -> dict[str, Any]:
     """Return an item's description as plain values; ``due`` is the profile's rule, or ""."""
-    rule = promises.profile.rule_for(item.name, item.cadence)
+    rule = config.profile.rule_for(item.name, item.cadence)
     return {
         "name": item.name,
         "title": item.title,
@@ -46,5 +46,5 @@ def item_facts(item: DisclosureItem, promises: CountyConfig) -> dict[str, Any]:
         "basis": {kind: list(keys) for kind, keys in item.basis.items() if keys},
         "privacy": {field.name: field.privacy for field in item.schema.fields if field.privacy},
         "checks": list(item.laws),
-        "institutions": [entry.row for entry in promises.institutions if item.name in entry.items],
+        "institutions": [entry.row for entry in config.institutions if item.name in entry.items],
     }

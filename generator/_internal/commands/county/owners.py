@@ -24,12 +24,12 @@ def owners(form: str, root: Path, output: Path | None) -> None:
     """Write the owners of each village's files; exit 1 if people.yaml names an unknown place."""
     config = load_config(root)
     county = walk_county(config)
-    staff = load_staff(root)
+    people = load_staff(root)
     titles = {village.folder: village.name for village in county.villages}
     titles |= {township.folder: township.name for township in county.townships}
     content = config.settings.content.relative_to(root).as_posix()
-    write_report(code_owners(staff, content, form, titles), output)
-    listed = {place for person in (*staff.editors, *staff.reviewers) for place in person.places}
+    write_report(code_owners(people, content, form, titles), output)
+    listed = {place for person in (*people.editors, *people.reviewers) for place in person.places}
     unknown = sorted(listed - {".", *titles})
     if unknown:
         click.echo(

@@ -25,13 +25,13 @@ def serve(root: Path, as_of: date | None, port: int) -> None:
     from generator._internal.site.mkdocs.live_reload import serve_and_reload as serve_output
 
     settings = load_settings(root)
-    places = BuildPaths.below(root)
+    paths = BuildPaths.below(root)
 
     def rebuild() -> None:
         started = time.monotonic()
         report = run_build(
             root,
-            places,
+            paths,
             as_of=lambda settings: effective_date(as_of, settings.as_of),
             workers=1,
             today=effective_date(None, None),
@@ -50,4 +50,4 @@ def serve(root: Path, as_of: date | None, port: int) -> None:
     if settings.private_content is not None:
         watched.append(settings.private_content)
     click.echo(_("请用浏览器打开 http://127.0.0.1:{port}/ ，按 Ctrl+C 结束").format(port=port))
-    serve_output(places.site, watched, rebuild_or_say_why, ("127.0.0.1", port))
+    serve_output(paths.site, watched, rebuild_or_say_why, ("127.0.0.1", port))

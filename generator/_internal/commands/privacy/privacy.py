@@ -85,7 +85,7 @@ def scan(
     if county is not None:
         with suppress(SetupError):  # a county that cannot be built is scanned all the same
             use_models(load_settings(county, needs_private=False).ocr_models)
-    allowances = load_allowances(county or folder.resolve())
+    allowlist = load_allowances(county or folder.resolve())
     tally = Tally()
     if history or staged or pushed is not None or message is not None:
         base, leaks = _git_leaks(folder, history, pushed, message, tally)
@@ -94,15 +94,15 @@ def scan(
         leaks = scan_path(path, exclude=exclude, tally=tally, progress=show_pictures_read)
     if county is None and (history or pushed is not None):
         # A server keeps the repository without its files.
-        allowances = _allowances_pushed(base, pushed)
+        allowlist = _allowances_pushed(base, pushed)
     top = county or base
 
     def named(file: str) -> str:
         return Path(os.path.relpath(base / file, top)).as_posix()
 
-    reported = list(allowances.keep(leaks, china_date(datetime.now(UTC)), named=named))
+    reported = list(allowlist.keep(leaks, china_date(datetime.now(UTC)), named=named))
     if base == top and not (staged or pushed or message):
-        reported.extend(allowances.unused())
+        reported.extend(allowlist.unused())
     if form == "json":
         click.echo(json.dumps([leak.facts() for leak in reported], ensure_ascii=False, indent=1))
     else:

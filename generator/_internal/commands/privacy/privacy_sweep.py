@@ -62,11 +62,11 @@ def forget_output(root: Path) -> None:
     from generator._internal.build.forget_purged import forget_purged
     from generator._internal.build.write_output import require_own_output
 
-    places = BuildPaths.below(root)
-    if places.states.parent.is_dir() or places.site.is_dir():
-        require_own_output(root, (places.site, places.audit, places.states.parent))
-        with build_lock(places.states):
-            forget_purged(root, places, lists_folder(root))
+    paths = BuildPaths.below(root)
+    if paths.states.parent.is_dir() or paths.site.is_dir():
+        require_own_output(root, (paths.site, paths.audit, paths.states.parent))
+        with build_lock(paths.states):
+            forget_purged(root, paths, lists_folder(root))
 
 
 def sweep_other_folders(root: Path, target: Path | None, branches: list[str]) -> Iterator[str]:

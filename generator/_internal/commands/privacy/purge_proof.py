@@ -150,16 +150,16 @@ def _inspect_village(
 
     config, reader = tool
     records = read_with_receipts(reader, village, config)
-    book = load_village(records, config, day, read_history(village, config))
-    errors = [finding for finding in book.checked_village.findings if finding.is_error]
+    village_data = load_village(records, config, day, read_history(village, config))
+    errors = [finding for finding in village_data.checked_village.findings if finding.is_error]
     if not patterns.values:
         return [], errors, []
     unseen = [
         f"{village.name} {one.resource.title}"
-        for one in book.checked_village.obligations
+        for one in village_data.checked_village.obligations
         if one.resource is not None and one.resource.is_forgotten and is_on_display(one)
     ]
-    pages = village_site(book, Renderer(config.root / "site_config" / "theme")).pages
+    pages = village_site(village_data, Renderer(config.root / "site_config" / "theme")).pages
     return [page.path for page in pages if patterns.are_shown_in(_text_of(page.content))], errors, unseen
 
 

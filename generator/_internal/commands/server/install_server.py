@@ -208,7 +208,7 @@ def site_config(target: Path, domain: str, listen: str, county: Path) -> str:
         raise SetupError(_("--name 要用 root 运行，并且先装好 nginx；别的网站服务器用 cunwu server-config"))
     is_there = (county / "site_config/county.yaml").is_file()
     config = load_config(county if is_there else shipped_folder(), needs_private=False)
-    serving = ServerOptions(
+    options = ServerOptions(
         site=target / CURRENT,
         name=domain,
         listen=listen,
@@ -217,7 +217,7 @@ def site_config(target: Path, domain: str, listen: str, county: Path) -> str:
         languages=languages_below(config) if is_there else (),
         version=installed_version("nginx"),
     )
-    return _MARK + nginx_config(serving, is_whole=False)
+    return _MARK + nginx_config(options, is_whole=False)
 
 
 def install_site(text: str, target: Path, *, has_systemd: bool) -> str:

@@ -66,15 +66,15 @@ def publish_options(
 ) -> PublishOptions:
     """Return the options for publishing today; ``county`` saves reading the villages again."""
     county = county or walk_county(config)
-    allowances, phones = load_allowances(config.root), office_phones(config, county)
+    allowlist, phones = load_allowances(config.root), office_phones(config, county)
     day = day_of_lists(config.settings)
     today = effective_date(None, None)
     return PublishOptions(
         scan=_Scanner(
-            tuple(phones), allowances, today, page_allowances(allowances, config, county.villages, today)
+            tuple(phones), allowlist, today, page_allowances(allowlist, config, county.villages, today)
         ),
         day=day,
-        rules=ruleset_hash(phones, allowances, today),
+        rules=ruleset_hash(phones, allowlist, today),
         signer=_signer(config.root, key, signs),
         authority=authority,
         keep=keep,
@@ -165,7 +165,7 @@ class _Scanner:
     """Scans files for personal data; can be sent to worker processes."""
 
     phones: tuple[str, ...]
-    allowances: Allowlist
+    allowlist: Allowlist
     day: date
     in_pages: PageAllowances
 
@@ -174,7 +174,7 @@ class _Scanner:
         from generator._internal.privacy.scan.scan_folder import scan_output
 
         leaks = scan_output(folder, offices=_offices(self.phones), only=only)
-        return list(self.in_pages.keep(self.allowances.keep(leaks, self.day)))
+        return list(self.in_pages.keep(self.allowlist.keep(leaks, self.day)))
 
 
 @lru_cache(maxsize=1)  # every village asks, and a city has thousands of offices

@@ -83,18 +83,18 @@ def restore(
         )
     # Read while still root: these files are the operator's.
     restic = Restic(full_place(place), key.read_text("utf-8", "replace").strip()) if key else None
-    given = _read_kept(kept) if kept else None
+    given_log = _read_kept(kept) if kept else None
     if restic is not None and (folder := local_folder(restic.place)) and (folder / "config").is_file():
         prepare_place(repository, restic.place)
     home = become_owner(repository)
     try:
         with file_lock(repository / "cunwu.lock", lambda process: None):
-            newest = _restore(state, restic, snapshot, home, given) if restic else None
-            _require_log_end(state, given, newest, is_vouched=no_newer_log)
+            newest = _restore(state, restic, snapshot, home, given_log) if restic else None
+            _require_log_end(state, given_log, newest, is_vouched=no_newer_log)
             if not lists_synced:
-                _require_proved_lists(repository, given)
-            _require_last_shown(repository, given, accepts_older=accept_older)
-            settle_log(state, given or LogFile())
+                _require_proved_lists(repository, given_log)
+            _require_last_shown(repository, given_log, accepts_older=accept_older)
+            settle_log(state, given_log or LogFile())
     except HaltError:
         raise
     except SetupError as problem:
@@ -112,13 +112,13 @@ def _read_kept(kept: Path) -> LogFile:
 
 
 def _restore(
-    state: ServerState, restic: Restic, name: str, home: Path | None, given: LogFile | None
+    state: ServerState, restic: Restic, name: str, home: Path | None, given_log: LogFile | None
 ) -> ResticSnapshot:
-    """Restore a backup and return the newest; nothing is written if ``given`` tells of a later purge."""
+    """Restore a backup and return the newest; nothing is written if ``given_log`` tells of a later purge."""
     chosen, newest = choose_snapshot(restic, name)
-    if given is not None and continues(given.log, chosen):
+    if given_log is not None and continues(given_log.log, chosen):
         size = int(chosen.tags["log"].partition("-")[0])
-        if lacks_purge(state.repository, given.log, after=given.log[:size].count(b"\n")):
+        if lacks_purge(state.repository, given_log.log, after=given_log.log[:size].count(b"\n")):
             _stop_for_purge()
     for notice in restore_backup(state, restic, chosen, home, datetime.now(UTC).astimezone(CHINA).date()):
         click.echo(notice)
@@ -140,19 +140,19 @@ def _stop_for_purge() -> NoReturn:
 
 
 def _require_log_end(
-    state: ServerState, given: LogFile | None, newest: ResticSnapshot | None, *, is_vouched: bool
+    state: ServerState, given_log: LogFile | None, newest: ResticSnapshot | None, *, is_vouched: bool
 ) -> None:
     """Raise HaltError unless the newest log is at hand, with every record and purge that it names."""
     repository = state.repository
     if not tip_of(repository):
         raise SetupError(_("仓库还是空的。请加 --from 和 --key，或先推送一份克隆"))
     own = stored_log(repository)
-    later = later_lines(own, given) if given is not None else ()
-    log = given.log if given is not None and later else own
+    later = later_lines(own, given_log) if given_log is not None else ()
+    log = given_log.log if given_log is not None and later else own
     if newest is not None and not continues(log, newest):
         raise HaltError(_("还没有发布：最新的备份里的公开日志比这一份长。请用 --log 给出那么长的一份"))
     # A copy that ends before ours says nothing about what came after.
-    if not is_vouched and (given is None or len(given.log) < len(own)):
+    if not is_vouched and (given_log is None or len(given_log.log) < len(own)):
         entries = read_log(own)[0]
         raise HaltError(
             _(
@@ -175,9 +175,9 @@ def _require_log_end(
         )
 
 
-def _require_proved_lists(repository: Path, given: LogFile | None) -> None:
+def _require_proved_lists(repository: Path, given_log: LogFile | None) -> None:
     """Raise HaltError where a list or a record might be published as it was before a later change."""
-    log = max(stored_log(repository), given.log if given else b"", key=len)
+    log = max(stored_log(repository), given_log.log if given_log else b"", key=len)
     if unproved := unproved_lists(read_log(log)[0], restored_lines(repository, log)):
         raise HaltError(
             _(
@@ -188,9 +188,9 @@ def _require_proved_lists(repository: Path, given: LogFile | None) -> None:
         )
 
 
-def _require_last_shown(repository: Path, given: LogFile | None, *, accepts_older: bool) -> None:
+def _require_last_shown(repository: Path, given_log: LogFile | None, *, accepts_older: bool) -> None:
     """Raise HaltError where a file or a setting is older here than the old server last showed it."""
-    entries, own = read_log(given.log if given else b"")[0], stored_log(repository).count(b"\n")
+    entries, own = read_log(given_log.log if given_log else b"")[0], stored_log(repository).count(b"\n")
     outdated = list(outdated_parts(repository, entries, own)) if len(entries) > own else []
     if outdated and accepts_older:
         click.echo(_("下面的退回到以前的样子：") + _listed(outdated), err=True)

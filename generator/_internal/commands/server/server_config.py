@@ -69,7 +69,7 @@ def server_config(
     address = urlsplit(config.settings.site_url)
     if address.path not in ("", "/"):
         raise click.UsageError(_("site_url 里有路径：网站要有自己的域名，不能放在别的网站下面"))
-    serving = ServerOptions(
+    options = ServerOptions(
         site=served_folder(site),
         name=name or address.hostname or "",
         listen=listen,
@@ -82,6 +82,6 @@ def server_config(
         brotli=brotli,
         version=version_in(server_version) or installed_version(server),
     )
-    write_report(caddy_config(serving) if server == "caddy" else nginx_config(serving, not part), output)
+    write_report(caddy_config(options) if server == "caddy" else nginx_config(options, not part), output)
     if audit is not None and certificate is None and server == "nginx":
         click.echo(_("没有证书：审计页的密码会明文传输，只可在内网使用"), err=True)

@@ -63,8 +63,10 @@ class ApprovalSignature:
 class Approval:
     """Merges submissions into the main branch of every record root that they touch."""
 
-    def __init__(self, record_roots: RecordRoots, shelf: SubmissionContents, reviewers: Reviewers) -> None:
-        self._record_roots, self._contents_store, self._reviewers = record_roots, shelf, reviewers
+    def __init__(
+        self, record_roots: RecordRoots, contents_store: SubmissionContents, reviewers: Reviewers
+    ) -> None:
+        self._record_roots, self._contents_store, self._reviewers = record_roots, contents_store, reviewers
 
     def sign_off(
         self, number: str, reviewer: str, passphrase: str, moment: datetime
@@ -98,12 +100,12 @@ class Approval:
         ]
         return {repository.top: repository.tip(repository.branch()) for repository in repositories}
 
-    def waiting_tables(self, standing: SubmissionRecord) -> list[SubmittedVersions]:
+    def waiting_tables(self, record: SubmissionRecord) -> list[SubmittedVersions]:
         """Return a waiting submission's tables; raises GitRefusedError if it is finished or incomplete."""
-        if standing.submission.state not in (SubmissionStatus.WAITING, SubmissionStatus.STALE):
+        if record.submission.state not in (SubmissionStatus.WAITING, SubmissionStatus.STALE):
             raise GitRefusedError(_("这份提交已经办完了，请刷新页面看现在的情况"))
-        read = self._contents_store.read([(standing.number, standing.commit, standing.slip)])
-        tables = read.get(standing.number)
+        read = self._contents_store.read([(record.number, record.commit, record.message)])
+        tables = read.get(record.number)
         if not tables:
             raise GitRefusedError(
                 _("这份提交不完整：里面的个人名单不在这台电脑上，或位置不对。请在做提交的那台电脑上办理。")
@@ -180,7 +182,7 @@ class Approval:
             theirs = ""
         plan = MergePlan(record_root, tips[repository.top], theirs)
         if theirs:
-            plan.files |= dict(self._submitted_files(repository, theirs, plan.base, record.slip))
+            plan.files |= dict(self._submitted_files(repository, theirs, plan.base, record.message))
         return plan
 
     def _submitted_files(
@@ -257,11 +259,11 @@ class Approval:
         is_correction = any(table.before is not None for table in tables)
         trailers: Mapping[str, str] = {
             NUMBER: record.number,
-            PREPARED: record.slip.get(PREPARED),
+            PREPARED: record.message.get(PREPARED),
             REVIEWED: f"{person.role}（{person.name}）",
-            REASON: record.slip.get(REASON),
+            REASON: record.message.get(REASON),
         }
-        entries = record.slip.sheets
+        entries = record.message.sheets
         return format_message(
             message_subject(CORRECTION if is_correction else FIRST, entries), entries, trailers
         )

@@ -46,8 +46,10 @@ class Posting:
 class Postings:
     """Writes postings into a county's registers, with commits that a reviewer signs."""
 
-    def __init__(self, record_roots: RecordRoots, shelf: SubmissionContents, reviewers: Reviewers) -> None:
-        self._record_roots, self._contents_store, self._reviewers = record_roots, shelf, reviewers
+    def __init__(
+        self, record_roots: RecordRoots, contents_store: SubmissionContents, reviewers: Reviewers
+    ) -> None:
+        self._record_roots, self._contents_store, self._reviewers = record_roots, contents_store, reviewers
 
     def unposted(self) -> frozenset[str]:
         """Return the display paths of recently approved tables that have no posting date yet."""
@@ -56,7 +58,7 @@ class Postings:
         for record in list_finished(self._record_roots.main_repository):
             if record.submission.state is not SubmissionStatus.LANDED:
                 continue
-            for path in record.slip.paths:
+            for path in record.message.paths:
                 try:
                     location = self._record_roots.spot(path)
                 except GitRefusedError:
@@ -74,7 +76,7 @@ class Postings:
         record = find_submission(self._record_roots.main_repository, self._contents_store, number)
         if record.submission.state is not SubmissionStatus.LANDED:
             raise GitRefusedError(_("这一份现在没有公开，不能登记张贴"))
-        locations = [self._record_roots.spot(path) for path in record.slip.paths]
+        locations = [self._record_roots.spot(path) for path in record.message.paths]
         person = self._reviewers.require(reviewer, [location.folder for location in locations])
         require_second_person(record.submission.role, person)
         record_root = self._record_roots.of(self._record_roots.register_of(locations[0]))
@@ -93,7 +95,7 @@ class Postings:
             raise GitRefusedError(_("登记簿里已经写了张贴的日子"))
         require_saved(repository, files)
         trailers = {PREPARED: record.submission.role, REVIEWED: f"{person.role}（{person.name}）"}
-        text = format_message(message_subject(_("登记张贴"), record.slip.sheets), (), trailers)
+        text = format_message(message_subject(_("登记张贴"), record.message.sheets), (), trailers)
         reject_personal_data(self._record_roots, files, text, moment.date())
         with self._reviewers.opened(reviewer, passphrase, moment) as key:
             author = CommitAuthor(person.role, moment)

@@ -86,7 +86,7 @@ def reject_personal_data(
     """
     config = record_roots.open()
     county = walk_county(config)
-    allowances = load_allowances(config.root)
+    allowlist = load_allowances(config.root)
     scanner = LeakScanner(office_lines(office_phones(config, county)))
     candidates: list[Leak] = []
     for name, content in files.items():
@@ -94,7 +94,7 @@ def reject_personal_data(
         is_new = new_against_file(config.root / name)
         candidates += scanner.judge(name, read_file(name, content), is_content=True, is_new=is_new)
     candidates += scan_message(message)
-    leaks = [leak for leak in allowances.keep(candidates, day) if leak.is_error]
+    leaks = [leak for leak in allowlist.keep(candidates, day) if leak.is_error]
     if leaks:
         raise GitRefusedError(_leak_message(leaks))
 

@@ -29,7 +29,7 @@ _SALT_BYTES = 32
 
 def with_publication_lines(
     record_roots: RecordRoots,
-    standing: SubmissionRecord,
+    record: SubmissionRecord,
     tables: Sequence[SubmittedVersions],
     reviewer: str,
     day: date,
@@ -63,7 +63,7 @@ def with_publication_lines(
             cells["类型"] = CORRECTION if attempts else FIRST
         cells["审核"], cells["审核日"] = reviewer, day.isoformat()
         if attempts and not cells.get("说明"):
-            cells["说明"] = standing.slip.get(REASON)
+            cells["说明"] = record.message.get(REASON)
         content = with_line(before, csv_line([cells[name] for name in names]), schema)
         if content is None:
             shown = record_roots.shown(path)

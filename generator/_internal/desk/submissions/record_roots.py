@@ -143,9 +143,9 @@ class RecordRoots:
         base = self.root / MAPPINGS
         return path.suffix == ".yaml" and path.is_relative_to(base) and not is_outside(path, base)
 
-    def register_of(self, spot: TableLocation) -> Path:
+    def register_of(self, location: TableLocation) -> Path:
         """Return the register in which a table is entered."""
-        return self.bases()[0] / spot.folder / "publications.csv"
+        return self.bases()[0] / location.folder / "publications.csv"
 
     def _config_stats(self) -> tuple[int, int]:
         times = [

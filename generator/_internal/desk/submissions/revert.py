@@ -45,9 +45,13 @@ class Revert:
     """Takes submissions back without losing their content."""
 
     def __init__(
-        self, record_roots: RecordRoots, shelf: SubmissionContents, reviewers: Reviewers, approval: Approval
+        self,
+        record_roots: RecordRoots,
+        contents_store: SubmissionContents,
+        reviewers: Reviewers,
+        approval: Approval,
     ) -> None:
-        self._record_roots, self._contents_store = record_roots, shelf
+        self._record_roots, self._contents_store = record_roots, contents_store
         self._reviewers, self._approval = reviewers, approval
 
     def reject(
@@ -105,7 +109,7 @@ class Revert:
         key: UnlockedKey | None,
     ) -> None:
         """Archive the submission's branches; in the main repository, add a commit with the reason."""
-        number, message = record.number, record.slip
+        number, message = record.number, record.message
         lines = {NUMBER: number, PREPARED: message.get(PREPARED), REASON: message.get(REASON), **trailers}
         text = format_message(message_subject(verb, message.sheets), message.sheets, lines)
         reject_personal_data(self._record_roots, {}, text, author.moment.date())
@@ -134,7 +138,7 @@ class Revert:
         if not reviewer:
             raise GitRefusedError(_("撤回已公开的内容，要有审核人签字。请选审核人，并由本人输入口令。"))
         person = self._reviewers.require(
-            reviewer, [self._record_roots.spot(path).folder for path in record.slip.paths]
+            reviewer, [self._record_roots.spot(path).folder for path in record.message.paths]
         )
         require_second_person(author.role, person)
         with self._reviewers.opened(reviewer, passphrase, author.moment) as key:
@@ -150,7 +154,7 @@ class Revert:
         *,
         is_confirmed: bool,
     ) -> None:
-        number, message, person = record.number, record.slip, signature.person
+        number, message, person = record.number, record.message, signature.person
         # The message names the roles that requested and signed the revert, not those of the approval.
         lines = {
             NUMBER: number,
@@ -234,9 +238,9 @@ class Revert:
 
     def _unversioned_tables(self, record: SubmissionRecord) -> list[SubmittedVersions]:
         """Return the approved lists in roots without git; raises GitRefusedError if one has changed."""
-        if not any(entry.is_apart for entry in record.slip.sheets):
+        if not any(entry.is_apart for entry in record.message.sheets):
             return []
-        contents = self._contents_store.read([(record.number, record.commit, record.slip)])
+        contents = self._contents_store.read([(record.number, record.commit, record.message)])
         if record.number not in contents:
             raise GitRefusedError(_("这次公开的个人名单不在这台电脑上，请在审核的那台电脑上撤回"))
         unversioned = [table for table in contents[record.number] if table.record_root.repository is None]

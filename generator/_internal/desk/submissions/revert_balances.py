@@ -47,18 +47,21 @@ def following_files(
     Raises GitRefusedError where a later period cannot follow, UnconfirmedRevertError where it would.
     """
     config = record_roots.open()
-    spots = [spot for spot in map(record_roots.spot, paths) if spot.path in restored]
+    spots = [location for location in map(record_roots.spot, paths) if location.path in restored]
     files: dict[Path, bytes] = {}
     notices: list[str] = []
     for village in walk_county(config).villages:
-        own = [spot for spot in spots if spot.folder == village.folder]
+        own = [location for location in spots if location.folder == village.folder]
         if not own:
             continue
         changes = [
             StagedTable(
-                spot.item, *read_stem(spot.stem), record_roots.shown(spot.path), restored[spot.path] or b""
+                location.item,
+                *read_stem(location.stem),
+                record_roots.shown(location.path),
+                restored[location.path] or b"",
             )
-            for spot in own
+            for location in own
         ]
         package = PackageReader(config).read_package(village)
         found = consequences_of(package, changes, config, request.day)

@@ -52,9 +52,9 @@ class SubmittedVersions:
         )
 
 
-def differing(spot: TableLocation, theirs: bytes | None, ours: bytes) -> RowsDiff:
+def differing(location: TableLocation, theirs: bytes | None, ours: bytes) -> RowsDiff:
     """Return the diff from their rows to ours; it is empty if either version is not a table."""
-    schema = spot.item.schema
+    schema = location.item.schema
     after = parse_table_rows(ours, schema)
     before = parse_table_rows(theirs, schema) if theirs is not None else []
     return NO_DIFFERENCE if before is None or after is None else difference(schema, before, after)

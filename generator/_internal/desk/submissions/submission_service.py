@@ -101,18 +101,18 @@ class SubmissionService:
         """Return the display path, current content and submitted content of each table of a submission."""
         self._record_roots.refresh()
         record = find_submission(self._record_roots.main_repository, self._contents_store, name)
-        tables = self._contents_store.read([(record.number, record.commit, record.slip)])
+        tables = self._contents_store.read([(record.number, record.commit, record.message)])
         return tuple((table.sheet.path, table.now, table.ours) for table in tables.get(name, ()))
 
     def registers_of(self, name: str) -> dict[str, str]:
         """Return a submission's register lines by display path; cells that approval fills are empty."""
         record = find_submission(self._record_roots.main_repository, self._contents_store, name)
-        return {entry.path: entry.register for entry in record.slip.sheets if entry.register}
+        return {entry.path: entry.register for entry in record.message.sheets if entry.register}
 
     def notes_of(self, name: str) -> dict[str, tuple[tuple[str, str], ...]]:
         """Return the notes on a submission's tables by display path; an older submission has none."""
         record = find_submission(self._record_roots.main_repository, self._contents_store, name)
-        return {entry.path: entry.notes for entry in record.slip.sheets if entry.notes}
+        return {entry.path: entry.notes for entry in record.message.sheets if entry.notes}
 
     def reviewers(self) -> list[Reviewer]:
         """Return the county's reviewers."""
@@ -194,7 +194,7 @@ class SubmissionService:
             return self._sync.receive(bundle)
 
 
-def delete_expired_copies(record_roots: RecordRoots, shelf: SubmissionContents, home: Path) -> None:
+def delete_expired_copies(record_roots: RecordRoots, contents_store: SubmissionContents, home: Path) -> None:
     """Delete the copies in ``home`` of approved lists that have expired in a root without git.
 
     These copies exist only to allow a revert, and must not outlive the list that ``cunwu
@@ -210,7 +210,7 @@ def delete_expired_copies(record_roots: RecordRoots, shelf: SubmissionContents, 
         if any((record_root.folder / name).exists() for record_root in unversioned for name in names):
             continue
         try:
-            record = find_submission(record_roots.main_repository, shelf, f"{BRANCH}{folder.name}")
+            record = find_submission(record_roots.main_repository, contents_store, f"{BRANCH}{folder.name}")
         except GitRefusedError:
             continue
         if record.submission.state is SubmissionStatus.LANDED:

@@ -26,14 +26,14 @@ _SHOWN = 50
 
 @dataclass(frozen=True, slots=True)
 class SubmissionRecord:
-    """A submission with its parsed message (``slip``) and its commit in the main repository.
+    """A submission with its parsed message (``message``) and its commit in the main repository.
 
     The commit is the submitted one or, after approval, the merge.
     """
 
     submission: Submission
     commit: str
-    slip: SubmissionMessage
+    message: SubmissionMessage
 
     @property
     def number(self) -> str:
@@ -41,7 +41,7 @@ class SubmissionRecord:
         return self.submission.name
 
 
-def list_waiting(repository: Repository, shelf: SubmissionContents) -> list[SubmissionRecord]:
+def list_waiting(repository: Repository, contents_store: SubmissionContents) -> list[SubmissionRecord]:
     """Return the submissions that await review, newest first; conflicting or replaced ones are STALE."""
     refs = (f"--no-merged={repository.branch()}", "--sort=-committerdate", f"{WAITING}{BRANCH}")
     commits = [
@@ -49,7 +49,7 @@ def list_waiting(repository: Repository, shelf: SubmissionContents) -> list[Subm
     ]
     messages = {number: parse_message(logged.text) for number, logged in commits}
     replaced = {name for message in messages.values() for name in message.instead}
-    tables = shelf.read((number, logged.commit, messages[number]) for number, logged in commits)
+    tables = contents_store.read((number, logged.commit, messages[number]) for number, logged in commits)
     records = []
     for number, logged in commits:
         message = messages[number]
@@ -82,9 +82,11 @@ def list_finished(repository: Repository) -> Iterator[SubmissionRecord]:
     yield from records[:_SHOWN]
 
 
-def find_submission(repository: Repository, shelf: SubmissionContents, number: str) -> SubmissionRecord:
+def find_submission(
+    repository: Repository, contents_store: SubmissionContents, number: str
+) -> SubmissionRecord:
     """Return the submission called ``number``; raises GitRefusedError if there is none."""
-    for record in list_waiting(repository, shelf):
+    for record in list_waiting(repository, contents_store):
         if record.number == number:
             return record
     for record in list_finished(repository):

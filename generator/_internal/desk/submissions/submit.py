@@ -72,13 +72,13 @@ Outcome = Submission | tuple[Conflict, ...] | GitRefusedError
 
 def submit(
     record_roots: RecordRoots,
-    shelf: SubmissionContents,
+    contents_store: SubmissionContents,
     new_submission: NewSubmission,
     moment: datetime,
     over: Collection[str],
 ) -> Submission | tuple[Conflict, ...]:
     """Commit a submission on a branch of its own, or return its conflicts."""
-    (outcome,) = submit_each(record_roots, shelf, [new_submission], moment, over)
+    (outcome,) = submit_each(record_roots, contents_store, [new_submission], moment, over)
     if isinstance(outcome, GitRefusedError):
         raise outcome
     return outcome
@@ -86,7 +86,7 @@ def submit(
 
 def submit_each(
     record_roots: RecordRoots,
-    shelf: SubmissionContents,
+    contents_store: SubmissionContents,
     parts: Sequence[NewSubmission],
     moment: datetime,
     over: Collection[str],
@@ -103,19 +103,25 @@ def submit_each(
     tables = [(table, role) for part, role in zip(parts, roles, strict=True) for table in part.tables]
     incoming = {new.table.path: new for new in _incoming_tables(record_roots, tables)}
     paths = {new.entry.path for new in incoming.values()}
-    overlapping = [other for other in list_waiting(main_repository, shelf) if paths & set(other.slip.paths)]
-    their_tables = shelf.read((other.number, other.commit, other.slip) for other in overlapping)
+    overlapping = [
+        other for other in list_waiting(main_repository, contents_store) if paths & set(other.message.paths)
+    ]
+    their_tables = contents_store.read((other.number, other.commit, other.message) for other in overlapping)
     waiting = [(other, their_tables.get(other.number, [])) for other in overlapping]
     outcomes: list[str | tuple[Conflict, ...] | GitRefusedError] = []
     for part, role in zip(parts, roles, strict=True):
         part_tables = sorted((incoming[table.path] for table in part.tables), key=lambda new: new.entry.path)
         try:
             outcomes.append(
-                _submit(record_roots, shelf, part, part_tables, waiting, CommitAuthor(role, moment), over)
+                _submit(
+                    record_roots, contents_store, part, part_tables, waiting, CommitAuthor(role, moment), over
+                )
             )
         except GitRefusedError as refused:
             outcomes.append(refused)
-    submissions = {record.number: record.submission for record in list_waiting(main_repository, shelf)}
+    submissions = {
+        record.number: record.submission for record in list_waiting(main_repository, contents_store)
+    }
     return [submissions[outcome] if isinstance(outcome, str) else outcome for outcome in outcomes]
 
 
@@ -131,7 +137,7 @@ def _submit(
     """Submit one part and return its name, or return its conflicts."""
     reason = reason_of(new_submission.reason)
     paths = {new.entry.path for new in incoming}
-    waiting = [(record, tables) for record, tables in waiting if paths & set(record.slip.paths)]
+    waiting = [(record, tables) for record, tables in waiting if paths & set(record.message.paths)]
     _refuse_same(incoming, [tables for _record, tables in waiting])
     conflicts = list(_conflicts(incoming))
     replaced = []

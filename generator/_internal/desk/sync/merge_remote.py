@@ -88,11 +88,11 @@ class RemoteMerge:
         if repository is None or repository.top != self._record_roots.main_repository.top:
             return
         top = self._record_roots.root.relative_to(repository.top).as_posix()
-        rules = load_rules(self._record_roots.root, "" if top == "." else f"{top}/")
-        if not rules.needs_sign_off:
+        permissions = load_rules(self._record_roots.root, "" if top == "." else f"{top}/")
+        if not permissions.needs_sign_off:
             return
         commits = list_commits(repository.top, theirs, since=ours)
-        for finding in unsigned_changes(repository, commits, rules):
+        for finding in unsigned_changes(repository, commits, permissions):
             raise GitRefusedError(
                 _("{file}：{message}，没有收下。{hint}").format(
                     file=finding.place.file, message=finding.message, hint=finding.hint

@@ -57,12 +57,12 @@ def check_push(
         return []
     if not is_proposed and (forged := foreign_log_lines(repository, before, tip, prefix)):
         return forged
-    rules = _rules_at(repository, before, prefix)
-    if rules is None or (is_proposed and not _restricts_changes(rules)):
+    permissions = _rules_at(repository, before, prefix)
+    if permissions is None or (is_proposed and not _restricts_changes(permissions)):
         return []
     findings: list[Finding] = []
-    is_listed = rules.staff.is_listed
-    if user and is_listed and not rules.staff.named(user):
+    is_listed = permissions.people.is_listed
+    if user and is_listed and not permissions.people.named(user):
         return [Finding.of("user-unknown", Place(PEOPLE), user=user)]
     purges = _new_purges(repository, before, tip, prefix)
     base = before
@@ -75,18 +75,18 @@ def check_push(
     elif not is_proposed and (problem := _unproved(repository, tip, prefix, purges)):
         # Once logged, such a record would fail every later verification.
         return [Finding.of("push-unproved", Place(FOLDER), old=before[:_SHORT], problem=problem)]
-    if not _restricts_changes(rules):
+    if not _restricts_changes(permissions):
         return []
     commits = list_commits(top, tip, since=base)
     allowed = {name for path in purges for name in (path, f"{path}.sig")} if base != before else set()
     if user and is_listed:
-        findings += _forbidden_changes(repository, commits, (base, tip), rules, user, allowed)
-    if rules.needs_signed_commits:
+        findings += _forbidden_changes(repository, commits, (base, tip), permissions, user, allowed)
+    if permissions.needs_signed_commits:
         # A commit that only adds a purge record is covered by the record's own signature.
         others = [c for c in commits if not c.changes or any(one.path not in allowed for one in c.changes)]
         findings += _unsigned(repository, others, prefix)
-    if rules.needs_sign_off and not is_proposed:
-        findings += unsigned_changes(repository, commits, rules)
+    if permissions.needs_sign_off and not is_proposed:
+        findings += unsigned_changes(repository, commits, permissions)
     return findings
 
 
@@ -94,12 +94,12 @@ def has_rules(top: Path, commit: str, prefix: str = "") -> bool:
     """Return whether the county at ``commit`` says who may change what, or asks for signatures."""
     repository = Repository(top)
     commit_id = repository.find(commit)
-    rules = _rules_at(repository, commit_id, prefix) if commit_id else None
-    return rules is not None and _restricts_changes(rules)
+    permissions = _rules_at(repository, commit_id, prefix) if commit_id else None
+    return permissions is not None and _restricts_changes(permissions)
 
 
-def _restricts_changes(rules: Permissions) -> bool:
-    return rules.staff.is_listed or rules.needs_signed_commits or rules.needs_sign_off
+def _restricts_changes(permissions: Permissions) -> bool:
+    return permissions.people.is_listed or permissions.needs_signed_commits or permissions.needs_sign_off
 
 
 def _branch_point(repository: Repository, tip: str | None) -> str | None:
@@ -128,17 +128,17 @@ def _forbidden_changes(
     repository: Repository,
     commits: Sequence[Commit],
     span: tuple[str, str],
-    rules: Permissions,
+    permissions: Permissions,
     user: str,
     allowed: set[str],
 ) -> Iterator[Finding]:
     """Yield a finding for each file that ``user`` may not change, with the first commit that does."""
-    places = [place for person in rules.staff.named(user) for place in person.places]
-    is_keeper = rules.staff.keeps(user)
+    places = [place for person in permissions.people.named(user) for place in person.places]
+    is_keeper = permissions.people.keeps(user)
     reported: set[str] = set()
     for commit_id, paths in _touched(repository, commits, span):
         for path in paths:
-            place = rules.place_of(path)
+            place = permissions.place_of(path)
             is_permitted = is_keeper if not place else not folders_without_permission(places, (place,))
             if is_permitted or path in allowed or path in reported:
                 continue

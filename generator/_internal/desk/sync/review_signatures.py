@@ -18,7 +18,7 @@ _REGISTER = "/publications.csv"
 
 
 def unsigned_changes(
-    repository: Repository, commits: Sequence[Commit], rules: Permissions
+    repository: Repository, commits: Sequence[Commit], permissions: Permissions
 ) -> Iterator[Finding]:
     """Yield a finding for each change of records in ``commits`` without a valid second signature.
 
@@ -29,43 +29,45 @@ def unsigned_changes(
     reviewed_ids: set[str] = set()
     commits_by_id = {commit.id: commit for commit in commits}
     for commit in commits:
-        reviewer = _reviewer(repository, commit, rules)
+        reviewer = _reviewer(repository, commit, permissions)
         if reviewer is not None and len(commit.parents) > 1:
             reviewed_ids |= _merged_ids(repository, commit) & set(commits_by_id)
     for commit in commits:
         if commit.id in reviewed_ids:
             continue
-        changed = _records(repository, commit, rules)
+        changed = _records(repository, commit, permissions)
         if not changed:
             continue
-        reviewer = _reviewer(repository, commit, rules)
+        reviewer = _reviewer(repository, commit, permissions)
         if reviewer is not None:
-            yield from _check_reviewed_merge(repository, commit, reviewer, changed, rules, commits_by_id)
+            yield from _check_reviewed_merge(
+                repository, commit, reviewer, changed, permissions, commits_by_id
+            )
         elif len(commit.parents) > 1:
             yield from (
                 Finding.of("merge-changed", Place(path), commit=commit.short)
                 for path in _added_by_merge(repository, commit)
-                if rules.place_of(path)
+                if permissions.place_of(path)
             )
         elif not (commit.trailers.withdrawn and _only_restores(repository, commit, changed)):
             path = sorted(changed)[0]
             yield Finding.of("sign-off-missing", Place(path), commit=commit.short)
 
 
-def _records(repository: Repository, commit: Commit, rules: Permissions) -> dict[str, Blob | None]:
+def _records(repository: Repository, commit: Commit, permissions: Permissions) -> dict[str, Blob | None]:
     """Return the records that a commit changes against its first parent."""
     if not commit.parents:
         return {
             change.path: Blob(change.blob) if change.blob else None
             for change in commit.changes
-            if _is_record(change.path, rules)
+            if _is_record(change.path, permissions)
         }
     changed = repository.changes(commit.parents[0], commit.id)
-    return {path: blob for path, blob in changed.items() if _is_record(path, rules)}
+    return {path: blob for path, blob in changed.items() if _is_record(path, permissions)}
 
 
-def _is_record(path: str, rules: Permissions) -> bool:
-    return any(path.startswith(f"{root}/") for root in rules.roots)
+def _is_record(path: str, permissions: Permissions) -> bool:
+    return any(path.startswith(f"{root}/") for root in permissions.roots)
 
 
 def _check_reviewed_merge(
@@ -73,16 +75,18 @@ def _check_reviewed_merge(
     commit: Commit,
     reviewer: Person,
     changed: Mapping[str, Blob | None],
-    rules: Permissions,
+    permissions: Permissions,
     commits_by_id: Mapping[str, Commit],
 ) -> Iterator[Finding]:
     for path in sorted(changed):
-        if folders_without_permission(reviewer.places, [rules.place_of(path) or "."]):
+        if folders_without_permission(reviewer.places, [permissions.place_of(path) or "."]):
             facts = {"commit": commit.short, "reviewer": reviewer.role}
             yield Finding.of("sign-off-outside", Place(path), **facts)
             return
     merged = [commits_by_id[name] for name in _merged_ids(repository, commit) if name in commits_by_id]
-    signers = repository.read([f"{commit.parents[0]}:{rules.top}{SIGNERS}"])[0] if commit.parents else None
+    signers = (
+        repository.read([f"{commit.parents[0]}:{permissions.top}{SIGNERS}"])[0] if commit.parents else None
+    )
     names = {repository.signer_of(other.id, signers or b"") for other in merged}
     roles = {plain_role(other.trailers.prepared) for other in (commit, *merged)} - {""}
     if reviewer.name in names or plain_role(reviewer.role) in roles or (not merged and not roles):
@@ -90,11 +94,11 @@ def _check_reviewed_merge(
         yield Finding.of(code, Place(sorted(changed)[0]), commit=commit.short)
 
 
-def _reviewer(repository: Repository, commit: Commit, rules: Permissions) -> Person | None:
+def _reviewer(repository: Repository, commit: Commit, permissions: Permissions) -> Person | None:
     """Return the reviewer who signed a commit, according to the lists in its first parent."""
     if not commit.parents:
         return None
-    names = (f"{rules.top}{SIGNERS}", f"{rules.top}{PEOPLE}")
+    names = (f"{permissions.top}{SIGNERS}", f"{permissions.top}{PEOPLE}")
     signers, people = repository.read([f"{commit.parents[0]}:{name}" for name in names])
     if not signers or not people:
         return None

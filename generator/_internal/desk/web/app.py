@@ -44,11 +44,11 @@ _PROBLEMS = {
 }
 
 
-def create_app(desk: AppContext) -> Flask:
-    """Return the application that answers for ``desk``."""
+def create_app(context: AppContext) -> Flask:
+    """Return the application that answers for ``context``."""
     app = Flask(__name__, static_folder="static", template_folder="templates")
     app.config.update(
-        SECRET_KEY=_secret(desk.home),
+        SECRET_KEY=_secret(context.home),
         MAX_CONTENT_LENGTH=BODY_LIMIT,
         MAX_FORM_MEMORY_SIZE=8 * 1024 * 1024,
         MAX_FORM_PARTS=20_000,
@@ -57,7 +57,7 @@ def create_app(desk: AppContext) -> Flask:
         SESSION_COOKIE_HTTPONLY=True,
         WTF_CSRF_TIME_LIMIT=None,
     )
-    app.extensions[NAME] = desk
+    app.extensions[NAME] = context
     app.jinja_options = {"trim_blocks": True, "lstrip_blocks": True}
     app.jinja_env.autoescape = True  # templates end in .j2, by which Flask would not know them
     app.jinja_env.add_extension("jinja2.ext.i18n")

@@ -72,7 +72,7 @@ class AppContext:
     def open(cls, root: Path, home: Path, clock: Callable[[], datetime], gate: AccessControl) -> AppContext:
         """Return the desk of the county at ``root``; raises SetupError for a county that cannot be read."""
         uploads = UploadStore(home / "works")
-        desk = cls(
+        context = cls(
             root,
             home,
             clock,
@@ -82,10 +82,10 @@ class AppContext:
             ImportCache(uploads),
             SubmissionService(root, home),
         )
-        snapshot = desk.snapshot()
+        snapshot = context.snapshot()
         require_valid_checks(snapshot.config.catalogue)
         require_private_root(snapshot.config)
-        return desk
+        return context
 
     def snapshot(self) -> CountySnapshot:
         """Return the county's current configuration and villages; raises SetupError."""

@@ -38,24 +38,24 @@ _FORM = {"编制": "role", "张贴起": "posted_from", "张贴止": "posted_to",
 _LISTED_PLACES = 30
 
 
-def needs_reason(placed: ImportedTable) -> bool:
+def needs_reason(imported: ImportedTable) -> bool:
     """Return whether a table needs a reason, as it replaces a file or was published before."""
-    is_correction = placed.entry is not None and placed.entry.cells.get("类型") == CORRECTION
-    return placed.state == REPLACED or is_correction
+    is_correction = imported.entry is not None and imported.entry.cells.get("类型") == CORRECTION
+    return imported.state == REPLACED or is_correction
 
 
-def register_of(placed: ImportedTable, form: Mapping[str, str]) -> dict[str, str]:
+def register_of(imported: ImportedTable, form: Mapping[str, str]) -> dict[str, str]:
     """Return the cells of a table's register line, less the reviewer's; {} if it needs no line.
 
     The sheet's posting dates and place take precedence; the form fills the gaps.
     """
-    if placed.entry is None:
+    if imported.entry is None:
         return {}
-    cells = dict(placed.entry.cells)
+    cells = dict(imported.entry.cells)
     for column, name in _FORM.items():
         if column in cells and (column == "编制" or not cells[column]):
             cells[column] = form.get(name, "") or cells[column]
-    if needs_reason(placed) and "说明" in cells:
+    if needs_reason(imported) and "说明" in cells:
         # A table that only follows another says so itself.
         cells["说明"] = cells["说明"] or form.get("reason", "")
     return {column: cell for column, cell in cells.items() if cell and column not in _REVIEWER}

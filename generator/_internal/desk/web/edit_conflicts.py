@@ -36,29 +36,29 @@ class EditConflict:
     ours: str
 
 
-def apply_edit(desk: AppContext, key: str, edit: Edit, onward: str) -> Response:
+def apply_edit(context: AppContext, key: str, edit: Edit, onward: str) -> Response:
     """Apply a form to an upload and redirect to ``onward``; a stale form gets the conflict page.
 
     Raises UploadNotFoundError and BadFormError.
     """
-    upload, form = desk.uploads.load(key), _form_of(desk)
+    upload, form = context.uploads.load(key), _form_of(context)
     while True:
         changed = edit(upload, form)
         if _same(changed, upload):
             return redirect(onward)
         if form.get("version", "") != str(upload.version):
-            return _conflict_page(desk, upload, changed, form)
+            return _conflict_page(context, upload, changed, form)
         try:
-            desk.uploads.save(changed)
+            context.uploads.save(changed)
         except EditConflictError as stale:
             upload = stale.current
             continue
         return redirect(onward)
 
 
-def _form_of(desk: AppContext) -> MultiDict[str, str]:
+def _form_of(context: AppContext) -> MultiDict[str, str]:
     """Return the posted form, or the pending form that the post confirms."""
-    pending = desk.pending.take(request.form.get("pending", ""))
+    pending = context.pending.take(request.form.get("pending", ""))
     if pending is None:
         return MultiDict(request.form)
     form: MultiDict[str, str] = MultiDict([(name, text) for name, texts in pending.items() for text in texts])
@@ -70,8 +70,10 @@ def _same(first: Upload, second: Upload) -> bool:
     return replace(first, version=0, seen={}) == replace(second, version=0, seen={})
 
 
-def _conflict_page(desk: AppContext, upload: Upload, changed: Upload, form: MultiDict[str, str]) -> Response:
-    hides = desk.hides(desk.snapshot())
+def _conflict_page(
+    context: AppContext, upload: Upload, changed: Upload, form: MultiDict[str, str]
+) -> Response:
+    hides = context.hides(context.snapshot())
     conflicts = [
         replace(
             conflict,
@@ -80,7 +82,7 @@ def _conflict_page(desk: AppContext, upload: Upload, changed: Upload, form: Mult
         )
         for conflict in collisions(upload, changed)
     ]
-    pending = desk.pending.put({name: form.getlist(name) for name in form if name != "csrf_token"})
+    pending = context.pending.put({name: form.getlist(name) for name in form if name != "csrf_token"})
     page = render_template(
         "stale.html.j2", work=upload, collisions=conflicts, pending=pending, action=request.path
     )

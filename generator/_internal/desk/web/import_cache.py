@@ -69,12 +69,12 @@ class ImportedUpload:
     snapshot: CountySnapshot
 
     @property
-    def remarks(self) -> list[tuple[str, CellFinding]]:
+    def findings(self) -> list[tuple[str, CellFinding]]:
         """Return the findings to show the clerk, each with its file."""
         return [
-            (file, remark)
-            for file, remark in self.report.all_remarks()
-            if remark.finding.code not in IGNORED_CODES and remark.finding.code not in FOLLOWING_CODES
+            (file, finding)
+            for file, finding in self.report.all_remarks()
+            if finding.finding.code not in IGNORED_CODES and finding.finding.code not in FOLLOWING_CODES
         ]
 
     @property
@@ -108,35 +108,39 @@ class ImportedUpload:
     @property
     def errors(self) -> int:
         """Return how many errors there are."""
-        return sum(remark.finding.is_error for _file, remark in self.remarks)
+        return sum(finding.finding.is_error for _file, finding in self.findings)
 
     @property
     def has_names(self) -> bool:
         """Return whether an error is about a name that the masked wording would mend."""
         codes = {f"private-{kind}" for kind in NAMED_KINDS}
-        return any(remark.finding.is_error and remark.finding.code in codes for _file, remark in self.remarks)
+        return any(
+            finding.finding.is_error and finding.finding.code in codes for _file, finding in self.findings
+        )
 
     @property
     def questions(self) -> int:
         """Return the number of distinct questions; one answer settles a column for all sheets."""
-        columns = {remark.finding.message for _file, remark in self.remarks if is_question(remark)}
+        columns = {finding.finding.message for _file, finding in self.findings if is_question(finding)}
         return len(columns) + self.row_questions
 
     @property
     def row_questions(self) -> int:
         """Return the number of questions about single rows."""
-        return sum(remark.finding.code in ROW_QUESTIONS for _file, remark in self.remarks)
+        return sum(finding.finding.code in ROW_QUESTIONS for _file, finding in self.findings)
 
     @property
     def slips(self) -> int:
         """Return the number of errors that must be corrected one by one."""
-        errors = (remark for _file, remark in self.remarks if remark.finding.is_error)
-        return sum(not is_question(remark) and remark.finding.code not in ROW_QUESTIONS for remark in errors)
+        errors = (finding for _file, finding in self.findings if finding.finding.is_error)
+        return sum(
+            not is_question(finding) and finding.finding.code not in ROW_QUESTIONS for finding in errors
+        )
 
 
-def is_question(remark: CellFinding) -> bool:
+def is_question(finding: CellFinding) -> bool:
     """Return whether a finding asks about a whole column."""
-    return remark.finding.code in _QUESTIONS
+    return finding.finding.code in _QUESTIONS
 
 
 class ImportCache:
@@ -182,7 +186,7 @@ class ImportCache:
         contents = self._uploads.contents(upload)
         options = _import_options(upload, snapshot)
         report = import_tables(contents, snapshot.config, options, day, snapshot.county)
-        if any(remark.finding.code == "sheet-given-unplaced" for _file, remark in report.all_remarks()):
+        if any(finding.finding.code == "sheet-given-unplaced" for _file, finding in report.all_remarks()):
             # She has given a table another village or period since: its figure must not stop the others.
             options = replace(options, figures=[one for one in options.figures if _has_table(one, report)])
             report = import_tables(contents, snapshot.config, options, day, snapshot.county)

@@ -46,7 +46,7 @@ class _SiteRenderers:
 
     snapshot: CountySnapshot
     renderer: Renderer
-    shell: PageRenderer
+    page_renderer: PageRenderer
     assets: dict[str, bytes]
     guides: Site | None = None
 
@@ -92,7 +92,7 @@ class Previewer:
             page = next((page for page in site.pages if page.path == path), None)
             if page is None:
                 return next((file.content for file in site.files if file.path == path), None)
-            return renderers.shell.print(site, page)
+            return renderers.page_renderer.print(site, page)
 
     def _renderers_for(self, snapshot: CountySnapshot) -> _SiteRenderers:
         if self._renderers is None or self._renderers.snapshot is not snapshot:
@@ -109,7 +109,10 @@ def _render_village(renderers: _SiteRenderers, change: DraftChange, day: date) -
     store = store_of(config.settings)
     staged = package_with(village, change.tables, change.lines, config)
     records = check_receipts(staged, config, partial(look_up, store))
-    book = load_village(records, config, day, read_history(village, config))
-    site = village_site(book, renderers.renderer, relatives_of(renderers.snapshot.county, village))
-    receipts = (receipt_file(config, path, receipt) for path, receipt in receipt_paths(book).items())
-    return {file.path: file.content for file in (*print_site(renderers.shell, site), *site.files, *receipts)}
+    village_data = load_village(records, config, day, read_history(village, config))
+    site = village_site(village_data, renderers.renderer, relatives_of(renderers.snapshot.county, village))
+    receipts = (receipt_file(config, path, receipt) for path, receipt in receipt_paths(village_data).items())
+    return {
+        file.path: file.content
+        for file in (*print_site(renderers.page_renderer, site), *site.files, *receipts)
+    }

@@ -86,7 +86,7 @@ class ParseOptions:
 Answer = str | CellProblem
 
 
-def read_cell(cell: Cell, column: Field, manner: ParseOptions, factor: Decimal | None = None) -> Answer:
+def read_cell(cell: Cell, column: Field, options: ParseOptions, factor: Decimal | None = None) -> Answer:
     """Return the canonical text of ``cell`` in ``column``; ``factor`` is that of the column's own heading."""
     match cell.kind:
         case Kind.BLANK if cell.number is None or not column.is_numeric:
@@ -110,7 +110,7 @@ def read_cell(cell: Cell, column: Field, manner: ParseOptions, factor: Decimal |
             return CellProblem(damage.refusal, cell.text)
         if cell.stored is not None and not cell.text:
             return CellProblem("sheet-number-unseen")
-    answer = _READERS[column.type](cell, column, manner, factor)
+    answer = _READERS[column.type](cell, column, options, factor)
     unseen = UNSEEN.search(cell.text) if isinstance(answer, CellProblem) else None
     if unseen is None:
         return answer

@@ -28,12 +28,12 @@ def open_xls(content: bytes) -> Book:
 def read_biff(content: bytes) -> Iterator[Extracted]:
     """Yield the pieces of every sheet, hidden ones too, then the texts that no cell uses."""
     try:
-        book = open_xls(content)
+        workbook = open_xls(content)
     except UnpackError as problem:
         yield unreadable(problem.reason)
         return
     used: set[str] = set()
-    for old in book.sheets():
+    for old in workbook.sheets():
         sheet = _sheet(old)
         used.update(text for row in sheet.rows.values() for _cell, text in row)
         yield Piece(sheet.name, sheet=sheet.name, where="sheet-name")
@@ -49,12 +49,12 @@ def read_biff(content: bytes) -> Iterator[Extracted]:
                     yield Piece(
                         text, row + 1, cell=xlrd.cellname(row, column), sheet=sheet.name, where="link"
                     )
-    for name in book.name_obj_list:
+    for name in workbook.name_obj_list:
         formula = getattr(name.result, "text", None) or ""
         yield Piece(f"{name.name} {formula}", where="defined-name")
-    if book.user_name:
-        yield Piece(book.user_name, where="property:user_name")
-    for text in getattr(book, "_sharedstrings", None) or ():
+    if workbook.user_name:
+        yield Piece(workbook.user_name, where="property:user_name")
+    for text in getattr(workbook, "_sharedstrings", None) or ():
         if text and text not in used:
             yield Piece(text, where="deleted-text")
 

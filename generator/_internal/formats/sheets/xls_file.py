@@ -72,9 +72,9 @@ _LONGEST = 256
 
 def read_old_grids(content: bytes) -> tuple[Grid, ...]:
     """Return the sheets of the BIFF workbook in ``content``; raises UnpackError or WorkbookTooLargeError."""
-    book = open_xls(content)
+    workbook = open_xls(content)
     try:
-        return tuple(_grid(book, index) for index in range(book.nsheets))
+        return tuple(_grid(workbook, index) for index in range(workbook.nsheets))
     except WorkbookTooLargeError:
         raise
     except Exception as error:  # what xlrd raises on a file cut short depends on where the cut is

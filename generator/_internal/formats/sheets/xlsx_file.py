@@ -37,8 +37,8 @@ def read_grids(parts: Mapping[str, bytes], structure: WorkbookStructure) -> tupl
     Raises UnpackError.
     """
     try:
-        book = CalamineWorkbook.from_filelike(io.BytesIO(packed(parts)))
-        tables = [_values(book, index) for index in range(len(book.sheet_names))]
+        workbook = CalamineWorkbook.from_filelike(io.BytesIO(packed(parts)))
+        tables = [_values(workbook, index) for index in range(len(workbook.sheet_names))]
     except (CalamineError, ValueError, OSError) as error:
         raise UnpackError(DAMAGED) from error
     if len(tables) != len(structure.sheets):
@@ -47,10 +47,10 @@ def read_grids(parts: Mapping[str, bytes], structure: WorkbookStructure) -> tupl
     return without_stale_results(grids, awaits_computing=structure.awaits_computing)
 
 
-def _values(book: CalamineWorkbook, index: int) -> list[list[Any]]:
-    if str(book.sheets_metadata[index].typ) not in ("SheetTypeEnum.WorkSheet", "WorkSheet"):
+def _values(workbook: CalamineWorkbook, index: int) -> list[list[Any]]:
+    if str(workbook.sheets_metadata[index].typ) not in ("SheetTypeEnum.WorkSheet", "WorkSheet"):
         return []
-    return book.get_sheet_by_index(index).to_python(skip_empty_area=False)
+    return workbook.get_sheet_by_index(index).to_python(skip_empty_area=False)
 
 
 def _grid(values: list[list[Any]], sheet: SheetStructure, structure: WorkbookStructure) -> Grid:

@@ -23,14 +23,14 @@ _STATE_FOLDER = "filter-repo"
 
 
 def rewrite(
-    root: Path, spellings: ValuePatterns, files: tuple[str, ...], spared: tuple[str, ...] = ()
+    root: Path, patterns: ValuePatterns, files: tuple[str, ...], spared: tuple[str, ...] = ()
 ) -> dict[str, str]:
     """Rewrite every ref of the repository at ``root`` and return its commits, old id → new id.
 
     The values are replaced in texts, names and messages; ``files``, or all below a folder, are dropped.
     The blobs ``spared`` stay as they are.
     """
-    request = json.dumps({"values": spellings.values, "files": files, "spared": spared})
+    request = json.dumps({"values": patterns.values, "files": files, "spared": spared})
     # -P: nothing of the repository itself is ever imported.
     command = [sys.executable, "-P", "-m", "generator._internal.git.purge.filter_repo"]
     state_folder = Path(git_output(root, "rev-parse", "--absolute-git-dir") or root) / _STATE_FOLDER
@@ -39,7 +39,7 @@ def rewrite(
         _remove(state_folder)
         result = run_program(command, content=request.encode(), folder=root)
         if result.returncode:
-            problem = spellings.removed_from_text(result.stderr.decode("utf-8", "replace").strip())
+            problem = patterns.removed_from_text(result.stderr.decode("utf-8", "replace").strip())
             raise SetupError(_("git-filter-repo 出错：{problem}").format(problem=problem))
         lines = (state_folder / "commit-map").read_text(encoding="ascii").split("\n")[1:]
         return dict(line.split() for line in lines if line)

@@ -65,7 +65,7 @@ class SearchResult:
         return frozenset((*self.messages, *(commit for commits in written for commit in commits)))
 
 
-def survey(root: Path, spellings: ValuePatterns, files: tuple[str, ...], look: Look) -> SearchResult:
+def survey(root: Path, patterns: ValuePatterns, files: tuple[str, ...], look: Look) -> SearchResult:
     """Return where the values, and the paths ``files``, occur in the repository at ``root``."""
     everything = (*(f"--exclude={ref}" for ref in site_refs(root)), "--all")
     reachable = frozenset(lines_of_git(root, "rev-list", "--objects", *everything, "--no-object-names"))
@@ -77,7 +77,7 @@ def survey(root: Path, spellings: ValuePatterns, files: tuple[str, ...], look: L
     paths: dict[str, set[str]] = {}
     for change in changes:
         paths.setdefault(change.blob, set()).add(change.path)
-    matches = _search(root, spellings, paths, look)
+    matches = _search(root, patterns, paths, look)
     staying = [change for change in changes if not is_below(change.path, files)]
     leaving = [change for change in changes if is_below(change.path, files)]
     shared = {change.blob for change in leaving} & {change.blob for change in staying}
@@ -88,16 +88,16 @@ def survey(root: Path, spellings: ValuePatterns, files: tuple[str, ...], look: L
     ]
     spared = frozenset(change.blob for change in chained)
     edited = frozenset(change.blob for change in staying if change.blob in matches.texts) - spared
-    redact = spellings.removed_from_text
+    redact = patterns.removed_from_text
     return SearchResult(
         texts=_by_path(staying, edited, redact),
         packed=_by_path(staying, matches.packed, redact),
         files=_by_path(leaving, frozenset(paths), redact),
         missing=tuple(redact(f) for f in files if not any(is_below(c.path, (f,)) for c in leaving)),
-        names=tuple(sorted({redact(c.path) for c in staying if spellings.stand_in_text(c.path)})),
+        names=tuple(sorted({redact(c.path) for c in staying if patterns.stand_in_text(c.path)})),
         messages=tuple(sorted(oid[:_SHORT] for oid in matches.messages & reachable)),
         loose=len((matches.messages | matches.texts | matches.packed | matches.trees) - reachable),
-        notes=tuple(_git_files_with_value(root, spellings)),
+        notes=tuple(_git_files_with_value(root, patterns)),
         unread=tuple(sorted({redact(change.path) for change in staying if change.blob in matches.unread})),
         shared=tuple(sorted({redact(change.path) for change in staying if change.blob in shared})),
         gone=frozenset(change.blob for change in leaving) - shared,

@@ -54,7 +54,7 @@ class PurgeResult:
     commits: Mapping[str, str]
 
 
-def require_fit(root: Path, spellings: ValuePatterns) -> None:
+def require_fit(root: Path, patterns: ValuePatterns) -> None:
     """Raise PurgeRefusedError if the repository at ``root`` cannot be rewritten safely."""
     if not has_git():
         raise PurgeRefusedError(_("没有安装 git"))
@@ -62,7 +62,7 @@ def require_fit(root: Path, spellings: ValuePatterns) -> None:
         raise PurgeRefusedError(
             _("这里不是 git 的工作文件夹；服务器上的仓库请先克隆出来，在克隆里清除后再推送")
         )
-    for obstacle in (*_gaps(root), *_unfinished_work(root), *_unrewritable_refs(root, spellings)):
+    for obstacle in (*_gaps(root), *_unfinished_work(root), *_unrewritable_refs(root, patterns)):
         raise PurgeRefusedError(obstacle)
 
 
@@ -118,29 +118,29 @@ def require_reachable(found: SearchResult) -> None:
 
 
 def purge_history(
-    root: Path, order: PurgeRequest, before: SearchResult, look: Look, signer: Signer | None
+    root: Path, request: PurgeRequest, before: SearchResult, look: Look, signer: Signer | None
 ) -> PurgeResult:
     """Rewrite the history at ``root``, rescan it, and commit a purge record; raises SetupError."""
     head_before = must_git(root, "rev-parse", "HEAD")
-    versions, lines = _digests(root, before.edited, order.spellings)
+    versions, lines = _digests(root, before.edited, request.spellings)
     for ref in site_refs(root):
         run_git(root, "update-ref", "--no-deref", "-d", ref)
     unmapped = _tips_and_notes(root)
-    rewritten = rewrite(root, order.spellings, order.files, tuple(before.spared))
+    rewritten = rewrite(root, request.spellings, request.files, tuple(before.spared))
     commits = {old: new for old, new in rewritten.items() if old != new}
     unmapped -= {*_tips_and_notes(root), *commits}
-    if order.onto and feed_git(root, *_NO_HOOKS, "rebase", "--quiet", order.onto).returncode:
+    if request.onto and feed_git(root, *_NO_HOOKS, "rebase", "--quiet", request.onto).returncode:
         feed_git(root, "rebase", "--abort")
     prune(root)
-    left = survey(root, order.spellings, order.files, look)
+    left = survey(root, request.spellings, request.files, look)
     stored = set(lines_of_git(root, "cat-file", "--batch-all-objects", "--batch-check=%(objectname)"))
     is_clean = left.is_empty and not (before.gone & stored)
-    redact = order.spellings.removed_from_text
+    redact = request.spellings.removed_from_text
     record = PurgeRecord(
-        day=order.day,
-        kind=order.kind,
-        role=redact(order.role),
-        reason=redact(order.reason),
+        day=request.day,
+        kind=request.kind,
+        role=redact(request.role),
+        reason=redact(request.reason),
         paths=tuple(sorted({*before.texts, *before.names})),
         removed=tuple(before.files),
         unread=before.unread,

@@ -112,13 +112,13 @@ def _spans(sheet: str, column: int, cells: Iterable[tuple[int, _Reason]]) -> Ite
 
 
 def without_fate(
-    account: Iterable[CellSpan], remarks: Iterable[CellFinding], reporter: FindingFactory
+    account: Iterable[CellSpan], findings: Iterable[CellFinding], reporter: FindingFactory
 ) -> list[CellFinding]:
     """Return a finding for the open cells of a table, unless another error stops it and may explain them."""
-    if any(remark.finding.is_error for remark in remarks):
+    if any(finding.finding.is_error for finding in findings):
         return []
     return [
-        reporter.remark("sheet-cell-unplaced", span.first, span.column, cells=span.cells)
+        reporter.finding("sheet-cell-unplaced", span.first, span.column, cells=span.cells)
         for span in account
         if span.fate is Fate.OPEN
     ]

@@ -18,11 +18,11 @@ def hidden_parts(grid: Grid, reporter: FindingFactory) -> Iterator[CellFinding]:
     rows = [row for row in rows if row_texts(grid, row)]
     if rows:
         shown = _listed([str(row + 1) for row in rows])
-        yield reporter.remark("sheet-filtered" if grid.is_filtered else "sheet-hidden-rows", rows=shown)
+        yield reporter.finding("sheet-filtered" if grid.is_filtered else "sheet-hidden-rows", rows=shown)
     columns = [column for column in sorted(grid.hidden_columns) if column < grid.width]
     columns = [column for column in columns if any(not row[column].is_blank for row in grid.rows)]
     if columns:
-        yield reporter.remark("sheet-hidden-columns", columns=_listed(list(map(column_name, columns))))
+        yield reporter.finding("sheet-hidden-columns", columns=_listed(list(map(column_name, columns))))
     yield from _struck_parts(grid, reporter)
 
 
@@ -32,17 +32,17 @@ def _struck_parts(grid: Grid, reporter: FindingFactory) -> Iterator[CellFinding]
     rows = {row for row, _column in struck}
     struck_rows = {row for row in rows if _is_struck(grid, row)}
     if struck_rows:
-        yield reporter.remark(
+        yield reporter.finding(
             "sheet-struck-rows", rows=_listed([str(row + 1) for row in sorted(struck_rows)])
         )
     cells = [cell_name(*place) for place in struck if place[0] not in struck_rows]
     if cells:
-        yield reporter.remark("sheet-struck-cells", cells=_listed(cells))
+        yield reporter.finding("sheet-struck-cells", cells=_listed(cells))
     if grid.struck_by_rule:
-        yield reporter.remark("sheet-struck-by-rule", cells=_listed(grid.struck_by_rule))
+        yield reporter.finding("sheet-struck-by-rule", cells=_listed(grid.struck_by_rule))
     unseen = [cell_name(*place) for place in _filled_cells(grid, grid.unseen)]
     if unseen:
-        yield reporter.remark("sheet-unseen-cells", cells=_listed(unseen))
+        yield reporter.finding("sheet-unseen-cells", cells=_listed(unseen))
 
 
 def _filled_cells(grid: Grid, places: Collection[tuple[int, int]]) -> list[tuple[int, int]]:

@@ -60,13 +60,13 @@ def check_document(draft: DocumentDraft, config: CountyConfig, as_of: date, coun
     target = _target(table, document, config)
     offices = public_phone_numbers(draft.village, county.townships, config)
     leaks = list(_leak_findings(draft.item, document, target, offices, config, as_of))
-    remarks = [
+    findings = [
         *_line_findings(draft.lines, target, offices),
         *leaks,
         *_check_findings(table, document, target, config, as_of),
     ]
-    imported = ImportedTable("", table, target, target.state, remarks, {(0, leak.cell) for leak in leaks})
-    if any(remark.finding.is_error for remark in remarks):
+    imported = ImportedTable("", table, target, target.state, findings, {(0, leak.cell) for leak in leaks})
+    if any(finding.finding.is_error for finding in findings):
         # The build would hold back a document with an error, so it must not be submitted.
         imported.state = HELD
     elif target.state == DIFFERENT:

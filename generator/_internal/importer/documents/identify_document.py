@@ -162,10 +162,10 @@ def _names_table(titles: Sequence[str], county_index: CountyIndex) -> bool:
     return max(named, default=(0, False))[1]
 
 
-def statement_sheets(book: Workbook) -> list[str]:
+def statement_sheets(workbook: Workbook) -> list[str]:
     """Return the visible sheets of a workbook that are statements, by their titles and headings."""
     names = []
-    for grid in book.grids:
+    for grid in workbook.grids:
         top = [[cell.text for cell in row] for row in grid.rows[:_FIRST_LINES]]
         is_titled = any(statement_titled(text) for text in (grid.name, *(t for row in top for t in row)))
         if is_titled and not grid.is_hidden and any(map(sides_of, top)):

@@ -95,18 +95,20 @@ def import_documents(sources: Iterable[tuple[str, bytes | Finding]], run: Docume
             sheets = _document_sheets(printable(name), run)
             texts += [(printable(name), content, sheet) for sheet in sheets]
     for file, content, sheet in texts:
-        remarks = _import_one(file, content, sheet, run)
-        run.report.remarks += [(file, replace(remark, sheet=sheet)) for remark in remarks]
+        findings = _import_one(file, content, sheet, run)
+        run.report.findings += [(file, replace(finding, sheet=sheet)) for finding in findings]
     return run.report
 
 
 def _document_sheets(file: str, run: DocumentImport) -> list[str]:
     """Return the sheets of a workbook that are documents, "" for all as one, and withdraw their findings."""
-    report, book = run.report, run.report.books.get(file)
+    report, workbook = run.report, run.report.books.get(file)
     taken = {sheet for table in report.placed for source, sheet in table.sheets if source == file}
-    sheets = [s for s in (statement_sheets(book) if book else ()) if run.options.asked.sheet in ("", s)]
+    sheets = [
+        s for s in (statement_sheets(workbook) if workbook else ()) if run.options.asked.sheet in ("", s)
+    ]
     sheets = [sheet for sheet in sheets if sheet not in taken]
-    refused = [r.sheet for f, r in report.remarks if f == file and r.finding.code == "sheet-item-document"]
+    refused = [r.sheet for f, r in report.findings if f == file and r.finding.code == "sheet-item-document"]
     if not sheets and refused and not taken:
         sheets = [run.options.asked.sheet]
     elif taken:
@@ -115,7 +117,7 @@ def _document_sheets(file: str, run: DocumentImport) -> list[str]:
     def is_read(source: str, sheet: str) -> bool:
         return source == file and bool(sheets) and (sheet in sheets or "" in sheets or not (sheet or taken))
 
-    report.remarks = [(f, remark) for f, remark in report.remarks if not is_read(f, remark.sheet)]
+    report.findings = [(f, finding) for f, finding in report.findings if not is_read(f, finding.sheet)]
     report.skipped = [(f, skipped) for f, skipped in report.skipped if not is_read(f, skipped.sheet)]
     report.account = [(f, span) for f, span in report.account if not is_read(f, span.sheet)]
     return sheets
@@ -129,10 +131,12 @@ def _import_one(file: str, content: bytes, sheet: str, run: DocumentImport) -> l
         blocks = read_source(file, content, sheet)
     except SourceError as problem:
         return refusal("document-unread", reason=str(problem).rstrip("。"))
-    asked, index = run.options.files.get(file, run.options.asked), run.county_index
+    given_identity, index = run.options.files.get(file, run.options.asked), run.county_index
     name, named = identify_document(file, blocks, index)
-    name = item_for_period(asked.item or name, asked.period or period_named(file, blocks), index)
-    village = asked.village or named
+    name = item_for_period(
+        given_identity.item or name, given_identity.period or period_named(file, blocks), index
+    )
+    village = given_identity.village or named
     if not name:
         return refusal("document-item-unknown")
     item = index.items[name][-1]
@@ -144,8 +148,10 @@ def _import_one(file: str, content: bytes, sheet: str, run: DocumentImport) -> l
     if titled is not None and titled != village and titled.kind in ("village", "community"):
         return refusal("sheet-village-conflict", one=village.name, other=titled.name)
     recognised = recognise_document(item, blocks)
-    if asked.period and recognised.period and asked.period.end != recognised.period.end:
-        return refusal("sheet-period-conflict", one=asked.period.title, other=recognised.period.title)
+    if given_identity.period and recognised.period and given_identity.period.end != recognised.period.end:
+        return refusal(
+            "sheet-period-conflict", one=given_identity.period.title, other=recognised.period.title
+        )
     given = dict(run.options.confirmed.constants)
     dropped = [key for key, text in given.items() if text == _NONE and _row_prefix(item, key)]
     given = {key: text for key, text in given.items() if key not in dropped}
@@ -153,7 +159,7 @@ def _import_one(file: str, content: bytes, sheet: str, run: DocumentImport) -> l
     if unknown is not None:
         names = "、".join([*(column.name for column in item.schema.fields), *item.parts])
         return refusal("document-field-unknown", item=item.title, name=unknown, names=names)
-    stated = asked.period or recognised.period or period_named(file, blocks)
+    stated = given_identity.period or recognised.period or period_named(file, blocks)
     fields = with_closing_day(
         item, with_lines(item, recognised.fields, recognised.lines, run.choices.kept), stated
     )
@@ -161,27 +167,29 @@ def _import_one(file: str, content: bytes, sheet: str, run: DocumentImport) -> l
     fields = {name: text for name, text in fields.items() if not name.startswith(prefixes)}
     fields = tidy_fields(item, fields | {_form_name(item, key) or "": text for key, text in given.items()})
     period = filed_period(item, fields, stated)
-    if asked.period is not None and item.period_kind is None and not is_interim(item):
-        period = asked.period
+    if given_identity.period is not None and item.period_kind is None and not is_interim(item):
+        period = given_identity.period
     if period is None and item.period_kind is not None:
         return refusal("sheet-period-absent", example=Period.holding(run.as_of, item.period_kind).text)
     # Without its date a document is held anyway; the checks say so at that field.
     period = period or Period.holding(run.as_of, "day")
     lines = settled_lines(item, recognised.lines, fields, run.choices.left_out)
-    draft = DocumentDraft(village, index.governing(name, period) or item, period, asked.slug, fields, lines)
+    draft = DocumentDraft(
+        village, index.governing(name, period) or item, period, given_identity.slug, fields, lines
+    )
     draft = masked_draft(draft, run.config, run.as_of) if run.options.masks_names else draft
     table = check_document(draft, run.config, run.as_of, run.county).placed[0]
-    table.remarks += [
+    table.findings += [
         CellFinding(masked_finding(text, Place(file)), cell=name)
         for name, text in draft.fields.items()
         if text != fields[name]
     ]
     fields = dict(draft.fields)
     table.file, table.draft = file, replace(table.draft, sheet=sheet)
-    table.remarks = list(map(_at_given_name, table.remarks))
-    table.remarks = list(_with_absent_lists(item, fields, table.remarks))
-    table.remarks += _choice_findings(file, recognised.lines, run.choices)
-    table.remarks += [
+    table.findings = list(map(_at_given_name, table.findings))
+    table.findings = list(_with_absent_lists(item, fields, table.findings))
+    table.findings += _choice_findings(file, recognised.lines, run.choices)
+    table.findings += [
         CellFinding(Finding.of("document-inferred", Place(file), what=remark))
         for remark in recognised.remarks
         if not any(f"「{key}」" in remark for key in given)
@@ -189,7 +197,7 @@ def _import_one(file: str, content: bytes, sheet: str, run: DocumentImport) -> l
     ]
     _settle(table, run)
     run.report.documents.append(ImportedDocument(table, fields, lines))
-    return table.remarks
+    return table.findings
 
 
 def _form_name(item: DisclosureItem, key: str) -> str | None:
@@ -212,26 +220,30 @@ def _row_prefix(item: DisclosureItem, key: str) -> str:
 
 
 def _with_absent_lists(
-    item: DisclosureItem, fields: Mapping[str, str], remarks: Sequence[CellFinding]
+    item: DisclosureItem, fields: Mapping[str, str], findings: Sequence[CellFinding]
 ) -> Iterator[CellFinding]:
     """Yield the findings; where a total fails for want of its list, say how to supply that."""
     absent = {part: schema for part, schema in item.parts.items() if not rows_of(fields, part)}
     told = set()
-    for remark in remarks:
-        part = str(remark.finding.facts.get("part")) if remark.finding.code == "part-totals" else ""
+    for cell_finding in findings:
+        part = (
+            str(cell_finding.finding.facts.get("part")) if cell_finding.finding.code == "part-totals" else ""
+        )
         if part not in absent:
-            yield remark
+            yield cell_finding
         elif part not in told:
             told.add(part)
             options = " ".join(f"--set {part}.1.{c.name}=…" for c in absent[part].fields if c.is_required)
-            finding = Finding.of("document-list-absent", remark.finding.place, part=part, options=options)
-            yield replace(remark, finding=finding)
+            finding = Finding.of(
+                "document-list-absent", cell_finding.finding.place, part=part, options=options
+            )
+            yield replace(cell_finding, finding=finding)
 
 
-def _at_given_name(remark: CellFinding) -> CellFinding:
+def _at_given_name(finding: CellFinding) -> CellFinding:
     """Return a finding at the name that --set takes, which makes its column needless."""
-    place = replace(remark.finding.place, column=None) if remark.cell else remark.finding.place
-    return replace(remark, finding=replace(remark.finding, place=place), cell=given_name(remark.cell))
+    place = replace(finding.finding.place, column=None) if finding.cell else finding.finding.place
+    return replace(finding, finding=replace(finding.finding, place=place), cell=given_name(finding.cell))
 
 
 def _choice_findings(file: str, lines: Sequence[SourceLine], choices: LineChoices) -> Iterator[CellFinding]:
@@ -247,19 +259,19 @@ def _settle(table: ImportedTable, run: DocumentImport) -> None:
     earlier = next((d.table for d in run.report.documents if d.table.target.path == target.path), None)
     if earlier is not None and earlier.is_sound:
         facts = {"period": table.draft.period.title, "other": earlier.file}
-        table.remarks.append(CellFinding(Finding.of("sheet-twice", place, **facts)))
+        table.findings.append(CellFinding(Finding.of("sheet-twice", place, **facts)))
     if is_outside(target.path, run.config.settings.content):
-        table.remarks.append(CellFinding(Finding.of("file-link", place)))
-    if any(remark.finding.is_error for remark in table.remarks):
+        table.findings.append(CellFinding(Finding.of("file-link", place)))
+    if any(finding.finding.is_error for finding in table.findings):
         table.state = HELD
     elif table.state == REPLACED and not run.options.replaces:
         table.state = DIFFERENT
-        table.remarks.append(CellFinding(Finding.of("document-differs", place, path=target.shown)))
+        table.findings.append(CellFinding(Finding.of("document-differs", place, path=target.shown)))
     if not table.is_sound:
         return
     if table.entry is not None:
         table.register = register_line_text(table.entry)
         shown = run.config.shown(register_path(table.draft, run.config))
-        table.remarks.append(CellFinding(open_finding(table.entry, shown)))
+        table.findings.append(CellFinding(open_finding(table.entry, shown)))
     if run.options.writes and table.state != SAME:
         write_atomic(target.path, target.content)

@@ -106,47 +106,47 @@ _HINTS: Mapping[str, str] = {
 _NOT_IN_SHEET = frozenset({"seal-missing", "seal-stale", "seal-form", "sheet-register-open"})
 
 
-def marked_copy(content: bytes, book: grid.Workbook, remarks: Sequence[CellFinding]) -> bytes:
-    """Return a copy of the workbook ``content``, read as ``book``, with all ``remarks`` at their cells.
+def marked_copy(content: bytes, book: grid.Workbook, findings: Sequence[CellFinding]) -> bytes:
+    """Return a copy of the workbook ``content``, read as ``book``, with all ``findings`` at their cells.
 
     Columns that ``book`` adds to a sheet are written on its right, with drop-down lists. An .xls, a text file
     and any workbook that openpyxl cannot edit are rebuilt from the cells of ``book``.
     """
-    remarks = [remark for remark in remarks if is_of_sheet(remark)]
+    findings = [finding for finding in findings if is_of_sheet(finding)]
     if book.form == "xlsx":
         try:
             copy = open_book(content)
             for source in book.grids:
                 if source.name in copy.sheetnames:
                     _write_added(copy[source.name], source)
-            return _marked(copy, {source.name: source.name for source in book.grids}, remarks)
+            return _marked(copy, {source.name: source.name for source in book.grids}, findings)
         except Exception:  # noqa: S110 (see below)
             # Calamine reads the files of WPS and others, but openpyxl fails on their odd styles, names and
             # pictures with any kind of error. The clerk needs a copy all the same.
             pass
-    return _marked(*_rebuilt(book.grids), remarks)
+    return _marked(*_rebuilt(book.grids), findings)
 
 
-def _marked(copy: Workbook, names: Mapping[str, str], remarks: Sequence[CellFinding]) -> bytes:
+def _marked(copy: Workbook, names: Mapping[str, str], findings: Sequence[CellFinding]) -> bytes:
     """Return ``copy`` annotated; ``names`` maps the original sheet names to those in the copy."""
     if TO_CORRECT in copy.sheetnames:
         del copy[TO_CORRECT]
     sheets = {name: copy[title] for name, title in names.items() if title in copy.sheetnames}
     for sheet in sheets.values():
         _unmark(sheet)
-    targets = [_mark(sheets.get(remark.sheet), remark) for remark in remarks]
-    _write_findings_sheet(copy, remarks, targets, names)
+    targets = [_mark(sheets.get(finding.sheet), finding) for finding in findings]
+    _write_findings_sheet(copy, findings, targets, names)
     return to_reproducible_bytes(copy)
 
 
 def _rebuilt(grids: Sequence[grid.Grid]) -> tuple[Workbook, dict[str, str]]:
     """Return a workbook with the cells of ``grids``, and its sheet names by their original names."""
-    book = Workbook()
-    del book[book.sheetnames[0]]
+    workbook = Workbook()
+    del workbook[workbook.sheetnames[0]]
     names: dict[str, str] = {}
     for source in grids:
-        names[source.name] = sheet_name(source.name, book.sheetnames)
-        sheet: Any = book.create_sheet(names[source.name])
+        names[source.name] = sheet_name(source.name, workbook.sheetnames)
+        sheet: Any = workbook.create_sheet(names[source.name])
         for row, cells in enumerate(source.rows, start=1):
             for column, cell in enumerate(cells, start=1):
                 if not cell.is_blank or cell.number is not None:
@@ -159,7 +159,7 @@ def _rebuilt(grids: Sequence[grid.Grid]) -> tuple[Workbook, dict[str, str]]:
         _write_added(sheet, source)
         if source.is_hidden:
             sheet.sheet_state = "hidden"
-    return book, names
+    return workbook, names
 
 
 def _write_added(sheet: Any, source: grid.Grid) -> None:
@@ -205,17 +205,17 @@ def _unmark(sheet: Any) -> None:
                 cell.fill = PatternFill()
 
 
-def _mark(sheet: Any, remark: CellFinding) -> str:
+def _mark(sheet: Any, cell_finding: CellFinding) -> str:
     """Colour and explain the cell, row or column of a finding; return the cell to link to, or ""."""
-    match = _PLACE.fullmatch(remark.cell)
-    if sheet is None or match is None or not remark.cell:
+    match = _PLACE.fullmatch(cell_finding.cell)
+    if sheet is None or match is None or not cell_finding.cell:
         return ""
     letters, digits = match.groups()
     cells = _cells(sheet, letters, int(digits) if digits else 0)
     for cell in cells:
-        if remark.finding.is_error or not _is_marked(cell):
-            cell.fill = _FILLS[remark.finding.is_error]
-    finding = remark.finding
+        if cell_finding.finding.is_error or not _is_marked(cell):
+            cell.fill = _FILLS[cell_finding.finding.is_error]
+    finding = cell_finding.finding
     lines = [
         _("{severity}：{message}").format(severity=_(_SEVERITIES[finding.is_error]), message=finding.message)
     ]
@@ -248,16 +248,16 @@ def _top_left(sheet: Any, cell: Any) -> Any:
 
 
 def _write_findings_sheet(
-    copy: Workbook, remarks: Sequence[CellFinding], targets: Sequence[str], names: Mapping[str, str]
+    copy: Workbook, findings: Sequence[CellFinding], targets: Sequence[str], names: Mapping[str, str]
 ) -> None:
     sheet: Any = copy.create_sheet(TO_CORRECT, 0)
     copy.active = 0
     for other_sheet in copy.worksheets[1:]:
         other_sheet.sheet_view.tabSelected = False
-    errors = sum(1 for remark in remarks if remark.finding.is_error)
+    errors = sum(1 for cell_finding in findings if cell_finding.finding.is_error)
     write_text(
         sheet.cell(1, 1),
-        _("错误 {errors} 处，提醒 {warnings} 处").format(errors=errors, warnings=len(remarks) - errors),
+        _("错误 {errors} 处，提醒 {warnings} 处").format(errors=errors, warnings=len(findings) - errors),
     )
     sheet.cell(1, 1).font = Font(size=14, bold=True)
     write_text(
@@ -268,12 +268,12 @@ def _write_findings_sheet(
         write_text(sheet.cell(3, place), _(heading))
         sheet.cell(3, place).font = Font(bold=True)
         sheet.column_dimensions[grid.column_name(place - 1)].width = width
-    for row, (remark, target) in enumerate(zip(remarks, targets, strict=True), start=4):
-        finding = remark.finding
+    for row, (cell_finding, target) in enumerate(zip(findings, targets, strict=True), start=4):
+        finding = cell_finding.finding
         texts = (
             _(_SEVERITIES[finding.is_error]),
-            remark.sheet,
-            remark.cell,
+            cell_finding.sheet,
+            cell_finding.cell,
             finding.place.column or "",
             finding.message,
             sheet_hint(finding),
@@ -284,7 +284,7 @@ def _write_findings_sheet(
             cell.alignment = Alignment(vertical="top", wrap_text=True)
         sheet.cell(row, 1).fill = _FILLS[finding.is_error]
         if target:
-            link(sheet.cell(row, 3), names[remark.sheet], target)
+            link(sheet.cell(row, 3), names[cell_finding.sheet], target)
     sheet.freeze_panes = "A4"
     sheet.page_setup.orientation = "landscape"
     sheet.page_setup.paperSize = sheet.PAPERSIZE_A4
@@ -292,9 +292,9 @@ def _write_findings_sheet(
     sheet.sheet_properties.pageSetUpPr.fitToPage = True
 
 
-def is_of_sheet(remark: CellFinding) -> bool:
+def is_of_sheet(finding: CellFinding) -> bool:
     """Return whether a clerk can fix a finding in the sheet."""
-    return remark.finding.code not in _NOT_IN_SHEET
+    return finding.finding.code not in _NOT_IN_SHEET
 
 
 def sheet_hint(finding: Finding, hints: Mapping[str, str] = _HINTS) -> str:

@@ -24,8 +24,8 @@ _TOP = Alignment(vertical="top", wrap_text=True)
 
 def document_template_bytes(item: DisclosureItem, village: str) -> bytes:
     """Return the blank workbook for a document of ``village``, which is a name or ""."""
-    book = Workbook()
-    sheet: Any = book.active
+    workbook = Workbook()
+    sheet: Any = workbook.active
     sheet.title = sheet_name(item.title)
     write_text(sheet.cell(1, 1), f"{village}{item.title}")
     sheet.cell(1, 1).font = Font(size=16, bold=True)
@@ -38,12 +38,12 @@ def document_template_bytes(item: DisclosureItem, village: str) -> bytes:
     for letters, width in (("A", 20), ("B", 60), ("C", 44)):
         sheet.column_dimensions[letters].width = width
     for part, schema in item.parts.items():
-        page: Any = book.create_sheet(sheet_name(schema.title or part))
+        page: Any = workbook.create_sheet(sheet_name(schema.title or part))
         for place, field in enumerate(schema.fields, start=1):
             cell = page.cell(1, place)
             _name(cell, field)
             page.column_dimensions[cell.column_letter].width = 16
-    return to_reproducible_bytes(book)
+    return to_reproducible_bytes(workbook)
 
 
 def _name(cell: Any, field: Field) -> None:

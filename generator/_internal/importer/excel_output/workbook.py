@@ -54,13 +54,13 @@ def open_book(content: bytes) -> Workbook:
         return load_workbook(io.BytesIO(content))
 
 
-def to_reproducible_bytes(book: Workbook) -> bytes:
-    """Return the bytes of ``book`` without the time at which they were written."""
-    if book.properties.created is None or book.properties.creator in (None, "openpyxl"):
-        book.properties.creator = _AUTHOR
-        book.properties.created = _MOMENT
+def to_reproducible_bytes(workbook: Workbook) -> bytes:
+    """Return the bytes of ``workbook`` without the time at which they were written."""
+    if workbook.properties.created is None or workbook.properties.creator in (None, "openpyxl"):
+        workbook.properties.creator = _AUTHOR
+        workbook.properties.created = _MOMENT
     buffer = io.BytesIO()
-    book.save(buffer)
+    workbook.save(buffer)
     packed = io.BytesIO()
     with zipfile.ZipFile(buffer) as source, zipfile.ZipFile(packed, "w", zipfile.ZIP_DEFLATED) as target:
         for name in source.namelist():

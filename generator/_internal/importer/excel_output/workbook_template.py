@@ -46,8 +46,8 @@ def template_title(item: DisclosureItem, village: str, period: str) -> str:
 
 def template_bytes(item: DisclosureItem, *, village: str, period: str) -> bytes:
     """Return the workbook for ``item``; ``village`` and ``period`` are names, or "" to be filled in."""
-    book = Workbook()
-    sheet: Any = book.active
+    workbook = Workbook()
+    sheet: Any = workbook.active
     sheet.title = sheet_name(item.title)
     fields = item.schema.filled_in
     last = column_name(len(fields) - 1)
@@ -64,7 +64,7 @@ def template_bytes(item: DisclosureItem, *, village: str, period: str) -> bytes:
             sheet.add_data_validation(validation)
     sheet.row_dimensions[HEADING_ROW].height = 32
     _set_up_page(sheet)
-    return to_reproducible_bytes(book)
+    return to_reproducible_bytes(workbook)
 
 
 def _title_rows(sheet: Any, title: str, last: str) -> None:

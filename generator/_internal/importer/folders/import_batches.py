@@ -67,6 +67,8 @@ def _register_old(report: ImportReport, run: DocumentImport) -> None:
     if run.options.writes:
         write_register_lines([table for table, _line in old], run.config)
     settled = {(table.file, line) for table, line in old if table.is_registered}
-    report.remarks = [(f, r) for f, r in report.remarks if (f, r.finding.facts.get("line")) not in settled]
+    report.findings = [(f, r) for f, r in report.findings if (f, r.finding.facts.get("line")) not in settled]
     for table in tables:
-        table.remarks = [r for r in table.remarks if (table.file, r.finding.facts.get("line")) not in settled]
+        table.findings = [
+            r for r in table.findings if (table.file, r.finding.facts.get("line")) not in settled
+        ]

@@ -66,24 +66,26 @@ class SortedFile:
     digest: str = ""
 
 
-def sort_file(file: FolderFile, asked: GivenIdentity, context: ImportContext) -> SortedFile:
+def sort_file(file: FolderFile, given_identity: GivenIdentity, context: ImportContext) -> SortedFile:
     """Return whose and of what time a file is; what is wrong with it is left for the import to tell."""
     content, index = file.content(), context.directory
     if isinstance(content, Finding):
-        return SortedFile(file, asked, {})
-    filed = replace(asked, village=asked.village or _village_of_folders(file, index))
-    if is_document_text(file.name, content, index, asked.item):
-        return _sorted_document(file, content, asked, filed, index)
-    book = open_workbook(content, file.name)[0]
-    found = recognise_tables(book, asked, context)
+        return SortedFile(file, given_identity, {})
+    filed = replace(given_identity, village=given_identity.village or _village_of_folders(file, index))
+    if is_document_text(file.name, content, index, given_identity.item):
+        return _sorted_document(file, content, given_identity, filed, index)
+    workbook = open_workbook(content, file.name)[0]
+    found = recognise_tables(workbook, given_identity, context)
     # A sheet that names a village which the county lacks is not the folder's village for lying there.
-    is_foreign = any(remark.finding.code == "sheet-village-unknown" for remark in found.remarks)
-    given = asked if is_foreign else filed
+    is_foreign = any(finding.finding.code == "sheet-village-unknown" for finding in found.findings)
+    given = given_identity if is_foreign else filed
     if given.village is not None and {d.village for d in found.drafts} != {given.village}:
-        found = recognise_tables(book, given, context)
-    remarks = [*found.remarks, *(remark for draft in found.drafts for remark in draft.remarks)]
-    undated = {remark.sheet for remark in remarks if remark.finding.code in _UNDATED}
-    periods = {g.name: period for g in book.grids if g.name in undated and (period := _period_of(file, g))}
+        found = recognise_tables(workbook, given, context)
+    findings = [*found.findings, *(finding for draft in found.drafts for finding in draft.findings)]
+    undated = {finding.sheet for finding in findings if finding.finding.code in _UNDATED}
+    periods = {
+        g.name: period for g in workbook.grids if g.name in undated and (period := _period_of(file, g))
+    }
     villages = tuple(dict.fromkeys(filter(None, (given.village, *(d.village for d in found.drafts)))))
     covered = sorted([*(draft.period for draft in found.drafts), *periods.values()], key=lambda p: p.start)
     identity = (
@@ -91,20 +93,20 @@ def sort_file(file: FolderFile, asked: GivenIdentity, context: ImportContext) ->
         [p.text for p in covered],
         [(d.item.name, d.slug) for d in found.drafts],
     )
-    digest = _digest(identity, _cells(book) if found.drafts or periods else content)
+    digest = _digest(identity, _cells(workbook) if found.drafts or periods else content)
     return SortedFile(file, given, periods, villages, covered[0].start if covered else date.max, digest)
 
 
 def _sorted_document(
-    file: FolderFile, content: bytes, asked: GivenIdentity, filed: GivenIdentity, index: CountyIndex
+    file: FolderFile, content: bytes, given: GivenIdentity, filed: GivenIdentity, index: CountyIndex
 ) -> SortedFile:
     try:
         blocks = read_source(file.name, content, "")
-        village_of(index, asked, [block.text for block in blocks[:1] if isinstance(block, Paragraph)])
+        village_of(index, given, [block.text for block in blocks[:1] if isinstance(block, Paragraph)])
     except SourceError:
         blocks = ()
     except UnidentifiedTableError as error:
-        filed = asked if error.code == "sheet-village-unknown" else filed
+        filed = given if error.code == "sheet-village-unknown" else filed
     village = filed.village or identify_document(file.name, blocks, index)[1]
     villages = (village,) if village else ()
     return SortedFile(file, filed, {}, villages, digest=_digest([v.slug for v in villages], content))
@@ -148,10 +150,10 @@ def _period_of(file: FolderFile, grid: Grid) -> Period | None:
     return fitting[0] if len(fitting) == 1 and fitting[0].start.year == year else None
 
 
-def _cells(book: Workbook) -> object:
+def _cells(workbook: Workbook) -> object:
     """Return what a workbook shows, which stays the same when it is saved again or in another format."""
     shown = []
-    for grid in book.grids:
+    for grid in workbook.grids:
         marks = map(sorted, (grid.hidden_rows, grid.hidden_columns))
         texts = [[cell.exact or cell.text for cell in row] for row in grid.rows]
         shown.append((texts, grid.is_hidden, *marks, sorted(grid.struck), sorted(grid.red)))

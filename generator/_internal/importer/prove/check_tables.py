@@ -39,24 +39,24 @@ def check_tables(
     read_package: Callable[[Village], Package],
 ) -> None:
     """Scan the drafts for personal data, then run the ordinary checks on the sound ones."""
-    allowances = load_allowances(config.root)
+    allowlist = load_allowances(config.root)
     for table in report.placed:
         offices = public_phone_numbers(table.draft.village, county.townships, config)
-        for remark, index, column in private_remarks(table.draft, table.target, offices, allowances, as_of):
-            table.remarks.append(remark)
-            if remark.finding.is_error:
+        for finding, index, column in private_remarks(table.draft, table.target, offices, allowlist, as_of):
+            table.findings.append(finding)
+            if finding.finding.is_error:
                 table.hidden.add((index, column))
                 table.state = HELD
     for village, group in sound_by_village(report).items():
         pairs = [(table.draft, table.target) for table in group]
         package, findings, redundant = check_drafts(village, pairs, config, as_of, read_package(village))
-        for table, remarks in zip(group, findings, strict=True):
-            table.remarks += remarks
-            if not any(remark.finding.is_error for remark in table.remarks):
+        for table, cell_findings in zip(group, findings, strict=True):
+            table.findings += cell_findings
+            if not any(finding.finding.is_error for finding in table.findings):
                 cells = redundant.get(table.target.shown, ())
                 content = shorten_table(table.target.content, table.draft.item.schema, cells)
                 table.target = replace(table.target, content=content)
-            if table.state != SAME and any(map(_stops, remarks)):
+            if table.state != SAME and any(map(_stops, cell_findings)):
                 table.state = HELD
                 continue
             is_correction = table.state == REPLACED
@@ -74,9 +74,9 @@ def sound_by_village(report: ImportReport) -> dict[Village, list[ImportedTable]]
     return tables
 
 
-def _stops(remark: CellFinding) -> bool:
+def _stops(finding: CellFinding) -> bool:
     """Return whether a finding keeps a table from being written; a list is sealed anew afterwards."""
-    return remark.finding.is_error and not remark.finding.code.startswith("seal-")
+    return finding.finding.is_error and not finding.finding.code.startswith("seal-")
 
 
 def _register(table: ImportedTable, entry: DraftRegisterLine, config: CountyConfig) -> None:
@@ -85,4 +85,4 @@ def _register(table: ImportedTable, entry: DraftRegisterLine, config: CountyConf
     table.is_registered = entry.is_complete
     if not entry.is_complete:
         shown = config.shown(register_path(table.draft, config))
-        table.remarks.append(CellFinding(open_finding(entry, shown), table.draft.sheet))
+        table.findings.append(CellFinding(open_finding(entry, shown), table.draft.sheet))

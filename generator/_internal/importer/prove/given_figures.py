@@ -13,10 +13,10 @@ from generator._internal.messages import _
 from generator._internal.model.finding import Finding, Place
 
 
-def names_of(table: ImportedTable, tally: TableSums) -> tuple[str, ...]:
+def names_of(table: ImportedTable, sums: TableSums) -> tuple[str, ...]:
     """Return the words that together tell a tally from every other of an import."""
     draft = table.draft
-    return (draft.village.name, draft.item.title, draft.stem, *tally.names)
+    return (draft.village.name, draft.item.title, draft.stem, *sums.names)
 
 
 def compare_given(tables: Sequence[ImportedTable], figures: Sequence[GivenFigure]) -> None:
@@ -38,7 +38,7 @@ def compare_given(tables: Sequence[ImportedTable], figures: Sequence[GivenFigure
 
 def with_reasons(entry: DraftRegisterLine, table: ImportedTable) -> DraftRegisterLine:
     """Return a table's line of the register with the reasons for its differences."""
-    givens = (tally.given for tally in table.verdict.tallies if tally.differs)
+    givens = (sums.given for sums in table.verdict.tallies if sums.differs)
     reasons = dict.fromkeys(given.reason for given in givens if given and given.is_registered)
     text = _("未达账项：{reason}").format(reason="；".join(reasons))
     if not reasons or "说明" in entry.missing:
@@ -48,15 +48,15 @@ def with_reasons(entry: DraftRegisterLine, table: ImportedTable) -> DraftRegiste
 
 def _compare(table: ImportedTable, place: int, figure: GivenFigure) -> None:
     tallies = list(table.verdict.tallies)
-    tally = replace(tallies[place], given=figure)
-    tallies[place] = tally if tally.differs else replace(tally, witnesses=(*tally.witnesses, Witness.GIVEN))
+    sums = replace(tallies[place], given=figure)
+    tallies[place] = sums if sums.differs else replace(sums, witnesses=(*sums.witnesses, Witness.GIVEN))
     table.verdict = replace(table.verdict, tallies=tuple(tallies))
-    if tally.differs and not figure.reason:
-        account = _("{series}：").format(series=" ".join(tally.names)) if tally.names else ""
-        facts = {"counted": money(tally.result), "difference": money(abs(tally.result - figure.amount))}
+    if sums.differs and not figure.reason:
+        account = _("{series}：").format(series=" ".join(sums.names)) if sums.names else ""
+        facts = {"counted": money(sums.result), "difference": money(abs(sums.result - figure.amount))}
         _hold(table, "sheet-given-differs", account=account, given=money(figure.amount), **facts)
 
 
 def _hold(table: ImportedTable, code: str, **facts: str) -> None:
-    table.remarks.append(CellFinding(Finding.of(code, Place(table.file), **facts), table.draft.sheet))
+    table.findings.append(CellFinding(Finding.of(code, Place(table.file), **facts), table.draft.sheet))
     table.state = HELD

@@ -16,9 +16,9 @@ _MISTYPED = N_("第 {row} 行的 {amount} 如果是 {fits} 就对上了：请看
 
 
 def with_likely_row(
-    remark: CellFinding, difference: Decimal, amounts: Iterable[tuple[int, Decimal]]
+    finding: CellFinding, difference: Decimal, amounts: Iterable[tuple[int, Decimal]]
 ) -> CellFinding:
-    """Return ``remark`` with the likely row before its hint.
+    """Return ``finding`` with the likely row before its hint.
 
     ``difference`` is the stated figure less the computed one; ``amounts`` are the entries by row, from 0, as
     they count towards it.
@@ -37,11 +37,11 @@ def with_likely_row(
             row, amount = found[0]
             likely = _(wording).format(row=row + 1, amount=abs(amount), fits=abs(amount + difference))
             words = _("{first}。{second}").format(first=words, second=likely)
-            return replace(remark, finding=replace(remark.finding, hint=words))
+            return replace(finding, finding=replace(finding.finding, hint=words))
         if found:
             break
-    hint = _("{first}。{second}").format(first=words, second=remark.finding.hint)
-    return replace(remark, finding=replace(remark.finding, hint=hint))
+    hint = _("{first}。{second}").format(first=words, second=finding.finding.hint)
+    return replace(finding, finding=replace(finding.finding, hint=hint))
 
 
 def _is_mistyped(amount: Decimal, fits: Decimal) -> bool:

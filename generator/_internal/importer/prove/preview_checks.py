@@ -58,7 +58,7 @@ def public_phone_numbers(
 
 
 def private_remarks(
-    draft: ParsedTable, target: TargetFile, offices: frozenset[str], allowances: Allowlist, day: date
+    draft: ParsedTable, target: TargetFile, offices: frozenset[str], allowlist: Allowlist, day: date
 ) -> Iterator[tuple[CellFinding, int, str]]:
     """Yield each leak in the cells of a draft: the finding, the record's index and the column."""
     names = [column.name for column in draft.item.schema.fields]
@@ -69,7 +69,7 @@ def private_remarks(
         for position, hit in detect_row(cells, offices=offices):
             severity = Severity.ERROR if hit.mask and is_new(cells[position][1]) else hit.severity
             leak = Leak(target.shown, hit.kind, severity, index + 2, names[position])
-            if (hit.mask and leak in told) or not list(allowances.keep([leak], day)):
+            if (hit.mask and leak in told) or not list(allowlist.keep([leak], day)):
                 continue
             told.add(leak)
             finding = leak_finding(leak, Place("", record.row + 1, names[position]))
@@ -159,7 +159,7 @@ def _staged_resource(village: Village, staged: StagedTable, old: Resource | None
     if not item.is_private or resource.is_held_back:
         return resource
     salt = (old.salt if old else "") or _NO_SALT
-    return replace(resource, seal=commitment_of(table, salt), salt=salt)
+    return replace(resource, commitment=commitment_of(table, salt), salt=salt)
 
 
 def _draft_resource(draft: ParsedTable, target: TargetFile, old: Resource | None) -> Resource:
@@ -178,7 +178,7 @@ def _draft_resource(draft: ParsedTable, target: TargetFile, old: Resource | None
         table=table,
         findings=tuple(findings),
         committed=None if draft.item.is_private else target.content,
-        seal=old.seal if old else None,
+        commitment=old.commitment if old else None,
         salt=old.salt if old else "",
     )
 

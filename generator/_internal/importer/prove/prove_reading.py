@@ -35,7 +35,7 @@ def with_doubts(
     found = list(proof.follow_balances())
     for file, total in left_out:
         proof.add_up(file, total)
-    return replace(draft, remarks=(*draft.remarks, *found, *proof.unproved()))
+    return replace(draft, findings=(*draft.findings, *found, *proof.unproved()))
 
 
 @dataclass(frozen=True, slots=True)
@@ -112,7 +112,7 @@ class _OcrProof:
             if suspect.name == balance and suspect.index == current:
                 stated[place] = fits
             self._proved.add((suspect.index, suspect.name))
-            yield self._remark("picture-figure", suspect.index, suspect.name, fits=f"{suspect.fits:.2f}")
+            yield self._finding("picture-figure", suspect.index, suspect.name, fits=f"{suspect.fits:.2f}")
 
     def _distance(self, suspect: _Suspect) -> tuple[bool, int]:
         """Return how many characters differ from the value that would fit; a misread figure has few."""
@@ -142,13 +142,13 @@ class _OcrProof:
                 if text and (index, name) not in self._proved:
                     unproved.setdefault(name, []).append(index)
             elif place.sureness < (_SURE_FIGURES if any(map(str.isdigit, text)) else _SURE_WORDS):
-                yield self._remark("picture-faint", index, name)
+                yield self._finding("picture-faint", index, name)
         # A blank cell means "as above", but in a picture its text may only be too faint to detect.
         for index, name in self._filled:
             if name not in numbers:
-                yield self._remark("picture-faint", index, name)
+                yield self._finding("picture-faint", index, name)
         for name, rows in unproved.items():
-            yield self._remark("picture-unproved", rows[0], name, count=len(rows))
+            yield self._finding("picture-unproved", rows[0], name, count=len(rows))
 
     def _amount(self, index: int, name: str) -> Decimal | None:
         """Return the number in the sheet itself, never a computed one."""
@@ -157,7 +157,7 @@ class _OcrProof:
             return None
         return Decimal(record.cells[name])
 
-    def _remark(self, code: str, index: int, name: str, **facts: object) -> CellFinding:
+    def _finding(self, code: str, index: int, name: str, **facts: object) -> CellFinding:
         record = self._draft.records[index]
         place = Place(record.file, record.row + 1, name)
         column = self._draft.columns[record.block].get(name)

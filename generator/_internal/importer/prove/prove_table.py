@@ -30,20 +30,20 @@ def prove_table(draft: ParsedTable, closings: Closings) -> tuple[ParsedTable, Ta
     if not draft.records:
         return draft, TableVerdict()
     reporter = FindingFactory(draft.records[0].file, draft.sheet, bool)
-    remarks = [reporter.remark("sheet-unit-applied", unit=draft.unit)] if draft.unit else []
+    findings = [reporter.finding("sheet-unit-applied", unit=draft.unit)] if draft.unit else []
     if draft.ends_early is not None and not draft.parts:
-        remarks.append(reporter.remark("sheet-half", draft.ends_early))
-    draft = replace(draft, remarks=(*draft.remarks, *remarks))
+        findings.append(reporter.finding("sheet-half", draft.ends_early))
+    draft = replace(draft, findings=(*draft.findings, *findings))
     if not draft.is_sound:
         return draft, TableVerdict()
     sides, balance = ledger_sides(draft.item), draft.item.schema.name_of("balance")
     if sides is None or balance is None:
-        return replace(draft, remarks=(*draft.remarks, *_wrong_counts(draft))), _list_verdict(draft)
+        return replace(draft, findings=(*draft.findings, *_wrong_counts(draft))), _list_verdict(draft)
     if not all(record.cells[balance] for record in draft.records):
         return draft, TableVerdict()
     ledger = _LedgerProof(draft, sides, balance, closings(draft.village, draft.item, draft.period))
-    remarks = [remark for claim in draft.claims for remark in ledger.check(claim)]
-    draft = replace(draft, remarks=(*draft.remarks, *remarks))
+    findings = [finding for claim in draft.claims for finding in ledger.check(claim)]
+    draft = replace(draft, findings=(*draft.findings, *findings))
     if draft.item.schema.field_named(balance).unit != "元":
         return draft, TableVerdict()
     return draft, TableVerdict(tuple(ledger.tallies()), wants_figure=True, guessed=_guessed(draft, sides))
@@ -64,7 +64,7 @@ def _wrong_counts(draft: ParsedTable) -> Iterator[CellFinding]:
             facts: dict[str, Any] = {"stated": claim.amount, "counted": len(draft.records)}
             place = answer_place(claim.sheet, claim.row, claim.column)
             reporter = FindingFactory(claim.file, claim.sheet, bool)
-            yield reporter.remark("sheet-households", claim.row, claim.column, cell=place, **facts)
+            yield reporter.finding("sheet-households", claim.row, claim.column, cell=place, **facts)
 
 
 def _list_verdict(draft: ParsedTable) -> TableVerdict:
@@ -166,13 +166,13 @@ class _LedgerProof:
             return
         if claim.role is None:
             place = answer_place(claim.sheet, claim.row, claim.column)
-            yield reporter.remark("sheet-figure-unplaced", claim.row, claim.column, cell=place)
+            yield reporter.finding("sheet-figure-unplaced", claim.row, claim.column, cell=place)
             return
         scope = scopes[0]
         opening = sum(map(self._opening, scope), _ZERO)
         facts: dict[str, Any] = {"word": claim.word, "stated": f"{claim.amount:f}"}
         if claim.role is Role.OPENING:
-            yield reporter.remark("sheet-opening-differs", claim.row, claim.column, counted=opening, **facts)
+            yield reporter.finding("sheet-opening-differs", claim.row, claim.column, counted=opening, **facts)
             return
         records = [record for series in scope for record in self._accounts[series]]
         if claim.after is not None:
@@ -185,10 +185,10 @@ class _LedgerProof:
             code, opening = "sheet-total-balance", opening if claim.role is not Role.TOTAL else _ZERO
         counted = opening + sum((amount for _row, amount in amounts), _ZERO)
         column = claim.field if claim.field in self._sides else self._balance
-        remark = reporter.remark(
+        finding = reporter.finding(
             code, claim.row, claim.column, under=column, column=column, counted=counted, **facts
         )
-        yield with_likely_row(remark, claim.amount - counted, amounts)
+        yield with_likely_row(finding, claim.amount - counted, amounts)
 
     def _is_near(self, claim: Claim, scope: Sequence[Series]) -> bool:
         """Return whether a figure that is no entry's is within a tenth of the closing or of a sum."""

@@ -120,12 +120,12 @@ class TableVerdict:
     @property
     def is_proved(self) -> bool:
         """Return whether every amount is proved, and no figure from outside differs."""
-        return bool(self.tallies) and all(tally.witnesses and not tally.differs for tally in self.tallies)
+        return bool(self.tallies) and all(sums.witnesses and not sums.differs for sums in self.tallies)
 
     @property
     def witnesses(self) -> tuple[Witness, ...]:
         """Return what proves the table; nothing unless all of it is proved."""
-        found = {witness for tally in self.tallies for witness in tally.witnesses}
+        found = {witness for sums in self.tallies for witness in sums.witnesses}
         return tuple(witness for witness in Witness if witness in found and self.is_proved)
 
     def status(self) -> str:
@@ -133,9 +133,9 @@ class TableVerdict:
         if self.is_proved:
             by = _("、").join(_(_WITNESSES[witness]) for witness in self.witnesses)
             return _("已核对：与{witnesses}相符").format(witnesses=by)
-        if any(tally.differs for tally in self.tallies):
+        if any(sums.differs for sums in self.tallies):
             return _("未核对：与您给的数不同")
-        if self.tallies and all(tally.witnesses or tally.has_lone_opening for tally in self.tallies):
+        if self.tallies and all(sums.witnesses or sums.has_lone_opening for sums in self.tallies):
             return _("未核对：各笔与表上的合计相符，但上月结余没有别的数可以对")
         return (
             _("未核对：表上没有可以核对每一笔的合计或结余")
@@ -151,7 +151,7 @@ class TableVerdict:
     def lines(self) -> Iterator[str]:
         """Yield the read-back: the sums, each explained difference, and the status."""
         yield from (text for t in self.tallies for text in (t.sentence(), t.transfers_note()) if text)
-        yield from filter(None, (tally.outstanding() for tally in self.tallies))
+        yield from filter(None, (sums.outstanding() for sums in self.tallies))
         yield from filter(None, [self.categories_note()])
         yield self.status()
 

@@ -35,28 +35,30 @@ _SLACK = Decimal("0.000001")
 _FAILURES = (FormulaError, ArithmeticError, RecursionError)
 
 
-def with_edits(book: Workbook, edits: Mapping[tuple[str, str], str]) -> Workbook:
-    """Return ``book`` with the texts in ``edits``, by sheet and cell.
+def with_edits(workbook: Workbook, edits: Mapping[tuple[str, str], str]) -> Workbook:
+    """Return ``workbook`` with the texts in ``edits``, by sheet and cell.
 
     Edits right of a sheet are kept for the columns added there; edits below a sheet are ignored. The
     formulas that read an edited cell follow.
     """
     grids = []
-    for grid in with_following(book, edits).grids:
+    for grid in with_following(workbook, edits).grids:
         sheet_edits = {cell: text for (sheet, cell), text in edits.items() if sheet == grid.name}
         grids.append(_edit_grid(grid, sheet_edits) if sheet_edits else grid)
-    return replace(book, grids=tuple(grids))
+    return replace(workbook, grids=tuple(grids))
 
 
-def with_following(book: Workbook, edits: Mapping[tuple[str, str], str]) -> Workbook:
-    """Return ``book`` with the results that its formulas have after ``edits``, but without the edits."""
+def with_following(workbook: Workbook, edits: Mapping[tuple[str, str], str]) -> Workbook:
+    """Return ``workbook`` with the results that its formulas have after ``edits``, but without the edits."""
     typed = {
         (sheet, *place): text for (sheet, cell), text in edits.items() if (place := parse_cell_name(cell))
     }
     by_sheet: dict[str, dict[tuple[int, int], Cell]] = {}
-    for (sheet, row, column), cell in following_cells(book, typed).items() if typed else ():
+    for (sheet, row, column), cell in following_cells(workbook, typed).items() if typed else ():
         by_sheet.setdefault(sheet, {})[row, column] = cell
-    return replace(book, grids=tuple(grid.with_cells(by_sheet.get(grid.name, {})) for grid in book.grids))
+    return replace(
+        workbook, grids=tuple(grid.with_cells(by_sheet.get(grid.name, {})) for grid in workbook.grids)
+    )
 
 
 def _edit_grid(grid: Grid, edits: Mapping[str, str]) -> Grid:
@@ -83,20 +85,20 @@ def _edit_grid(grid: Grid, edits: Mapping[str, str]) -> Grid:
     return replace(grid, rows=rows, widths=tuple(widths), beyond=beyond, seen=seen)
 
 
-def following_cells(book: Workbook, typed: Mapping[Address, str]) -> dict[Address, Cell]:
+def following_cells(workbook: Workbook, typed: Mapping[Address, str]) -> dict[Address, Cell]:
     """Return the new result of each formula that changes when the texts ``typed`` are put in.
 
     A formula follows only if it gives, for the cells as they were, the result that the file has saved: that
     proves it was understood. Any other keeps its result, and the checks then point at it.
     """
-    if not any(grid.formulas for grid in book.grids):
+    if not any(grid.formulas for grid in workbook.grids):
         return {}
-    return _Recalculation(book, typed).run()
+    return _Recalculation(workbook, typed).run()
 
 
 class _Recalculation:
-    def __init__(self, book: Workbook, typed: Mapping[Address, str]) -> None:
-        self._grids = {grid.name: grid for grid in book.grids}
+    def __init__(self, workbook: Workbook, typed: Mapping[Address, str]) -> None:
+        self._grids = {grid.name: grid for grid in workbook.grids}
         self._typed = typed
         self._new: dict[Address, Cell] = {}
         self._reads_left = _READ_LIMIT

@@ -91,41 +91,41 @@ _FIRST_OR_TENTH = lazy_regex(r"[12][0-9]{3}\.10?")
 
 def open_workbook(content: bytes, file: str) -> tuple[Workbook, list[CellFinding]]:
     """Return the sheets in ``content`` and the findings on the file; a refused file has no sheets."""
-    book = Workbook(file, "")
+    workbook = Workbook(file, "")
     place = Place(file)
     if is_open_mark(file):
-        return book, [CellFinding(Finding.of("sheet-open-mark", place))]
+        return workbook, [CellFinding(Finding.of("sheet-open-mark", place))]
     if len(content) > SIZE_LIMIT:
         facts: dict[str, object] = {"size": len(content) >> 20, "limit": SIZE_LIMIT >> 20}
-        return book, [CellFinding(Finding.of("file-too-large", place, **facts))]
+        return workbook, [CellFinding(Finding.of("file-too-large", place, **facts))]
     if not content.strip():
-        return book, [CellFinding(Finding.of("sheet-empty", place))]
+        return workbook, [CellFinding(Finding.of("sheet-empty", place))]
     try:
         if content.startswith(_OLE):
-            book = _open_xls(content, file)
+            workbook = _open_xls(content, file)
         elif content.startswith(_ZIP):
-            book = _open_zip(content, file)
+            workbook = _open_zip(content, file)
         elif is_picture(content):
-            book = _require_sheets(Workbook(file, FORM, read_picture_grids(content, PurePath(file).stem)))
+            workbook = _require_sheets(Workbook(file, FORM, read_picture_grids(content, PurePath(file).stem)))
         else:
-            book = _open_text(content, file)
+            workbook = _open_text(content, file)
     except FindingError as refused:
-        return book, [CellFinding(Finding.of(refused.code, place, **refused.facts))]
+        return workbook, [CellFinding(Finding.of(refused.code, place, **refused.facts))]
     except UnpackError as problem:
         code, facts = _UNPACK_FINDINGS[problem.reason]
-        return book, [CellFinding(Finding.of(code, place, **facts))]
+        return workbook, [CellFinding(Finding.of(code, place, **facts))]
     except WorkbookTooLargeError as error:
         facts = {"sheet": error.sheet, "limit": error.limit}
-        return book, [CellFinding(Finding.of("sheet-too-large", place, **facts))]
+        return workbook, [CellFinding(Finding.of("sheet-too-large", place, **facts))]
     except TextProblem as problem:
         finding = Finding.of(problem.code, Place(file, problem.line), **problem.facts)
-        return book, [CellFinding(finding, cell=str(problem.line or ""))]
-    book, notes = without_cell_pictures(book)
-    repaired = unscrambled(book.grids)
-    notes += [CellFinding(finding) for finding in _file_warnings(book, place)]
+        return workbook, [CellFinding(finding, cell=str(problem.line or ""))]
+    workbook, notes = without_cell_pictures(workbook)
+    repaired = unscrambled(workbook.grids)
+    notes += [CellFinding(finding) for finding in _file_warnings(workbook, place)]
     if repaired is None:
-        return book, notes
-    return replace(book, grids=repaired), [*notes, CellFinding(Finding.of("sheet-unscrambled", place))]
+        return workbook, notes
+    return replace(workbook, grids=repaired), [*notes, CellFinding(Finding.of("sheet-unscrambled", place))]
 
 
 def _open_xls(content: bytes, file: str) -> Workbook:
@@ -160,8 +160,8 @@ def _open_zip(content: bytes, file: str) -> Workbook:
     if "word/document.xml" in package:
         from generator._internal.importer.read.word_file import read_word_book
 
-        if book := read_word_book(package, file):
-            return book
+        if workbook := read_word_book(package, file):
+            return workbook
     parts = read_workbook_parts(package)
     if MAIN not in parts:
         raise FindingError("sheet-other", what=_(kind_of_zip(names)))
@@ -190,12 +190,12 @@ def _open_ods(parts: Iterable[bytes], file: str, names: Iterable[str] = ()) -> W
     return _require_sheets(Workbook(file, "ods", grids, has_macros, has_pictures))
 
 
-def _require_sheets(book: Workbook) -> Workbook:
-    if len(book.grids) > SHEET_LIMIT:
-        raise FindingError("sheets-too-many", count=len(book.grids), limit=SHEET_LIMIT)
-    if not any(map(holds_anything, book.grids)):
-        raise FindingError("sheet-image" if book.has_pictures else "sheet-empty")
-    return book
+def _require_sheets(workbook: Workbook) -> Workbook:
+    if len(workbook.grids) > SHEET_LIMIT:
+        raise FindingError("sheets-too-many", count=len(workbook.grids), limit=SHEET_LIMIT)
+    if not any(map(holds_anything, workbook.grids)):
+        raise FindingError("sheet-image" if workbook.has_pictures else "sheet-empty")
+    return workbook
 
 
 def holds_anything(grid: Grid) -> bool:
@@ -213,14 +213,14 @@ def _open_text(content: bytes, file: str) -> Workbook:
     return _require_sheets(Workbook(file, encoding, (with_doubtful_months(grid),)))
 
 
-def _file_warnings(book: Workbook, place: Place) -> Iterator[Finding]:
-    if book.has_macros:
+def _file_warnings(workbook: Workbook, place: Place) -> Iterator[Finding]:
+    if workbook.has_macros:
         yield Finding.of("sheet-macro", place)
-    if book.has_pictures:
+    if workbook.has_pictures:
         yield Finding.of("sheet-pictures", place)
-    suffix = _suffix(book.file)
-    if suffix not in _FORMS.get(book.form, _TEXT_SUFFIXES):
-        really = book.form if book.form in _FORMS else _("文本")
+    suffix = _suffix(workbook.file)
+    if suffix not in _FORMS.get(workbook.form, _TEXT_SUFFIXES):
+        really = workbook.form if workbook.form in _FORMS else _("文本")
         yield Finding.of("sheet-suffix", place, suffix=suffix or _("（没有）"), really=really)
 
 
@@ -295,16 +295,18 @@ def is_open_mark(file: str) -> bool:
     return file.startswith(("~$", ".~lock."))
 
 
-def without_cell_pictures(book: Workbook) -> tuple[Workbook, list[CellFinding]]:
-    """Return ``book`` without the pictures in its cells, and one finding for each sheet that had any."""
+def without_cell_pictures(workbook: Workbook) -> tuple[Workbook, list[CellFinding]]:
+    """Return ``workbook`` without the pictures in its cells, and one finding for each sheet that had any."""
     grids, findings = [], []
-    for grid in book.grids:
+    for grid in workbook.grids:
         places = _picture_places(grid)
         grids.append(grid.with_cells(dict.fromkeys(places, BLANK)))
         if places:
-            finding = Finding.of("sheet-cell-picture", Place(book.file, places[0][0] + 1), count=len(places))
+            finding = Finding.of(
+                "sheet-cell-picture", Place(workbook.file, places[0][0] + 1), count=len(places)
+            )
             findings.append(CellFinding(finding, grid.name, cell_name(*places[0])))
-    return replace(book, grids=tuple(grids)), findings
+    return replace(workbook, grids=tuple(grids)), findings
 
 
 def _picture_places(grid: Grid) -> list[tuple[int, int]]:

@@ -147,7 +147,7 @@ def attach_files(
     scanner = LeakScanner(offices)
     use_models(config.settings.ocr_models)
     covered = 0
-    allowances = load_allowances(config.root)
+    allowlist = load_allowances(config.root)
     cleaned_files: dict[Receipt, tuple[str, bytes]] = {}
     for upload in files:
         name = mask_digits(printable(upload.name.replace("\\", "/").rpartition("/")[2]))
@@ -166,7 +166,7 @@ def attach_files(
             leaks += scanner.judge(name, _extract_text(content), is_content=True)
             digest = hashlib.sha256(content).hexdigest()
             cleaned_files[Receipt(upload.caption, digest)] = (kind, content)
-        findings += map(finding_of, allowances.keep(leaks, as_of))
+        findings += map(finding_of, allowlist.keep(leaks, as_of))
     outcome = replace(outcome, findings=tuple(dict.fromkeys(findings)), covered=covered)
     if outcome.has_errors:
         return outcome

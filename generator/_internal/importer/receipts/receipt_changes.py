@@ -68,19 +68,19 @@ def with_new_receipts(
             by_key.setdefault(change.key, []).append(change)
     if not by_key:
         return draft, []
-    records, remarks = [], []
+    records, findings = [], []
     for record in draft.records:
         key = key_of(schema, record.cells)
         row_changes = by_key.pop(key, [])
         cell = receipts_text(_applied(record.cells.get(column, ""), row_changes)) if row_changes else ""
         records.append(replace(record, cells={**record.cells, column: cell}) if row_changes else record)
         if any(not edit.is_taken and edit.words != row_words(schema, record.cells) for edit in row_changes):
-            remarks.append(moved_finding(draft, record, column, _identifying_columns(schema)))
+            findings.append(moved_finding(draft, record, column, _identifying_columns(schema)))
     for key, row_changes in by_key.items():
         if not all(edit.is_taken for edit in row_changes):
             gone = Finding.of("sheet-receipts-gone", Place(shown), key="、".join(key))
-            remarks.append(CellFinding(gone, draft.sheet))
-    return replace(draft, records=tuple(records)), remarks
+            findings.append(CellFinding(gone, draft.sheet))
+    return replace(draft, records=tuple(records)), findings
 
 
 def _applied(cell: str, changes: Sequence[ReceiptChange]) -> list[Receipt]:

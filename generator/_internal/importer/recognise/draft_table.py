@@ -70,7 +70,7 @@ class RecognisedWorkbook:
     """The drafts of a workbook, the findings and skipped rows that belong to none, and every cell's fate."""
 
     drafts: list[ParsedTable] = field(default_factory=list)
-    remarks: list[CellFinding] = field(default_factory=list)
+    findings: list[CellFinding] = field(default_factory=list)
     skipped: list[SkippedCells] = field(default_factory=list)
     account: list[CellSpan] = field(default_factory=list)
 
@@ -139,8 +139,8 @@ def draft_table(
     )
     account = _account_in_titles(plan, item, nearby_texts, options.spellings)
     account |= group_as_entity(plan, item, titles, grid.name)
-    plan.remarks += [
-        reporter.remark(
+    plan.findings += [
+        reporter.finding(
             "sheet-column-filled", None, place, under=name, column=name, source=_("标题"), value=word
         )
         for name, word in account.items()
@@ -155,9 +155,9 @@ def draft_table(
     if "running_balance" in item.laws:
         filled, of_minuses = with_plain_payments(filled, table.rows, plan.blocks, reporter)
         filled = with_signed_balances(filled, table.rows, plan.blocks, (*titles, *table.heading.texts))
-        plan.remarks += of_minuses
+        plan.findings += of_minuses
     filled, of_signs = meant_figures(filled, table.rows, plan.blocks, reporter)
-    plan.remarks += of_signs
+    plan.findings += of_signs
     last_closings = closings_before(result.drafts, sheet.context.closings)
 
     def closings_for(records: Sequence[Record]) -> Mapping[tuple[str, ...], Decimal]:
@@ -171,7 +171,7 @@ def draft_table(
     )
     fates = _account(grid, all_rows, plan, reading)
     result.account += fates
-    reading.remarks += without_fate(fates, reading.remarks, reporter)
+    reading.findings += without_fate(fates, reading.findings, reporter)
     listed = ListRows(grid, table.heading.labels, plan, reading.records, setting.answered, reporter)
     name_rows_by_totals(listed, reading, item, setting)
     closings = closings_for(reading.records)
@@ -187,19 +187,19 @@ def draft_table(
     listed = replace(listed, records=reading.records)
     if time.period is None and "running_balance" in item.laws:
         turned = list(days_turning_back(grid, reading.records, plan, item, reporter))
-        reading.remarks += turned or ask_about_months(listed, reading.dividers, item)
+        reading.findings += turned or ask_about_months(listed, reading.dividers, item)
     if not options.keeps_plain:  # the rows of our own export are records already
-        reading.remarks += ask_about_households(listed, item.schema, slug)
-        reading.remarks += unread_remarks(listed, item, earlier)
-    reading.remarks += settle_debt_sides(listed, item.schema, titles, village.name if village else "")
-    reading.remarks += ask_about_tenants(listed, village.name if village and not options.keeps_plain else "")
+        reading.findings += ask_about_households(listed, item.schema, slug)
+        reading.findings += unread_remarks(listed, item, earlier)
+    reading.findings += settle_debt_sides(listed, item.schema, titles, village.name if village else "")
+    reading.findings += ask_about_tenants(listed, village.name if village and not options.keeps_plain else "")
     origin = TableContext(item, village, time, slug, heading, opening, unit.name, nearby_texts)
     try:
         result.drafts.extend(
             drafts_of(reading, plan, origin, county_index, given, reporter, sheet.context.earlier)
         )
     except NoDraftError as nothing:
-        result.remarks.extend(nothing.remarks)
+        result.findings.extend(nothing.findings)
         result.skipped.extend(nothing.skipped)
 
 

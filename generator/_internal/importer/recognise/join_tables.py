@@ -149,16 +149,16 @@ def _joined(first_file: str, first: ParsedTable, file: str, draft: ParsedTable) 
     if serial is not None:
         records = list(renumbered(records, serial))
     parts = first.parts or ((first_file, first.sheet),)
-    remarks = [*first.remarks, *(replace(remark, file=remark.file or file) for remark in draft.remarks)]
+    findings = [*first.findings, *(replace(finding, file=finding.file or file) for finding in draft.findings)]
     if not first.parts:
         facts = {"period": first.period.title}
-        remarks.append(CellFinding(Finding.of("sheet-joined", Place(file), **facts), first.sheet))
+        findings.append(CellFinding(Finding.of("sheet-joined", Place(file), **facts), first.sheet))
     return replace(
         first,
         records=tuple(records),
         columns=(*first.columns, *draft.columns),
         footer=first.footer.over(draft.footer),
-        remarks=tuple(remarks),
+        findings=tuple(findings),
         added=(*first.added, *draft.added),
         opening=first.opening if draft.opening is None else draft.opening,
         parts=(*parts, (file, draft.sheet)),
@@ -173,7 +173,11 @@ def _with_balances(file: str, draft: ParsedTable, closings: Closings, latest: Cl
     if "running_balance" not in item.laws or None in names or not draft.records:
         return draft
     income, expense, balance = (schema.field_named(str(name)) for name in names)
-    unread = {remark.cell for remark in draft.remarks if remark.finding.place.column == balance.name}
+    unread = {
+        cell_finding.cell
+        for cell_finding in draft.findings
+        if cell_finding.finding.place.column == balance.name
+    }
     if unread or all(record.cells[balance.name] for record in draft.records):
         return draft
     draft = _in_order_of_days(draft, balance)
@@ -193,9 +197,9 @@ def _with_balances(file: str, draft: ParsedTable, closings: Closings, latest: Cl
             if not last and series in latest(draft.village, item, draft.period):
                 finding = Finding.of("sheet-period-skipped", place, period=period_before(draft.period).title)
             heading = str(draft.added[0].heading + 1) if draft.added else ""
-            return replace(draft, remarks=(*draft.remarks, CellFinding(finding, draft.sheet, heading)))
+            return replace(draft, findings=(*draft.findings, CellFinding(finding, draft.sheet, heading)))
     finding = Finding.of("sheet-balance-reckoned", Place(file, None, balance.name), column=balance.name)
-    return replace(draft, remarks=(*draft.remarks, CellFinding(finding, draft.sheet)))
+    return replace(draft, findings=(*draft.findings, CellFinding(finding, draft.sheet)))
 
 
 def _stated_opening(draft: ParsedTable, record: Record) -> Decimal | None:

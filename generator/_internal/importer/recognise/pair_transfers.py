@@ -39,7 +39,7 @@ def with_paired_transfers(file: str, draft: ParsedTable) -> ParsedTable:
     called = pairing.pair_matches()
     asked = pairing.ask_about_look_alikes()
     pairing.remind_of_lone(called, asked)
-    return replace(draft, remarks=tuple(pairing.remarks))
+    return replace(draft, findings=tuple(pairing.findings))
 
 
 @dataclass(frozen=True, slots=True, eq=False)
@@ -59,11 +59,11 @@ class _TransferPairing:
     def __init__(self, file: str, draft: ParsedTable, names: Sequence[str], transfers: Sequence[str]) -> None:
         kind, account, day, lead, income, expense = names
         self._file, self._draft, self._kind, self._transfer = file, draft, kind, transfers[0]
-        self.remarks = list(draft.remarks)
+        self.findings = list(draft.findings)
         self._guesses = {
-            (remark.file or file, remark.sheet, remark.finding.place.line): remark
-            for remark in draft.remarks
-            if remark.finding.code == "sheet-category-unsure"
+            (finding.file or file, finding.sheet, finding.finding.place.line): finding
+            for finding in draft.findings
+            if finding.finding.code == "sheet-category-unsure"
         }
         owner = [name for name in series_columns(draft.item) if name != account]
         self._unpaired: dict[_Half, tuple[str, ...]] = {}
@@ -86,12 +86,14 @@ class _TransferPairing:
         for key, halves in days.items():
             for half in _take_matches(halves):
                 del self._unpaired[half]
-                if remark := self._guess(half):
+                if cell_finding := self._guess(half):
                     half.record.cells[self._kind] = self._transfer
-                    finding = Finding.of("sheet-transfer-paired", remark.finding.place, value=self._transfer)
-                    paired[remark] = replace(remark, finding=finding)
+                    finding = Finding.of(
+                        "sheet-transfer-paired", cell_finding.finding.place, value=self._transfer
+                    )
+                    paired[cell_finding] = replace(cell_finding, finding=finding)
             called.setdefault(key[1:], []).extend(half for half in halves if half.is_called)
-        self.remarks = [paired.get(remark, remark) for remark in self.remarks]
+        self.findings = [paired.get(cell_finding, cell_finding) for cell_finding in self.findings]
         for halves in called.values():
             for half in _take_matches(halves):  # the bank may book it a day later
                 del self._unpaired[half]
@@ -119,7 +121,7 @@ class _TransferPairing:
             return
         for half in halves:
             half.record.cells[self._kind] = self._transfer
-            self.remarks = [remark for remark in self.remarks if remark is not self._guess(half)]
+            self.findings = [finding for finding in self.findings if finding is not self._guess(half)]
             self._report("sheet-transfer-paired", half)
 
     def _is_answered(self, half: _Half) -> bool:
@@ -141,7 +143,7 @@ class _TransferPairing:
         place = Place(record.file or self._file, record.row + 1, self._kind)
         finding = Finding.of(code, place, value=self._transfer, **facts)
         cell = cell_name(record.row, self._draft.columns[record.block].get(self._kind))
-        self.remarks.append(CellFinding(finding, record.sheet, cell, file=record.file))
+        self.findings.append(CellFinding(finding, record.sheet, cell, file=record.file))
 
 
 def _take_matches(halves: list[_Half]) -> list[_Half]:

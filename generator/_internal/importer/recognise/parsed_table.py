@@ -36,7 +36,7 @@ EarlierRows = Callable[[Village, DisclosureItem, Period], Sequence[Mapping[str, 
 
 @dataclass(frozen=True, slots=True)
 class ParsedTable:
-    """The draft of one record file; it is not written while ``remarks`` holds an error.
+    """The draft of one record file; it is not written while ``findings`` holds an error.
 
     ``columns`` gives each field's sheet column, from 0, for each block; ``added`` are the columns that the
     sheet lacks. ``opening`` is the balance brought forward that a title states. ``parts`` are the file and
@@ -53,7 +53,7 @@ class ParsedTable:
     records: tuple[Record, ...]
     columns: tuple[Mapping[str, int], ...]
     footer: Footer = field(default_factory=Footer)
-    remarks: tuple[CellFinding, ...] = ()
+    findings: tuple[CellFinding, ...] = ()
     skipped: tuple[SkippedCells, ...] = ()
     added: tuple[AddedColumns, ...] = ()
     opening: Decimal | None = None
@@ -72,7 +72,7 @@ class ParsedTable:
     @property
     def is_sound(self) -> bool:
         """Return whether the draft has no errors and may be written."""
-        return not any(remark.finding.is_error for remark in self.remarks)
+        return not any(finding.finding.is_error for finding in self.findings)
 
     @property
     def rows(self) -> list[tuple[str, ...]]:
@@ -109,23 +109,23 @@ def drafts_of(
         {column.field.name: column.index for column in block.columns if column.shared != WORDS}
         for block in plan.blocks
     )
-    remarks = list(reading.remarks)
+    findings = list(reading.findings)
     groups: dict[tuple[str, str], list[Record]] = {}
     villages: dict[str, Village] = {}
     periods: dict[str, Period] = {}
     for record in reading.records:
-        village = _village(record, plan, origin, county_index, given, reporter, remarks)
-        period = origin.time.period or _period(record, plan, origin, reporter, remarks)
+        village = _village(record, plan, origin, county_index, given, reporter, findings)
+        period = origin.time.period or _period(record, plan, origin, reporter, findings)
         if village is not None and period is not None:
             villages[village.slug], periods[period.text] = village, period
             groups.setdefault((village.slug, period.text), []).append(record)
     if len(periods) > 1 or (origin.time.period is None and periods):
         titles = "、".join(periods[text].title for text in sorted(periods))
-        remarks.append(reporter.remark("sheet-by-dates", periods=titles))
+        findings.append(reporter.finding("sheet-by-dates", periods=titles))
     says_nothing = reading.says_nothing and not reading.records
     if not groups:
-        if not says_nothing and not any(remark.finding.is_error for remark in remarks):
-            remarks.append(reporter.remark("rows-missing"))
+        if not says_nothing and not any(finding.finding.is_error for finding in findings):
+            findings.append(reporter.finding("rows-missing"))
         if origin.village is not None and origin.time.period is not None:
             groups[origin.village.slug, origin.time.period.text] = []
             villages[origin.village.slug] = origin.village
@@ -134,8 +134,8 @@ def drafts_of(
     if numbered is not None:
         code = "sheet-renumbered" if digits_asked(numbered) else "sheet-numbers-open"
         code = "sheet-numbered" if plan.numbered is not None else code
-        remarks.append(reporter.remark(code, column=numbered.name))
-    shared = tuple(remarks)
+        findings.append(reporter.finding(code, column=numbered.name))
+    shared = tuple(findings)
     for number, ((slug, text), records) in enumerate(groups.items()):
         group = records
         if numbered is not None:
@@ -150,7 +150,7 @@ def drafts_of(
             records=tuple(group),
             columns=places,
             footer=reading.footer,
-            remarks=shared,
+            findings=shared,
             skipped=tuple(reading.skipped) if number == 0 else (),
             added=_added(plan, origin, reporter),
             opening=origin.opening if number == 0 else None,
@@ -191,9 +191,9 @@ def _added(plan: ColumnPlan, origin: TableContext, reporter: FindingFactory) -> 
 class NoDraftError(Exception):
     """A table gave no draft; carries its findings and skipped rows."""
 
-    def __init__(self, remarks: Sequence[CellFinding], skipped: Sequence[SkippedCells]) -> None:
+    def __init__(self, findings: Sequence[CellFinding], skipped: Sequence[SkippedCells]) -> None:
         super().__init__()
-        self.remarks, self.skipped = remarks, skipped
+        self.findings, self.skipped = findings, skipped
 
 
 def _village(
@@ -203,7 +203,7 @@ def _village(
     county_index: CountyIndex,
     given: GivenIdentity,
     reporter: FindingFactory,
-    remarks: list[CellFinding],
+    findings: list[CellFinding],
 ) -> Village | None:
     column = plan.blocks[record.block].village_column
     text = record.village or plan.villages.get(record.row, "")
@@ -214,15 +214,15 @@ def _village(
     found = county_index.villages_called(name)
     if len(found) != 1:
         code = "sheet-village-unknown" if name else "sheet-village-absent"
-        remarks.append(reporter.remark(code, record.row, column, name=reporter.village(text)))
+        findings.append(reporter.finding(code, record.row, column, name=reporter.village(text)))
         return None
     if found[0].kind not in origin.item.applies_to:
         facts = {"village": found[0].name, "item": origin.item.title}
-        remarks.append(reporter.remark("item-not-applicable", record.row, column, **facts))
+        findings.append(reporter.finding("item-not-applicable", record.row, column, **facts))
         return None
     if given.village is not None and found[0] != given.village:
         facts = {"one": given.village.name, "other": found[0].name}
-        remarks.append(reporter.remark("sheet-village-conflict", record.row, column, **facts))
+        findings.append(reporter.finding("sheet-village-conflict", record.row, column, **facts))
         return None
     return found[0]
 
@@ -239,7 +239,7 @@ def _period(
     plan: ColumnPlan,
     origin: TableContext,
     reporter: FindingFactory,
-    remarks: list[CellFinding],
+    findings: list[CellFinding],
 ) -> Period | None:
     column, kind = date_field(origin.item), origin.item.period_kind
     assert column is not None  # the caller has refused tables without a time and without dates
@@ -247,14 +247,14 @@ def _period(
     text = record.cells.get(column.name, "")
     place = next((c.index for c in plan.blocks[record.block].columns if c.field is column), None)
     if not text:
-        if not any(remark.finding.place.line == record.row + 1 for remark in remarks):
-            remarks.append(reporter.remark("sheet-period-row", record.row, place, under=column.name))
+        if not any(finding.finding.place.line == record.row + 1 for finding in findings):
+            findings.append(reporter.finding("sheet-period-row", record.row, place, under=column.name))
         return None
     day = date.fromisoformat(text)
     span = origin.time.span
     if span is not None and not span[0] <= day <= span[1]:
         facts = {"first": span[0].isoformat(), "last": span[1].isoformat()}
-        remarks.append(reporter.remark("sheet-date-outside", record.row, place, under=column.name, **facts))
+        findings.append(reporter.finding("sheet-date-outside", record.row, place, under=column.name, **facts))
         return None
     return Period.holding(day, kind)
 

@@ -44,26 +44,28 @@ _HEADING_CELLS = 4
 _LABEL_OR_DATE = lazy_regex("[0-9:：]|(?:村|社区|委会|委员会|合作社)$")
 
 
-def recognise_tables(book: Workbook, given: GivenIdentity, context: ImportContext) -> RecognisedWorkbook:
-    """Return the drafts in ``book``."""
+def recognise_tables(workbook: Workbook, given: GivenIdentity, context: ImportContext) -> RecognisedWorkbook:
+    """Return the drafts in ``workbook``."""
     result = RecognisedWorkbook()
-    names = [grid.name for grid in book.grids]
+    names = [grid.name for grid in workbook.grids]
     if given.sheet and given.sheet not in names:
-        reporter = FindingFactory(book.file, given.sheet, context.hides)
-        result.remarks.append(reporter.remark("sheet-absent", names="、".join(names)))
+        reporter = FindingFactory(workbook.file, given.sheet, context.hides)
+        result.findings.append(reporter.finding("sheet-absent", names="、".join(names)))
         return result
-    for grid in book.grids:
-        reporter = FindingFactory(book.file, grid.name, context.hides)
-        why = reason_to_pass(book, grid, given)
+    for grid in workbook.grids:
+        reporter = FindingFactory(workbook.file, grid.name, context.hides)
+        why = reason_to_pass(workbook, grid, given)
         if why:
             result.skipped.append(SkippedCells(grid.name, None, None, why))
             result.account += whole_sheet(grid, Fate.LEFT_OUT, why)
             if grid.is_hidden and not given.sheet and holds_anything(grid):
-                result.remarks.append(reporter.remark("sheet-hidden"))
+                result.findings.append(reporter.finding("sheet-hidden"))
             continue
-        result.remarks.extend(hidden_parts(grid, reporter))
+        result.findings.extend(hidden_parts(grid, reporter))
         accounted = len(result.account)
-        _recognise_sheet(with_joined_digits(grid), SheetContext(book.file, given, context, reporter), result)
+        _recognise_sheet(
+            with_joined_digits(grid), SheetContext(workbook.file, given, context, reporter), result
+        )
         if len(result.account) == accounted:
             result.account += whole_sheet(grid, Fate.OPEN)
     return result
@@ -78,17 +80,17 @@ def _recognise_sheet(grid: Grid, sheet: SheetContext, result: RecognisedWorkbook
     except UnidentifiedTableError as error:
         likely = "、".join(likely_items(county_index, grid, village)) or _("看不出来")
         facts: dict[str, Any] = {"items": likely, **error.facts}
-        result.remarks.append(sheet.reporter.remark(error.code, **facts))
+        result.findings.append(sheet.reporter.finding(error.code, **facts))
         return
     latest = county_index.items[name][-1]
     if latest.is_document:
-        result.remarks.append(sheet.reporter.remark("sheet-item-document", item=latest.title))
+        result.findings.append(sheet.reporter.finding("sheet-item-document", item=latest.title))
         return
     confirmed = sheet.context.confirmed(village, name)
     vocabulary = Vocabulary(latest.schema, confirmed.columns, of_persons=latest.is_private)
     headings = find_headings(grid, vocabulary)
     if mixed := mixed_columns(grid, headings, vocabulary, sheet.reporter):
-        result.remarks.extend(mixed)
+        result.findings.extend(mixed)
         return
     if not headings and (row := row_of_nothing(grid)) is not None:
         try:
@@ -96,22 +98,24 @@ def _recognise_sheet(grid: Grid, sheet: SheetContext, result: RecognisedWorkbook
             result.account += account_for(grid, range(len(grid.rows)), {}, result.drafts[-1].skipped)
         except UnidentifiedTableError as error:
             missing: dict[str, Any] = error.facts
-            result.remarks.append(sheet.reporter.remark(error.code, row, **missing))
+            result.findings.append(sheet.reporter.finding(error.code, row, **missing))
         return
     if not headings:
         names = "、".join(column.name for column in latest.schema.filled_in)
-        result.remarks.append(sheet.reporter.remark("sheet-header-absent", item=latest.title, columns=names))
+        result.findings.append(
+            sheet.reporter.finding("sheet-header-absent", item=latest.title, columns=names)
+        )
         return
     tables = cut_tables(grid, headings, lambda before, now: _starts_table(county_index, before, now))
     if any(row in grid.noted_rows for table in tables for row in table.rows):
-        result.remarks.append(sheet.reporter.remark("sheet-notes"))
+        result.findings.append(sheet.reporter.finding("sheet-notes"))
     for table in tables:
         try:
             draft_table(grid, table, tables, (name, slug), sheet, result)
         except UnidentifiedTableError as error:
             row = table.heading.row if len(tables) > 1 else None
             unplaced: dict[str, Any] = error.facts
-            result.remarks.append(sheet.reporter.remark(error.code, row, **unplaced))
+            result.findings.append(sheet.reporter.finding(error.code, row, **unplaced))
             result.account += account_for(grid, rows_of(table), {}, ())
 
 

@@ -22,11 +22,11 @@ _PERSON = re.compile(".*姓名|户主|农户")
 _COUNT = re.compile(".{0,2}[户人]数(?:\\(.\\))?")
 
 
-def reason_to_pass(book: Workbook, grid: Grid, given: GivenIdentity) -> str:
+def reason_to_pass(workbook: Workbook, grid: Grid, given: GivenIdentity) -> str:
     """Return why a sheet is skipped, or ""; a sheet of plain text beside others only explains them."""
     if reason := _own_reason(grid, given):
         return reason
-    others = [other for other in book.grids if other is not grid and not _own_reason(other, given)]
+    others = [other for other in workbook.grids if other is not grid and not _own_reason(other, given)]
     if others and sums_up(grid, others):
         return _("各组的汇总，金额与各组的名单相符")
     is_table = any(len(row_texts(grid, row)) > 1 for row in range(len(grid.rows)))

@@ -26,9 +26,9 @@ def hold_borrowed_openings(report: ImportReport) -> None:
         waits = last != draft.period and _borrows(draft) and _comes_next(table, last)
         if waits and table.is_sound and table.state != SAME:
             table.state, table.entry, table.register, table.is_registered = HELD, None, "", False
-            table.remarks[:] = [r for r in table.remarks if r.finding.code != "sheet-register-open"]
+            table.findings[:] = [r for r in table.findings if r.finding.code != "sheet-register-open"]
             finding = Finding.of(WAITING, Place(table.file), period=first.title)
-            table.remarks.append(CellFinding(finding, draft.sheet))
+            table.findings.append(CellFinding(finding, draft.sheet))
         if not table.is_sound:
             unsound[key] = (first if waits else draft.period, draft.period)
 

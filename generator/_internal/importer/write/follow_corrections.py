@@ -90,7 +90,7 @@ def _causes(resource: Resource, changed: Sequence[ImportedTable]) -> list[Import
 
 def _tell(causes: Sequence[ImportedTable], code: str, **facts: object) -> None:
     table = causes[-1]
-    table.remarks.append(CellFinding(Finding.of(code, Place(table.file), **facts), table.draft.sheet))
+    table.findings.append(CellFinding(Finding.of(code, Place(table.file), **facts), table.draft.sheet))
 
 
 def _hold_causes(found: Consequences, changed: Sequence[ImportedTable], *, replaces: bool) -> bool:
@@ -98,7 +98,7 @@ def _hold_causes(found: Consequences, changed: Sequence[ImportedTable], *, repla
     for broken in found.broken:
         own = [table for table in changed if table.target.shown == broken.resource.path]
         if own:
-            own[0].remarks.append(CellFinding(broken.finding, own[0].draft.sheet))
+            own[0].findings.append(CellFinding(broken.finding, own[0].draft.sheet))
             return _hold(own[0])
         if broken.is_same_item:
             causes = _causes(broken.resource, changed)
@@ -117,7 +117,9 @@ def _hold_causes(found: Consequences, changed: Sequence[ImportedTable], *, repla
 
 def _hold(table: ImportedTable) -> bool:
     table.state, table.entry, table.register, table.is_registered = HELD, None, "", False
-    table.remarks[:] = [remark for remark in table.remarks if remark.finding.code != "sheet-register-open"]
+    table.findings[:] = [
+        finding for finding in table.findings if finding.finding.code != "sheet-register-open"
+    ]
     return True
 
 

@@ -24,15 +24,15 @@ def with_masked_names(draft: ParsedTable, config: CountyConfig, day: date) -> Pa
     """Return a table in its masked wording, with a remark at each cell that says how it now reads."""
     path = path_of(draft, config)
     is_allowed = load_allowances(config.root).of_file(config.shown(path) if path else "", day)
-    records, remarks = [], list(draft.remarks)
+    records, findings = [], list(draft.findings)
     for record in draft.records:
         cells = dict(zip(record.cells, masked_cells(list(record.cells.items()), is_allowed), strict=True))
         records.append(replace(record, cells=cells))
         for column in (name for name in cells if cells[name] != record.cells[name]):
             cell = cell_name(record.row, draft.columns[record.block].get(column))
             finding = masked_finding(cells[column], Place("", record.row + 1, column))
-            remarks.append(CellFinding(finding, record.sheet or draft.sheet, cell, record.file))
-    return replace(draft, records=tuple(records), remarks=tuple(remarks))
+            findings.append(CellFinding(finding, record.sheet or draft.sheet, cell, record.file))
+    return replace(draft, records=tuple(records), findings=tuple(findings))
 
 
 def masked_fields(fields: Mapping[str, str], is_allowed: IsAllowed) -> dict[str, str]:

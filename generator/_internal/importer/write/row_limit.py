@@ -22,6 +22,10 @@ def with_row_limit(draft: ParsedTable, file: str) -> ParsedTable:
         if digits and is_counter and len(draft.records) > (limit := 10 ** int(digits[1]) - 1):
             facts = {"rows": len(draft.records), "limit": limit, "column": column.name}
             finding = Finding.of("sheet-too-many-rows", Place(file), source=draft.item.source, **facts)
-            others = (remark for remark in draft.remarks if remark.finding.place.column != column.name)
-            return replace(draft, remarks=(*others, CellFinding(finding, draft.sheet)))
+            others = (
+                cell_finding
+                for cell_finding in draft.findings
+                if cell_finding.finding.place.column != column.name
+            )
+            return replace(draft, findings=(*others, CellFinding(finding, draft.sheet)))
     return draft

@@ -55,24 +55,24 @@ def read_file(
     content: bytes,
     limits: Limits | None = None,
     *,
-    familiar: CleanTextCache | None = None,
+    clean_texts: CleanTextCache | None = None,
     parse_yaml: Callable[[str], YamlText] = read_yaml,
 ) -> Iterator[Extracted]:
     """Yield the pieces of a file that may hold personal data, and notices of unreadable parts.
 
-    Text that the cache ``familiar`` knows to be clean is skipped.
+    Text that the cache ``clean_texts`` knows to be clean is skipped.
     """
-    yield from _Reading(limits or Limits(), familiar, parse_yaml).read(name, content, 0)
+    yield from _Reading(limits or Limits(), clean_texts, parse_yaml).read(name, content, 0)
 
 
 class _Reading:
     """Extracts a file and the files nested inside it, to a limited depth."""
 
     def __init__(
-        self, limits: Limits, familiar: CleanTextCache | None, parse_yaml: Callable[[str], YamlText]
+        self, limits: Limits, clean_texts: CleanTextCache | None, parse_yaml: Callable[[str], YamlText]
     ) -> None:
         self._limits = limits
-        self._clean_cache = familiar
+        self._clean_cache = clean_texts
         self._parse_yaml = parse_yaml
 
     def read(self, name: str, content: bytes, depth: int) -> Iterator[Extracted]:

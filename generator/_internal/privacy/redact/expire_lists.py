@@ -57,17 +57,21 @@ def commit_to_lists(
 def _write_commitment(
     config: CountyConfig, village: Village, resource: Resource, new_salt: Callable[[], str]
 ) -> SealedList | None:
-    if resource.seal is not None and resource.salt and resource.seal.binds(resource.table, resource.salt):
+    if (
+        resource.commitment is not None
+        and resource.salt
+        and resource.commitment.binds(resource.table, resource.salt)
+    ):
         return None
     salt = resource.salt or new_salt()
-    seal = commitment_of(resource.table, salt)
+    commitment = commitment_of(resource.table, salt)
     if not resource.salt:
         # The salt is written first: a commitment without its salt proves nothing.
         _private_file(config, village, resource, SALT_SUFFIX).write_bytes(f"{salt}\n".encode("ascii"))
     path = config.settings.content / village.folder / resource.item.name / f"{resource.stem}{SEAL_SUFFIX}"
     path.parent.mkdir(parents=True, exist_ok=True)
-    path.write_bytes(commitment_text(seal).encode())
-    return SealedList(f"{village.name} {resource.title}", config.shown(path), seal.rows)
+    path.write_bytes(commitment_text(commitment).encode())
+    return SealedList(f"{village.name} {resource.title}", config.shown(path), commitment.rows)
 
 
 def expire_lists(
@@ -98,14 +102,18 @@ def last_days_of_files(config: CountyConfig, county: County) -> Iterator[tuple[P
         package = package_reader.read_package(village)
         for resource in filter(_may_be_dropped, package.resources):
             until = _shown_until(package, resource, date.max)
-            if until is not None and resource.seal and resource.seal.binds(resource.table, resource.salt):
+            if (
+                until is not None
+                and resource.commitment
+                and resource.commitment.binds(resource.table, resource.salt)
+            ):
                 for suffix in (".csv", SALT_SUFFIX):
                     yield _private_file(config, village, resource, suffix), until
 
 
 def _may_be_dropped(resource: Resource) -> bool:
     expires = resource.item.is_private and resource.item.names_after == "totals"
-    is_bound = resource.seal is not None and bool(resource.salt) and not resource.is_held_back
+    is_bound = resource.commitment is not None and bool(resource.salt) and not resource.is_held_back
     return expires and is_bound and not resource.is_forgotten
 
 

@@ -203,7 +203,7 @@ def _extract(
             content = file.read(limits.file_bytes + 1) if is_huge else file.read()
     except OSError:
         return [unreadable(DAMAGED)]
-    return read_file(_name(entry.path), content, limits, familiar=clean_cache)
+    return read_file(_name(entry.path), content, limits, clean_texts=clean_cache)
 
 
 def _entries(path: Path, exclude: Sequence[str]) -> Iterator[_Entry]:

@@ -153,7 +153,7 @@ class UnchangedSite:
 
 
 def publish_site(
-    config: CountyConfig, site: Path, target: Path, moment: datetime, terms: PublishOptions
+    config: CountyConfig, site: Path, target: Path, moment: datetime, options: PublishOptions
 ) -> PublishResult | UnchangedSite | ReleaseProblems:
     """Publish ``site`` below ``target`` and append to the log in the county's root.
 
@@ -161,23 +161,23 @@ def publish_site(
     a foreign target or a key that does not sign, and OSError for a full or read-only disk; the served site
     then stays as it was.
     """
-    if problems := missing_signer(config, terms):
+    if problems := missing_signer(config, options):
         return problems
     require_git(config.root, config.settings.content)
     manifest = built_manifest(site)
     open_target(target)
-    with file_lock(target / LOCK, terms.waiting):
+    with file_lock(target / LOCK, options.waiting):
         tell_step(_("比较记录和公开日志"))
         served = current_release(target)
         stored_log = open_logbook(config.root, served)
-        log = with_erasures(config, stored_log, moment, manifest, served, terms.pushes)
+        log = with_erasures(config, stored_log, moment, manifest, served, options.pushes)
         git_tree = committed_tree(config.settings.content)
         if not git_tree and (problems := uncommitted_records(config)):
             return problems
-        records = _records(config, target, log, manifest, moment, "" if terms.is_whole else git_tree)
-        county = terms.county or walk_county(config)
+        records = _records(config, target, log, manifest, moment, "" if options.is_whole else git_tree)
+        county = options.county or walk_county(config)
         change = SiteChange(config, county, site, manifest, served, state_after(log.entries), records)
-        if problems := outdated_site(change, terms.outdated(change)):
+        if problems := outdated_site(change, options.outdated(change)):
             return problems
         registers = PublicationRegisters(config, log.records, county)
         plan = plan_release(
@@ -185,13 +185,13 @@ def publish_site(
             target,
             log,
             registers,
-            day=terms.day,
-            keeps_rollback=terms.only_changes,
-            dropped=terms.dropped,
+            day=options.day,
+            keeps_rollback=options.only_changes,
+            dropped=options.dropped,
         )
         entry = log.entry_for(plan.manifest, plan.records, moment)
-        require_due_lists(registers, county.villages, entry.as_of, terms.day)
-        may_repeat = terms.only_changes and log == stored_log and not _needs_line(config, log, entry)
+        require_due_lists(registers, county.villages, entry.as_of, options.day)
+        may_repeat = options.only_changes and log == stored_log and not _needs_line(config, log, entry)
         # A code host starts with an empty target each time: only the log says whether anything changed.
         is_empty = may_repeat and change.served is None
         logged = logged_manifest(config, plan.manifest, log.entries[-1]) if is_empty else None
@@ -199,12 +199,12 @@ def publish_site(
         name = name_of(line.number, line.site)
         tell_step(_("复制有变化的文件"))
         with stage(
-            site, logged or plan.manifest, target, name, is_whole=terms.is_whole, carried=plan.carried
+            site, logged or plan.manifest, target, name, is_whole=options.is_whole, carried=plan.carried
         ) as staged:
             tell_step(_("核对网页，查个人信息"))
-            if problems := inspect(staged, terms.scan, terms.rules, packs=True):
+            if problems := inspect(staged, options.scan, options.rules, packs=True):
                 return problems
-            if problems := note_lists(staged, config, county, entry.as_of, terms.day, terms.rules):
+            if problems := note_lists(staged, config, county, entry.as_of, options.day, options.rules):
                 return problems
             result: PublishResult | UnchangedSite
             if may_repeat and staged.former is not None and _is_served(staged):
@@ -213,21 +213,21 @@ def publish_site(
             elif logged:
                 tell_step(_("记入公开日志，切换"))
                 precompress_portal(staged)
-                result = UnchangedSite(_switch_to(config, staged, log, entry.as_of, terms)[0], line.number)
+                result = UnchangedSite(_switch_to(config, staged, log, entry.as_of, options)[0], line.number)
             else:
                 precompress_portal(staged)
-                result = activate_release(config, staged, log, entry, terms, stored_log.is_ahead_of(moment))
+                result = activate_release(config, staged, log, entry, options, stored_log.is_ahead_of(moment))
                 log = log.with_lines([result.entry])
         if git_tree and plan.records == records:
             with suppress(OSError):  # the site is served; without the note all records are read next time
                 save_logged_tree(config, target, log, git_tree, moment)
-        prune_releases(target, log, terms, registers, tree_reader(staged.known))
+        prune_releases(target, log, options, registers, tree_reader(staged.known))
         return replace(result, notice=plan.notice)
 
 
-def missing_signer(config: CountyConfig, terms: PublishOptions) -> ReleaseProblems:
+def missing_signer(config: CountyConfig, options: PublishOptions) -> ReleaseProblems:
     """Return a finding where the county requires a signed log and no signer is given."""
-    is_missing = config.settings.requires_signatures and terms.signer is None
+    is_missing = config.settings.requires_signatures and options.signer is None
     return ReleaseProblems((Finding.of("log-unsigned", Place(LOG)),) if is_missing else ())
 
 
@@ -260,41 +260,41 @@ def _is_served(staged: StagedRelease) -> bool:
 def activate_release(
     config: CountyConfig,
     staged: StagedRelease,
-    book: LogFile,
+    log: LogFile,
     entry: LogEntry,
-    terms: PublishOptions,
+    options: PublishOptions,
     is_early: bool = False,
 ) -> PublishResult:
     """Sign, stamp and log ``entry``, then switch to the staged release."""
-    entry = with_shown_changes(config, staged, book.entries, entry, terms.pushes)
-    book, unstamped = book.with_lines([entry]).signed(entry, terms.signer).stamped(entry, terms.authority)
-    folder, change = _switch_to(config, staged, book, entry.as_of, terms)
-    signer = terms.signer.name if terms.signer is not None else ""
+    entry = with_shown_changes(config, staged, log.entries, entry, options.pushes)
+    log, unstamped = log.with_lines([entry]).signed(entry, options.signer).stamped(entry, options.authority)
+    folder, change = _switch_to(config, staged, log, entry.as_of, options)
+    signer = options.signer.name if options.signer is not None else ""
     return PublishResult(entry, change, folder, signer, unstamped, is_early)
 
 
 def _switch_to(
-    config: CountyConfig, staged: StagedRelease, book: LogFile, as_of: date, terms: PublishOptions
+    config: CountyConfig, staged: StagedRelease, log: LogFile, as_of: date, options: PublishOptions
 ) -> tuple[Path, ReleaseDiff]:
-    """Serve the staged release, which the last line of ``book`` logs; return its folder and changes."""
+    """Serve the staged release, which the last line of ``log`` logs; return its folder and changes."""
     served = current_release(staged.target)
-    book.write(staged.folder)
-    folder = place_staged(staged, terms.rules)
+    log.write(staged.folder)
+    folder = place_staged(staged, options.rules)
     # The lists of a new tree were noted after staging, so its metadata is read back.
     trees = [*staged.known, *filter(None, (tree_in(folder, tree.about.part) for tree in staged.fresh))]
-    link_last_days(folder, trees, as_of, None if terms.is_whole else staged.former)
+    link_last_days(folder, trees, as_of, None if options.is_whole else staged.former)
     link = prepare_symlink(staged.target, folder)
     change = change_between(served, folder, trees)
     # Write the log first: a release served without its line could never be proved. The switch is one rename.
-    book.write(config.root)
+    log.write(config.root)
     activate(staged.target, link)
     return folder, change
 
 
 def prune_releases(
     target: Path,
-    book: LogFile,
-    terms: PublishOptions,
+    log: LogFile,
+    options: PublishOptions,
     registers: PublicationRegisters,
     read: Callable[[Path], VillageTree | None] = read_tree,
 ) -> None:
@@ -303,13 +303,13 @@ def prune_releases(
     No release from before a purge stays. ``read`` reads a village tree.
     """
     served = current_release(target)
-    releases = remove_older(target, terms.keep, book.last_purge, site_comparison(registers.config))
+    releases = remove_older(target, options.keep, log.last_purge, site_comparison(registers.config))
     # The releases share nearly all their trees, so each tree is asked once before any release is walked.
     trees = filter(None, map(read, (target / TREES).glob("[!.]*")))
-    if any(expired_lists(tree, terms.day, registers) for tree in trees):
+    if any(expired_lists(tree, options.day, registers) for tree in trees):
         for folder in releases:
             if folder != served:
-                withdraw(target, folder, terms.day, registers, read)
+                withdraw(target, folder, options.day, registers, read)
     garbage_collect(target)
 
 
@@ -364,26 +364,26 @@ def outdated_site(change: SiteChange, folders: Sequence[str] | None) -> ReleaseP
 
 def with_erasures(
     config: CountyConfig,
-    book: LogFile,
+    log: LogFile,
     moment: datetime,
     manifest: Manifest,
     served: Path | None,
     pushes: Sequence[Push],
 ) -> LogFile:
-    """Return ``book`` with the lines of new erasures; raises SetupError if the lists here predate one."""
-    _require_purged_lists(config, book)
+    """Return ``log`` with the lines of new erasures; raises SetupError if the lists here predate one."""
+    _require_purged_lists(config, log)
     private, commit = config.settings.lists_folder, manifest_in(served).facts.get("commit", "")
-    return book.with_lines(purge_lines(config.root, book, moment, manifest, private, commit, pushes))
+    return log.with_lines(purge_lines(config.root, log, moment, manifest, private, commit, pushes))
 
 
-def _require_purged_lists(config: CountyConfig, book: LogFile) -> None:
+def _require_purged_lists(config: CountyConfig, log: LogFile) -> None:
     private = config.settings.lists_folder
-    if private is None or not book.last_purge:
+    if private is None or not log.last_purge:
         return
     top = purged_lists(config.root, private)
     redone = (top / REDONE).read_bytes() if top is not None and (top / REDONE).is_file() else b""
     held = {note.digest for note in county_erasures(config.root, private)}
-    if (problem := stale_lists_problem(book.entries, held, redone)) and any(private.rglob("*.csv")):
+    if (problem := stale_lists_problem(log.entries, held, redone)) and any(private.rglob("*.csv")):
         raise SetupError(_("没有发布：{problem}").format(problem=problem))
 
 

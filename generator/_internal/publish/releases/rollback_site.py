@@ -80,18 +80,18 @@ class RollbackResult:
 
 
 def roll_back(
-    config: CountyConfig, target: Path, wanted: int | None, moment: datetime, terms: PublishOptions
+    config: CountyConfig, target: Path, wanted: int | None, moment: datetime, options: PublishOptions
 ) -> RollbackResult | ReleaseProblems:
     """Serve below ``target`` the release of line ``wanted`` of the log again; None: the last different one.
 
     The rollback gets a log line, and stays in force for each village until that village changes. Raises
     SetupError where there is no such release, or personal data was purged since.
     """
-    return _serve_again(config, target, partial(_choose_release, config, target, wanted), moment, terms)
+    return _serve_again(config, target, partial(_choose_release, config, target, wanted), moment, options)
 
 
 def stay_back(
-    config: CountyConfig, target: Path, moment: datetime, terms: PublishOptions
+    config: CountyConfig, target: Path, moment: datetime, options: PublishOptions
 ) -> RollbackResult | UnchangedSite | ReleaseProblems | None:
     """Keep a rollback in force while records and settings are unchanged; otherwise return None.
 
@@ -100,7 +100,7 @@ def stay_back(
     served = current_release(target)
     if served is None or not is_held(config, target):
         return None
-    with file_lock(target / LOCK, terms.waiting):
+    with file_lock(target / LOCK, options.waiting):
         log = open_logbook(config.root, served)
         number = log_line_number(served)
         erased = {note.digest for note in county_erasures(config.root, config.settings.lists_folder)}
@@ -110,8 +110,8 @@ def stay_back(
         # Restore any served line that the repository's log lacks.
         log.write(config.root)
     all_lists = [displayed for tree in trees_of(served).values() for displayed in tree.about.lists]
-    if any(displayed.is_over(terms.day, None) for displayed in all_lists):
-        return _serve_again(config, target, lambda served, _log: served, moment, terms)
+    if any(displayed.is_over(options.day, None) for displayed in all_lists):
+        return _serve_again(config, target, lambda served, _log: served, moment, options)
     return UnchangedSite(served, number, is_held=True)
 
 

@@ -26,19 +26,19 @@ from generator._internal.publish.server.web_server import (
 PASSWORDS = "/etc/caddy/cunwu-audit.users"
 
 
-def caddy_config(serving: ServerOptions) -> str:
+def caddy_config(options: ServerOptions) -> str:
     """Return a Caddyfile; raises SetupError where the site must not be served like that."""
-    require_serving(serving)
+    require_serving(options)
     timeouts = block("timeouts", "read_header 15s\nread_body 15s\nwrite 5m\nidle 30s")
     blocks = [
         f"# {_(MADE_BY)}\n# {_('Caddy 自己没有限速，要限速请在前面加一层')}",
         block("", block("servers", timeouts)),
-        block("(cunwu)", "\n".join(_common(serving))),
-        block(_public_address(serving), "\n".join(_public(serving))),
-        *_unknown_host_redirect(serving),
+        block("(cunwu)", "\n".join(_common(options))),
+        block(_public_address(options), "\n".join(_public(options))),
+        *_unknown_host_redirect(options),
     ]
-    if serving.audit is not None:
-        blocks.append(block(_address(serving, serving.audit_name), "\n".join(_audit(serving))))
+    if options.audit is not None:
+        blocks.append(block(_address(options, options.audit_name), "\n".join(_audit(options))))
     return "\n".join(blocks)
 
 

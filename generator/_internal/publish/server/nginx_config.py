@@ -26,13 +26,13 @@ from generator._internal.publish.server.web_server import (
 PASSWORDS = "/etc/nginx/cunwu-audit.htpasswd"
 
 
-def nginx_config(serving: ServerOptions, is_whole: bool = True) -> str:
+def nginx_config(options: ServerOptions, is_whole: bool = True) -> str:
     """Return nginx.conf, or without ``is_whole`` what goes into conf.d beside the sites of others.
 
     Raises SetupError where the site must not be served like that.
     """
-    require_serving(serving)
-    maps, servers = "\n".join(_maps(serving)), "\n".join(_servers(serving, is_whole))
+    require_serving(options)
+    maps, servers = "\n".join(_maps(options)), "\n".join(_servers(options, is_whole))
     if not is_whole:
         return f"# {_(MADE_BY)}\n{maps}\n{servers}"
     first = (

@@ -162,23 +162,23 @@ def served_folder(site: Path) -> Path:
     return site.absolute() if is_plain else site.absolute() / CURRENT
 
 
-def require_serving(serving: ServerOptions) -> None:
+def require_serving(options: ServerOptions) -> None:
     """Raise SetupError for options that are unsafe or cannot be written in a configuration file."""
-    if serving.name and not _HOST.fullmatch(serving.name):
-        raise SetupError(_("域名「{name}」只能有字母、数字、点和连字符").format(name=serving.name))
-    match = _LISTEN.fullmatch(serving.listen)
-    if serving.listen and (match is None or int(match["port"]) > 65535):
+    if options.name and not _HOST.fullmatch(options.name):
+        raise SetupError(_("域名「{name}」只能有字母、数字、点和连字符").format(name=options.name))
+    match = _LISTEN.fullmatch(options.listen)
+    if options.listen and (match is None or int(match["port"]) > 65535):
         raise SetupError(_("监听地址写成 8080 或 127.0.0.1:8080"))
-    for path in (serving.site, serving.audit, serving.passwords, *(serving.certificate or ())):
+    for path in (options.site, options.audit, options.passwords, *(options.certificate or ())):
         if path is not None and _UNSAFE.search(str(path)):
             raise SetupError(_("{path} 里有引号、$、花括号等字符，请换一个文件夹名").format(path=path))
-    if serving.certificate is not None and not serving.name:
+    if options.certificate is not None and not options.name:
         raise SetupError(_("有证书就要写明域名：--name"))
-    if serving.audit is None:
+    if options.audit is None:
         return
-    if not serving.name:
+    if not options.name:
         raise SetupError(_("审计页要用单独的域名 audit.域名，请写明：--name"))
-    if serving.audit.resolve().is_relative_to(serving.site.resolve()):
+    if options.audit.resolve().is_relative_to(options.site.resolve()):
         raise SetupError(_("审计页不能放在公开网站的文件夹里面"))
 
 

@@ -96,7 +96,7 @@ def verify_lists(package_reader: PackageReader, village: Village) -> list[Findin
     """Return, for each list that a village still holds, None or a finding that its commitment is stale."""
     results: list[Finding | None] = []
     for resource in package_reader.read_lists(village):
-        if not resource.is_forgotten and resource.seal is not None and resource.salt:
-            matches = resource.seal.binds(resource.table, resource.salt)
+        if not resource.is_forgotten and resource.commitment is not None and resource.salt:
+            matches = resource.commitment.binds(resource.table, resource.salt)
             results.append(None if matches else Finding.of("seal-stale", Place(resource.path)))
     return results

@@ -45,15 +45,17 @@ def flag_rules() -> dict[str, tuple[str, str]]:
     }
 
 
-def correction_facts(book: VillageData) -> list[dict[str, Any]]:
+def correction_facts(village_data: VillageData) -> list[dict[str, Any]]:
     """Return the corrections of a village that ask for an explanation, as the audit board shows them."""
-    times = Counter(correction.path for correction in book.corrections.entries if correction.shown is None)
+    times = Counter(
+        correction.path for correction in village_data.corrections.entries if correction.shown is None
+    )
     facts = []
-    for correction in book.corrections.entries:
-        obligation = book.obligations.get(correction.path)
-        flags = list(_flags(book, correction, obligation, times[correction.path]))
+    for correction in village_data.corrections.entries:
+        obligation = village_data.obligations.get(correction.path)
+        flags = list(_flags(village_data, correction, obligation, times[correction.path]))
         if flags:
-            view = correction_view(book, correction)
+            view = correction_view(village_data, correction)
             facts.append(
                 {
                     "title": view.title,
@@ -74,7 +76,7 @@ def _unpublished(correction: Correction) -> str:
 
 
 def _flags(
-    book: VillageData, correction: Correction, obligation: Obligation | None, times: int
+    village_data: VillageData, correction: Correction, obligation: Obligation | None, times: int
 ) -> Iterator[str]:
     if correction.shown is not None:
         yield "indirect"
@@ -85,7 +87,7 @@ def _flags(
         yield "late"
     if line is not None and line.posted_from is not None and _adds_older(correction, line.posted_from):
         yield "back-dated"
-    if obligation is not None and _is_closed(book, obligation, correction.day):
+    if obligation is not None and _is_closed(village_data, obligation, correction.day):
         yield "closed"
     if times >= _REPEATED:
         yield "repeated"
@@ -107,10 +109,10 @@ def _adds_older(correction: Correction, posted: date) -> bool:
     return False
 
 
-def _is_closed(book: VillageData, obligation: Obligation, day: date) -> bool:
+def _is_closed(village_data: VillageData, obligation: Obligation, day: date) -> bool:
     """Return whether the next period of the same item was posted before ``day``."""
     slug = obligation.resource.slug if obligation.resource is not None else ""
-    for other in book.checked_village.obligations:
+    for other in village_data.checked_village.obligations:
         line = other.publication
         is_next = other.item.name == obligation.item.name and other.period == obligation.period.following
         has_slug = other.resource is not None and other.resource.slug == slug

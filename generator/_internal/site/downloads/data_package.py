@@ -58,13 +58,13 @@ class ResourceFiles:
     copy: File | None = None
 
 
-def publish_resource(book: VillageData, resource: Resource) -> ResourceFiles:
+def publish_resource(village_data: VillageData, resource: Resource) -> ResourceFiles:
     """Return the downloads of one resource: none if held back; of a list its totals, and later its seal."""
-    table = book.tables.get(resource.path)
-    folder = f"{book.url}data/"
+    table = village_data.tables.get(resource.path)
+    folder = f"{village_data.url}data/"
     name = file_name(resource.item.name, resource.stem)
     if resource.item.is_private and not resource.is_held_back:
-        return _publish_list(resource, folder, name, book.closed.get(resource.path))
+        return _publish_list(resource, folder, name, village_data.closed.get(resource.path))
     if table is None:
         return ResourceFiles((), (), "", "")
     if resource.item.is_document:
@@ -83,10 +83,10 @@ def publish_resource(book: VillageData, resource: Resource) -> ResourceFiles:
 
 
 def download_link(
-    book: VillageData, resource: Resource, published: ResourceFiles, *, is_rows: bool
+    village_data: VillageData, resource: Resource, published: ResourceFiles, *, is_rows: bool
 ) -> tuple[str, str] | None:
     """Return the link text and the path of the page's source file."""
-    if resource.path in book.closed and resource.seal is not None:
+    if resource.path in village_data.closed and resource.commitment is not None:
         return _("下载名单的承诺（户数、合计和校验值）"), published.download
     if not published.download:
         return None
@@ -98,9 +98,9 @@ def download_link(
 def _publish_list(resource: Resource, folder: str, name: str, closed: Totals | None) -> ResourceFiles:
     file = _hashed(f"{folder}{name}.csv", totals_csv(closed or totals_of_closed(resource)))
     entry = PackageEntry(_described(name, file, resource.title), _TOTALS_SCHEMA, "schema-list-totals")
-    if closed is None or resource.seal is None:
+    if closed is None or resource.commitment is None:
         return ResourceFiles((file,), (entry,), file.path, file.sha256)
-    commitment = _hashed(f"{folder}{name}{SEAL_SUFFIX}", seal_bytes(resource.seal))
+    commitment = _hashed(f"{folder}{name}{SEAL_SUFFIX}", seal_bytes(resource.commitment))
     return ResourceFiles((file, commitment), (entry,), commitment.path, commitment.sha256)
 
 
@@ -202,7 +202,7 @@ def item_descriptor(item: DisclosureItem) -> dict[str, Any]:
 
 
 def package_file(
-    book: VillageData, published: Mapping[str, ResourceFiles], *, has_schema_files: bool = False
+    village_data: VillageData, published: Mapping[str, ResourceFiles], *, has_schema_files: bool = False
 ) -> File:
     """Return the village's datapackage.json; its resources are in order of name.
 
@@ -210,18 +210,18 @@ def package_file(
     villages would need tens of thousands of equal schema files. With ``has_schema_files`` each resource
     names a schema file instead.
     """
-    village = book.village
+    village = village_data.village
     entries = entries_of(published.values())
     package = {
         "name": village.slug,
-        "title": f"{village.name} {book.config.settings.title}",
+        "title": f"{village.name} {village_data.config.settings.title}",
         "profile": "tabular-data-package",
         "id": village.code,
     }
     schemas = (f'"{entry.schema_name}.json"' if has_schema_files else entry.schema for entry in entries)
     lines = (entry_line(entry.described, schema) for entry, schema in zip(entries, schemas, strict=True))
     text = package_text(package, lines)
-    return _hashed(f"{book.url}data/datapackage.json", text.encode("utf-8"))
+    return _hashed(f"{village_data.url}data/datapackage.json", text.encode("utf-8"))
 
 
 def entries_of(published: Iterable[ResourceFiles]) -> list[PackageEntry]:

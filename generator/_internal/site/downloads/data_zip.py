@@ -19,21 +19,21 @@ _DAY = 1 << 5 | 1
 _READABLE = 0o100644 << 16
 
 
-def zipped_package(book: VillageData, published: Mapping[str, ResourceFiles]) -> File:
+def zipped_package(village_data: VillageData, published: Mapping[str, ResourceFiles]) -> File:
     """Return all that a village publishes as data, less every list of persons, in one ZIP.
 
     Each schema is a separate file: inline, the uncompressed ZIP would repeat it for every table.
     """
     public = {
         resource.path: published[resource.path]
-        for resource in book.checked_village.package.resources
+        for resource in village_data.checked_village.package.resources
         if not resource.item.is_private
     }
-    folder = f"{book.url}data/"
+    folder = f"{village_data.url}data/"
     schemas = {entry.schema_name: entry.schema for entry in entries_of(public.values())}
     files = [file for downloads in public.values() for file in downloads.files]
     files += [File(f"{folder}{name}.json", schema.encode()) for name, schema in schemas.items()]
-    files.append(package_file(book, public, has_schema_files=True))
+    files.append(package_file(village_data, public, has_schema_files=True))
     files.sort(key=lambda file: file.path)
     return File(
         f"{folder}{NAME}", uncompressed_zip((file.path.removeprefix(folder), file.content) for file in files)

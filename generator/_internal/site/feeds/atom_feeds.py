@@ -48,7 +48,7 @@ def feed_url(home: str) -> str:
     return f"{home}feed.xml"
 
 
-def feed_files(book: VillageData, pages: Sequence[Page]) -> Iterator[File]:
+def feed_files(village_data: VillageData, pages: Sequence[Page]) -> Iterator[File]:
     """Yield the village's feed and one for each item of which something was disclosed.
 
     Feeds leave out all lists of persons. Dates are those of the register and of corrections, so that the
@@ -56,26 +56,26 @@ def feed_files(book: VillageData, pages: Sequence[Page]) -> Iterator[File]:
     """
     page_by_url = {page.url: page for page in pages if not page.is_passing}
     entries: list[tuple[str, str, str]] = []
-    for resource in searchable(book):
-        page = page_by_url.get(book.resource_url(resource))
+    for resource in searchable(village_data):
+        page = page_by_url.get(village_data.resource_url(resource))
         if page is not None:
-            updated, text = _entry_of(book, resource, page)
+            updated, text = _entry_of(village_data, resource, page)
             entries.append((updated, page.url, text))
     entries.sort(reverse=True)
-    settings, village = book.config.settings, book.village
-    absolute = f"{settings.site_url.rstrip('/')}/{book.url}" if settings.site_url else ""
+    settings, village = village_data.config.settings, village_data.village
+    absolute = f"{settings.site_url.rstrip('/')}/{village_data.url}" if settings.site_url else ""
     since = settings.disclosure_start.isoformat()
     head = FeedHeader(
         feed_title(village.name, _("公开")),
         village.name,
-        feed_id(settings, book.url),
+        feed_id(settings, village_data.url),
         absolute or "./",
         "",
         "",
     )
-    yield feed_file(feed_url(book.url), head, entries, since)
-    for item in book.shown_items():
-        url = book.item_url(item.name)
+    yield feed_file(feed_url(village_data.url), head, entries, since)
+    for item in village_data.shown_items():
+        url = village_data.item_url(item.name)
         item_entries = [entry for entry in entries if entry[1].startswith(url)]
         if item_entries:
             below = f"{item.name}/"
@@ -118,27 +118,27 @@ def feed_id(settings: Settings, address: str) -> str:
     return f"{_AUTHORITY}:{settings.county_code[:6]}/{address.rstrip('/')}"
 
 
-def _entry_of(book: VillageData, resource: Resource, page: Page) -> tuple[str, str]:
+def _entry_of(village_data: VillageData, resource: Resource, page: Page) -> tuple[str, str]:
     """Return when a resource was last posted, and its entry."""
-    obligation = book.obligations.get(resource.path)
-    as_of = book.checked_village.as_of
+    obligation = village_data.obligations.get(resource.path)
+    as_of = village_data.checked_village.as_of
     lines = (
         [obligation.publication, *obligation.corrections]
         if obligation is not None and obligation.publication is not None
         else []
     )
-    corrected = book.corrections.of(resource.path)
+    corrected = village_data.corrections.of(resource.path)
     days = [line.posted_from for line in lines if line is not None and line.posted_from is not None]
     posted = [day for day in days if day <= as_of]
     # An unregistered record is dated to the first day of its period, which is never in the future.
     published = (posted[0] if posted else resource.period.start).isoformat()
     changed = [*posted, *(correction.since for correction in corrected if correction.since <= as_of)]
     updated = max(changed).isoformat() if changed else published
-    reason = next((why for _day, why in newest_reason(book, resource.path)), "")
+    reason = next((why for _day, why in newest_reason(village_data, resource.path)), "")
     description = "" if page.description.endswith(page.title) else page.description
     summary = _("更正：{reason}").format(reason=reason) if reason else description
-    address = page.url.removeprefix(book.url)
-    entry_id = feed_id(book.config.settings, page.url)
+    address = page.url.removeprefix(village_data.url)
+    entry_id = feed_id(village_data.config.settings, page.url)
     return updated, feed_entry(entry_id, page.title, address, published, updated, summary)
 
 

@@ -30,22 +30,22 @@ Corrected: TypeAlias = tuple[str, str, str]
 CORRECTIONS = "corrections/"
 
 
-def correction_news(book: VillageData) -> list[dict[str, str]]:
+def correction_news(village_data: VillageData) -> list[dict[str, str]]:
     """Return the feed data of a village's newest corrections, leaving out lists of persons.
 
     ``url`` is relative to the village's home, "" if the record no longer has a page. Record and commit
     identify a correction, because one commit corrects a record only once.
     """
     news = []
-    for correction in book.corrections.entries:
+    for correction in village_data.corrections.entries:
         item = correction.subject.item
         if item is not None and item.is_private:
             continue
-        view = correction_view(book, correction)
+        view = correction_view(village_data, correction)
         sentences = [view.heading, _("原因：{reason}").format(reason=view.reason), *view.sums]
         news.append(
             {
-                "url": view.url.removeprefix(book.url),
+                "url": view.url.removeprefix(village_data.url),
                 "record": f"{correction.subject.name}/{correction.subject.stem}",
                 "title": view.title,
                 "day": correction.since.isoformat(),
@@ -67,16 +67,19 @@ def _mark(correction: Correction) -> str:
     return aspect_digest(correction.kind, correction.reason, before)
 
 
-def correction_feed(book: VillageData) -> Iterator[File]:
+def correction_feed(village_data: VillageData) -> Iterator[File]:
     """Yield the village's feed of corrections, if the village has a page of corrections."""
-    if not book.corrections.is_told:
+    if not village_data.corrections.is_told:
         return
-    settings, village, url = book.config.settings, book.village, corrections_url(book)
-    base = f"{settings.site_url.rstrip('/')}/{book.url}" if settings.site_url else "../"
-    below = url.removeprefix(book.url)
+    settings, village, url = village_data.config.settings, village_data.village, corrections_url(village_data)
+    base = f"{settings.site_url.rstrip('/')}/{village_data.url}" if settings.site_url else "../"
+    below = url.removeprefix(village_data.url)
     title = feed_title(village.name, _("更正"))
     head = FeedHeader(title, village.name, feed_id(settings, url), base, below, below)
-    entries = [_entry(book.config, book.url, "", news, below) for news in correction_news(book)]
+    entries = [
+        _entry(village_data.config, village_data.url, "", news, below)
+        for news in correction_news(village_data)
+    ]
     since = settings.disclosure_start.isoformat()
     yield feed_file(feed_url(url), head, entries, since, subtitle=_subtitle(NEWEST))
 

@@ -29,31 +29,35 @@ if TYPE_CHECKING:
 _LINK = re.compile(r'(?:href|src)="\./(assets/[^"#?]+)"')
 
 
-def theme_files(root: Path, settings: Settings, shell: PageRenderer | None = None) -> tuple[File, ...]:
+def theme_files(
+    root: Path, settings: Settings, page_renderer: PageRenderer | None = None
+) -> tuple[File, ...]:
     """Return the files below assets/ that every page links to, without the theme's 14,500 icons.
 
-    ``shell`` is the county's page renderer, if the caller already has one.
+    ``page_renderer`` is the county's page renderer, if the caller already has one.
     """
-    shell = shell or PageRenderer(root, settings)
+    page_renderer = page_renderer or PageRenderer(root, settings)
     site = sample_site(settings)
-    files = {file.path: file for file in shell.styles}
-    names = tuple(dict.fromkeys(_LINK.findall(shell.render(site, site.pages[0]))))
-    others = linked_files(shell.config.theme, [name for name in names if name not in files])
+    files = {file.path: file for file in page_renderer.styles}
+    names = tuple(dict.fromkeys(_LINK.findall(page_renderer.render(site, site.pages[0]))))
+    others = linked_files(page_renderer.config.theme, [name for name in names if name not in files])
     files.update((file.path, file) for file in others)
     return tuple(files[name] for name in names)
 
 
 def public_files(
-    shell: PageRenderer, assets: Sequence[File], languages: Sequence[Language] = ()
+    page_renderer: PageRenderer, assets: Sequence[File], languages: Sequence[Language] = ()
 ) -> tuple[File, ...]:
     """Return the files that only the public site has: search scripts and the service worker.
 
     The worker lies at the top, so that it may cache every page, and at a fixed address, so that browsers find
     its next version. It lists ``assets`` by name, and the scripts' translations for each of ``languages``.
     """
-    theme = shell.config.theme
-    search = linked_files(theme, shell.config.extra["search"])
-    words = tuple(_script_translations(shell, language) for language in languages if language.code != SOURCE)
+    theme = page_renderer.config.theme
+    search = linked_files(theme, page_renderer.config.extra["search"])
+    words = tuple(
+        _script_translations(page_renderer, language) for language in languages if language.code != SOURCE
+    )
     language_styles = linked_files(theme, [published_name(theme, TONGUES)] if languages else [])
     head = f"self.cunwuAssets = {json.dumps([file.path for file in (*assets, *words, *language_styles)])};\n"
     if languages:
@@ -63,9 +67,9 @@ def public_files(
     return (*search, *words, *language_styles, *linked_files(theme, [SHARE_PICTURE]), File(WORKER, worker))
 
 
-def _script_translations(shell: PageRenderer, language: Language) -> File:
+def _script_translations(page_renderer: PageRenderer, language: Language) -> File:
     with use_language(language):
-        return words_file(shell.config.theme, language.code)
+        return words_file(page_renderer.config.theme, language.code)
 
 
 def linked_files(theme: Theme, names: Iterable[str]) -> tuple[File, ...]:

@@ -39,9 +39,9 @@ def load_site(root: Path, village: str | None, today: date | None = None) -> Sit
     as_of = config.settings.as_of
     if as_of is None:
         as_of = max((r.period.end for r in records[0].resources), default=config.settings.disclosure_start)
-    book = load_village(records, config, as_of, read_history(chosen, config), today=today or date.min)
+    village_data = load_village(records, config, as_of, read_history(chosen, config), today=today or date.min)
     main_language = spoken_of(config.languages[0]) if config.languages else None
     with use_language(main_language):
-        site = village_site(book, Renderer(root / "site_config" / "theme"))
-    receipts = [receipt_file(config, path, stored) for path, stored in receipt_paths(book).items()]
+        site = village_site(village_data, Renderer(root / "site_config" / "theme"))
+    receipts = [receipt_file(config, path, stored) for path, stored in receipt_paths(village_data).items()]
     return replace(site, files=(*site.files, *receipts))

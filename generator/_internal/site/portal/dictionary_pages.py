@@ -154,21 +154,21 @@ def privacy_lines(item: DisclosureItem) -> Iterator[tuple[str, str]]:
     yield _("不许有的列"), forbidden
 
 
-def check_descriptions(item: DisclosureItem, book: Statutes) -> Iterator[str]:
+def check_descriptions(item: DisclosureItem, statutes: Statutes) -> Iterator[str]:
     """Yield each check of ``item`` once: what it asks, of which columns, by which articles."""
     for name, options in item.laws.items():
         title = _(CHECK_TITLES[name])
         rules = options.get("rules")
         if not isinstance(rules, list):
-            sources = dict.fromkeys(book.articles[key].citation for key in cited_by(item, name))
+            sources = dict.fromkeys(statutes.articles[key].citation for key in cited_by(item, name))
             basis = _("、").join(sources)
             yield _("{title}（{basis}）").format(title=title, basis=basis) if basis else title
             continue
-        details = dict.fromkeys(filter(None, (_detail(rule, book) for rule in rules)))
+        details = dict.fromkeys(filter(None, (_detail(rule, statutes) for rule in rules)))
         yield _("{title}：{details}").format(title=title, details=_("；").join(details)) if details else title
 
 
-def _detail(rule: Mapping[str, Any], book: Statutes) -> str:
+def _detail(rule: Mapping[str, Any], statutes: Statutes) -> str:
     columns: dict[str, None] = {}
     for key, value in rule.items():
         if (
@@ -180,7 +180,7 @@ def _detail(rule: Mapping[str, Any], book: Statutes) -> str:
             continue
         columns.update(dict.fromkeys(value if isinstance(value, list) else [value]))
     keys = dict.fromkeys(key for keys in rule.get("articles", {}).values() for key in keys)
-    sources = [book.articles[key].citation for key in keys] or [rule.get("basis", "")]
+    sources = [statutes.articles[key].citation for key in keys] or [rule.get("basis", "")]
     shown = _("、").join(map(translate_term, columns))
     basis = _("、").join(dict.fromkeys(translate_term(source) for source in sources if source))
     return _("{columns}（{basis}）").format(columns=shown, basis=basis) if basis else shown

@@ -42,12 +42,14 @@ def search_entry(home: str) -> NavEntry:
     return NavEntry(_("搜索"), search_url(home))
 
 
-def search_page(book: VillageData, renderer: Renderer) -> Page:
+def search_page(village_data: VillageData, renderer: Renderer) -> Page:
     """Return the village's search page; without scripts it is a list of all items from A to Z."""
-    url = search_url(book.url)
-    items = sorted(book.shown_items(), key=lambda item: order_of(translate_term(item.title)))
-    lines = (ListLink(translate_term(item.title), "", None, book.item_url(item.name)) for item in items)
-    description = _("在{village}公开的内容里找").format(village=book.village.name)
+    url = search_url(village_data.url)
+    items = sorted(village_data.shown_items(), key=lambda item: order_of(translate_term(item.title)))
+    lines = (
+        ListLink(translate_term(item.title), "", None, village_data.item_url(item.name)) for item in items
+    )
+    description = _("在{village}公开的内容里找").format(village=village_data.village.name)
     content = renderer.content(
         "search.html.j2",
         url,
@@ -89,78 +91,98 @@ def by_letter(lines: Iterable[ListLink]) -> tuple[tuple[str, tuple[ListLink, ...
     )
 
 
-def searchable(book: VillageData) -> list[Resource]:
+def searchable(village_data: VillageData) -> list[Resource]:
     """Return the resources to index, newest first; never a list of persons, even while on display."""
-    public = [resource for resource in book.checked_village.package.resources if not resource.item.is_private]
+    public = [
+        resource
+        for resource in village_data.checked_village.package.resources
+        if not resource.item.is_private
+    ]
     return sorted(public, key=lambda resource: resource.period.end, reverse=True)
 
 
-def index_files(book: VillageData, pages: Sequence[Page]) -> Iterator[File]:
+def index_files(village_data: VillageData, pages: Sequence[Page]) -> Iterator[File]:
     """Yield the files of the index: all text outside tables first, then rows, the newest first."""
-    folder = search_url(book.url)
-    chunks = list(_chunks(_heads(book, pages), _rows(book, pages)))
+    folder = search_url(village_data.url)
+    chunks = list(_chunks(_heads(village_data, pages), _rows(village_data, pages)))
     for number, entries in enumerate(chunks):
         index: dict[str, Any] = {"pages": entries, "more": len(chunks) - 1 - number}
         if not number:
-            index["meant"] = {**book.config.everyday_words, **_spelt_titles(book.shown_items())}
+            index["meant"] = {
+                **village_data.config.everyday_words,
+                **_spelt_titles(village_data.shown_items()),
+            }
         yield File(f"{folder}{number}.json", compact(index))
 
 
-def titles_file(book: VillageData, digests: Mapping[str, str]) -> File:
+def titles_file(village_data: VillageData, digests: Mapping[str, str]) -> File:
     """Return the village's list of titles, read by the county's search and feed and by readers' phones.
 
     Each page stands with its address below the village, its title, the day it was posted or "", and the
     beginning of the SHA-256 of its download or "" (``digests`` by path).
     """
-    return _titles(book, _title_entries(book, digests))
+    return _titles(village_data, _title_entries(village_data, digests))
 
 
-def translated_file(book: VillageData, digests: Mapping[str, str], pages: Sequence[Page]) -> File:
+def translated_file(village_data: VillageData, digests: Mapping[str, str], pages: Sequence[Page]) -> File:
     """Return the list of titles in the current language, with the note that search shows below each.
 
     The index exists in the main language only, because its lines are the records as written.
     """
-    notes = {book.resource_url(resource): _note(book, resource) for resource in searchable(book)}
+    notes = {
+        village_data.resource_url(resource): _note(village_data, resource)
+        for resource in searchable(village_data)
+    }
     captions = {
         page.url: (page.title, notes.get(page.url, page.description))
-        for page in _searchable_pages(book, pages)
+        for page in _searchable_pages(village_data, pages)
     }
     titled = [
-        [*entry, captions.pop(f"{book.url}{entry[0]}", ("", ""))[1]]
-        for entry in _title_entries(book, digests)
+        [*entry, captions.pop(f"{village_data.url}{entry[0]}", ("", ""))[1]]
+        for entry in _title_entries(village_data, digests)
     ]
     return _titles(
-        book,
-        titled + [[_relative_url(book, url), title, "", "", note] for url, (title, note) in captions.items()],
+        village_data,
+        titled
+        + [
+            [_relative_url(village_data, url), title, "", "", note] for url, (title, note) in captions.items()
+        ],
     )
 
 
-def _titles(book: VillageData, pages: list[list[str]]) -> File:
-    return File(f"{search_url(book.url)}{TITLES}", compact({"name": book.village.name, "pages": pages}))
+def _titles(village_data: VillageData, pages: list[list[str]]) -> File:
+    return File(
+        f"{search_url(village_data.url)}{TITLES}",
+        compact({"name": village_data.village.name, "pages": pages}),
+    )
 
 
-def _title_entries(book: VillageData, digests: Mapping[str, str]) -> list[list[str]]:
-    pages = [[f"{item.name}/", translate_term(item.title), "", ""] for item in book.shown_items()]
-    for resource in searchable(book):
-        posted = posted_on(book, resource)
-        url = _relative_url(book, book.resource_url(resource))
+def _title_entries(village_data: VillageData, digests: Mapping[str, str]) -> list[list[str]]:
+    pages = [[f"{item.name}/", translate_term(item.title), "", ""] for item in village_data.shown_items()]
+    for resource in searchable(village_data):
+        posted = posted_on(village_data, resource)
+        url = _relative_url(village_data, village_data.resource_url(resource))
         pages.append([url, resource_title(resource), posted, digests[resource.path][:8]])
     return pages
 
 
-def _searchable_pages(book: VillageData, pages: Sequence[Page]) -> list[Page]:
+def _searchable_pages(village_data: VillageData, pages: Sequence[Page]) -> list[Page]:
     """Return the pages of a village that may be found, in their order."""
-    private = {book.resource_url(r) for r in book.checked_village.package.resources if r.item.is_private}
-    excluded = {*private, search_url(book.url)}
+    private = {
+        village_data.resource_url(r)
+        for r in village_data.checked_village.package.resources
+        if r.item.is_private
+    }
+    excluded = {*private, search_url(village_data.url)}
     return [page for page in pages if not page.is_passing and page.url not in excluded]
 
 
-def posted_on(book: VillageData, resource: Resource) -> str:
+def posted_on(village_data: VillageData, resource: Resource) -> str:
     """Return the day on which a resource was last posted, "" when the register does not say."""
-    obligation = book.obligations.get(resource.path)
+    obligation = village_data.obligations.get(resource.path)
     lines = [*obligation.corrections, obligation.publication] if obligation is not None else []
     days = [line.posted_from for line in lines if line is not None and line.posted_from is not None]
-    posted = max((day for day in days if day <= book.checked_village.as_of), default=None)
+    posted = max((day for day in days if day <= village_data.checked_village.as_of), default=None)
     return posted.isoformat() if posted is not None else ""
 
 
@@ -169,38 +191,49 @@ def compact(value: Any) -> bytes:
     return json.dumps(value, ensure_ascii=False, separators=(",", ":")).encode("utf-8")
 
 
-def _heads(book: VillageData, pages: Sequence[Page]) -> Iterator[_Entry]:
-    page_by_url = {page.url: page for page in _searchable_pages(book, pages)}
-    items = {book.item_url(name): name for name in book.items}
-    resources = {book.resource_url(resource): resource for resource in searchable(book)}
+def _heads(village_data: VillageData, pages: Sequence[Page]) -> Iterator[_Entry]:
+    page_by_url = {page.url: page for page in _searchable_pages(village_data, pages)}
+    items = {village_data.item_url(name): name for name in village_data.items}
+    resources = {village_data.resource_url(resource): resource for resource in searchable(village_data)}
     for url, page in page_by_url.items():
         if url not in resources:
-            lines = sentences_of(page) if url == book.url else list(_item_lines(book, items.get(url, "")))
-            yield _relative_url(book, url), page.title, page.description, _plain_groups(lines)
+            lines = (
+                sentences_of(page)
+                if url == village_data.url
+                else list(_item_lines(village_data, items.get(url, "")))
+            )
+            yield _relative_url(village_data, url), page.title, page.description, _plain_groups(lines)
     for url, resource in resources.items():
         if url in page_by_url:
             groups = (
                 _plain_groups(sentences_of(page_by_url[url])) if resource.item.layout != "election" else []
             )
-            if resource.path in book.tables:
+            if resource.path in village_data.tables:
                 groups += document_texts(resource)
-            yield _relative_url(book, url), page_by_url[url].title, _note(book, resource), groups
+            yield (
+                _relative_url(village_data, url),
+                page_by_url[url].title,
+                _note(village_data, resource),
+                groups,
+            )
 
 
-def _item_lines(book: VillageData, name: str) -> Iterator[str]:
+def _item_lines(village_data: VillageData, name: str) -> Iterator[str]:
     """Yield the question that an item answers, and the titles of its lists of persons."""
     if name:
-        yield translate_term(book.latest_item(name).question)
-        yield from dict.fromkeys(resource.title for resource in book.items[name] if resource.item.is_private)
+        yield translate_term(village_data.latest_item(name).question)
+        yield from dict.fromkeys(
+            resource.title for resource in village_data.items[name] if resource.item.is_private
+        )
 
 
-def _rows(book: VillageData, pages: Sequence[Page]) -> Iterator[tuple[str, Group]]:
+def _rows(village_data: VillageData, pages: Sequence[Page]) -> Iterator[tuple[str, Group]]:
     urls = {page.url for page in pages if not page.is_passing}
-    for resource in searchable(book):
-        url, table = book.resource_url(resource), book.tables.get(resource.path)
+    for resource in searchable(village_data):
+        url, table = village_data.resource_url(resource), village_data.tables.get(resource.path)
         if table is not None and url in urls:
             for group in published_rows(resource, table):
-                yield _relative_url(book, url), group
+                yield _relative_url(village_data, url), group
 
 
 def _chunks(heads: Iterable[_Entry], rows: Iterable[tuple[str, Group]]) -> Iterator[list[_Entry]]:
@@ -236,14 +269,14 @@ def _plain_groups(sentences: list[str]) -> list[Group]:
     return [(PLAIN, 0, sentences)] if sentences else []
 
 
-def _relative_url(book: VillageData, url: str) -> str:
-    return url.removeprefix(book.url)
+def _relative_url(village_data: VillageData, url: str) -> str:
+    return url.removeprefix(village_data.url)
 
 
-def _note(book: VillageData, resource: Resource) -> str:
+def _note(village_data: VillageData, resource: Resource) -> str:
     """Return the note below a search result's title: its period, or its category."""
     if resource.is_held_back:
         return _("待更正")
     if resource_title(resource) != resource.title:
         return f"{resource.period.title} · {translate_term(resource.item.title)}"
-    return translate_term(book.config.settings.categories[resource.item.category])
+    return translate_term(village_data.config.settings.categories[resource.item.category])

@@ -35,41 +35,41 @@ class CalendarView:
     file: str
 
 
-def calendar_url(book: VillageData) -> str:
+def calendar_url(village_data: VillageData) -> str:
     """Return the address of the village's calendar."""
-    return f"{book.url}calendar/"
+    return f"{village_data.url}calendar/"
 
 
-def calendar_view(book: VillageData) -> CalendarView:
+def calendar_view(village_data: VillageData) -> CalendarView:
     """Return the calendar of one village on its day of judgement."""
-    obligations = book.checked_village.obligations
-    shown = _shown_item_names(book)
+    obligations = village_data.checked_village.obligations
+    shown = _shown_item_names(village_data)
     return CalendarView(
         # The badge already shows the last day of display.
         on_display=tuple(
-            replace(obligation_line(book, obligation), note="")
+            replace(obligation_line(village_data, obligation), note="")
             for obligation in obligations
             if _is_on_display(obligation)
         ),
-        open=tuple(missing_disclosures(book)),
-        coming=tuple(_coming_line(book, coming, shown) for coming in _upcoming_periods(book)),
+        open=tuple(missing_disclosures(village_data)),
+        coming=tuple(_coming_line(village_data, coming, shown) for coming in _upcoming_periods(village_data)),
         nil=tuple(
-            replace(obligation_line(book, obligation), chip=None)
+            replace(obligation_line(village_data, obligation), chip=None)
             for obligation in obligations
             if obligation.state is ObligationStatus.NIL
         ),
-        file=f"{book.url}calendar.ics",
+        file=f"{village_data.url}calendar.ics",
     )
 
 
-def _shown_item_names(book: VillageData) -> frozenset[str]:
-    return frozenset(item.name for item in book.shown_items())
+def _shown_item_names(village_data: VillageData) -> frozenset[str]:
+    return frozenset(item.name for item in village_data.shown_items())
 
 
-def _upcoming_periods(book: VillageData) -> tuple[UpcomingPeriod, ...]:
+def _upcoming_periods(village_data: VillageData) -> tuple[UpcomingPeriod, ...]:
     """Return the upcoming periods that are binding, or belong to an item that is expected of the village."""
-    expected = expected_items(book)
-    periods = coming_of(book.village, book.config, book.checked_village.as_of)
+    expected = expected_items(village_data)
+    periods = coming_of(village_data.village, village_data.config, village_data.checked_village.as_of)
     return tuple(coming for coming in periods if coming.due.is_binding or coming.item.name in expected)
 
 
@@ -77,10 +77,10 @@ def _is_on_display(obligation: Obligation) -> bool:
     return obligation.display is not None and obligation.display.is_running
 
 
-def _coming_line(book: VillageData, coming: UpcomingPeriod, shown: Container[str]) -> ListLink:
+def _coming_line(village_data: VillageData, coming: UpcomingPeriod, shown: Container[str]) -> ListLink:
     """Return the link for an upcoming period; an item without a page links to the data dictionary."""
     name = coming.item.name
-    url = book.item_url(name) if name in shown else f"dictionary/{name}/"
+    url = village_data.item_url(name) if name in shown else f"dictionary/{name}/"
     return ListLink(_title(coming), _note(coming), None, url)
 
 
@@ -96,42 +96,42 @@ def _note(coming: UpcomingPeriod) -> str:
     return _("建议在 {day}前公开").format(day=day(coming.due.day))
 
 
-def calendar_file(book: VillageData) -> File:
+def calendar_file(village_data: VillageData) -> File:
     """Return the days that are still to come, and those that were missed, as an iCalendar file (RFC 5545)."""
     lines = [
         "BEGIN:VCALENDAR",
         "VERSION:2.0",
         "PRODID:-//cunwu//calendar//ZH",
-        f"X-WR-CALNAME:{_escape_ics(_name(book))}",
+        f"X-WR-CALNAME:{_escape_ics(_name(village_data))}",
     ]
-    expected = expected_items(book)
-    for obligation in book.checked_village.obligations:
+    expected = expected_items(village_data)
+    for obligation in village_data.checked_village.obligations:
         if obligation.is_open and obligation.due is not None and obligation.item.name in expected:
             title = f"{obligation.period.title} {obligation.item.title}"
             lines += _event(
-                book,
+                village_data,
                 obligation.item.name,
                 obligation.period.text,
                 title,
                 obligation.due.day.strftime("%Y%m%d"),
             )
-    for coming in _upcoming_periods(book):
+    for coming in _upcoming_periods(village_data):
         start = coming.due.day.strftime("%Y%m%d")
-        lines += _event(book, coming.item.name, coming.period.text, _title(coming), start)
+        lines += _event(village_data, coming.item.name, coming.period.text, _title(coming), start)
     lines.append("END:VCALENDAR")
     text = "\r\n".join(folded for line in lines for folded in _folded(line)) + "\r\n"
-    return File(f"{book.url}calendar.ics", text.encode("utf-8"))
+    return File(f"{village_data.url}calendar.ics", text.encode("utf-8"))
 
 
-def _name(book: VillageData) -> str:
-    return _("{village}公开日历").format(village=book.village.name)
+def _name(village_data: VillageData) -> str:
+    return _("{village}公开日历").format(village=village_data.village.name)
 
 
-def _event(book: VillageData, item: str, period: str, title: str, start: str) -> Iterable[str]:
+def _event(village_data: VillageData, item: str, period: str, title: str, start: str) -> Iterable[str]:
     # DTSTAMP is the event's day: the same records must give the same bytes on every day.
     return (
         "BEGIN:VEVENT",
-        f"UID:{book.village.slug}-{item}-{period}@{book.village.code}",
+        f"UID:{village_data.village.slug}-{item}-{period}@{village_data.village.code}",
         f"DTSTAMP:{start}T000000Z",
         f"DTSTART;VALUE=DATE:{start}",
         f"SUMMARY:{_escape_ics(_('应公开：{title}').format(title=title))}",

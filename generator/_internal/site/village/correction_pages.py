@@ -41,63 +41,65 @@ _DIGITS = 12
 NAME = "corrections/replaced.json"
 
 
-def corrections_url(book: VillageData) -> str:
+def corrections_url(village_data: VillageData) -> str:
     """Return the address of the village's page of corrections."""
-    return f"{book.url}corrections/"
+    return f"{village_data.url}corrections/"
 
 
-def corrections_entry(book: VillageData) -> Iterator[NavEntry]:
+def corrections_entry(village_data: VillageData) -> Iterator[NavEntry]:
     """Yield the menu's line for the page of corrections, where there is such a page."""
-    if book.corrections.is_told:
-        yield NavEntry(_("更正记录"), corrections_url(book))
+    if village_data.corrections.is_told:
+        yield NavEntry(_("更正记录"), corrections_url(village_data))
 
 
-def period_corrections(book: VillageData, path: str) -> CorrectionsView | None:
+def period_corrections(village_data: VillageData, path: str) -> CorrectionsView | None:
     """Return the corrections of the record at ``path``; None where there are none."""
-    corrections = book.corrections.of(path)
+    corrections = village_data.corrections.of(path)
     if not corrections:
         return None
-    obligation = book.obligations.get(path)
+    obligation = village_data.obligations.get(path)
     posted = (
         obligation.publication.posted_from
         if obligation is not None and obligation.publication is not None
         else None
     )
-    logged = book.corrections.logged.get(path)
+    logged = village_data.corrections.logged.get(path)
     if logged is not None and (posted is None or logged <= posted):
         first = _("首次公开：{day}（公开日志）").format(day=day(logged))
     else:
         first = _("首次公开：{day}张贴（未经日志证明）").format(day=day(posted)) if posted else ""
-    return CorrectionsView(first, tuple(correction_view(book, c, _MOST_ROWS) for c in corrections))
+    return CorrectionsView(first, tuple(correction_view(village_data, c, _MOST_ROWS) for c in corrections))
 
 
-def corrections_page(book: VillageData, renderer: Renderer) -> Iterator[Page]:
+def corrections_page(village_data: VillageData, renderer: Renderer) -> Iterator[Page]:
     """Yield the page of all corrections of the village, if its corrections are known."""
-    if not book.corrections.is_told:
+    if not village_data.corrections.is_told:
         return
-    url = corrections_url(book)
-    entries = tuple(correction_view(book, c, _FIRST_ROWS) for c in book.corrections.entries)
+    url = corrections_url(village_data)
+    entries = tuple(correction_view(village_data, c, _FIRST_ROWS) for c in village_data.corrections.entries)
     content = renderer.content(
         "corrections.html.j2",
         url,
         entries=entries,
-        is_shallow=book.corrections.is_shallow,
+        is_shallow=village_data.corrections.is_shallow,
         feed=feed_url(url),
     )
     title = _("更正记录")
-    description = _("{village}公开以后改过的内容").format(village=book.village.name)
+    description = _("{village}公开以后改过的内容").format(village=village_data.village.name)
     yield Page(url, title, description, content, section=url)
 
 
-def correction_view(book: VillageData, correction: Correction, most: int = 0) -> CorrectionView:
+def correction_view(village_data: VillageData, correction: Correction, most: int = 0) -> CorrectionView:
     """Return one correction as its page prints it, with its first ``most`` rows and how many more there are.
 
     No cell is shown of a held-back record or of a list of persons. Any cell, old or new, that seems to hold
     personal data is redacted.
     """
-    resource = next((r for r in book.checked_village.package.resources if r.path == correction.path), None)
+    resource = next(
+        (r for r in village_data.checked_village.package.resources if r.path == correction.path), None
+    )
     is_closed = resource is None or resource.is_held_back
-    offices = offices_of(book)
+    offices = offices_of(village_data)
     changed = [] if is_closed or not most else _changed_rows(correction)
     rows = [_row(row, order, table, offices) for _line, order, row, table in changed[:most]]
     if len(changed) > most:
@@ -109,13 +111,13 @@ def correction_view(book: VillageData, correction: Correction, most: int = 0) ->
         rows.append(more.format(count=len(changed) - most))
     reason = redact_text(correction.reason, "", offices)
     return CorrectionView(
-        title=_title(book, correction) if resource is None else resource.title,
-        url=book.resource_url(resource) if resource is not None else "",
+        title=_title(village_data, correction) if resource is None else resource.title,
+        url=village_data.resource_url(resource) if resource is not None else "",
         heading=_heading(correction, offices),
         reason=reason or no_reason_text(correction),
         is_unexplained=not reason and correction.shown is None,
         sums=(
-            *_log_evidence(book, correction),
+            *_log_evidence(village_data, correction),
             *shown_lines(correction.shown),
             *(() if is_closed else _sums(correction, offices)),
         ),
@@ -125,10 +127,10 @@ def correction_view(book: VillageData, correction: Correction, most: int = 0) ->
     )
 
 
-def _title(book: VillageData, correction: Correction) -> str:
+def _title(village_data: VillageData, correction: Correction) -> str:
     """Return the title of a deleted record, with its village's folder if that was another one."""
     subject = correction.subject
-    is_own = subject.village.endswith(book.village.folder) or subject.item is None
+    is_own = subject.village.endswith(village_data.village.folder) or subject.item is None
     return record_title(correction) if is_own else f"{subject.village} {subject.title}"
 
 
@@ -150,11 +152,13 @@ def _source(correction: Correction) -> str:
     return _("；").join(part for part in (proved, claim) if part)
 
 
-def _log_evidence(book: VillageData, correction: Correction) -> Iterator[str]:
+def _log_evidence(village_data: VillageData, correction: Correction) -> Iterator[str]:
     """Yield what the publication log alone proves: another name, and the hash of a version that is lost."""
     before, lost = correction.before, correction.lost
     if before is not None and correction.kind == MOVED:
-        yield _("原来公开在「{title}」").format(title=parse_record_path(before.path, book.config).title)
+        yield _("原来公开在「{title}」").format(
+            title=parse_record_path(before.path, village_data.config).title
+        )
     if lost is not None:
         notice = (
             _("原来公开的内容在记录历史里找不到。") if lost is before else _("改成的内容在记录历史里找不到。")
@@ -225,12 +229,12 @@ def _redacted_cell(cell: CellChange, offices: frozenset[str]) -> CellChange:
 # ``cunwu verify`` compares it with the publication log: a site that omits a version hides a correction.
 
 
-def replaced_file(book: VillageData) -> Iterator[File]:
+def replaced_file(village_data: VillageData) -> Iterator[File]:
     """Yield the village's list, if its corrections are known."""
-    if book.corrections.is_told or book.corrections.replaced:
+    if village_data.corrections.is_told or village_data.corrections.replaced:
         versions = [
             {"record": version.path, "sha256": version.digest, "line": version.line}
-            for version in book.corrections.replaced
+            for version in village_data.corrections.replaced
         ]
         content = json.dumps({"replaced": versions}, ensure_ascii=False, indent=1)
-        yield File(f"{book.url}{NAME}", f"{content}\n".encode())
+        yield File(f"{village_data.url}{NAME}", f"{content}\n".encode())

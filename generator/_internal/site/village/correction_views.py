@@ -38,14 +38,14 @@ class CorrectionsView:
     entries: tuple[CorrectionView, ...]
 
 
-def offices_of(book: VillageData) -> frozenset[str]:
+def offices_of(village_data: VillageData) -> frozenset[str]:
     """Return the telephones of the village that are published anyway."""
-    return office_lines([contact.phone for contact in book.village.contacts])
+    return office_lines([contact.phone for contact in village_data.village.contacts])
 
 
-def newest_reason(book: VillageData, path: str) -> Iterator[tuple[str, str]]:
+def newest_reason(village_data: VillageData, path: str) -> Iterator[tuple[str, str]]:
     """Yield day and reason of the newest correction of the record at ``path`` that states one."""
-    for correction in book.corrections.of(path):
+    for correction in village_data.corrections.of(path):
         if correction.reason:
-            yield day(correction.day), redact_text(correction.reason, "", offices_of(book))
+            yield day(correction.day), redact_text(correction.reason, "", offices_of(village_data))
             return

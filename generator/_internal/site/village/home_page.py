@@ -37,7 +37,7 @@ _MAX_NAMED = 3
 
 
 def home_view(
-    book: VillageData,
+    village_data: VillageData,
     *,
     digest: str,
     villages: tuple[ListLink, ...] = (),
@@ -49,67 +49,69 @@ def home_view(
     ``digest`` is that of datapackage.json, ``size`` that of the ZIP in bytes; ``household`` are the lines
     with figures per household.
     """
-    checked_village, village = book.checked_village, book.village
-    summaries, year, held = _year(book)
+    checked_village, village = village_data.checked_village, village_data.village
+    summaries, year, held = _year(village_data)
     newest = summaries[-1].resource if summaries else None
     last = covered_until(newest, checked_village.as_of) if newest is not None else None
     cards = tuple(_cards(year, summaries))
-    contacts = village.contacts or book.config.settings.contacts
+    contacts = village.contacts or village_data.config.settings.contacts
     return HomeView(
         name=village.name,
         heading=_money_heading(village) if cards else village.name,
         subtitle=_("截至 {day} · 单位：元").format(day=day(last)) if last else "",
         cards=cards,
-        ledger=ListLink(_("看每一笔"), newest.title, None, book.resource_url(newest)) if newest else None,
-        remarks=tuple(_remarks(book, held, summaries, year)),
-        recent=tuple(_recent(book)),
-        open=tuple(missing_disclosures(book)),
-        menu=tuple(menu_entries(book)),
+        ledger=ListLink(_("看每一笔"), newest.title, None, village_data.resource_url(newest))
+        if newest
+        else None,
+        remarks=tuple(_remarks(village_data, held, summaries, year)),
+        recent=tuple(_recent(village_data)),
+        open=tuple(missing_disclosures(village_data)),
+        menu=tuple(menu_entries(village_data)),
         contacts=tuple((translate_term(c.title), c.phone, translate_term(c.hours)) for c in contacts),
-        closed=dissolved_village_notice(book),
+        closed=dissolved_village_notice(village_data),
         findings=sum(1 for finding in checked_village.findings if finding.is_error),
-        package_url=f"{book.url}data/datapackage.json",
-        zip_url=f"{book.url}data/{ZIP}",
+        package_url=f"{village_data.url}data/datapackage.json",
+        zip_url=f"{village_data.url}data/{ZIP}",
         zip_size=size_text(size),
-        calendar_url=f"{book.url}calendar/",
+        calendar_url=f"{village_data.url}calendar/",
         digest=digest,
         villages=tuple(replace(line, note=_(line.note) if line.note else "") for line in villages),
         household=household,
-        week=week_lines(book),
-        largest=_largest(book, summaries[-1]) if summaries else None,
-        doors=tuple(_featured_entries(book)),
+        week=week_lines(village_data),
+        largest=_largest(village_data, summaries[-1]) if summaries else None,
+        doors=tuple(_featured_entries(village_data)),
         is_silent=village.kind in ("village", "community")
-        and not book.items
+        and not village_data.items
         and not checked_village.package.publications,
-        names_missing=not cards and not held and not _has_overdue(book),
+        names_missing=not cards and not held and not _has_overdue(village_data),
     )
 
 
-def _has_overdue(book: VillageData) -> bool:
-    return any(entry.state is ObligationStatus.OVERDUE for entry in book.checked_village.obligations)
+def _has_overdue(village_data: VillageData) -> bool:
+    return any(entry.state is ObligationStatus.OVERDUE for entry in village_data.checked_village.obligations)
 
 
-def _featured_entries(book: VillageData) -> Iterator[MenuEntry]:
+def _featured_entries(village_data: VillageData) -> Iterator[MenuEntry]:
     """Yield the featured categories, then others; the ledger's category already has a link above."""
-    ledger = main_ledger_item(book)
-    money = book.category_url(book.latest_item(ledger).category) if ledger else ""
-    shown = {item.name: book.category_url(item.category) for item in book.shown_items()}
-    wanted = [shown[name] for name in book.config.settings.doors if name in shown]
-    entries = {entry.url: entry for entry in menu_entries(book) if entry.url != money}
+    ledger = main_ledger_item(village_data)
+    money = village_data.category_url(village_data.latest_item(ledger).category) if ledger else ""
+    shown = {item.name: village_data.category_url(item.category) for item in village_data.shown_items()}
+    wanted = [shown[name] for name in village_data.config.settings.doors if name in shown]
+    entries = {entry.url: entry for entry in menu_entries(village_data) if entry.url != money}
     urls = dict.fromkeys(url for url in (*wanted, *entries) if url in entries)
     yield from (entries[url] for url in list(urls)[:_MAX_FEATURED])
 
 
-def _largest(book: VillageData, summary: LedgerSummary) -> ListLink | None:
+def _largest(village_data: VillageData, summary: LedgerSummary) -> ListLink | None:
     """Return the largest expense of the newest ledger, and what it was for; None where nothing was spent."""
     entry = max(summary.largest.values(), key=lambda entry: entry.amount, default=None)
     if entry is None:
         return None
-    label, thing = book.things.said_of(translate_term(entry.label))
+    label, thing = village_data.things.said_of(translate_term(entry.label))
     # The line above says until which day the figures go.
     month = re.sub(rf"^{summary.resource.period.start.year}\D", "", summary.resource.period.title)
     title = _("{period}最大一笔支出：{label}").format(period=month, label=label)
-    url = book.thing_url(thing.id) if thing else book.resource_url(summary.resource)
+    url = village_data.thing_url(thing.id) if thing else village_data.resource_url(summary.resource)
     return ListLink(title, in_unit(amount(entry.amount), "元"), None, url)
 
 
@@ -117,24 +119,24 @@ def _money_heading(village: Village) -> str:
     return _("社区的钱") if village.kind == "community" else _("村里的钱")
 
 
-def main_ledger_item(book: VillageData) -> str | None:
+def main_ledger_item(village_data: VillageData) -> str | None:
     """Return the item whose monthly rows are the village's money: the first ledger kept in 元."""
-    for item in book.shown_items():
+    for item in village_data.shown_items():
         if "running_balance" in item.laws and item.schema.name_of("entity"):
             return item.name
     return None
 
 
-def _year(book: VillageData) -> tuple[list[LedgerSummary], int, list[Resource]]:
+def _year(village_data: VillageData) -> tuple[list[LedgerSummary], int, list[Resource]]:
     """Return the summaries of the newest year with figures, that year, and what is held back in it."""
-    name = main_ledger_item(book)
-    resources = book.items.get(name, ()) if name else ()
-    summarised = [r for r in resources if r.path in book.summaries]
+    name = main_ledger_item(village_data)
+    resources = village_data.items.get(name, ()) if name else ()
+    summarised = [r for r in resources if r.path in village_data.summaries]
     held = [r for r in resources if r.is_held_back]
     if not summarised:
-        return [], book.checked_village.as_of.year, held
+        return [], village_data.checked_village.as_of.year, held
     year = summarised[-1].period.end.year
-    summaries = [book.summaries[r.path] for r in summarised if r.period.end.year == year]
+    summaries = [village_data.summaries[r.path] for r in summarised if r.period.end.year == year]
     return summaries, year, [r for r in held if r.period.end.year >= year]
 
 
@@ -150,7 +152,7 @@ def _cards(year: int, summaries: list[LedgerSummary]) -> Iterator[MoneyCard]:
 
 
 def _remarks(
-    book: VillageData, held: list[Resource], summaries: list[LedgerSummary], year: int
+    village_data: VillageData, held: list[Resource], summaries: list[LedgerSummary], year: int
 ) -> Iterator[str]:
     for resource in held:
         yield (
@@ -161,7 +163,7 @@ def _remarks(
     ledger, last = summaries[0].resource.item.name, summaries[-1].resource.period
     gaps = [
         obligation.period.title
-        for obligation in reversed(book.checked_village.obligations)
+        for obligation in reversed(village_data.checked_village.obligations)
         if obligation.item.name == ledger
         and obligation.is_open
         and obligation.period.end.year == year
@@ -171,15 +173,17 @@ def _remarks(
         yield _("{period}还没有公开，没有计入上面的数").format(period=_("、").join(gaps))
 
 
-def _recent(book: VillageData) -> Iterator[ListLink]:
+def _recent(village_data: VillageData) -> Iterator[ListLink]:
     """Yield the newest postings; an unregistered record is dated by the start of its period."""
     published = [
-        obligation for obligation in book.checked_village.obligations if obligation.resource is not None
+        obligation
+        for obligation in village_data.checked_village.obligations
+        if obligation.resource is not None
     ]
     published.sort(key=_shown_on, reverse=True)
     for obligation in published[:_MAX_RECENT]:
         assert obligation.resource is not None
-        yield obligation_line(book, obligation)
+        yield obligation_line(village_data, obligation)
 
 
 def _shown_on(obligation: Obligation) -> str:
@@ -191,18 +195,23 @@ def _shown_on(obligation: Obligation) -> str:
     return (posted or obligation.period.start).isoformat()
 
 
-def obligation_line(book: VillageData, obligation: Obligation) -> ListLink:
+def obligation_line(village_data: VillageData, obligation: Obligation) -> ListLink:
     """Return a link to the page of an obligation's record, or to its item if there is no record."""
     if obligation.resource is not None:
         title = resource_title(obligation.resource)
-        times = len(book.corrections.of(obligation.resource.path))
+        times = len(village_data.corrections.of(obligation.resource.path))
         return ListLink(
-            title, note_of(obligation, times), chip_of(obligation), book.resource_url(obligation.resource)
+            title,
+            note_of(obligation, times),
+            chip_of(obligation),
+            village_data.resource_url(obligation.resource),
         )
     title = _("{period} {what}").format(
         period=obligation.period.title, what=translate_term(obligation.item.title)
     )
-    return ListLink(title, note_of(obligation), chip_of(obligation), book.item_url(obligation.item.name))
+    return ListLink(
+        title, note_of(obligation), chip_of(obligation), village_data.item_url(obligation.item.name)
+    )
 
 
 def resource_title(resource: Resource) -> str:
@@ -214,20 +223,22 @@ def resource_title(resource: Resource) -> str:
     return resource.title
 
 
-def expected_items(book: VillageData) -> frozenset[str]:
+def expected_items(village_data: VillageData) -> frozenset[str]:
     """Return the items whose missing periods the pages name: those with a page, and those that are asked for.
 
     Where a county has chosen none, a village without a ledger is asked for the basic ones: silence must not
     look cleaner than a late month.
     """
-    asked = book.config.settings.items or (BASIC_ITEMS if main_ledger_item(book) is None else ())
-    return frozenset((*asked, *(item.name for item in book.shown_items())))
+    asked = village_data.config.settings.items or (
+        BASIC_ITEMS if main_ledger_item(village_data) is None else ()
+    )
+    return frozenset((*asked, *(item.name for item in village_data.shown_items())))
 
 
-def missing_disclosures(book: VillageData) -> Iterator[ListLink]:
+def missing_disclosures(village_data: VillageData) -> Iterator[ListLink]:
     """Yield the open obligations of the expected items, the longest overdue first."""
-    shown, expected = {item.name for item in book.shown_items()}, expected_items(book)
-    obligations = book.checked_village.obligations
+    shown, expected = {item.name for item in village_data.shown_items()}, expected_items(village_data)
+    obligations = village_data.checked_village.obligations
     missing = [
         obligation for obligation in obligations if obligation.is_open and obligation.item.name in expected
     ]
@@ -238,59 +249,62 @@ def missing_disclosures(book: VillageData) -> Iterator[ListLink]:
         )
     )
     for obligation in missing:
-        line, name = obligation_line(book, obligation), obligation.item.name
+        line, name = obligation_line(village_data, obligation), obligation.item.name
         yield line if name in shown else replace(line, url=f"dictionary/{name}/")
 
 
-def menu_entries(book: VillageData) -> Iterator[MenuEntry]:
+def menu_entries(village_data: VillageData) -> Iterator[MenuEntry]:
     """Yield one entry for each category that this village has items in."""
     categories: dict[str, list[DisclosureItem]] = {}
-    for item in book.shown_items():
+    for item in village_data.shown_items():
         categories.setdefault(item.category, []).append(item)
     for category, items in categories.items():
-        title = translate_term(book.config.settings.categories[category])
+        title = translate_term(village_data.config.settings.categories[category])
         note = _("、").join(translate_term(item.title) for item in items[:_MAX_NAMED_ITEMS])
         if len(items) > _MAX_NAMED_ITEMS:
             note += ngettext("等 {count} 项", len(items)).format(count=len(items))
-        yield MenuEntry(title, note, book.category_url(category))
+        yield MenuEntry(title, note, village_data.category_url(category))
 
 
-def dissolved_village_notice(book: VillageData) -> str:
+def dissolved_village_notice(village_data: VillageData) -> str:
     """Return the notice for a village that was merged, split or moved; "" while it still exists."""
-    village = book.village
-    if village.valid_to is None or village.valid_to >= book.checked_village.as_of:
+    village = village_data.village
+    if village.valid_to is None or village.valid_to >= village_data.checked_village.as_of:
         return ""
     return _("{name}已于 {day}撤销，本站保留原有公开内容，不再更新").format(
         name=village.name, day=day(village.valid_to)
     )
 
 
-def week_lines(book: VillageData) -> tuple[ListLink, ...]:
+def week_lines(village_data: VillageData) -> tuple[ListLink, ...]:
     """Return what matters now: days to come in their order, then what is overdue, then corrections."""
-    dated = sorted(_days(book), key=lambda entry: (entry[0], entry[1].title))
+    dated = sorted(_days(village_data), key=lambda entry: (entry[0], entry[1].title))
     days = dict.fromkeys(line for _day, line in dated)
-    return (*days, *_overdue(book), *_corrections(book))
+    return (*days, *_overdue(village_data), *_corrections(village_data))
 
 
-def _days(book: VillageData) -> Iterator[tuple[date, ListLink]]:
-    for resource in book.checked_village.package.resources:
+def _days(village_data: VillageData) -> Iterator[tuple[date, ListLink]]:
+    for resource in village_data.checked_village.package.resources:
         # The display period of a hidden list is public, but the dates in its rows are not.
-        is_shown = resource.path in book.tables
+        is_shown = resource.path in village_data.tables
         for reminder in (
             candidate for candidate in resource.item.reminders if is_shown or not candidate.column
         ):
-            for due, table, record in _reminder_days(book, resource, reminder):
-                if _is_now(reminder.kind, due, book.checked_village.as_of):
+            for due, table, record in _reminder_days(village_data, resource, reminder):
+                if _is_now(reminder.kind, due, village_data.checked_village.as_of):
                     text = _text(resource, reminder, table, record)
-                    yield due, ListLink(text, _when(reminder.kind, due), None, book.resource_url(resource))
+                    yield (
+                        due,
+                        ListLink(text, _when(reminder.kind, due), None, village_data.resource_url(resource)),
+                    )
 
 
 def _reminder_days(
-    book: VillageData, resource: Resource, reminder: Reminder
+    village_data: VillageData, resource: Resource, reminder: Reminder
 ) -> Iterator[tuple[date, Table, Mapping[str, Any]]]:
     """Yield each day of a reminder with its row; without a column it is the last day of display."""
     if not reminder.column:
-        obligation = book.obligations.get(resource.path)
+        obligation = village_data.obligations.get(resource.path)
         if obligation is not None and obligation.display is not None and obligation.display.is_running:
             yield obligation.display.end, resource.table, {}
         return
@@ -318,10 +332,10 @@ def _when(kind: str, day: date) -> str:
     return _("{day}以前").format(day=month_day(day)) if kind == "until" else month_day(day)
 
 
-def _corrections(book: VillageData) -> Iterator[ListLink]:
-    since = book.checked_village.as_of - _AHEAD
-    recent = [entry for entry in book.corrections.entries if entry.since >= since]
-    url = f"{book.url}corrections/"
+def _corrections(village_data: VillageData) -> Iterator[ListLink]:
+    since = village_data.checked_village.as_of - _AHEAD
+    recent = [entry for entry in village_data.corrections.entries if entry.since >= since]
+    url = f"{village_data.url}corrections/"
     for correction in recent[:_MAX_NAMED]:
         title = _("更正了{title}").format(title=record_title(correction))
         yield ListLink(title, month_day(correction.since), None, url)
@@ -330,10 +344,10 @@ def _corrections(book: VillageData) -> Iterator[ListLink]:
         yield ListLink(ngettext("还有 {count} 次更正", more).format(count=more), "", None, url)
 
 
-def _overdue(book: VillageData) -> Iterator[ListLink]:
+def _overdue(village_data: VillageData) -> Iterator[ListLink]:
     obligations = [
         obligation
-        for obligation in book.checked_village.obligations
+        for obligation in village_data.checked_village.obligations
         if obligation.state is ObligationStatus.OVERDUE
     ]
     obligations.sort(
@@ -343,9 +357,9 @@ def _overdue(book: VillageData) -> Iterator[ListLink]:
         title = _("{period} {what}").format(
             period=obligation.period.title, what=translate_term(obligation.item.title)
         )
-        yield ListLink(title, "", chip_of(obligation), book.item_url(obligation.item.name))
+        yield ListLink(title, "", chip_of(obligation), village_data.item_url(obligation.item.name))
     if len(obligations) > _MAX_NAMED:
         more = len(obligations) - _MAX_NAMED
         yield ListLink(
-            ngettext("还有 {count} 项逾期", more).format(count=more), "", None, f"{book.url}calendar/"
+            ngettext("还有 {count} 项逾期", more).format(count=more), "", None, f"{village_data.url}calendar/"
         )

@@ -29,40 +29,44 @@ _EVENTS = 3
 _Sides = tuple[Decimal, Decimal]
 
 
-def item_view(book: VillageData, item: DisclosureItem) -> ItemView:
+def item_view(village_data: VillageData, item: DisclosureItem) -> ItemView:
     """Return the view of one item in one village."""
     obligations = [
-        obligation for obligation in book.checked_village.obligations if obligation.item.name == item.name
+        obligation
+        for obligation in village_data.checked_village.obligations
+        if obligation.item.name == item.name
     ]
-    articles = [book.config.law.articles[key] for key in item.basis.get(book.village.kind, ())]
+    articles = [
+        village_data.config.law.articles[key] for key in item.basis.get(village_data.village.kind, ())
+    ]
     return ItemView(
         title=translate_term(item.title),
         question=translate_term(item.question),
         description=translate_term(item.description),
-        lines=tuple(obligation_line(book, obligation) for obligation in obligations),
-        charts=tuple(_charts(book, obligations)),
-        remarks=tuple(_remarks(book, item)),
+        lines=tuple(obligation_line(village_data, obligation) for obligation in obligations),
+        charts=tuple(_charts(village_data, obligations)),
+        remarks=tuple(_remarks(village_data, item)),
         basis=tuple((article.named, translate_term(article.summary)) for article in articles),
         dictionary_url=f"dictionary/{item.name}/",
-        asking=item_asking(book, item),
-        things=item_things(book, item.name),
+        asking=item_asking(village_data, item),
+        things=item_things(village_data, item.name),
     )
 
 
-def _remarks(book: VillageData, item: DisclosureItem) -> Iterator[str]:
+def _remarks(village_data: VillageData, item: DisclosureItem) -> Iterator[str]:
     """Yield a remark for each held-back period that the item's charts leave out."""
-    resources = book.items.get(item.name, ())
-    if any(resource.path in book.summaries for resource in resources):
+    resources = village_data.items.get(item.name, ())
+    if any(resource.path in village_data.summaries for resource in resources):
         for resource in reversed(resources):
             if resource.is_held_back:
                 yield _("{title}待更正，没有计入下面的数").format(title=resource.title)
 
 
-def _charts(book: VillageData, obligations: list[Obligation]) -> Iterator[ChartGroup]:
+def _charts(village_data: VillageData, obligations: list[Obligation]) -> Iterator[ChartGroup]:
     newest_first = [
-        book.summaries[obligation.resource.path]
+        village_data.summaries[obligation.resource.path]
         for obligation in obligations
-        if obligation.resource and obligation.resource.path in book.summaries
+        if obligation.resource and obligation.resource.path in village_data.summaries
     ]
     summaries = list(reversed(newest_first[:_CHARTED_PERIODS]))
     if len(summaries) < 2:
@@ -115,21 +119,21 @@ def _series(summaries: list[LedgerSummary], entity: str, figure: str) -> Iterato
 
 
 def category_lines(
-    book: VillageData, category: str
+    village_data: VillageData, category: str
 ) -> Iterator[tuple[DisclosureItem, tuple[ListLink, ...], bool]]:
     """Yield each item of a category with its newest lines, and whether there are more.
 
     Each scheme gets one line; an item that is disclosed per event gets a few.
     """
-    for item in book.shown_items():
+    for item in village_data.shown_items():
         if item.category == category:
             obligations = [
                 obligation
-                for obligation in book.checked_village.obligations
+                for obligation in village_data.checked_village.obligations
                 if obligation.item.name == item.name
             ]
             shown = obligations[:_EVENTS] if item.cadence == "event" else _newest(obligations)
-            lines = tuple(obligation_line(book, obligation) for obligation in shown)
+            lines = tuple(obligation_line(village_data, obligation) for obligation in shown)
             yield item, lines, len(obligations) > len(shown)
 
 
@@ -141,13 +145,15 @@ def _newest(obligations: list[Obligation]) -> list[Obligation]:
     return list(newest.values())
 
 
-def rule_book_jumps(book: VillageData, item: DisclosureItem) -> tuple[tuple[str, str, str], ...]:
+def rule_book_jumps(village_data: VillageData, item: DisclosureItem) -> tuple[tuple[str, str, str], ...]:
     """Return address, title and everyday words of each article of an item's newest rule book."""
-    shown = [resource for resource in book.items.get(item.name, ()) if resource.path in book.tables]
+    shown = [
+        resource for resource in village_data.items.get(item.name, ()) if resource.path in village_data.tables
+    ]
     for table in shown[-1].parts.values() if shown else ():
         if is_rule_book(table):
-            url = book.resource_url(shown[-1])
-            jumps = jumps_to(articles_of(table), book.config)
+            url = village_data.resource_url(shown[-1])
+            jumps = jumps_to(articles_of(table), village_data.config)
             return tuple((f"{url}#a{number}", title, words) for number, title, words in jumps)
     return ()
 

@@ -75,16 +75,16 @@ class PosterView:
     log_head: str = ""
 
 
-def resources_for(book: VillageData, stem: str, items: Sequence[str] = ()) -> Iterator[Resource]:
+def resources_for(village_data: VillageData, stem: str, items: Sequence[str] = ()) -> Iterator[Resource]:
     """Yield what the village disclosed in the period or under the stem ``stem``, in the menu's order.
 
     A quarter holds its months and days. ``items`` are names or titles; none stands for all.
     """
     period = _period_of(stem)
-    for item in book.shown_items():
+    for item in village_data.shown_items():
         if items and not {item.name, item.title} & set(items):
             continue
-        for resource in book.items.get(item.name, ()):
+        for resource in village_data.items.get(item.name, ()):
             if resource.stem == stem or (period is not None and _contains(period, resource.period)):
                 yield resource
 
@@ -101,37 +101,37 @@ def _contains(outer: Period, inner: Period) -> bool:
 
 
 def poster_view(
-    book: VillageData, resource: Resource, *, most_rows: int = MOST_ROWS, log_head: str = ""
+    village_data: VillageData, resource: Resource, *, most_rows: int = MOST_ROWS, log_head: str = ""
 ) -> PosterView:
     """Return the sheet of one resource; a list of more than ``most_rows`` is left to the page on the web.
 
     ``log_head`` is the SHA-256 of the newest line of the publication log, "" in a county without one.
     """
-    published = publish_resource(book, resource)
-    page = period_view(book, resource, published)
-    table = book.tables.get(resource.path)
+    published = publish_resource(village_data, resource)
+    page = period_view(village_data, resource, published)
+    table = village_data.tables.get(resource.path)
     rows = _rows_of(resource) if table is not None else 0
     fits = rows <= most_rows
     listed = None if resource.item.is_document else table
     layout = TableLayout.of_filled(listed) if listed is not None and fits else None
-    settings = book.config.settings
+    settings = village_data.config.settings
     site = f"{settings.site_url.rstrip('/')}/" if settings.site_url else ""
-    address = f"{site}{book.resource_url(resource)}" if site else ""
-    contacts = book.village.contacts or settings.contacts
+    address = f"{site}{village_data.resource_url(resource)}" if site else ""
+    contacts = village_data.village.contacts or settings.contacts
     return PosterView(
         page=replace(
             page,
             table=_printed(resource, listed, layout) if listed is not None and layout is not None else None,
             blocks=page.blocks if fits else (),
         ),
-        heading=site_name(book),
-        foot=f"{book.village.name} {page.title}",
+        heading=site_name(village_data),
+        foot=f"{village_data.village.name} {page.title}",
         is_demo=settings.is_demo,
         is_wide=layout is not None and len(layout.fields) > _WIDE,
         totals=tuple(_totals(resource, listed)) if listed is not None else (),
         left_out="" if fits else _left_out(rows, address),
-        signatures=tuple(_signatures(book.obligations.get(resource.path))),
-        display=_display_notice(book, resource),
+        signatures=tuple(_signatures(village_data.obligations.get(resource.path))),
+        display=_display_notice(village_data, resource),
         proof=_proof(published.digest),
         address=address,
         explained=f"{site}about-qr/" if site else "",
@@ -202,10 +202,10 @@ def _signatures(obligation: Obligation | None) -> Iterator[Signature]:
     yield Signature(_("张贴止"), end, _("揭下人签字"))
 
 
-def _display_notice(book: VillageData, resource: Resource) -> str:
+def _display_notice(village_data: VillageData, resource: Resource) -> str:
     """Return the notice on a poster whose names may be displayed for a limited time only."""
-    obligation = book.obligations.get(resource.path)
-    if not resource.item.is_private or resource.path not in book.tables:
+    obligation = village_data.obligations.get(resource.path)
+    if not resource.item.is_private or resource.path not in village_data.tables:
         return ""
     if obligation is None or obligation.display is None:
         return ""

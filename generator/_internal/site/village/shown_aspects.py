@@ -68,25 +68,27 @@ class ShownAspects:
         self._look, self._own, self._stock = look, own, stock
         self._rules: dict[tuple[object, ...], str] = {}
 
-    def of(self, book: VillageData) -> ShownVillage:
-        """Return what the site of ``book`` shows."""
+    def of(self, village_data: VillageData) -> ShownVillage:
+        """Return what the site of ``village_data`` shows."""
         lines: dict[tuple[str, str], list[Publication]] = {}
-        for line in book.checked_village.package.publications:
+        for line in village_data.checked_village.package.publications:
             lines.setdefault((line.item, line.stem), []).append(line)
         records = {
             record_name(resource): self._record(
-                book, resource, lines.get((resource.item.name, resource.stem), ())
+                village_data, resource, lines.get((resource.item.name, resource.stem), ())
             )
-            for resource in book.checked_village.package.resources
+            for resource in village_data.checked_village.package.resources
         }
         for (item, stem), own in lines.items():
             if nil := [_sign_off(line) + line.note for line in own if line.kind == NOTHING_TO_REPORT]:
                 records[f"{item}/{stem}.{NIL}"] = aspects_text(nil="yes", register=aspect_digest(*nil))
-        folder = f"{book.config.shown(book.config.settings.content)}/{book.village.folder}"
-        return ShownVillage(folder, {VILLAGE: self._village(book), **records})
+        folder = (
+            f"{village_data.config.shown(village_data.config.settings.content)}/{village_data.village.folder}"
+        )
+        return ShownVillage(folder, {VILLAGE: self._village(village_data), **records})
 
-    def _village(self, book: VillageData) -> str:
-        village, settings = book.village, book.config.settings
+    def _village(self, village_data: VillageData) -> str:
+        village, settings = village_data.village, village_data.config.settings
         names = (village.slug, village.name, village.code, village.kind, village.households)
         county = (settings.county_name, settings.title, settings.is_demo, settings.filing_numbers)
         asking = (settings.asking.form_url, settings.asking.email, settings.asking.sms)
@@ -101,8 +103,8 @@ class ShownAspects:
             look=self._look.frame,
         )
 
-    def _record(self, book: VillageData, resource: Resource, lines: Sequence[Publication]) -> str:
-        obligation = book.obligations.get(resource.path)
+    def _record(self, village_data: VillageData, resource: Resource, lines: Sequence[Publication]) -> str:
+        obligation = village_data.obligations.get(resource.path)
         first = obligation.publication if obligation is not None else None
         register = aspects_text(
             posted=first.posted_from.isoformat() if first is not None and first.posted_from else "",
@@ -119,20 +121,20 @@ class ShownAspects:
         )
         if resource.is_held_back:
             return ",".join(filter(None, (aspects_text(state=HELD), register)))
-        look, is_cut = self._drawn(book, resource)
+        look, is_cut = self._drawn(village_data, resource)
         own = aspects_text(
             state=CUT if is_cut else _list_state(resource, obligation),
-            money=_money(book, resource),
-            rules=self._rules_of(book, resource),
-            cells=_cells(book, resource, obligation),
+            money=_money(village_data, resource),
+            rules=self._rules_of(village_data, resource),
+            cells=_cells(village_data, resource, obligation),
             order=_order(resource),
-            receipts=_lost_receipts(book, resource, lines),
+            receipts=_lost_receipts(village_data, resource, lines),
             look=look,
-            unsealed="yes" if resource.item.is_private and resource.seal is None else "",
+            unsealed="yes" if resource.item.is_private and resource.commitment is None else "",
         )
         return ",".join(filter(None, (own, register)))
 
-    def _rules_of(self, book: VillageData, resource: Resource) -> str:
+    def _rules_of(self, village_data: VillageData, resource: Resource) -> str:
         """Return a digest of what schema and statutes put on the page of a record."""
         item, kind = resource.item, resource.village.kind
         hidden = (
@@ -140,23 +142,28 @@ class ShownAspects:
         )
         key = (id(item), kind, resource.period.end, resource.slug, hidden)
         if key not in self._rules:
-            basis = [one.citation for one in legal_basis_of(item, kind, book.config, resource.period.end)]
+            basis = [
+                one.citation for one in legal_basis_of(item, kind, village_data.config, resource.period.end)
+            ]
             titles = (item.title, item.schemes.get(resource.slug, ""), item.layout, item.category)
             # A ledger's page states its numbers of entries in the place of the question.
-            question = "" if resource.path in book.summaries else item.question
+            question = "" if resource.path in village_data.summaries else item.question
             names = (item.names_during, item.names_after) if item.is_private else ()
             checks = [(name, item.laws[name]) for name in _DRAWING_CHECKS if name in item.laws]
             columns = list(_columns(item, {name for names in hidden for name in names}))
             self._rules[key] = aspect_digest(titles, question, columns, checks, names, basis)
         return self._rules[key]
 
-    def _drawn(self, book: VillageData, resource: Resource) -> tuple[str, bool]:
+    def _drawn(self, village_data: VillageData, resource: Resource) -> tuple[str, bool]:
         """Return a digest of the county's templates if they change the page, and whether they cut it."""
         own = self._own.template_for(resource.item)
         used = [one for one in self._look.templates if one[0] == own or not one[0].startswith("items/")]
         if not used:
             return "", False
-        url, view = book.resource_url(resource), period_view(book, resource, publish_resource(book, resource))
+        url, view = (
+            village_data.resource_url(resource),
+            period_view(village_data, resource, publish_resource(village_data, resource)),
+        )
         drawn = "".join(self._own.content(own, url, view=view).split())
         plain = "".join(self._stock.content(self._stock.template_for(resource.item), url, view=view).split())
         if drawn == plain:
@@ -194,13 +201,13 @@ def _list_state(resource: Resource, obligation: Obligation | None) -> str:
     return MISSING if resource.is_forgotten and resource.item.names_during != "totals" else ""
 
 
-def _money(book: VillageData, resource: Resource) -> str:
+def _money(village_data: VillageData, resource: Resource) -> str:
     """Return the totals of income, expense and other amounts in 元, "0/1000.00/0"; "" without money.
 
     Derived columns are left out: they follow a correction elsewhere, which is told there.
     """
     totals = dict.fromkeys(MONEY_ROLES, ZERO)
-    summary, closed = book.summaries.get(resource.path), book.closed.get(resource.path)
+    summary, closed = village_data.summaries.get(resource.path), village_data.closed.get(resource.path)
     if summary is not None:
         factor = money_factor(summary.unit) or ZERO
         totals["income"] = factor * sum((account.income for account in summary.accounts), ZERO)
@@ -224,12 +231,14 @@ def _sum(table: Table, name: str) -> Decimal:
     return sum(filter(None, table.values.get(name, ())), ZERO)
 
 
-def _cells(book: VillageData, resource: Resource, obligation: Obligation | None) -> str:
+def _cells(village_data: VillageData, resource: Resource, obligation: Obligation | None) -> str:
     """Return a digest of what rules add to the cells or take from them: masks, warnings, lateness."""
     if resource.item.is_private:
         # A commitment vouches for a list. Without one there is no salt, so names are not digested.
         public = [field.name for field in resource.item.schema.fields if not field.privacy]
-        unsealed = [resource.table.texts.get(name, ()) for name in public] if resource.seal is None else []
+        unsealed = (
+            [resource.table.texts.get(name, ()) for name in public] if resource.commitment is None else []
+        )
         return aspect_digest(*map("\n".join, unsealed))
     # Other cells are printed as their file has them, and the log has the digest of that.
     masked = (resource.table, *resource.parts.values()) if resource.is_masked else ()
@@ -245,7 +254,7 @@ def _cells(book: VillageData, resource: Resource, obligation: Obligation | None)
     ]
     display = obligation.display if obligation is not None else None
     days_late, is_short = obligation.days_late if obligation is not None else 0, display and display.is_short
-    rounds = rounds_of(resource, book.config.law) if "ballots" in resource.item.laws else ()
+    rounds = rounds_of(resource, village_data.config.law) if "ballots" in resource.item.laws else ()
     # The figures of an election follow from the statutes; the words around them are the program's.
     figures = [_FIGURE.findall(" ".join((*one.says, *one.notes))) for one in rounds]
     return aspect_digest("\0".join(columns), warnings, days_late, bool(is_short), figures)
@@ -260,14 +269,14 @@ def _order(resource: Resource) -> str:
     return aspect_digest(*map("\n".join, firsts))
 
 
-def _lost_receipts(book: VillageData, resource: Resource, lines: Sequence[Publication]) -> str:
+def _lost_receipts(village_data: VillageData, resource: Resource, lines: Sequence[Publication]) -> str:
     """Return how many receipts are named and not shown, and a digest of them; "" where all are shown."""
-    if resource.item.is_private or not book.receipts:
+    if resource.item.is_private or not village_data.receipts:
         return ""
     named = {receipt.sha256 for receipts in receipts_of(resource.table).values() for receipt in receipts}
     lost = sorted(
         digest
-        for digest, stored in book.receipts.items()
+        for digest, stored in village_data.receipts.items()
         if not stored.is_sound and (digest in named or any(digest in line.receipts for line in lines))
     )
     return f"{len(lost)}/{aspect_digest(lost)}" if lost else ""

@@ -18,22 +18,22 @@ from generator._internal.site.village_data import VillageData
 
 
 def linked_cells(
-    book: VillageData, resource: Resource, table: Table, *, folded: bool
+    village_data: VillageData, resource: Resource, table: Table, *, folded: bool
 ) -> Mapping[str, list[str]]:
     """Return the columns in which things are named as HTML, each name a link to the thing's page.
 
     The cell that opens a ``folded`` row cannot hold a link, so the key or category cell gets it.
     """
-    if not book.things.by_id or resource.item.is_private:
+    if not village_data.things.by_id or resource.item.is_private:
         return {}
-    link = relative_link_function(book.resource_url(resource), book.prefix)
+    link = relative_link_function(village_data.resource_url(resource), village_data.prefix)
     things_by_column: dict[str, dict[int, dict[ThingId, Thing]]] = {}
     rule, lead = resource.item.things, table.schema.name_of("lead")
     if rule is not None and lead is not None:
         for index, key in enumerate(table.texts.get(rule.key, ())):
-            if thing := book.things.by_id.get((resource.item.name, key)):
+            if thing := village_data.things.by_id.get((resource.item.name, key)):
                 things_by_column.setdefault(lead, {})[index] = {thing.id: thing}
-    for column, index, thing in book.things.named_in(resource, table):
+    for column, index, thing in village_data.things.named_in(resource, table):
         things_by_column.setdefault(column, {}).setdefault(index, {})[thing.id] = thing
     if folded and lead is not None and lead in things_by_column:
         rows = things_by_column.pop(lead)
@@ -46,7 +46,7 @@ def linked_cells(
         html = [str(escape(format_cell(field, value))) for value in table.column(column)]
         for index, things in rows.items():
             for thing in things.values():
-                html[index] = _linked(html[index], thing, link(book.thing_url(thing.id)))
+                html[index] = _linked(html[index], thing, link(village_data.thing_url(thing.id)))
         cells[column] = html
     return cells
 
@@ -64,21 +64,21 @@ def _linked(text: str, thing: Thing, target: str) -> str:
     return f'{text} <a href="{target}">{thing.rule.cited} {thing.id[1]}</a>'
 
 
-def things_named(book: VillageData, resource: Resource) -> tuple[ListLink, ...]:
+def things_named(village_data: VillageData, resource: Resource) -> tuple[ListLink, ...]:
     """Return links to the things that a document names."""
-    table = book.tables.get(resource.path)
+    table = village_data.tables.get(resource.path)
     if table is None or not resource.item.is_document:
         return ()
-    things = {thing.id: thing for _column, _index, thing in book.things.named_in(resource, table)}
-    return tuple(thing_line(book, thing) for thing in things.values())
+    things = {thing.id: thing for _column, _index, thing in village_data.things.named_in(resource, table)}
+    return tuple(thing_line(village_data, thing) for thing in things.values())
 
 
-def item_things(book: VillageData, item: str) -> tuple[ListLink, ...]:
+def item_things(village_data: VillageData, item: str) -> tuple[ListLink, ...]:
     """Return the things in an item's newest record with their status, unfinished ones first."""
-    things = [thing for thing in book.things.by_id.values() if thing.id[0] == item]
+    things = [thing for thing in village_data.things.by_id.values() if thing.id[0] == item]
     newest = max((thing.newest.resource.period for thing in things), default=None)
     shown = [thing for thing in things if thing.newest.resource.period == newest]
-    return tuple(thing_line(book, thing) for thing in sorted(shown, key=_is_finished))
+    return tuple(thing_line(village_data, thing) for thing in sorted(shown, key=_is_finished))
 
 
 def _is_finished(thing: Thing) -> bool:
@@ -86,10 +86,10 @@ def _is_finished(thing: Thing) -> bool:
     return bool(thing.rule.steps) and thing.newest.cell(list(thing.rule.steps)[-1]) is not None
 
 
-def thing_line(book: VillageData, thing: Thing) -> ListLink:
+def thing_line(village_data: VillageData, thing: Thing) -> ListLink:
     """Return a link to a thing, with its name, its status, and the amounts paid and agreed."""
     note = _("，").join((*states_of(thing)[:1], *_sums(thing)))
-    return ListLink(thing.title, note, None, book.thing_url(thing.id))
+    return ListLink(thing.title, note, None, village_data.thing_url(thing.id))
 
 
 def states_of(thing: Thing) -> tuple[str, ...]:

@@ -67,33 +67,33 @@ class ThingView:
     asking: AskingView
 
 
-def thing_pages(book: VillageData, renderer: Renderer) -> Iterator[Page]:
+def thing_pages(village_data: VillageData, renderer: Renderer) -> Iterator[Page]:
     """Yield a page for each thing of a village."""
-    for thing in book.things.by_id.values():
-        url, view = book.thing_url(thing.id), thing_view(book, thing)
+    for thing in village_data.things.by_id.values():
+        url, view = village_data.thing_url(thing.id), thing_view(village_data, thing)
         content = renderer.content("thing.html.j2", url, view=view)
         description = _("，").join(text for text in (view.state, view.says) if text) or view.title
-        yield Page(url, view.title, description, content, section=book.item_url(thing.id[0]))
-    for held, resource in dict(book.things.held).items():
-        yield _held_page(book, held, resource)
+        yield Page(url, view.title, description, content, section=village_data.item_url(thing.id[0]))
+    for held, resource in dict(village_data.things.held).items():
+        yield _held_page(village_data, held, resource)
 
 
-def _held_page(book: VillageData, thing: ThingId, resource: Resource) -> Page:
+def _held_page(village_data: VillageData, thing: ThingId, resource: Resource) -> Page:
     """Return the placeholder page of a thing whose table is held back."""
-    url, (item, key) = book.thing_url(thing), thing
+    url, (item, key) = village_data.thing_url(thing), thing
     title = f"{translate_term(resource.item.title)} {key}"
     notice = _("{title}待更正，更正前不公布数字").format(title=resource.title)
-    target = relative_link_function(url, book.prefix)(book.resource_url(resource))
+    target = relative_link_function(url, village_data.prefix)(village_data.resource_url(resource))
     content = Markup('<h1>{}</h1>\n<p class="held"><a href="{}">{}</a></p>\n').format(title, target, notice)
-    return Page(url, title, notice, content, section=book.item_url(item))
+    return Page(url, title, notice, content, section=village_data.item_url(item))
 
 
-def thing_view(book: VillageData, thing: Thing) -> ThingView:
+def thing_view(village_data: VillageData, thing: Thing) -> ThingView:
     """Return the view of one thing."""
     sentence, chart = _progress(thing)
-    happened = _events(book, thing)
+    happened = _events(village_data, thing)
     newest = thing.newest
-    url = book.thing_url(thing.id)
+    url = village_data.thing_url(thing.id)
     receipts = [
         receipt
         for entry in (*thing.own, *thing.others)
@@ -108,22 +108,24 @@ def thing_view(book: VillageData, thing: Thing) -> ThingView:
         events=happened[-_MAX_UNFOLDED:],
         earlier=happened[:-_MAX_UNFOLDED],
         ahead=tuple(_ahead(thing)),
-        records=tuple(_records(book, thing)),
-        receipts=_pictures(book, tuple(dict.fromkeys(receipts)), url) if receipts else None,
-        corrections=tuple(_corrections(book, thing)),
+        records=tuple(_records(village_data, thing)),
+        receipts=_pictures(village_data, tuple(dict.fromkeys(receipts)), url) if receipts else None,
+        corrections=tuple(_corrections(village_data, thing)),
         facts=tuple(_facts(newest)),
         listed=tuple(
-            ListLink(resource_title(entry.resource), _amounts_text(entry), None, _url(book, entry))
+            ListLink(resource_title(entry.resource), _amounts_text(entry), None, _url(village_data, entry))
             for entry in reversed(thing.own)
         ),
-        asking=row_asking(book, newest.resource, thing.title, newest.row, tuple(_replies(book, thing))),
+        asking=row_asking(
+            village_data, newest.resource, thing.title, newest.row, tuple(_replies(village_data, thing))
+        ),
     )
 
 
-def _pictures(book: VillageData, receipts: Sequence[Receipt], url: str) -> Markup:
+def _pictures(village_data: VillageData, receipts: Sequence[Receipt], url: str) -> Markup:
     """Return the photographs of a work and the receipts of its payments."""
     counted = ngettext("照片和票据 {count} 张", len(receipts)).format(count=len(receipts))
-    return receipts_html(book, receipts, url, counted)
+    return receipts_html(village_data, receipts, url, counted)
 
 
 def _progress(thing: Thing) -> tuple[str, BarChart | None]:
@@ -142,7 +144,7 @@ def _progress(thing: Thing) -> tuple[str, BarChart | None]:
     return sentence, None if done == whole else bar_chart("", [(names[1], whole), (names[0], done)])
 
 
-def _events(book: VillageData, thing: Thing) -> tuple[ThingEvent, ...]:
+def _events(village_data: VillageData, thing: Thing) -> tuple[ThingEvent, ...]:
     """Return what happened in order of days: steps of its own row, and rows and documents that name it."""
     dated: list[tuple[date, int, str, str, str]] = []
     documents = [entry for entry in thing.others if _is_document(entry)]
@@ -155,17 +157,17 @@ def _events(book: VillageData, thing: Thing) -> tuple[ThingEvent, ...]:
             dated.append((when, order, word, note, ""))
         else:
             documents.remove(document)
-            dated.append((when, order, word, note or _part_counts(document), _url(book, document)))
+            dated.append((when, order, word, note or _part_counts(document), _url(village_data, document)))
     for entry in (*documents, *(entry for entry in thing.others if not _is_document(entry))):
         if (when := _day_of(entry)) is not None:
             note = _part_counts(entry) if _is_document(entry) else _amounts_text(entry)
-            dated.append((when, len(dated), _title(thing, entry), note, _url(book, entry)))
+            dated.append((when, len(dated), _title(thing, entry), note, _url(village_data, entry)))
     dated.sort(key=lambda event: event[:2])
     events = []
     year = 0
     for when, _order, title, note, url in dated:
         day_text = month_day(when) if when.year == year else day(when)
-        events.append(ThingEvent(day_text, title, note, url, when > book.checked_village.as_of))
+        events.append(ThingEvent(day_text, title, note, url, when > village_data.checked_village.as_of))
         year = when.year
     return tuple(events)
 
@@ -203,14 +205,14 @@ def _ahead(thing: Thing) -> Iterator[str]:
         yield from (word for _when, word, _note in steps[taken[-1] + 1 :])
 
 
-def _records(book: VillageData, thing: Thing) -> Iterator[ListLink]:
+def _records(village_data: VillageData, thing: Thing) -> Iterator[ListLink]:
     """Yield the records without a day that name the thing, the newest first."""
     for entry in reversed(thing.others):
         if _day_of(entry) is None:
             title = _("{record}：{title}").format(
                 record=resource_title(entry.resource), title=_title(thing, entry)
             )
-            yield ListLink(title, _amounts_text(entry), None, _url(book, entry))
+            yield ListLink(title, _amounts_text(entry), None, _url(village_data, entry))
 
 
 def _title(thing: Thing, entry: Entry) -> str:
@@ -239,10 +241,10 @@ def _amounts_text(entry: Entry) -> str:
     return _("，").join(f"{name} {figure}" for name, figure in amounts)
 
 
-def _corrections(book: VillageData, thing: Thing) -> Iterator[ListLink]:
+def _corrections(village_data: VillageData, thing: Thing) -> Iterator[ListLink]:
     """Yield the corrections in which the row of the thing, or one that names it, came, went or changed."""
     entries = {entry.resource.path: entry for entry in (*thing.own, *thing.others)}
-    for correction in book.corrections.entries:
+    for correction in village_data.corrections.entries:
         entry = entries.get(correction.path)
         if entry is None:
             continue
@@ -257,7 +259,7 @@ def _corrections(book: VillageData, thing: Thing) -> Iterator[ListLink]:
         ]
         if any(_is_named_in(thing, cell) for row in rows for cell in row.cells):
             title = _("更正了{title}").format(title=resource_title(entry.resource))
-            url = f"{book.resource_url(entry.resource)}#corrections"
+            url = f"{village_data.resource_url(entry.resource)}#corrections"
             yield ListLink(title, day(correction.day), None, url)
 
 
@@ -268,12 +270,12 @@ def _is_named_in(thing: Thing, cell: str) -> bool:
     return any(key == thing.id[1] for _word, key in cited)
 
 
-def _replies(book: VillageData, thing: Thing) -> Iterator[tuple[str, str, str]]:
+def _replies(village_data: VillageData, thing: Thing) -> Iterator[tuple[str, str, str]]:
     """Yield what was asked about the rows of a thing and answered: title, note and address."""
     for entry in (*thing.own, *thing.others):
-        for reply in book.replies.get(entry.resource.path, ()):
+        for reply in village_data.replies.get(entry.resource.path, ()):
             if reply.row == entry.row:
-                yield reply.title, reply.note, f"{book.resource_url(reply.resource)}#{reply.anchor}"
+                yield reply.title, reply.note, f"{village_data.resource_url(reply.resource)}#{reply.anchor}"
 
 
 def _facts(entry: Entry) -> Iterator[tuple[str, str]]:
@@ -283,8 +285,8 @@ def _facts(entry: Entry) -> Iterator[tuple[str, str]]:
             yield heading(field), day(value) if isinstance(value, date) else format_cell(field, value)
 
 
-def _url(book: VillageData, entry: Entry) -> str:
-    url = book.resource_url(entry.resource)
+def _url(village_data: VillageData, entry: Entry) -> str:
+    url = village_data.resource_url(entry.resource)
     return f"{url}#{row_anchor(entry.row)}" if entry.row else url
 
 

@@ -39,50 +39,50 @@ from generator._internal.site.village.thing_page import thing_pages
 from generator._internal.site.village_data import VillageData
 
 
-def village_site(book: VillageData, renderer: Renderer, villages: tuple[ListLink, ...] = ()) -> Site:
+def village_site(village_data: VillageData, renderer: Renderer, villages: tuple[ListLink, ...] = ()) -> Site:
     """Return the whole site of one village; ``villages`` are listed on a township office's home page."""
-    published = published_of(book)
-    package = package_file(book, published)
-    zipped = zipped_package(book, published)
-    pages = _pages(book, renderer, villages, published, package, len(zipped.content))
+    published = published_of(village_data)
+    package = package_file(village_data, published)
+    zipped = zipped_package(village_data, published)
+    pages = _pages(village_data, renderer, villages, published, package, len(zipped.content))
     digests = {path: downloads.digest for path, downloads in published.items()}
     files = [file for downloads in published.values() for file in downloads.files]
     files += [downloads.copy for downloads in published.values() if downloads.copy is not None]
     return Site(
-        site_name(book),
-        book.url,
-        _nav(book),
+        site_name(village_data),
+        village_data.url,
+        _nav(village_data),
         pages,
         (
             *files,
             package,
             zipped,
-            calendar_file(book),
-            *index_files(book, pages),
-            titles_file(book, digests),
-            *feed_files(book, pages),
-            *correction_feed(book),
-            *replaced_file(book),
+            calendar_file(village_data),
+            *index_files(village_data, pages),
+            titles_file(village_data, digests),
+            *feed_files(village_data, pages),
+            *correction_feed(village_data),
+            *replaced_file(village_data),
         ),
     )
 
 
 def village_sites(
-    book: VillageData, renderer: Renderer, villages: tuple[ListLink, ...] = ()
+    village_data: VillageData, renderer: Renderer, villages: tuple[ListLink, ...] = ()
 ) -> tuple[tuple[Language | None, Site], ...]:
     """Return the site of one village in each language of the county, the main one with the files first."""
-    languages = book.config.languages
+    languages = village_data.config.languages
     if len(languages) < 2:
-        return build_per_language(languages, lambda _prefix: village_site(book, renderer, villages))
-    published = published_of(book)
-    package = package_file(book, published)
-    size = len(zipped_package(book, published).content)
+        return build_per_language(languages, lambda _prefix: village_site(village_data, renderer, villages))
+    published = published_of(village_data)
+    package = package_file(village_data, published)
+    size = len(zipped_package(village_data, published).content)
     digests = {path: downloads.digest for path, downloads in published.items()}
 
     def make(prefix: str) -> Site:
         if not prefix:
-            return village_site(book, renderer, villages)
-        localised, localised_renderer = replace(book, prefix=prefix), renderer.below(prefix)
+            return village_site(village_data, renderer, villages)
+        localised, localised_renderer = replace(village_data, prefix=prefix), renderer.below(prefix)
         pages = _pages(localised, localised_renderer, villages, published, package, size)
         return Site(
             site_name(localised),
@@ -95,13 +95,13 @@ def village_sites(
     return build_per_language(languages, make)
 
 
-def published_of(book: VillageData) -> dict[str, ResourceFiles]:
+def published_of(village_data: VillageData) -> dict[str, ResourceFiles]:
     """Return what is published of each resource, by its path."""
-    return {r.path: publish_resource(book, r) for r in book.checked_village.package.resources}
+    return {r.path: publish_resource(village_data, r) for r in village_data.checked_village.package.resources}
 
 
 def _pages(
-    book: VillageData,
+    village_data: VillageData,
     renderer: Renderer,
     villages: tuple[ListLink, ...],
     published: Mapping[str, ResourceFiles],
@@ -109,51 +109,55 @@ def _pages(
     size: int,
 ) -> tuple[Page, ...]:
     return (
-        _home(book, renderer, package, villages, size),
-        _calendar(book, renderer),
-        *_categories(book, renderer),
-        *_items(book, renderer),
-        *_periods(book, renderer, published),
-        *thing_pages(book, renderer),
-        *corrections_page(book, renderer),
-        search_page(book, renderer),
+        _home(village_data, renderer, package, villages, size),
+        _calendar(village_data, renderer),
+        *_categories(village_data, renderer),
+        *_items(village_data, renderer),
+        *_periods(village_data, renderer, published),
+        *thing_pages(village_data, renderer),
+        *corrections_page(village_data, renderer),
+        search_page(village_data, renderer),
     )
 
 
-def site_name(book: VillageData) -> str:
+def site_name(village_data: VillageData) -> str:
     """Return the name over every page: 青石村 · 村务公开."""
     kinds = {"village": _("村务公开"), "community": _("居务公开")}
-    return f"{book.village.name} · {kinds.get(book.village.kind, _('政务公开'))}"
+    return f"{village_data.village.name} · {kinds.get(village_data.village.kind, _('政务公开'))}"
 
 
-def _nav(book: VillageData) -> tuple[NavEntry, ...]:
-    entries = [NavEntry(_("首页"), book.url)]
-    titles = book.config.settings.categories
-    items = book.shown_items()
+def _nav(village_data: VillageData) -> tuple[NavEntry, ...]:
+    entries = [NavEntry(_("首页"), village_data.url)]
+    titles = village_data.config.settings.categories
+    items = village_data.shown_items()
     for category in dict.fromkeys(item.category for item in items):
         children = tuple(
-            NavEntry(translate_term(item.title), book.item_url(item.name))
+            NavEntry(translate_term(item.title), village_data.item_url(item.name))
             for item in items
             if item.category == category
         )
-        entries.append(NavEntry(translate_term(titles[category]), book.category_url(category), children))
-    entries.append(NavEntry(_("公开日历"), calendar_url(book)))
-    entries.extend(corrections_entry(book))
-    entries.append(search_entry(book.url))
+        entries.append(
+            NavEntry(translate_term(titles[category]), village_data.category_url(category), children)
+        )
+    entries.append(NavEntry(_("公开日历"), calendar_url(village_data)))
+    entries.extend(corrections_entry(village_data))
+    entries.append(search_entry(village_data.url))
     return tuple(entries)
 
 
 def _home(
-    book: VillageData, renderer: Renderer, package: File, villages: tuple[ListLink, ...], size: int
+    village_data: VillageData, renderer: Renderer, package: File, villages: tuple[ListLink, ...], size: int
 ) -> Page:
-    view = home_view(book, digest=package.sha256, villages=villages, size=size, household=own_lines(book))
-    content = renderer.content("home.html.j2", book.url, view=view)
-    description = view.cards[0].sentence if view.cards else site_name(book)
-    return Page(book.url, site_name(book), description, content, section=book.url)
+    view = home_view(
+        village_data, digest=package.sha256, villages=villages, size=size, household=own_lines(village_data)
+    )
+    content = renderer.content("home.html.j2", village_data.url, view=view)
+    description = view.cards[0].sentence if view.cards else site_name(village_data)
+    return Page(village_data.url, site_name(village_data), description, content, section=village_data.url)
 
 
-def _calendar(book: VillageData, renderer: Renderer) -> Page:
-    url, view = calendar_url(book), calendar_view(book)
+def _calendar(village_data: VillageData, renderer: Renderer) -> Page:
+    url, view = calendar_url(village_data), calendar_view(village_data)
     sections = (
         (_("公示到哪一天"), view.on_display),
         (_("该公开、还没公开"), view.open),
@@ -161,42 +165,52 @@ def _calendar(book: VillageData, renderer: Renderer) -> Page:
         (_("村里登记没有的"), view.nil),
     )
     content = renderer.content("calendar.html.j2", url, sections=sections, file=view.file)
-    description = _("{village}公开日历").format(village=book.village.name)
+    description = _("{village}公开日历").format(village=village_data.village.name)
     return Page(url, _("公开日历"), description, content, section=url)
 
 
-def _categories(book: VillageData, renderer: Renderer) -> Iterator[Page]:
-    titles = book.config.settings.categories
-    for category in dict.fromkeys(item.category for item in book.shown_items()):
-        url, title = book.category_url(category), translate_term(titles[category])
-        items = tuple(category_lines(book, category))
-        things = {item.name: item_things(book, item.name) for item, *_lines in items}
-        jumps = {item.name: rule_book_jumps(book, item) for item, *_lines in items}
+def _categories(village_data: VillageData, renderer: Renderer) -> Iterator[Page]:
+    titles = village_data.config.settings.categories
+    for category in dict.fromkeys(item.category for item in village_data.shown_items()):
+        url, title = village_data.category_url(category), translate_term(titles[category])
+        items = tuple(category_lines(village_data, category))
+        things = {item.name: item_things(village_data, item.name) for item, *_lines in items}
+        jumps = {item.name: rule_book_jumps(village_data, item) for item, *_lines in items}
         content = renderer.content(
-            "category.html.j2", url, title=title, items=items, home=book.url, things=things, jumps=jumps
+            "category.html.j2",
+            url,
+            title=title,
+            items=items,
+            home=village_data.url,
+            things=things,
+            jumps=jumps,
         )
-        description = _("{village}{title}公开").format(village=book.village.name, title=title)
+        description = _("{village}{title}公开").format(village=village_data.village.name, title=title)
         yield Page(url, title, description, content, section=url)
 
 
-def _items(book: VillageData, renderer: Renderer) -> Iterator[Page]:
-    for item in book.shown_items():
-        url = book.item_url(item.name)
-        content = renderer.content("item.html.j2", url, view=item_view(book, item))
+def _items(village_data: VillageData, renderer: Renderer) -> Iterator[Page]:
+    for item in village_data.shown_items():
+        url = village_data.item_url(item.name)
+        content = renderer.content("item.html.j2", url, view=item_view(village_data, item))
         yield Page(url, translate_term(item.title), translate_term(item.question), content, section=url)
 
 
-def _periods(book: VillageData, renderer: Renderer, published: Mapping[str, ResourceFiles]) -> Iterator[Page]:
-    for resource in book.checked_village.package.resources:
-        yield _period(book, renderer, resource, published[resource.path])
+def _periods(
+    village_data: VillageData, renderer: Renderer, published: Mapping[str, ResourceFiles]
+) -> Iterator[Page]:
+    for resource in village_data.checked_village.package.resources:
+        yield _period(village_data, renderer, resource, published[resource.path])
 
 
-def _period(book: VillageData, renderer: Renderer, resource: Resource, published: ResourceFiles) -> Page:
-    url = book.resource_url(resource)
-    view = period_view(book, resource, published)
+def _period(
+    village_data: VillageData, renderer: Renderer, resource: Resource, published: ResourceFiles
+) -> Page:
+    url = village_data.resource_url(resource)
+    view = period_view(village_data, resource, published)
     content = renderer.content(renderer.template_for(resource.item), url, view=view)
-    content = f"{until_notice(book, resource)}{content}"
+    content = f"{until_notice(village_data, resource)}{content}"
     title = view.title
-    description = view.sentences[0] if view.sentences else f"{book.village.name} {title}"
-    is_passing = resource.item.is_private and resource.path in book.tables
-    return Page(url, title, description, content, book.item_url(resource.item.name), is_passing)
+    description = view.sentences[0] if view.sentences else f"{village_data.village.name} {title}"
+    is_passing = resource.item.is_private and resource.path in village_data.tables
+    return Page(url, title, description, content, village_data.item_url(resource.item.name), is_passing)

@@ -30,7 +30,7 @@ _LARGEST_FIGURE = 10**12
 @answers.post("/works/<key>/rows")
 def row(key: str) -> Response:
     """Store what a row is, or take that back: ``answer`` is C5=合计, or C5= to take it back."""
-    desk = current_context()
+    context = current_context()
 
     def edit(upload: Upload, form: Form) -> Upload:
         file, sheet = form.get("file", ""), form.get("sheet", "")
@@ -39,8 +39,8 @@ def row(key: str) -> Response:
         rows.pop((file, sheet, cell), None)
         if not word:
             return replace(upload, rows=rows)
-        book = desk.read(upload).report.books.get(file)
-        grid = next((grid for grid in book.grids if grid.name == sheet), None) if book else None
+        workbook = context.read(upload).report.books.get(file)
+        grid = next((grid for grid in workbook.grids if grid.name == sheet), None) if workbook else None
         number, column = row_of(cell), (parse_cell_name(cell) or (0, 0))[1]
         if grid is None or word not in ANSWERS or not 0 < number <= len(grid.rows) or column >= grid.width:
             raise BadFormError(_("表里没有这一行，或没有这个答案。请返回，刷新以后再选。"))
@@ -50,16 +50,16 @@ def row(key: str) -> Response:
             rows = {p: w for p, w in rows.items() if (*p[:2], row_of(p[2])) != (file, sheet, number)}
         return replace(upload, rows={**rows, (file, sheet, cell): word})
 
-    return apply_edit(desk, key, edit, _onward(key))
+    return apply_edit(context, key, edit, _onward(key))
 
 
 @answers.post("/works/<key>/figures")
 def figure(key: str) -> Response:
     """Store the figure that an account or a list is held against, or that the clerk has none at hand."""
-    desk = current_context()
+    context = current_context()
 
     def edit(upload: Upload, form: Form) -> Upload:
-        tables = desk.read(upload).report.placed
+        tables = context.read(upload).report.placed
         known = [*upload.figures, *(names_of(t, sums) for t in tables for sums in t.verdict.tallies)]
         names = next((names for names in known if figure_key(names) == form.get("account")), None)
         if names is None:
@@ -67,7 +67,7 @@ def figure(key: str) -> Response:
         given = None if form.get("act") == "skip" else _given(form, names)
         return replace(upload, figures={**upload.figures, names: given})
 
-    return apply_edit(desk, key, edit, _onward(key))
+    return apply_edit(context, key, edit, _onward(key))
 
 
 @answers.post("/works/<key>/names")

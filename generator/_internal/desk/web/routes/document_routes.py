@@ -58,60 +58,60 @@ _TEXT_LIMIT = 20_000
 _YEARS = 4
 
 
-def document_page(desk: AppContext, imported: ImportedUpload) -> str:
+def document_page(context: AppContext, imported: ImportedUpload) -> str:
     """Return the form of a document; once it is saved, its findings show beside the fields."""
     upload, snapshot = imported.upload, imported.snapshot
     hints, fields = upload.says, upload.document or {}
     if not hints.period:
-        return _identity_page(desk, upload)
-    item = _item(desk, hints)
+        return _identity_page(context, upload)
+    item = _item(context, hints)
     village = snapshot.county.village_named(hints.village)
-    source = source_view(desk, upload, item)
+    source = source_view(context, upload, item)
     is_begun = bool(fields or source)
     # Open lines have a card of their own.
-    remarks = [
-        r for _file, r in imported.remarks if is_begun and not r.finding.code.startswith("document-line")
+    findings = [
+        r for _file, r in imported.findings if is_begun and not r.finding.code.startswith("document-line")
     ]
     return render_template(
         "document.html.j2",
         work=upload,
         item=item,
         village=village,
-        view=document_view(item, fields, remarks, request.args.get("more", "")),
+        view=document_view(item, fields, findings, request.args.get("more", "")),
         is_begun=is_begun,
         has_errors=bool(imported.errors),
         has_names=imported.has_names,
         placed=imported.report.placed[0] if imported.report.placed else None,
         published=[] if fields else published_documents(item, hints.village, snapshot),
-        periods=_periods(desk, item, hints),
+        periods=_periods(context, item, hints),
         source=source,
     )
 
 
-def _identity_page(desk: AppContext, upload: Upload) -> str:
+def _identity_page(context: AppContext, upload: Upload) -> str:
     """Return the page that asks for a text's item and village."""
-    snapshot = desk.snapshot()
+    snapshot = context.snapshot()
     return render_template(
         "document_what.html.j2",
         work=upload,
         villages=village_choices(snapshot),
         documents=document_choices(snapshot),
-        lines=[text.text for text in blocks_of(desk, upload)[1] if isinstance(text, Paragraph)],
+        lines=[text.text for text in blocks_of(context, upload)[1] if isinstance(text, Paragraph)],
     )
 
 
-def _item(desk: AppContext, hints: TableHints) -> DisclosureItem:
-    found = desk.snapshot().config.catalogue.governing(hints.item, read_stem(hints.period)[0])
+def _item(context: AppContext, hints: TableHints) -> DisclosureItem:
+    found = context.snapshot().config.catalogue.governing(hints.item, read_stem(hints.period)[0])
     if found is None:
         raise BadFormError(_("没有这个公开项目，请在单子里选。"))
     return found
 
 
-def _periods(desk: AppContext, item: DisclosureItem, hints: TableHints) -> list[Period]:
+def _periods(context: AppContext, item: DisclosureItem, hints: TableHints) -> list[Period]:
     """Return the periods to choose from; none for documents that are filed by their own date."""
     if item.period_kind is None:
         return []
-    year = desk.day(desk.snapshot()).year
+    year = context.day(context.snapshot()).year
     years = {*(str(year + 1 - back) for back in range(_YEARS)), hints.period}
     return [read_stem(text)[0] for text in sorted(years, reverse=True)]
 
@@ -119,53 +119,55 @@ def _periods(desk: AppContext, item: DisclosureItem, hints: TableHints) -> list[
 @document.post("/documents")
 def begin() -> AnyResponse:
     """Begin a document: an empty one, or one that is public already and is to be corrected."""
-    desk = current_context()
+    context = current_context()
     if not request.form.get("village"):
         # The document's page asks for the village.
-        upload = begin_document(desk, (), TableHints(item=text_field(request.form, "item", 60)))
+        upload = begin_document(context, (), TableHints(item=text_field(request.form, "item", 60)))
         return redirect(url_for("sheet.show", key=upload.key))
-    village, item = _chosen(desk)
+    village, item = _chosen(context)
     stem = text_field(request.form, "stem", 60)
     if stem:
-        hints, fields = _published(desk, item, village.slug, stem)
-        upload = desk.uploads.begin((), hints, desk.clock(), fields)
+        hints, fields = _published(context, item, village.slug, stem)
+        upload = context.uploads.begin((), hints, context.clock(), fields)
     else:
-        upload = begin_document(desk, (), TableHints(village.slug, item.name))
+        upload = begin_document(context, (), TableHints(village.slug, item.name))
     return redirect(url_for("sheet.show", key=upload.key))
 
 
 def begin_document(
-    desk: AppContext, files: Sequence[tuple[str, bytes]], hints: TableHints, sheet: str = ""
+    context: AppContext, files: Sequence[tuple[str, bytes]], hints: TableHints, sheet: str = ""
 ) -> Upload:
     """Begin a document, filled from the text in ``files`` or one ``sheet``, if item and village are known."""
-    upload = desk.uploads.begin(files, hints, desk.clock(), {})
+    upload = context.uploads.begin(files, hints, context.clock(), {})
     if sheet:
-        upload = desk.uploads.save(replace(upload, sheets={(name, sheet): hints for name in upload.files}))
-    return desk.uploads.save(_filled_from_source(desk, upload)) if hints.village and hints.item else upload
+        upload = context.uploads.save(replace(upload, sheets={(name, sheet): hints for name in upload.files}))
+    return (
+        context.uploads.save(_filled_from_source(context, upload)) if hints.village and hints.item else upload
+    )
 
 
 def begin_from_text(
-    desk: AppContext, name: str, content: bytes, hints: TableHints, sheet: str = ""
+    context: AppContext, name: str, content: bytes, hints: TableHints, sheet: str = ""
 ) -> Upload:
     """Begin a document from a text; its page asks for an item or village that the text does not name."""
     try:
         return begin_document(
-            desk, [(name, content)], identified(name, content, hints, desk.snapshot(), sheet), sheet
+            context, [(name, content)], identified(name, content, hints, context.snapshot(), sheet), sheet
         )
     except SourceError as problem:
         raise BadFormError(str(problem)) from None
 
 
-def _filled_from_source(desk: AppContext, upload: Upload) -> Upload:
-    snapshot = desk.snapshot()
-    file, text = blocks_of(desk, upload)
+def _filled_from_source(context: AppContext, upload: Upload) -> Upload:
+    snapshot = context.snapshot()
+    file, text = blocks_of(context, upload)
     stated = period_named(file, text)
     name = item_for_period(upload.says.item, stated, index_of(snapshot))
     item = next(candidate for candidate in document_items(snapshot) if candidate.name == name)
     fields = with_closing_day(item, recognise_document(item, text).fields, stated) if text else {}
-    hints = _with_stated(first_place(item, upload.says.village, desk.day(snapshot)), item, fields, stated)
+    hints = _with_stated(first_place(item, upload.says.village, context.day(snapshot)), item, fields, stated)
     begun = replace(upload, says=hints, document=fields, left_out=())
-    return replace(begun, says=place_for(begun, item, snapshot, _is_taken_test(desk)))
+    return replace(begun, says=place_for(begun, item, snapshot, _is_taken_test(context)))
 
 
 def _with_stated(
@@ -177,14 +179,14 @@ def _with_stated(
     return replace(hints, period=period.text) if period else hints
 
 
-def _with_choices(desk: AppContext, upload: Upload, item: DisclosureItem, form: Form) -> Upload:
+def _with_choices(context: AppContext, upload: Upload, item: DisclosureItem, form: Form) -> Upload:
     """Return the upload with the ticked lines of its text kept or left out, as the pressed button says."""
     act = form.get("act", "")
     if act == "ask-again":
         return replace(upload, left_out=())
     if act not in ("keep-lines", "leave-lines"):
         return upload
-    ticked, lines = MultiDict(form).getlist("line"), account_of(desk.uploads, upload, item).lines
+    ticked, lines = MultiDict(form).getlist("line"), account_of(context.uploads, upload, item).lines
     numbers = [
         line.number for line in lines if line.fate == OPEN and ("all" in ticked or str(line.number) in ticked)
     ]
@@ -196,17 +198,17 @@ def _with_choices(desk: AppContext, upload: Upload, item: DisclosureItem, form: 
 @document.post("/works/<key>/what")
 def what(key: str) -> AnyResponse:
     """Store a text's item and village, and fill its form."""
-    desk = current_context()
-    village, item = _chosen(desk)
+    context = current_context()
+    village, item = _chosen(context)
 
     def edit(upload: Upload, _form: Form) -> Upload:
-        return _filled_from_source(desk, replace(upload, says=TableHints(village.slug, item.name)))
+        return _filled_from_source(context, replace(upload, says=TableHints(village.slug, item.name)))
 
-    return apply_edit(desk, key, edit, url_for("sheet.show", key=key))
+    return apply_edit(context, key, edit, url_for("sheet.show", key=key))
 
 
-def _chosen(desk: AppContext) -> tuple[Village, DisclosureItem]:
-    snapshot = desk.snapshot()
+def _chosen(context: AppContext) -> tuple[Village, DisclosureItem]:
+    snapshot = context.snapshot()
     village = snapshot.county.village_named(text_field(request.form, "village", 60))
     name = text_field(request.form, "item", 60)
     item = next((candidate for candidate in document_items(snapshot) if candidate.name == name), None)
@@ -218,9 +220,9 @@ def _chosen(desk: AppContext) -> tuple[Village, DisclosureItem]:
 
 
 def _published(
-    desk: AppContext, item: DisclosureItem, village: str, stem: str
+    context: AppContext, item: DisclosureItem, village: str, stem: str
 ) -> tuple[TableHints, Mapping[str, str]]:
-    snapshot = desk.snapshot()
+    snapshot = context.snapshot()
     if all(candidate.stem != stem for candidate in published_documents(item, village, snapshot)):
         raise BadFormError(_("没有这一份，请在单子里选。"))
     period, _dash, slug = stem.partition("--")
@@ -228,17 +230,20 @@ def _published(
     return hints, fields_of(item, file_of(hints, snapshot).read_bytes())
 
 
-def _is_taken_test(desk: AppContext) -> Callable[[Path], bool]:
+def _is_taken_test(context: AppContext) -> Callable[[Path], bool]:
     """Return a test of whether a file exists or is part of a waiting submission."""
     states = (SubmissionStatus.WAITING, SubmissionStatus.STALE)
     waiting = {
-        path for submission in desk.handed_in()[0] if submission.state in states for path in submission.paths
+        path
+        for submission in context.handed_in()[0]
+        if submission.state in states
+        for path in submission.paths
     }
-    shown = desk.snapshot().config.shown
+    shown = context.snapshot().config.shown
     return lambda file: file.exists() or shown(file) in waiting
 
 
-def _store_source(desk: AppContext, key: str) -> bool:
+def _store_source(context: AppContext, key: str) -> bool:
     """Store the file or pasted text of the posted form, and return whether there was one."""
     pasted, files = request.form.get("pasted", ""), request.files.getlist("text")
     if not pasted.strip() and not any(file.filename for file in files):
@@ -249,56 +254,58 @@ def _store_source(desk: AppContext, key: str) -> bool:
     except SourceError as problem:
         flash(str(problem))
         return False
-    desk.uploads.put_text(key, name, content)
+    context.uploads.put_text(key, name, content)
     return True
 
 
 @document.post("/works/<key>/document")
 def save(key: str) -> AnyResponse:
     """Store the document's fields, and redirect according to the pressed button."""
-    desk = current_context()
-    snapshot = desk.snapshot()
-    has_text = _store_source(desk, key)
+    context = current_context()
+    snapshot = context.snapshot()
+    has_text = _store_source(context, key)
 
     def edit(upload: Upload, form: Form) -> Upload:
         if upload.document is None:
             raise BadFormError(_("这里不是一份文书。请回到首页，从单子里进入。"))
-        item = _item(desk, upload.says)
+        item = _item(context, upload.says)
         typed = {name.removeprefix(_PREFIX): text for name, text in form.items() if name.startswith(_PREFIX)}
         if any(len(text) > _TEXT_LIMIT for text in typed.values()):
             raise BadFormError(_("写得太长了，不超过 {limit} 个字。请返回改短。").format(limit=_TEXT_LIMIT))
         hints = upload.says
         period = text_field(form, "period", 20)
-        if period and period in {candidate.text for candidate in _periods(desk, item, hints)}:
+        if period and period in {candidate.text for candidate in _periods(context, item, hints)}:
             hints = replace(hints, period=period)
         fields = tidy_fields(item, typed)
         if has_text:
-            found = recognise_document(item, blocks_of(desk, desk.uploads.load(key))[1])
+            found = recognise_document(item, blocks_of(context, context.uploads.load(key))[1])
             hints = hints if fields else _with_stated(hints, item, found.fields, found.period)
             fields = tidy_fields(item, with_fields(item, fields, found.fields))
-        changed = _with_choices(desk, replace(upload, says=hints, document=fields), item, form)
-        changed = replace(changed, says=place_for(changed, item, snapshot, _is_taken_test(desk)))
+        changed = _with_choices(context, replace(upload, says=hints, document=fields), item, form)
+        changed = replace(changed, says=place_for(changed, item, snapshot, _is_taken_test(context)))
         draft = document_draft(changed, snapshot) if form.get("act") == "mask" else None
         if draft is None:
             return changed
-        return replace(changed, document=masked_draft(draft, snapshot.config, desk.day(snapshot)).fields)
+        return replace(changed, document=masked_draft(draft, snapshot.config, context.day(snapshot)).fields)
 
     if request.form.get("act") == "keep":
         # Autosave while the clerk types; the page continues with the version in the response.
-        response = apply_edit(desk, key, edit, "")
+        response = apply_edit(context, key, edit, "")
         is_saved = response.status_code == HTTPStatus.FOUND
-        return Response(str(desk.uploads.load(key).version), 200 if is_saved else 409, mimetype="text/plain")
+        return Response(
+            str(context.uploads.load(key).version), 200 if is_saved else 409, mimetype="text/plain"
+        )
     more = text_field(request.form, "more", 40)
     if more:
-        return apply_edit(desk, key, edit, url_for("sheet.show", key=key, more=more, _anchor=more))
+        return apply_edit(context, key, edit, url_for("sheet.show", key=key, more=more, _anchor=more))
     if request.form.get("act") == "next":
-        return apply_edit(desk, key, edit, url_for("document.onward", key=key))
-    return apply_edit(desk, key, edit, url_for("sheet.show", key=key))
+        return apply_edit(context, key, edit, url_for("document.onward", key=key))
+    return apply_edit(context, key, edit, url_for("sheet.show", key=key))
 
 
 @document.get("/works/<key>/onward")
 def onward(key: str) -> AnyResponse:
     """Redirect to the preview of a document, or back to its form if it has errors."""
-    desk = current_context()
-    is_ready = bool(desk.read(desk.uploads.load(key)).tables)
+    context = current_context()
+    is_ready = bool(context.read(context.uploads.load(key)).tables)
     return redirect(url_for("submit.show" if is_ready else "sheet.show", key=key))

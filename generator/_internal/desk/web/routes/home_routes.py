@@ -41,11 +41,11 @@ _LATEST = 8
 @home.get("/")
 def show() -> str:
     """Return the first page."""
-    desk = current_context()
-    snapshot = desk.snapshot()
-    submissions, trouble = desk.handed_in()
-    unsent = desk.office.unsent() if submissions else None
-    invitation = desk.gate.invitation if desk.gate.is_own(request.remote_addr) else ""
+    context = current_context()
+    snapshot = context.snapshot()
+    submissions, trouble = context.handed_in()
+    unsent = context.office.unsent() if submissions else None
+    invitation = context.gate.invitation if context.gate.is_own(request.remote_addr) else ""
     use_models(snapshot.config.settings.ocr_models)
     return render_template(
         "home.html.j2",
@@ -55,7 +55,7 @@ def show() -> str:
         villages=village_choices(snapshot),
         items=item_choices(snapshot),
         documents=document_choices(snapshot),
-        works=[_upload_summary(upload, snapshot) for upload in desk.uploads.listed(desk.clock())],
+        works=[_upload_summary(upload, snapshot) for upload in context.uploads.listed(context.clock())],
         waiting=_with_slugs(submissions, SubmissionStatus.WAITING, SubmissionStatus.STALE),
         returned=_with_slugs(submissions, SubmissionStatus.RETURNED)[:_LATEST],
         landed=[
@@ -63,7 +63,7 @@ def show() -> str:
             for submission in submissions
             if submission.state is SubmissionStatus.LANDED
         ][:_LATEST],
-        is_unpublished=bool(desk.office.unpublished()),
+        is_unpublished=bool(context.office.unpublished()),
         kept_days=KEPT_DAYS,
         trouble=trouble,
         invitation=invitation,
@@ -99,44 +99,50 @@ def _document_title(upload: Upload, snapshot: CountySnapshot) -> str:
 @home.post("/works")
 def begin() -> AnyResponse:
     """Store the uploaded files and redirect to their sheets, or to the form that a text fills."""
-    desk = current_context()
-    hints = parse_table_hints(request.form, desk.snapshot())
+    context = current_context()
+    hints = parse_table_hints(request.form, context.snapshot())
     files = uploads_of(request.files.getlist("files"))
-    texts = [file for file in files if is_text(*file, desk.snapshot(), hints.item)]
+    texts = [file for file in files if is_text(*file, context.snapshot(), hints.item)]
     sheets = [file for file in files if file not in texts]
-    uploads = [begin_from_text(desk, *text, hints) for text in texts]
+    uploads = [begin_from_text(context, *text, hints) for text in texts]
     if sheets:
-        uploads = [*_begin_sheets(desk, sheets, hints), *uploads]
+        uploads = [*_begin_sheets(context, sheets, hints), *uploads]
     if len(uploads) > 1:
         flash(_("放进来的分成了 {count} 份，另外的在首页「没交完的」里。").format(count=len(uploads)))
     return redirect(url_for("sheet.show", key=uploads[0].key))
 
 
-def _begin_sheets(desk: AppContext, files: Sequence[tuple[str, bytes]], hints: TableHints) -> list[Upload]:
+def _begin_sheets(context: AppContext, files: Sequence[tuple[str, bytes]], hints: TableHints) -> list[Upload]:
     """Begin the upload of tables, and a document for each statement among their sheets."""
-    upload = desk.uploads.begin(files, hints, desk.clock())
-    imported = desk.read(upload)
-    report, contents = imported.report, desk.uploads.contents(upload)
+    upload = context.uploads.begin(files, hints, context.clock())
+    imported = context.read(upload)
+    report, contents = imported.report, context.uploads.contents(upload)
     taken = {place for table in report.placed for place in table.sheets}
     documents, rest = [], []
     for name, content in contents:
-        book = report.books.get(name)
-        sheets = [sheet for sheet in (statement_sheets(book) if book else ()) if (name, sheet) not in taken]
-        documents += [begin_from_text(desk, name, content, hints, sheet) for sheet in sheets]
-        grids = [grid for grid in (book.grids if book else ()) if holds_anything(grid) and not grid.is_hidden]
+        workbook = report.books.get(name)
+        sheets = [
+            sheet for sheet in (statement_sheets(workbook) if workbook else ()) if (name, sheet) not in taken
+        ]
+        documents += [begin_from_text(context, name, content, hints, sheet) for sheet in sheets]
+        grids = [
+            grid
+            for grid in (workbook.grids if workbook else ())
+            if holds_anything(grid) and not grid.is_hidden
+        ]
         if not sheets or len(sheets) < len(grids):
             rest.append((name, content))
     if not documents and len(files) == 1 and _is_of_document(imported):
         # An election's result is a sheet, and fills a form all the same.
-        documents, rest = [begin_from_text(desk, *files[0], hints)], []
+        documents, rest = [begin_from_text(context, *files[0], hints)], []
     if len(rest) == len(files):
         return [upload, *documents]
-    desk.uploads.drop(upload.key)
-    return [desk.uploads.begin(rest, hints, desk.clock()), *documents] if rest else documents
+    context.uploads.drop(upload.key)
+    return [context.uploads.begin(rest, hints, context.clock()), *documents] if rest else documents
 
 
 def _is_of_document(imported: ImportedUpload) -> bool:
-    codes = {remark.finding.code for _file, remark in imported.remarks}
+    codes = {finding.finding.code for _file, finding in imported.findings}
     return not imported.report.placed and "sheet-item-document" in codes
 
 

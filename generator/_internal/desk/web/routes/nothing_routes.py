@@ -45,12 +45,12 @@ def show() -> str:
 
 
 def _page(form: Mapping[str, str], problem: str = "") -> str:
-    desk = current_context()
-    snapshot = desk.snapshot()
+    context = current_context()
+    snapshot = context.snapshot()
     name = text_field(form, "village", 60)
     village = snapshot.county.village_named(name) if name else None
-    owed = [] if village is None else _open_periods(desk, village)
-    roles = [entry.role for entry in desk.handed_in()[0]]
+    owed = [] if village is None else _open_periods(context, village)
+    roles = [entry.role for entry in context.handed_in()[0]]
     return render_template(
         "nothing.html.j2",
         villages=village_choices(snapshot),
@@ -65,19 +65,19 @@ def _page(form: Mapping[str, str], problem: str = "") -> str:
     )
 
 
-def _open_periods(desk: AppContext, village: Village) -> list[Obligation]:
+def _open_periods(context: AppContext, village: Village) -> list[Obligation]:
     """Return a village's open obligations that are not submitted; else those that open after this month."""
-    snapshot = desk.snapshot()
+    snapshot = context.snapshot()
     package = PackageReader(snapshot.config).read_package(village)
-    waiting = {path for entry in desk.handed_in()[0] if not entry.commit for path in entry.paths}
+    waiting = {path for entry in context.handed_in()[0] if not entry.commit for path in entry.paths}
     shown = snapshot.config.shown
-    today = desk.day(snapshot)
+    today = context.day(snapshot)
     for day in (today, Period.holding(today, "month").end + timedelta(days=1)):
         obligations = obligations_of(package, snapshot.config, day)
         unanswered = [
             entry
             for entry in obligations
-            if entry.is_open and shown(_table(village, entry, desk).path) not in waiting
+            if entry.is_open and shown(_table(village, entry, context).path) not in waiting
         ]
         if unanswered:
             return unanswered
@@ -88,8 +88,8 @@ def _value(obligation: Obligation) -> str:
     return f"{obligation.item.name}/{obligation.period.text}"
 
 
-def _table(village: Village, obligation: Obligation, desk: AppContext) -> SubmittedTable:
-    settings = desk.snapshot().config.settings
+def _table(village: Village, obligation: Obligation, context: AppContext) -> SubmittedTable:
+    settings = context.snapshot().config.settings
     base = (settings.private_content or settings.content) if obligation.item.is_private else settings.content
     path = (
         base
@@ -103,21 +103,21 @@ def _table(village: Village, obligation: Obligation, desk: AppContext) -> Submit
 @nothing.post("/nil")
 def hand_in() -> AnyResponse:
     """Submit nil returns for the ticked periods; they need approval like any submission."""
-    desk = current_context()
-    village = desk.snapshot().county.village_named(text_field(request.form, "village", 60))
+    context = current_context()
+    village = context.snapshot().county.village_named(text_field(request.form, "village", 60))
     try:
         if village is None:
             raise BadFormError(_("没有这个村，请在单子里选。"))
         ticked = set(request.form.getlist("period"))
         tables = [
-            _table(village, obligation, desk)
-            for obligation in _open_periods(desk, village)
+            _table(village, obligation, context)
+            for obligation in _open_periods(context, village)
             if _value(obligation) in ticked
         ]
         if not tables:
             raise BadFormError(_("请在没有发生的项目前打勾。"))
         new = NewSubmission(tuple(tables), text_field(request.form, "role"))
-        answer = desk.office.hand_in(new, desk.clock())
+        answer = context.office.hand_in(new, context.clock())
         if not isinstance(answer, Submission):
             raise GitRefusedError(_("其中有的刚刚交了表，请再看一遍。"))
     except (BadFormError, GitRefusedError) as problem:

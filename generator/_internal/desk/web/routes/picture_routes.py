@@ -31,17 +31,17 @@ pictures = Blueprint("pictures", __name__)
 @covers.post("/works/<key>/receipts/cover")
 def cover(key: str) -> AnyResponse:
     """Attach pictures with their bars blacked out, or show them again with one more bar."""
-    desk, imported, table, row = asked_row(key)
+    context, imported, table, row = asked_row(key)
     pictures = pictures_in(request.form, AT_ONCE)
     if not pictures:
         raise BadFormError(_("还没有选照片或 PDF。请返回，拍照或选文件。"))
     if request.form.get("act") == "add":
         return Response(cover_page(imported, table, row, pictures), mimetype="text/html")
-    files = offers_of(desk.uploads, key, pictures)
-    outcome = attach_offers(desk, imported, table, row, files)
+    files = offers_of(context.uploads, key, pictures)
+    outcome = attach_offers(context, imported, table, row, files)
     if outcome.has_errors:
         return Response(cover_page(imported, table, row, pictures, outcome), 422, mimetype="text/html")
-    return show_attached(desk, imported, table, row, files, outcome)
+    return show_attached(context, imported, table, row, files, outcome)
 
 
 @covers.get("/works/<key>/pictures/<name>")
@@ -58,14 +58,14 @@ def picture(key: str, name: str) -> Response:
 @pictures.get("/works/<key>/piece")
 def piece(key: str) -> Response:
     """Return the piece of a photograph in which a cell was read."""
-    desk = current_context()
-    upload = desk.uploads.load(key)
+    context = current_context()
+    upload = context.uploads.load(key)
     file, sheet = request.args.get("file", ""), request.args.get("sheet", "")
-    book = desk.read(upload).report.books.get(file)
-    for number, grid in enumerate(book.grids if book else ()):
+    workbook = context.read(upload).report.books.get(file)
+    for number, grid in enumerate(workbook.grids if workbook else ()):
         cell = grid.seen.get(parse_cell_name(request.args.get("cell", "")) or (-1, -1))
         if grid.name == sheet and cell is not None:
-            content = dict(desk.uploads.contents(upload))[file]
+            content = dict(context.uploads.contents(upload))[file]
             return Response(piece_of(content, number, cell), mimetype="image/png")
     raise UploadNotFoundError(key)
 
@@ -73,10 +73,10 @@ def piece(key: str) -> Response:
 @pictures.post("/works/<key>/compared")
 def compared(key: str) -> AnyResponse:
     """Record that the clerk has compared the OCR result with the photographs."""
-    desk = current_context()
+    context = current_context()
     onward = sheet_url(key, request.form.get("file", ""), request.form.get("sheet", ""))
 
     def edit(upload: Upload, form: Form) -> Upload:
         return replace(upload, has_compared=bool(form.get("compared")) or upload.has_compared)
 
-    return apply_edit(desk, key, edit, onward)
+    return apply_edit(context, key, edit, onward)

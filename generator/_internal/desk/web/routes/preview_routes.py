@@ -33,9 +33,9 @@ def work_base(key: str) -> str:
     return f"/preview/{_WORK}/{key}/"
 
 
-def previewed_pages(desk: AppContext, paths: Sequence[str]) -> list[tuple[str, str]]:
+def previewed_pages(context: AppContext, paths: Sequence[str]) -> list[tuple[str, str]]:
     """Return title and address of the pages that change: of each table, then the home of its village."""
-    snapshot = desk.snapshot()
+    snapshot = context.snapshot()
     locations = [location for path in paths if (location := parse_table_path(path, snapshot)) is not None]
     homes = {location.village.slug: location.village for location in locations}
     pages = [(location.title, location.address) for location in locations]
@@ -47,9 +47,9 @@ def previewed_pages(desk: AppContext, paths: Sequence[str]) -> list[tuple[str, s
 @preview.get("/review/<name>/preview")
 def of_submission(name: str) -> str:
     """Return the page that shows a submission's public pages."""
-    desk = current_context()
-    submission = submission_named(desk, name)
-    pages = previewed_pages(desk, submission.paths)
+    context = current_context()
+    submission = submission_named(context, name)
+    pages = previewed_pages(context, submission.paths)
     base = f"/preview/{_SUBMISSION}/{name}/"
     return render_template("preview.html.j2", name=name, pages=pages, base=base)
 
@@ -65,14 +65,14 @@ def start(kind: str, key: str) -> AnyResponse:
 @preview.get("/preview/<kind>/<key>/<path:path>")
 def file(kind: str, key: str, path: str) -> Response:
     """Return one file of a previewed site."""
-    desk = current_context()
-    snapshot = desk.snapshot()
+    context = current_context()
+    snapshot = context.snapshot()
     name = f"{path}index.html" if path.endswith("/") else path
     if (kind, key) == GUIDE:
-        content = desk.previewer.guide(name, snapshot)
+        content = context.previewer.guide(name, snapshot)
     else:
-        changes, cache_key = _changes(desk, kind, key)
-        content = desk.previewer.files(changes, snapshot, desk.day(snapshot), cache_key).get(name)
+        changes, cache_key = _changes(context, kind, key)
+        content = context.previewer.files(changes, snapshot, context.day(snapshot), cache_key).get(name)
     if content is None:
         page = render_template(
             "problem.html.j2",
@@ -86,12 +86,12 @@ def file(kind: str, key: str, path: str) -> Response:
     return response
 
 
-def _changes(desk: AppContext, kind: str, key: str) -> tuple[Sequence[DraftChange], object]:
+def _changes(context: AppContext, kind: str, key: str) -> tuple[Sequence[DraftChange], object]:
     if kind == _WORK:
-        imported = desk.read(desk.uploads.load(key))
+        imported = context.read(context.uploads.load(key))
         return changes_of(imported, imported.upload.form), (
             key,
             id(imported.report),
             tuple(sorted(imported.upload.form.items())),
         )
-    return changes_of_submission(desk, submission_named(desk, key)), key
+    return changes_of_submission(context, submission_named(context, key)), key

@@ -57,14 +57,14 @@ def show() -> str:
 
 def _page(problem: str = "", at: str = "", *, asks_following: bool = False) -> str:
     """Return the page, with ``problem`` and the posted values at the submission ``at``."""
-    desk = current_context()
-    submissions = [(submission_slug(entry.name), entry) for entry in desk.office.submissions()]
-    unposted, unsent = desk.office.unposted(), desk.office.unsent()
+    context = current_context()
+    submissions = [(submission_slug(entry.name), entry) for entry in context.office.submissions()]
+    unposted, unsent = context.office.unposted(), context.office.unsent()
     landed = [
         LandedView(
             name,
             entry,
-            reviewers_for(desk, entry),
+            reviewers_for(context, entry),
             bool(unposted & set(entry.paths)),
             unsent is not None and entry.commit in unsent,
         )
@@ -72,7 +72,7 @@ def _page(problem: str = "", at: str = "", *, asks_following: bool = False) -> s
         if entry.state is SubmissionStatus.LANDED
     ]
     closed = (SubmissionStatus.UNDONE, SubmissionStatus.RETURNED)
-    folder = desk.home / "bundles"
+    folder = context.home / "bundles"
     return render_template(
         "done.html.j2",
         landed=landed,
@@ -80,7 +80,7 @@ def _page(problem: str = "", at: str = "", *, asks_following: bool = False) -> s
         bundles=sorted((path.name for path in folder.glob("*.bundle")), reverse=True),
         has_remote=unsent is not None,
         unsent=sum(entry.is_unsent for entry in landed),
-        unpublished=desk.office.unpublished(),
+        unpublished=context.office.unpublished(),
         problem=problem,
         at=at,
         asks_following=asks_following,
@@ -91,8 +91,8 @@ def _page(problem: str = "", at: str = "", *, asks_following: bool = False) -> s
 @done.post("/done/<name>/undo")
 def undo(name: str) -> AnyResponse:
     """Withdraw a submission; reverting an approved one needs a reviewer's passphrase."""
-    desk = current_context()
-    submission = submission_named(desk, name)
+    context = current_context()
+    submission = submission_named(context, name)
     role, reason = text_field(request.form, "role"), text_field(request.form, "reason")
     try:
         if not role or not reason:
@@ -100,7 +100,9 @@ def undo(name: str) -> AnyResponse:
         is_public = submission.state is SubmissionStatus.LANDED
         signature = signature_in(request.form) if is_public else ("", "")
         is_confirmed = bool(request.form.get("following"))
-        desk.office.undo(submission.name, role, reason, desk.clock(), *signature, is_confirmed=is_confirmed)
+        context.office.undo(
+            submission.name, role, reason, context.clock(), *signature, is_confirmed=is_confirmed
+        )
     except (BadFormError, GitRefusedError) as problem:
         return _refused(problem, name)
     flash(_("已撤回：{titles}。原来的内容都还在记录里。").format(titles="、".join(submission.titles)))
@@ -116,15 +118,15 @@ def _refused(problem: Exception, name: str) -> AnyResponse:
 @done.post("/done/<name>/posting")
 def post(name: str) -> AnyResponse:
     """Record when and where an approved submission is posted on the notice board."""
-    desk = current_context()
-    submission = submission_named(desk, name)
+    context = current_context()
+    submission = submission_named(context, name)
     try:
         form = parse_submission_form(request.form)
         if not form["posted_from"]:
             raise BadFormError(_("请写从哪天开始张贴。"))
         last = date.fromisoformat(form["posted_to"]) if form["posted_to"] else None
         posting = Posting(date.fromisoformat(form["posted_from"]), last, form["place"])
-        desk.office.add_posting(submission.name, posting, *signature_in(request.form), desk.clock())
+        context.office.add_posting(submission.name, posting, *signature_in(request.form), context.clock())
     except (BadFormError, GitRefusedError) as problem:
         return _refused(problem, name)
     flash(_("已登记张贴：{titles}。").format(titles="、".join(submission.titles)))
@@ -141,10 +143,10 @@ def send() -> AnyResponse:
 @done.post("/bundles")
 def pack() -> AnyResponse:
     """Write the commits that the other side lacks as git bundles."""
-    desk = current_context()
-    folder = desk.home / "bundles"
+    context = current_context()
+    folder = context.home / "bundles"
     folder.mkdir(parents=True, exist_ok=True, mode=0o700)
-    written = desk.office.bundle(folder, desk.clock().date())
+    written = context.office.bundle(folder, context.clock().date())
     if written:
         flash(_("已存成 {count} 个文件，在下面下载，拷到 U 盘带走。").format(count=len(written)))
     else:
@@ -165,7 +167,7 @@ def bundle(name: str) -> Response:
 @done.post("/receive")
 def receive() -> AnyResponse:
     """Import an uploaded git bundle."""
-    desk = current_context()
+    context = current_context()
     upload = request.files.get("bundle")
     if upload is None or not upload.filename:
         raise BadFormError(_("还没有选文件。请选带来的 .bundle 文件。"))
@@ -174,5 +176,5 @@ def receive() -> AnyResponse:
         upload.save(path)
         if path.stat().st_size > _BUNDLE_LIMIT:
             raise BadFormError(_("文件太大，不像是带来的记录。"))
-        flash(desk.office.receive(path))
+        flash(context.office.receive(path))
     return redirect(url_for("done.show"))

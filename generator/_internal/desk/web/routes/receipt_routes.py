@@ -55,18 +55,18 @@ def _requested_table(imported: ImportedUpload, shown: str) -> ImportedTable:
     return found[0]
 
 
-def _address(key: str, placed: ImportedTable, row: Sequence[str] = (), anchor: str | None = None) -> str:
-    table = placed.target.shown
+def _address(key: str, imported: ImportedTable, row: Sequence[str] = (), anchor: str | None = None) -> str:
+    table = imported.target.shown
     return url_for("receipts.show", key=key, table=table, key_=list(row) or None, _anchor=anchor)
 
 
 @receipts.get("/works/<key>/receipts")
 def show(key: str) -> str:
     """Return the rows of a table with their receipts; of a chosen row the form that takes more."""
-    desk = current_context()
-    imported = desk.read(desk.uploads.load(key))
+    context = current_context()
+    imported = context.read(context.uploads.load(key))
     return _page(
-        desk,
+        context,
         imported,
         _requested_table(imported, request.args.get("table", "")),
         request.args.getlist("key_"),
@@ -74,7 +74,7 @@ def show(key: str) -> str:
 
 
 def _page(
-    desk: AppContext,
+    context: AppContext,
     imported: ImportedUpload,
     table: ImportedTable,
     row: Sequence[str],
@@ -119,21 +119,21 @@ def _page(
 
 def asked_row(key: str) -> tuple[AppContext, ImportedUpload, ImportedTable, ReceiptRow]:
     """Return the table and row that the posted form names; raises BadFormError for a missing row."""
-    desk = current_context()
-    imported = desk.read(desk.uploads.load(key))
+    context = current_context()
+    imported = context.read(context.uploads.load(key))
     table = _requested_table(imported, request.form.get("table", ""))
     row = row_of(table, store_of(imported.snapshot.config.settings), request.form.getlist("key_"))
     if row is None:
         raise BadFormError(
             _("这一行现在没有了，或者同一个编号有两行。请先在「整理」里改好，再从列出的行里选。")
         )
-    return desk, imported, table, row
+    return context, imported, table, row
 
 
 @receipts.post("/works/<key>/receipts")
 def attach(key: str) -> AnyResponse:
     """Show the chosen files for a look; attach those that were looked at already, or show the findings."""
-    desk, imported, table, row = asked_row(key)
+    context, imported, table, row = asked_row(key)
     config = imported.snapshot.config
     trouble = unavailable_reason(config)
     if trouble:
@@ -143,32 +143,34 @@ def attach(key: str) -> AnyResponse:
     if not files:
         raise BadFormError(_("还没有选照片或 PDF。请返回，拍照或选文件。"))
     is_first_look = request.form.get("act") == "cover" or not request.form.get("looked")
-    if is_first_look and (page := _cover_page(desk, imported, table, row, files)):
+    if is_first_look and (page := _cover_page(context, imported, table, row, files)):
         return Response(page, mimetype="text/html")
-    outcome = attach_offers(desk, imported, table, row, files)
+    outcome = attach_offers(context, imported, table, row, files)
     if outcome.has_errors:
         has_leak_in_picture = any(
             finding.code.startswith("private-") and finding.hint == _(IN_PICTURE)
             for finding in outcome.findings
         )
-        page = _cover_page(desk, imported, table, row, files, outcome) if has_leak_in_picture else ""
-        page = page or _page(desk, imported, table, row.key, outcome, captions)
+        page = _cover_page(context, imported, table, row, files, outcome) if has_leak_in_picture else ""
+        page = page or _page(context, imported, table, row.key, outcome, captions)
         return Response(page, 422, mimetype="text/html")
-    return show_attached(desk, imported, table, row, files, outcome)
+    return show_attached(context, imported, table, row, files, outcome)
 
 
 def show_attached(
-    desk: AppContext,
+    context: AppContext,
     imported: ImportedUpload,
-    placed: ImportedTable,
+    imported_table: ImportedTable,
     row: ReceiptRow,
     files: Sequence[UploadedFile],
     outcome: AttachResult,
 ) -> AnyResponse:
     """Attach the stored receipts to the row, and redirect to the page that shows them."""
     key = imported.upload.key
-    desk.uploads.let_go_of_pictures(key)
-    desk.uploads.put_receipts(key, [_change(placed, row, receipt, False) for receipt in outcome.added])
+    context.uploads.let_go_of_pictures(key)
+    context.uploads.put_receipts(
+        key, [_change(imported_table, row, receipt, False) for receipt in outcome.added]
+    )
     duplicates = len(files) - len(outcome.added)
     if outcome.added:
         flash(_("附好 {count} 张，下面是留下的样子。请再看一眼。").format(count=len(outcome.added)))
@@ -176,11 +178,11 @@ def show_attached(
         flash(_("有 {count} 张这一行已经附过，没有重复附。").format(count=duplicates))
     for finding in outcome.findings:
         flash(f"{finding.place.file}：{finding.message}。{hint_of(finding)}")
-    return redirect(_address(key, placed, row.key, "row"))
+    return redirect(_address(key, imported_table, row.key, "row"))
 
 
 def _cover_page(
-    desk: AppContext,
+    context: AppContext,
     imported: ImportedUpload,
     table: ImportedTable,
     row: ReceiptRow,
@@ -191,28 +193,28 @@ def _cover_page(
     snapshot = imported.snapshot
     offices = public_phone_numbers(table.draft.village, snapshot.county.townships, snapshot.config)
     use_models(snapshot.config.settings.ocr_models)
-    pictures = pictures_to_cover(desk.uploads, imported.upload.key, files, offices)
+    pictures = pictures_to_cover(context.uploads, imported.upload.key, files, offices)
     # In a photograph the proposed bars say what was found.
     told = outcome if any(picture.is_pdf for picture in pictures) else None
     return cover_page(imported, table, row, pictures, told) if pictures else ""
 
 
 def attach_offers(
-    desk: AppContext,
+    context: AppContext,
     imported: ImportedUpload,
-    placed: ImportedTable,
+    imported_table: ImportedTable,
     row: ReceiptRow,
     files: Sequence[UploadedFile],
 ) -> AttachResult:
     """Clean and scan the files, and store them unless there is an error."""
     return attach_files(
         imported.snapshot.config,
-        _receipt_target(placed, row),
+        _receipt_target(imported_table, row),
         files,
         has_looked=bool(request.form.get("looked")),
-        as_of=desk.day(imported.snapshot),
+        as_of=context.day(imported.snapshot),
         county=imported.snapshot.county,
-        before=placed.target.content,
+        before=imported_table.target.content,
     )
 
 
@@ -239,14 +241,14 @@ def _change(table: ImportedTable, row: ReceiptRow, receipt: Receipt, is_taken: b
 @receipts.post("/works/<key>/receipts/remove")
 def remove(key: str) -> AnyResponse:
     """Take one receipt from its row; the picture stays in the store, as other rows may name it."""
-    desk, imported, table, row = asked_row(key)
+    context, imported, table, row = asked_row(key)
     digest = text_field(request.form, "digest", 64)
     outcome = detach_receipt(
         imported.snapshot.config, _receipt_target(table, row), digest, table.target.content
     )
     if outcome.has_errors:
         raise BadFormError(" ".join(f"{entry.message}。{hint_of(entry)}。" for entry in outcome.findings))
-    desk.uploads.put_receipts(key, [_change(table, row, entry, True) for entry in outcome.added])
+    context.uploads.put_receipts(key, [_change(table, row, entry, True) for entry in outcome.added])
     flash(_("拿掉了「{caption}」。").format(caption="、".join(entry.caption for entry in outcome.added)))
     return redirect(_address(key, table, row.key, "row"))
 
@@ -254,15 +256,15 @@ def remove(key: str) -> AnyResponse:
 @receipts.get("/receipts")
 def choose() -> str:
     """Return the public tables whose rows may have receipts, village by village."""
-    desk = current_context()
-    snapshot = desk.snapshot()
+    context = current_context()
+    snapshot = context.snapshot()
     chosen = text_field(request.args, "village", 60)
     village = snapshot.county.village_named(chosen) if chosen else None
     return render_template(
         "receipts_choose.html.j2",
         villages=village_choices(snapshot),
         village=village,
-        tables=published_tables(desk, village.folder) if village else [],
+        tables=published_tables(context, village.folder) if village else [],
         trouble=unavailable_reason(snapshot.config),
     )
 
@@ -270,19 +272,21 @@ def choose() -> str:
 @receipts.post("/receipts")
 def begin() -> AnyResponse:
     """Begin an upload from a published table, to attach receipts and submit it again."""
-    desk = current_context()
-    chosen = desk.snapshot().county.village_named(text_field(request.form, "village", 60))
+    context = current_context()
+    chosen = context.snapshot().county.village_named(text_field(request.form, "village", 60))
     wanted = request.form.get("table", "")
-    tables = published_tables(desk, chosen.folder) if chosen is not None else []
+    tables = published_tables(context, chosen.folder) if chosen is not None else []
     location = next((entry.spot for entry in tables if entry.spot.shown == wanted), None)
     if location is None:
         raise BadFormError(_("没有这张表。请回到上一页，从单子里选。"))
-    settings = desk.snapshot().config.settings
+    settings = context.snapshot().config.settings
     content = (
         settings.content / location.village.folder / location.item.name / f"{location.stem}.csv"
     ).read_bytes()
     hints = TableHints(location.village.slug, location.item.name, location.period.text, location.slug)
-    upload = desk.uploads.begin([(f"{location.title}.csv", content)], hints, desk.clock(), is_taken_up=True)
+    upload = context.uploads.begin(
+        [(f"{location.title}.csv", content)], hints, context.clock(), is_taken_up=True
+    )
     return redirect(url_for("receipts.show", key=upload.key))
 
 

@@ -36,8 +36,8 @@ _LEAST_PASSPHRASE = 8
 @review.get("/review")
 def show() -> str:
     """Return the list of submissions that wait for a reviewer."""
-    desk = current_context()
-    office = desk.office
+    context = current_context()
+    office = context.office
     waiting = [
         entry
         for entry in office.submissions()
@@ -46,7 +46,7 @@ def show() -> str:
     return render_template(
         "review.html.j2",
         waiting=[(submission_slug(entry.name), entry) for entry in waiting],
-        reviewers=[(entry, _place_titles(entry.places, desk.snapshot())) for entry in office.reviewers()],
+        reviewers=[(entry, _place_titles(entry.places, context.snapshot())) for entry in office.reviewers()],
     )
 
 
@@ -64,21 +64,21 @@ def one(name: str) -> str:
 
 def _page(name: str, problem: str = "") -> str:
     """Return the page of a submission; after a problem the form keeps the posted values."""
-    desk = current_context()
-    submission = submission_named(desk, name)
-    folders = folders_of(desk, submission)
+    context = current_context()
+    submission = submission_named(context, name)
+    folders = folders_of(context, submission)
     is_waiting = submission.state in (SubmissionStatus.WAITING, SubmissionStatus.STALE)
     return render_template(
         "review_one.html.j2",
         name=name,
         submission=submission,
         is_waiting=is_waiting,
-        notices=review_notices(desk, submission) if is_waiting else [],
-        notes=desk.office.notes_of(submission.name),
-        changes_found=changes_in(desk, submission),
-        pictures=new_receipts_of(desk, submission),
-        reviewers=reviewers_for(desk, submission),
-        places=_places(desk.snapshot()),
+        notices=review_notices(context, submission) if is_waiting else [],
+        notes=context.office.notes_of(submission.name),
+        changes_found=changes_in(context, submission),
+        pictures=new_receipts_of(context, submission),
+        reviewers=reviewers_for(context, submission),
+        places=_places(context.snapshot()),
         folder=next(iter(folders), "") if len(folders) == 1 else "",
         least=_LEAST_PASSPHRASE,
         problem=problem,
@@ -112,28 +112,28 @@ def _show_approved(submission: Submission) -> AnyResponse:
 
 
 def _approve_or_reject(name: str) -> AnyResponse:
-    desk = current_context()
-    submission = submission_named(desk, name)
+    context = current_context()
+    submission = submission_named(context, name)
     if "again" in request.form:
         # The village has no reviewer yet: the first one enrols with this form.
-        reviewer, passphrase = _enrol_from_form(desk).name, request.form["passphrase"]
+        reviewer, passphrase = _enrol_from_form(context).name, request.form["passphrase"]
     else:
         reviewer, passphrase = signature_in(request.form)
     if request.form.get("act") == "return":
         reason = text_field(request.form, "reason")
         if not reason:
             raise BadFormError(_("退回要写原因，让编制的人知道改什么。"))
-        desk.office.reject(submission.name, reviewer, passphrase, reason, desk.clock())
+        context.office.reject(submission.name, reviewer, passphrase, reason, context.clock())
         flash(_("已退回：{titles}。").format(titles="、".join(submission.titles)))
         return redirect(url_for("review.show"))
     if submission.state is SubmissionStatus.WAITING and any(
-        notice.is_barred for notice in review_notices(desk, submission)
+        notice.is_barred for notice in review_notices(context, submission)
     ):
         raise GitRefusedError(_("没有通过：这一份和前后各期接不上，见上面的说明。请退回。"))
-    answer = desk.office.sign_off(submission.name, reviewer, passphrase, desk.clock())
+    answer = context.office.sign_off(submission.name, reviewer, passphrase, context.clock())
     if isinstance(answer, Submission):
         return _show_approved(answer)
-    conflicts = [clash_view(desk, conflict) for conflict in answer]
+    conflicts = [clash_view(context, conflict) for conflict in answer]
     page = render_template("review_clash.html.j2", name=name, submission=submission, clashes=conflicts)
     return Response(page, 409, mimetype="text/html")
 
@@ -176,7 +176,7 @@ def enrol() -> AnyResponse:
     return redirect(url_for("review.show"))
 
 
-def _enrol_from_form(desk: AppContext) -> Reviewer:
+def _enrol_from_form(context: AppContext) -> Reviewer:
     role = text_field(request.form, "role", 60)
     places = [place for place in request.form.getlist("places") if place]
     passphrase = request.form.get("passphrase", "")
@@ -188,4 +188,4 @@ def _enrol_from_form(desk: AppContext) -> Reviewer:
         raise BadFormError(_("两次输入的口令不一样，请再输一次。"))
     if not _LEAST_PASSPHRASE <= len(passphrase) <= PASSPHRASE_LIMIT:
         raise BadFormError(_("口令要有 {count} 个字以上。").format(count=_LEAST_PASSPHRASE))
-    return desk.office.enrol(role, places, passphrase, desk.clock())
+    return context.office.enrol(role, places, passphrase, context.clock())

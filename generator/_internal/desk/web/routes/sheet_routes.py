@@ -49,11 +49,11 @@ def _number(name: str, limit: int = 2_000_000) -> int:
 @sheet.get("/works/<key>")
 def show(key: str) -> str:
     """Return the page of an upload at one of its sheets."""
-    desk = current_context()
-    imported = desk.read(desk.uploads.load(key))
+    context = current_context()
+    imported = context.read(context.uploads.load(key))
     snapshot, upload = imported.snapshot, imported.upload
     if upload.document is not None:
-        return document_page(desk, imported)
+        return document_page(context, imported)
     tabs = tabs_of(imported)
     requested = (request.args.get("file", ""), request.args.get("sheet", ""))
     tab = next((tab for tab in tabs if (tab.file, tab.sheet) == requested), None) or _first_with_errors(tabs)
@@ -72,7 +72,7 @@ def show(key: str) -> str:
         errors=imported.errors,
         has_names=imported.has_names,
         notices=upload_notices(imported),
-        has_doubts=any(remark.finding.code.startswith("picture-") for _file, remark in imported.remarks),
+        has_doubts=any(finding.finding.code.startswith("picture-") for _file, finding in imported.findings),
         headline=headline(imported),
         marks=marks,
         money=money,
@@ -87,7 +87,7 @@ def show(key: str) -> str:
         ready=len(imported.tables),
         has_receipts=bool(tables_with(imported)),
         place=place_view(imported, tab) if tab else None,
-        mapping=mapping_view(imported, tab, tables, desk.hides(snapshot)) if tab else None,
+        mapping=mapping_view(imported, tab, tables, context.hides(snapshot)) if tab else None,
         villages=village_choices(snapshot),
         items=item_choices(snapshot),
     )
@@ -107,7 +107,7 @@ def _marked_view(
     withheld = withheld_balances(imported, tab.file, tab.sheet)
     now = without_cells(_grid(upload, tab.file, tab.sheet), withheld)
     view = view_sheet(
-        without_cells(grid, withheld), edits, tab.remarks, tables, left_out, viewport, hides, now
+        without_cells(grid, withheld), edits, tab.findings, tables, left_out, viewport, hides, now
     )
     return view, marks_of(imported.report, tab, tables, view, withheld)
 
@@ -119,21 +119,21 @@ def _first_with_errors(tabs: Sequence[Tab]) -> Tab | None:
 @sheet.post("/works/<key>/cells")
 def mend(key: str) -> AnyResponse:
     """Store cell edits, or revert one."""
-    desk = current_context()
+    context = current_context()
     file, name = request.form.get("file", ""), request.form.get("sheet", "")
-    grid = _grid(desk.uploads.load(key), file, name)
+    grid = _grid(context.uploads.load(key), file, name)
     onward = sheet_url(key, file, name, request.form.get("stay") or None)
     return apply_edit(
-        desk, key, lambda upload, form: _with_cell_edits(upload, form, grid, file, name), onward
+        context, key, lambda upload, form: _with_cell_edits(upload, form, grid, file, name), onward
     )
 
 
 def _grid(upload: Upload, file: str, name: str) -> Grid:
-    desk = current_context()
-    book = desk.read(upload).report.books.get(file)
+    context = current_context()
+    workbook = context.read(upload).report.books.get(file)
     edits = {(sheet, cell): text for (edited, sheet, cell), text in upload.mends.items() if edited == file}
-    book = with_following(book, edits) if book else None
-    grid = next((entry for entry in book.grids if entry.name == name), None) if book else None
+    workbook = with_following(workbook, edits) if workbook else None
+    grid = next((entry for entry in workbook.grids if entry.name == name), None) if workbook else None
     if grid is None:
         raise BadFormError(_("没有这个工作表。请回到首页，从单子里进入。"))
     return grid
@@ -167,8 +167,8 @@ def _with_cell_edits(upload: Upload, form: Form, grid: Grid, file: str, name: st
 @sheet.post("/works/<key>/place")
 def place(key: str) -> AnyResponse:
     """Store the village, item and period of a sheet."""
-    desk = current_context()
-    snapshot = desk.snapshot()
+    context = current_context()
+    snapshot = context.snapshot()
     file, name = request.form.get("file", ""), request.form.get("sheet", "")
 
     def edit(upload: Upload, form: Form) -> Upload:
@@ -177,13 +177,13 @@ def place(key: str) -> AnyResponse:
             return replace(upload, says=hints, sheets={})
         return replace(upload, sheets={**upload.sheets, (file, name): hints})
 
-    return apply_edit(desk, key, edit, sheet_url(key, file, name))
+    return apply_edit(context, key, edit, sheet_url(key, file, name))
 
 
 @sheet.post("/works/<key>/words")
 def words(key: str) -> AnyResponse:
     """Store the mapping of headings, constants and spellings."""
-    desk = current_context()
+    context = current_context()
     file, name = request.form.get("file", ""), request.form.get("sheet", "")
 
     def edit(upload: Upload, form: Form) -> Upload:
@@ -211,23 +211,23 @@ def words(key: str) -> AnyResponse:
                 values[column, spelling] = text_field(form, f"word.{number}")
         return replace(upload, columns=columns, constants=constants, values=values)
 
-    return apply_edit(desk, key, edit, sheet_url(key, file, name))
+    return apply_edit(context, key, edit, sheet_url(key, file, name))
 
 
 @sheet.get("/works/<key>/marked/<int:number>")
 def marked(key: str, number: int) -> Response:
     """Return a copy of a file with every cell to correct coloured and explained."""
-    desk = current_context()
-    upload = desk.uploads.load(key)
-    contents = desk.uploads.contents(upload)
+    context = current_context()
+    upload = context.uploads.load(key)
+    contents = context.uploads.contents(upload)
     if number >= len(contents):
         raise BadFormError(_("没有这个文件。"))
     name, content = contents[number]
-    imported = desk.read(upload)
-    book = imported.report.books.get(name)
-    if book is None or not book.grids:
+    imported = context.read(upload)
+    workbook = imported.report.books.get(name)
+    if workbook is None or not workbook.grids:
         raise BadFormError(_("这个文件读不出来，没有可以标的。"))
-    findings = [remark for file, remark in imported.remarks if file == name]
+    findings = [finding for file, finding in imported.findings if file == name]
     copy = marked_copy(content, imported.report.book_to_mark(name), findings)
     return download(copy, _("待修改-{name}.xlsx").format(name=name.rpartition(".")[0] or name))
 

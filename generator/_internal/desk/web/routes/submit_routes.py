@@ -31,16 +31,16 @@ submit = Blueprint("submit", __name__)
 @submit.get("/works/<key>/submit")
 def show(key: str) -> str:
     """Return the form that submits an upload."""
-    desk = current_context()
-    return _form(desk, desk.read(desk.uploads.load(key)), "")
+    context = current_context()
+    return _form(context, context.read(context.uploads.load(key)), "")
 
 
 def _form(
-    desk: AppContext, imported: ImportedUpload, problem: str, posted: Mapping[str, str] | None = None
+    context: AppContext, imported: ImportedUpload, problem: str, posted: Mapping[str, str] | None = None
 ) -> str:
     form = dict(imported.upload.form) if posted is None else dict(posted)
     if not form.get("role"):
-        form["role"] = next((entry.role for entry in desk.handed_in()[0]), "")
+        form["role"] = next((entry.role for entry in context.handed_in()[0]), "")
     paths = {table.target.shown: None for table in imported.tables}
     following = [table.target.shown for table in imported.following]
     return render_template(
@@ -52,8 +52,8 @@ def _form(
             for view, table in zip(recognised_tables(imported), imported.report.placed, strict=True)
             if table.target.shown in paths
         ],
-        pages=previewed_pages(desk, [*paths, *following]),
-        following=[title for title, _address in previewed_pages(desk, following)[: len(following)]],
+        pages=previewed_pages(context, [*paths, *following]),
+        following=[title for title, _address in previewed_pages(context, following)[: len(following)]],
         notices=upload_notices(imported),
         base=work_base(imported.upload.key),
         has_receipts=bool(tables_with(imported)),
@@ -69,49 +69,49 @@ def _form(
 @submit.post("/works/<key>/submit")
 def hand_in(key: str) -> AnyResponse:
     """Submit an upload; conflicts are shown row by row, and nothing is lost."""
-    desk = current_context()
+    context = current_context()
     try:
-        imported = desk.read(desk.uploads.load(key))
+        imported = context.read(context.uploads.load(key))
     except UploadNotFoundError:
         # The second request of a double click: the first has submitted the upload.
         flash(_("这一份已经交了，或者丢弃了。"))
         return redirect(url_for("home.show"))
     form = parse_submission_form(request.form)
     if request.form.get("version", "") != str(imported.upload.version) or request.form.get("act") == "look":
-        return apply_edit(desk, key, _with_form, url_for("submit.show", key=key))
+        return apply_edit(context, key, _with_form, url_for("submit.show", key=key))
     problem = _form_problem(imported, form)
     if problem:
-        return Response(_form(desk, imported, problem, form), 422, mimetype="text/html")
+        return Response(_form(context, imported, problem, form), 422, mimetype="text/html")
     try:
-        upload = desk.uploads.save(replace(imported.upload, form=form))
+        upload = context.uploads.save(replace(imported.upload, form=form))
     except EditConflictError:
         return redirect(url_for("submit.show", key=key))
-    imported = desk.read(upload)
+    imported = context.read(upload)
     is_all = imported.is_all_handed_in
-    submitted = _submit_each(desk, imported, form)
+    submitted = _submit_each(context, imported, form)
     if submitted.done:
-        _mark_submitted(desk, key, submitted.done)
+        _mark_submitted(context, key, submitted.done)
     titles = "、".join(title for submission in submitted.done for title in submission.titles)
     message = _("已提交，等第二个人审核：{titles}。").format(titles=titles)
     if submitted.clashes or submitted.problem:
         if submitted.done:
             flash(message)
-        upload = desk.uploads.load(key)
+        upload = context.uploads.load(key)
         if submitted.problem:
             return Response(
-                _form(desk, desk.read(upload), submitted.problem, form), 409, mimetype="text/html"
+                _form(context, context.read(upload), submitted.problem, form), 409, mimetype="text/html"
             )
         conflicts, over = (
-            [clash_view(desk, conflict) for conflict in submitted.clashes],
+            [clash_view(context, conflict) for conflict in submitted.clashes],
             request.form.getlist("over"),
         )
         page = render_template("clash.html.j2", work=upload, clashes=conflicts, over=over, form=form)
         return Response(page, 409, mimetype="text/html")
     if upload.document is not None:
-        desk.uploads.drop(key)
+        context.uploads.drop(key)
         flash(message)
     elif is_all:
-        desk.uploads.drop(key)
+        context.uploads.drop(key)
         flash(message + _("放进来的原表已从本程序删去。"))
     else:
         flash(message + _("其余的还在这里。"))
@@ -131,11 +131,11 @@ class _SubmitResult:
     problem: str = ""
 
 
-def _submit_each(desk: AppContext, imported: ImportedUpload, form: Mapping[str, str]) -> _SubmitResult:
+def _submit_each(context: AppContext, imported: ImportedUpload, form: Mapping[str, str]) -> _SubmitResult:
     result = _SubmitResult()
     try:
-        answers = desk.office.hand_in_each(
-            build_submissions(imported, form), desk.clock(), over=request.form.getlist("over")
+        answers = context.office.hand_in_each(
+            build_submissions(imported, form), context.clock(), over=request.form.getlist("over")
         )
     except GitRefusedError as refused:
         answers = [refused]
@@ -163,26 +163,26 @@ def _form_problem(imported: ImportedUpload, form: Mapping[str, str]) -> str:
     return ""
 
 
-def _mark_submitted(desk: AppContext, key: str, done: Sequence[Submission]) -> None:
+def _mark_submitted(context: AppContext, key: str, done: Sequence[Submission]) -> None:
     """Mark the submitted tables as done, so that the upload keeps only the rest."""
     submitted = tuple(path for submission in done for path in submission.paths)
-    upload = desk.uploads.load(key)
-    desk.uploads.save(replace(upload, given_up=(*upload.given_up, *submitted)))
+    upload = context.uploads.load(key)
+    context.uploads.save(replace(upload, given_up=(*upload.given_up, *submitted)))
 
 
 @submit.post("/submissions/<name>/take-up")
 def take_up(name: str) -> AnyResponse:
     """Begin a new upload with the tables of a rejected submission."""
-    desk = current_context()
-    snapshot = desk.snapshot()
-    submission = submission_named(desk, name)
+    context = current_context()
+    snapshot = context.snapshot()
+    submission = submission_named(context, name)
     files, sheets = [], {}
-    for shown, _before, content in desk.office.tables_of(submission.name):
+    for shown, _before, content in context.office.tables_of(submission.name):
         location = parse_table_path(shown, snapshot)
         if location is not None and location.item.is_document:
             hints = TableHints(location.village.slug, location.item.name, location.period.text, location.slug)
-            upload = desk.uploads.begin((), hints, desk.clock(), fields_of(location.item, content))
-            desk.uploads.save(replace(upload, form={"role": submission.role}))
+            upload = context.uploads.begin((), hints, context.clock(), fields_of(location.item, content))
+            context.uploads.save(replace(upload, form={"role": submission.role}))
             return redirect(url_for("sheet.show", key=upload.key))
         if location is not None:
             files.append((f"{location.title}.csv", content))
@@ -190,22 +190,22 @@ def take_up(name: str) -> AnyResponse:
             sheets[f"{location.title}.csv", location.title] = hints
     if not files:
         raise BadFormError(_("这一份里没有表，不能在这里接着改。"))
-    upload = desk.uploads.begin(files, TableHints(), desk.clock(), is_taken_up=True)
-    desk.uploads.save(replace(upload, sheets=sheets, form={"role": submission.role}))
+    upload = context.uploads.begin(files, TableHints(), context.clock(), is_taken_up=True)
+    context.uploads.save(replace(upload, sheets=sheets, form={"role": submission.role}))
     return redirect(url_for("sheet.show", key=upload.key))
 
 
 @submit.post("/works/<key>/give-up")
 def give_up(key: str) -> AnyResponse:
     """Give up the tables that another clerk submitted first; the rest of the upload stays."""
-    desk = current_context()
+    context = current_context()
     paths = tuple(request.form.getlist("paths"))
 
     def edit(upload: Upload, _form: Form) -> Upload:
         return replace(upload, given_up=tuple(dict.fromkeys((*upload.given_up, *paths))))
 
-    answer = apply_edit(desk, key, edit, url_for("submit.show", key=key))
-    if not desk.read(desk.uploads.load(key)).tables:
+    answer = apply_edit(context, key, edit, url_for("submit.show", key=key))
+    if not context.read(context.uploads.load(key)).tables:
         flash(_("没有别的要交了。您的表还在首页「没交完的」里，不要了再丢弃。"))
         return redirect(url_for("home.show"))
     return answer

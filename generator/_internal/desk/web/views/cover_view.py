@@ -141,13 +141,13 @@ def _bar(view: BarView) -> Bar:
 
 def cover_page(
     imported: ImportedUpload,
-    placed: ImportedTable,
+    imported_table: ImportedTable,
     row: ReceiptRow,
     pictures: Sequence[PictureToCover],
     outcome: AttachResult | None = None,
 ) -> str:
     """Return the page that shows pictures with their bars, and the findings of ``outcome``."""
-    key, shown = imported.upload.key, placed.target.shown
+    key, shown = imported.upload.key, imported_table.target.shown
     return render_template(
         "cover.html.j2",
         work=imported.upload,

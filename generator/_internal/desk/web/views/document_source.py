@@ -46,14 +46,14 @@ class SourceView:
         return [line for line, _words in self.account if line.fate == OPEN]
 
 
-def blocks_of(desk: AppContext, upload: Upload) -> tuple[str, tuple[Block, ...]]:
+def blocks_of(context: AppContext, upload: Upload) -> tuple[str, tuple[Block, ...]]:
     """Return name and blocks of a document's source; ("", ()) where nothing can be read."""
-    return source_blocks(desk.uploads, upload)
+    return source_blocks(context.uploads, upload)
 
 
-def source_view(desk: AppContext, upload: Upload, item: DisclosureItem) -> SourceView | None:
+def source_view(context: AppContext, upload: Upload, item: DisclosureItem) -> SourceView | None:
     """Return the text beside the form of ``item``; None without one."""
-    recognised = account_of(desk.uploads, upload, item)
+    recognised = account_of(context.uploads, upload, item)
     if not recognised.lines:
         return None
     titles = {part: translate_term(schema.title or part) for part, schema in item.parts.items()}

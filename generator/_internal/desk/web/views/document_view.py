@@ -64,12 +64,12 @@ class DocumentView:
 
 
 def document_view(
-    item: DisclosureItem, fields: Mapping[str, str], remarks: Sequence[CellFinding], more: str = ""
+    item: DisclosureItem, fields: Mapping[str, str], cell_findings: Sequence[CellFinding], more: str = ""
 ) -> DocumentView:
     """Return the form of ``item`` filled with ``fields``; the list called ``more`` gets more empty rows."""
     by_field: defaultdict[str, list[CellFinding]] = defaultdict(list)
-    for remark in remarks:
-        by_field[remark.cell].append(remark)
+    for finding in cell_findings:
+        by_field[finding.cell].append(finding)
     head = tuple(
         _field(field, field.name, fields.get(field.name, ""), by_field, translate_term(field.name))
         for field in item.schema.fields
@@ -90,10 +90,10 @@ def document_view(
     cells = [*head, *(cell for list_view in lists for row in list_view.rows for cell in row)]
     wrong = [(cell.name, cell.title, cell.says[0]) for cell in cells if cell.is_wrong]
     for list_view in lists:
-        if any(remark.finding.is_error for remark in by_field.get(list_view.name, ())):
+        if any(finding.finding.is_error for finding in by_field.get(list_view.name, ())):
             wrong.append((list_view.name, list_view.title, list_view.says[0]))
     form_names = {cell.name for cell in cells} | {list_view.name for list_view in lists}
-    rest = [remark for name, findings in by_field.items() if name not in form_names for remark in findings]
+    rest = [finding for name, findings in by_field.items() if name not in form_names for finding in findings]
     return DocumentView(head, lists, tuple(map(_message, rest)), tuple(wrong))
 
 
@@ -130,7 +130,7 @@ def _list(
 
 
 def _field(field: Field, name: str, text: str, by_field: FindingsByField, title: str) -> FieldView:
-    remarks = by_field.get(name, ())
+    findings = by_field.get(name, ())
     choices = allowed_words(field)
     kind = "text"
     if choices:
@@ -150,8 +150,8 @@ def _field(field: Field, name: str, text: str, by_field: FindingsByField, title:
         help=_help(field, kind),
         limit=int(field.constraints.get("maxLength", 0)) or 2000,
         is_required=field.is_required,
-        says=tuple(map(_message, remarks)),
-        is_wrong=any(remark.finding.is_error for remark in remarks),
+        says=tuple(map(_message, findings)),
+        is_wrong=any(finding.finding.is_error for finding in findings),
     )
 
 
@@ -164,6 +164,6 @@ def _help(field: Field, kind: str) -> str:
     return "；".join(parts)
 
 
-def _message(remark: CellFinding) -> str:
-    hint = hint_of(remark.finding)
-    return f"{remark.finding.message}。{hint}" if hint else remark.finding.message
+def _message(finding: CellFinding) -> str:
+    hint = hint_of(finding.finding)
+    return f"{finding.finding.message}。{hint}" if hint else finding.finding.message

@@ -93,7 +93,7 @@ def marks_of(
         for column, fate in by_column.items()
         if fate in (Fate.OPEN, Fate.LEFT_OUT)
     }
-    cells |= {remark.cell: "unsure" for remark in tab.read_back if remark.finding.code == UNSURE_CATEGORY}
+    cells |= {finding.cell: "unsure" for finding in tab.read_back if finding.finding.code == UNSURE_CATEGORY}
     cells |= {cell_name(*place): "withheld" for place in withheld}
     checked = _checked_rows(tab, tables, skipped)
     tags = {

@@ -23,7 +23,7 @@ class OtherTableNotice:
 
 def upload_notices(imported: ImportedUpload) -> list[OtherTableNotice]:
     """Return what submitting an upload would do to other tables."""
-    findings = (remark.finding for table in imported.tables for remark in table.remarks)
+    findings = (cell_finding.finding for table in imported.tables for cell_finding in table.findings)
     return [
         OtherTableNotice(_("{message}。{hint}。").format(message=finding.message, hint=finding.hint))
         for finding in findings
@@ -31,15 +31,15 @@ def upload_notices(imported: ImportedUpload) -> list[OtherTableNotice]:
     ]
 
 
-def review_notices(desk: AppContext, submission: Submission) -> list[OtherTableNotice]:
+def review_notices(context: AppContext, submission: Submission) -> list[OtherTableNotice]:
     """Return the tables of a submission that only follow, and those that approving it would make wrong.
 
     It is checked against today's records: a later month may have been approved since it was submitted.
     """
-    snapshot = desk.snapshot()
+    snapshot = context.snapshot()
     config = snapshot.config
     notices = []
-    for change in changes_of_submission(desk, submission):
+    for change in changes_of_submission(context, submission):
         titles = {(table.item.name, table.period): table.item.title for table in change.tables}
         notices += [
             OtherTableNotice(_("「{title}」：{note}").format(title=f"{period.title} {title}", note=line.note))
@@ -48,7 +48,7 @@ def review_notices(desk: AppContext, submission: Submission) -> list[OtherTableN
             if (line.item, line.stem) == (item, period.text) and line.note not in ("", submission.reason)
         ]
         package = PackageReader(config).read_package(change.village)
-        for broken in broken_by(package, change.tables, config, desk.day(snapshot)):
+        for broken in broken_by(package, change.tables, config, context.day(snapshot)):
             if broken.is_same_item:
                 text = _(
                     "「{title}」会接不上：{problem}。请退回；编制的人「拿出来接着改」，按现在的记录再交一次。"

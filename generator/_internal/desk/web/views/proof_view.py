@@ -60,7 +60,7 @@ class ProofView:
 
 def proof_of(table: ImportedTable, upload: Upload) -> ProofView:
     """Return what is proved of a table."""
-    errors = {remark.finding.code for remark in table.remarks if remark.finding.is_error}
+    errors = {finding.finding.code for finding in table.findings if finding.finding.is_error}
     if table.state == HELD and errors != {FIGURE_DIFFERS}:
         return ProofView(False, _("未核对：先答问题、改错误"), ())
     accounts = tuple(

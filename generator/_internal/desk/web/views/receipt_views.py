@@ -85,9 +85,9 @@ def unavailable_reason(config: CountyConfig) -> str:
     return ""
 
 
-def may_have_receipts(placed: ImportedTable) -> bool:
+def may_have_receipts(imported: ImportedTable) -> bool:
     """Return whether rows of a table may have receipts."""
-    item = placed.draft.item
+    item = imported.draft.item
     return not item.is_private and item.schema.name_of(ROLE) is not None
 
 
@@ -101,10 +101,10 @@ def tables_with(imported: ImportedUpload) -> list[ImportedTable]:
     ]
 
 
-def rows_page(placed: ImportedTable, words: str, first: int) -> RowsPage:
+def rows_page(imported: ImportedTable, words: str, first: int) -> RowsPage:
     """Return the rows that hold ``words`` (all for ""), from the ``first`` on; the store is not asked."""
-    schema = placed.draft.item.schema
-    found = [row for row in _rows(schema, placed.target.content) if words in " ".join((*row[0], *row[1]))]
+    schema = imported.draft.item.schema
+    found = [row for row in _rows(schema, imported.target.content) if words in " ".join((*row[0], *row[1]))]
     first = first if first < len(found) else 0
     rows = tuple(
         ReceiptRow(
@@ -118,10 +118,10 @@ def rows_page(placed: ImportedTable, words: str, first: int) -> RowsPage:
     return RowsPage(rows, first, len(found))
 
 
-def row_of(placed: ImportedTable, store: ReceiptStore | None, key: Sequence[str]) -> ReceiptRow | None:
+def row_of(imported: ImportedTable, store: ReceiptStore | None, key: Sequence[str]) -> ReceiptRow | None:
     """Return the row of a key, or None when there is none or several."""
-    schema = placed.draft.item.schema
-    found = [row for row in _rows(schema, placed.target.content) if row[0] == tuple(key)]
+    schema = imported.draft.item.schema
+    found = [row for row in _rows(schema, imported.target.content) if row[0] == tuple(key)]
     if len(found) != 1:
         return None
     row_key, cells, receipts = found[0]
@@ -147,13 +147,13 @@ class PublishedTable:
     count: int
 
 
-def published_tables(desk: AppContext, folder: str) -> list[PublishedTable]:
+def published_tables(context: AppContext, folder: str) -> list[PublishedTable]:
     """Return the public tables of a village that may have receipts, the newest first."""
-    config = desk.snapshot().config
+    config = context.snapshot().config
     content = config.settings.content
     found = []
     for path in sorted((content / folder).glob("*/*.csv")):
-        location = parse_table_path(config.shown(path), desk.snapshot())
+        location = parse_table_path(config.shown(path), context.snapshot())
         if location is None or location.item.is_private or location.item.schema.name_of(ROLE) is None:
             continue
         found.append(PublishedTable(location, path.read_bytes().count(b" sha256:")))

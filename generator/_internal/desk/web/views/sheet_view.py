@@ -94,8 +94,8 @@ class Viewport:
 def view_sheet(
     grid: Grid,
     edits: Mapping[str, str],
-    remarks: Sequence[CellFinding],
-    placed: Sequence[ImportedTable],
+    findings: Sequence[CellFinding],
+    imported_tables: Sequence[ImportedTable],
     left_out: Mapping[int, str],
     wanted: Viewport,
     hides: Callable[[str], bool],
@@ -104,10 +104,10 @@ def view_sheet(
     """Return the view of the uploaded ``grid`` with the clerk's edits, and its formulas ``recalculated``."""
     uploaded, grid = grid, recalculated or grid
     height, width = _extent(grid)
-    by_cell, by_row = _by_place(remarks)
-    personal = _personal_columns(remarks)
-    choices = _choices(placed)
-    records = {record.row for table in placed for record in table.draft.records}
+    by_cell, by_row = _by_place(findings)
+    personal = _personal_columns(findings)
+    choices = _choices(imported_tables)
+    records = {record.row for table in imported_tables for record in table.draft.records}
     opened = parse_cell_name(wanted.cell)
     open_row = wanted.row or (opened[0] + 1 if opened else 0)
     chosen, first, missing = _chosen_rows(height, sorted(by_row), wanted, open_row)
@@ -204,22 +204,22 @@ def _extent(grid: Grid) -> tuple[int, int]:
 
 
 def _by_place(
-    remarks: Sequence[CellFinding],
+    findings: Sequence[CellFinding],
 ) -> tuple[dict[str, list[CellFinding]], dict[int, list[CellFinding]]]:
     by_cell: dict[str, list[CellFinding]] = {}
     by_row: dict[int, list[CellFinding]] = {}
-    for remark in remarks:
-        place = parse_cell_name(remark.cell)
+    for finding in findings:
+        place = parse_cell_name(finding.cell)
         if place is not None:
-            by_cell.setdefault(remark.cell, []).append(remark)
-            by_row.setdefault(place[0], []).append(remark)
-        elif remark.cell.isdigit():
-            by_row.setdefault(int(remark.cell) - 1, []).append(remark)
+            by_cell.setdefault(finding.cell, []).append(finding)
+            by_row.setdefault(place[0], []).append(finding)
+        elif finding.cell.isdigit():
+            by_row.setdefault(int(finding.cell) - 1, []).append(finding)
     return by_cell, by_row
 
 
-def _personal_columns(remarks: Sequence[CellFinding]) -> set[int]:
-    letters = [remark.cell for remark in remarks if remark.finding.code == "sheet-personal-column"]
+def _personal_columns(findings: Sequence[CellFinding]) -> set[int]:
+    letters = [finding.cell for finding in findings if finding.finding.code == "sheet-personal-column"]
     places = (parse_cell_name(f"{name}1") for name in letters)
     return {place[1] for place in places if place is not None}
 
@@ -240,10 +240,10 @@ def allowed_words(column: Field) -> tuple[str, ...]:
     return tuple(str(word) for word in column.constraints.get("enum", ()))
 
 
-def _worst(remarks: Sequence[CellFinding]) -> str:
-    if not remarks:
+def _worst(findings: Sequence[CellFinding]) -> str:
+    if not findings:
         return ""
-    return "error" if any(remark.finding.is_error for remark in remarks) else "warning"
+    return "error" if any(finding.finding.is_error for finding in findings) else "warning"
 
 
 def _chosen_rows(

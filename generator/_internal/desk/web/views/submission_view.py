@@ -25,35 +25,35 @@ def submission_slug(name: str) -> str:
     return hashlib.sha256(name.encode()).hexdigest()[:16]
 
 
-def submission_named(desk: AppContext, short: str) -> Submission:
+def submission_named(context: AppContext, short: str) -> Submission:
     """Return a submission by its short name; raises UploadNotFoundError."""
-    for submission in desk.office.submissions():
+    for submission in context.office.submissions():
         if submission_slug(submission.name) == short:
             return submission
     raise UploadNotFoundError(short)
 
 
-def reviewers_for(desk: AppContext, submission: Submission) -> list[Reviewer]:
+def reviewers_for(context: AppContext, submission: Submission) -> list[Reviewer]:
     """Return who may sign for a submission."""
-    folders = folders_of(desk, submission)
+    folders = folders_of(context, submission)
     return [
         reviewer
-        for reviewer in desk.office.reviewers()
+        for reviewer in context.office.reviewers()
         if not folders_without_permission(reviewer.places, folders)
     ]
 
 
-def folders_of(desk: AppContext, submission: Submission) -> set[str]:
+def folders_of(context: AppContext, submission: Submission) -> set[str]:
     """Return the folders of the villages that a submission changes."""
-    locations = [parse_table_path(path, desk.snapshot()) for path in submission.paths]
+    locations = [parse_table_path(path, context.snapshot()) for path in submission.paths]
     return {location.village.folder for location in locations if location is not None}
 
 
-def changes_in(desk: AppContext, submission: Submission) -> list[TableChanges]:
+def changes_in(context: AppContext, submission: Submission) -> list[TableChanges]:
     """Return what a submission changes, table by table."""
-    snapshot = desk.snapshot()
+    snapshot = context.snapshot()
     found = []
-    for shown, before, after in desk.office.tables_of(submission.name):
+    for shown, before, after in context.office.tables_of(submission.name):
         location = parse_table_path(shown, snapshot)
         if location is None:
             found.append(TableChanges(shown, shown, _("另外的文件"), (), 0, False))
@@ -62,25 +62,25 @@ def changes_in(desk: AppContext, submission: Submission) -> list[TableChanges]:
     return found
 
 
-def new_receipts_of(desk: AppContext, submission: Submission) -> list[ReceiptRow]:
+def new_receipts_of(context: AppContext, submission: Submission) -> list[ReceiptRow]:
     """Return the new receipts of a submission, row by row: the reviewer looks at each."""
-    snapshot = desk.snapshot()
+    snapshot = context.snapshot()
     found: list[ReceiptRow] = []
-    for shown, before, after in desk.office.tables_of(submission.name):
+    for shown, before, after in context.office.tables_of(submission.name):
         location = parse_table_path(shown, snapshot)
         if location is not None:
             found += new_receipts(snapshot.config, location, before, after)
     return found
 
 
-def changes_of_submission(desk: AppContext, submission: Submission) -> tuple[DraftChange, ...]:
+def changes_of_submission(context: AppContext, submission: Submission) -> tuple[DraftChange, ...]:
     """Return the tables and register lines to preview for a submission."""
-    snapshot = desk.snapshot()
-    registers = desk.office.registers_of(submission.name)
+    snapshot = context.snapshot()
+    registers = context.office.registers_of(submission.name)
     schema = snapshot.config.catalogue.register.schema
     columns = [column.name for column in schema.columns_of(())]
     grouped: dict[str, tuple[Village, list[StagedTable], list[Publication]]] = {}
-    for shown, _before, after in desk.office.tables_of(submission.name):
+    for shown, _before, after in context.office.tables_of(submission.name):
         location = parse_table_path(shown, snapshot)
         if location is None:
             continue
@@ -95,9 +95,9 @@ def changes_of_submission(desk: AppContext, submission: Submission) -> tuple[Dra
     )
 
 
-def clash_view(desk: AppContext, clash: Conflict) -> tuple[Conflict, TableChanges]:
+def clash_view(context: AppContext, clash: Conflict) -> tuple[Conflict, TableChanges]:
     """Return a conflict with its changes described, from theirs to ours."""
-    location = parse_table_path(clash.path, desk.snapshot())
+    location = parse_table_path(clash.path, context.snapshot())
     if location is None:
         return clash, TableChanges(clash.title, clash.path, _("内容不同"), (), 0, False)
     if location.item.is_document:

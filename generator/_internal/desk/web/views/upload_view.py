@@ -57,19 +57,19 @@ class Tab:
     sheet: str
     title: str
     grid: Grid | None
-    remarks: tuple[CellFinding, ...]
+    findings: tuple[CellFinding, ...]
     is_hidden: bool = False
     read_back: tuple[CellFinding, ...] = ()
 
     @property
     def errors(self) -> int:
         """Return how many errors this sheet has."""
-        return sum(remark.finding.is_error for remark in self.remarks)
+        return sum(finding.finding.is_error for finding in self.findings)
 
     @property
     def warnings(self) -> int:
         """Return how many warnings this sheet has."""
-        return len(self.remarks) - self.errors
+        return len(self.findings) - self.errors
 
 
 def tabs_of(imported: ImportedUpload) -> list[Tab]:
@@ -78,14 +78,14 @@ def tabs_of(imported: ImportedUpload) -> list[Tab]:
     several = len(imported.upload.files) > 1
     read_back = imported.report.read_back()
     for number, file in enumerate(imported.upload.files):
-        remarks = [remark for name, remark in imported.remarks if name == file]
-        book = imported.report.books.get(file)
-        grids = [grid for grid in book.grids if grid.name != TO_CORRECT] if book else []
-        of_file = tuple(remark for remark in remarks if not remark.sheet)
+        cell_findings = [finding for name, finding in imported.findings if name == file]
+        workbook = imported.report.books.get(file)
+        grids = [grid for grid in workbook.grids if grid.name != TO_CORRECT] if workbook else []
+        of_file = tuple(finding for finding in cell_findings if not finding.sheet)
         if not grids:
             tabs.append(Tab(file, number, "", file, None, of_file))
         for place, grid in enumerate(grids):
-            of_sheet = tuple(remark for remark in remarks if remark.sheet == grid.name)
+            of_sheet = tuple(finding for finding in cell_findings if finding.sheet == grid.name)
             name = mask_digits(grid.name)
             title = f"{file} · {name}" if several else name
             findings = (*of_file, *of_sheet) if place == 0 else of_sheet
@@ -96,7 +96,7 @@ def tabs_of(imported: ImportedUpload) -> list[Tab]:
 
 def filled_by_rule(tab: Tab) -> list[str]:
     """Return what was filled in by rule, each once; the categories that are unsure are marked instead."""
-    findings = (remark.finding for remark in tab.read_back)
+    findings = (cell_finding.finding for cell_finding in tab.read_back)
     return list(dict.fromkeys(finding.message for finding in findings if finding.code != UNSURE_CATEGORY))
 
 
@@ -168,44 +168,48 @@ class FindingsView:
 
 def findings_of(imported: ImportedUpload, tab: Tab | None, first: int) -> FindingsView:
     """Return the findings of a sheet from the ``first`` on."""
-    remarks = sorted(tab.remarks, key=_order) if tab else []
+    findings = sorted(tab.findings, key=_order) if tab else []
     # Both headings are marked in the grid, but they are one question.
-    asked = {_sides(remark): remark for remark in reversed(remarks)}
-    remarks = [remark for remark in remarks if not _sides(remark) or asked[_sides(remark)] is remark]
-    first = first if first < len(remarks) else 0
+    asked = {_sides(cell_finding): cell_finding for cell_finding in reversed(findings)}
+    findings = [
+        cell_finding
+        for cell_finding in findings
+        if not _sides(cell_finding) or asked[_sides(cell_finding)] is cell_finding
+    ]
+    first = first if first < len(findings) else 0
     listed, last_hint = [], ""
-    for remark in remarks[first : first + PAGE_FINDINGS]:
-        finding, hint = remark.finding, hint_of(remark.finding)
+    for cell_finding in findings[first : first + PAGE_FINDINGS]:
+        finding, hint = cell_finding.finding, hint_of(cell_finding.finding)
         # Consecutive findings with the same hint show it once.
         shown = "" if hint == last_hint else hint
         last_hint = hint
         column = finding.place.column or ""
         seen = tab.grid.seen if tab is not None and tab.grid is not None else {}
-        is_in_picture = finding.is_error and parse_cell_name(remark.cell) in seen
-        view = FindingView(remark.cell, column, finding.message, shown, finding.is_error, is_in_picture)
+        is_in_picture = finding.is_error and parse_cell_name(cell_finding.cell) in seen
+        view = FindingView(cell_finding.cell, column, finding.message, shown, finding.is_error, is_in_picture)
         view = replace(view, answers=tuple(map(answer_word, _ONLY_ANSWERS.get(finding.code, ()))))
-        listed.append(replace(view, asks_row=finding.code in ROW_QUESTIONS, sides=_sides(remark)))
+        listed.append(replace(view, asks_row=finding.code in ROW_QUESTIONS, sides=_sides(cell_finding)))
     after = first + PAGE_FINDINGS
     return FindingsView(
         tuple(listed),
         first,
-        len(remarks),
+        len(findings),
         max(0, first - PAGE_FINDINGS) if first else None,
-        after if after < len(remarks) else None,
+        after if after < len(findings) else None,
     )
 
 
-def _sides(remark: CellFinding) -> tuple[str, ...]:
-    if remark.finding.code != SIDES_QUESTION:
+def _sides(finding: CellFinding) -> tuple[str, ...]:
+    if finding.finding.code != SIDES_QUESTION:
         return ()
     # The facts are quoted for a shell.
-    return tuple(str(remark.finding.facts[side]).strip('"') for side in ("debit", "credit"))
+    return tuple(str(finding.finding.facts[side]).strip('"') for side in ("debit", "credit"))
 
 
-def _order(remark: CellFinding) -> tuple[bool, str, int, str]:
-    place = parse_cell_name(remark.cell)
-    row = place[0] + 1 if place else int(remark.cell) if remark.cell.isdigit() else 0
-    return (not remark.finding.is_error, remark.finding.code, row, remark.cell)
+def _order(finding: CellFinding) -> tuple[bool, str, int, str]:
+    place = parse_cell_name(finding.cell)
+    row = place[0] + 1 if place else int(finding.cell) if finding.cell.isdigit() else 0
+    return (not finding.finding.is_error, finding.finding.code, row, finding.cell)
 
 
 @dataclass(frozen=True, slots=True)
@@ -218,7 +222,7 @@ class PlaceView:
 
 def place_view(imported: ImportedUpload, tab: Tab) -> PlaceView:
     """Return the form for a sheet's village, item and period."""
-    codes = {remark.finding.code for remark in tab.remarks}
+    codes = {finding.finding.code for finding in tab.findings}
     asked = any(code.startswith(("sheet-item-", "sheet-village-", "sheet-period-")) for code in codes)
     return PlaceView(imported.upload.said_of(tab.file, tab.sheet), asked or bool(codes & _PLACING))
 
@@ -239,28 +243,28 @@ class MappingView:
 
 
 def mapping_view(
-    imported: ImportedUpload, tab: Tab, placed: Sequence[ImportedTable], hides: Callable[[str], bool]
+    imported: ImportedUpload, tab: Tab, imported_tables: Sequence[ImportedTable], hides: Callable[[str], bool]
 ) -> MappingView | None:
     """Return the form that maps a sheet's headings and words; None where there is nothing to map."""
     if tab.grid is None:
         return None
     upload = imported.upload
-    questions = [remark for remark in tab.remarks if remark.finding.code in HEADING_QUESTIONS]
-    states = [remark for remark in tab.remarks if remark.finding.code == "sheet-state"]
-    missing = [r.finding.place.column or "" for r in tab.remarks if r.finding.code == "sheet-column-missing"]
+    questions = [finding for finding in tab.findings if finding.finding.code in HEADING_QUESTIONS]
+    states = [finding for finding in tab.findings if finding.finding.code == "sheet-state"]
+    missing = [r.finding.place.column or "" for r in tab.findings if r.finding.code == "sheet-column-missing"]
     # A column that was left out may be the one that is missing.
-    left = [remark for remark in tab.remarks if missing and remark.finding.code == "sheet-heading-left"]
-    texts = (_heading_in(imported, tab, remark) for remark in (*questions, *states, *left))
+    left = [finding for finding in tab.findings if missing and finding.finding.code == "sheet-heading-left"]
+    texts = (_heading_in(imported, tab, finding) for finding in (*questions, *states, *left))
     headings = {text: upload.columns.get(text) for text in texts if text}
     headings |= {text: name for text, name in upload.columns.items() if _has_heading(tab.grid, text)}
     names = [*missing, *(name for name in upload.constants if name not in missing)]
-    fields = {column.name: column for table in placed for column in table.draft.item.schema.fields}
+    fields = {column.name: column for table in imported_tables for column in table.draft.item.schema.fields}
     spellings: dict[tuple[str, str], str] = {}
-    for remark in tab.remarks:
-        if remark.finding.code == "cell-enum" and (text := _text_at(imported, tab, remark.cell)):
-            spellings.setdefault((remark.finding.place.column or "", text), "")
+    for finding in tab.findings:
+        if finding.finding.code == "cell-enum" and (text := _text_at(imported, tab, finding.cell)):
+            spellings.setdefault((finding.finding.place.column or "", text), "")
     unsure = {r.finding.place.line for r in tab.read_back if r.finding.code == UNSURE_CATEGORY}
-    for draft in (table.draft for table in placed):
+    for draft in (table.draft for table in imported_tables):
         kind, lead = (draft.item.schema.name_of(role) or "" for role in ("category", "lead"))
         asked = (r for r in draft.records if r.row + 1 in unsure and r.sheet == tab.sheet)
         spellings |= {(kind, record.cells[lead]): "" for record in asked if lead}
@@ -294,10 +298,10 @@ def _all_columns(imported: ImportedUpload, tab: Tab) -> tuple[str, ...]:
     return tuple(column.name for column in versions[-1].schema.fields) if versions else ()
 
 
-def _heading_in(imported: ImportedUpload, tab: Tab, remark: CellFinding) -> str:
+def _heading_in(imported: ImportedUpload, tab: Tab, finding: CellFinding) -> str:
     """Return the heading that a finding asks about; one of several rows is more than its cell's text."""
-    text = _text_at(imported, tab, remark.cell)
-    heading = str(remark.finding.facts.get("heading", HIDDEN))
+    text = _text_at(imported, tab, finding.cell)
+    heading = str(finding.finding.facts.get("heading", HIDDEN))
     return text if heading in (HIDDEN, normalise_label(text)) else heading
 
 

@@ -62,11 +62,11 @@ def _text_blocks(text: str) -> Iterator[Block]:
 
 
 def _sheet_blocks(name: str, content: bytes, sheet: str) -> Iterator[Block]:
-    book, remarks = open_workbook(content, name)
-    if not book.grids:
-        reasons = "；".join(remark.finding.message for remark in remarks)
+    workbook, findings = open_workbook(content, name)
+    if not workbook.grids:
+        reasons = "；".join(finding.finding.message for finding in findings)
         raise SourceError(_("「{name}」打不开：{said}").format(name=name, said=reasons))
-    for grid in book.grids:
+    for grid in workbook.grids:
         if grid.is_hidden and not sheet:
             yield Omission(_("隐藏的工作表"))
         elif sheet in ("", grid.name):

@@ -35,12 +35,12 @@ def widened(grid: Grid, added: Mapping[int, Field]) -> Grid:
     return replace(grid, rows=rows)
 
 
-def completed(book: Workbook, added: Iterable[AddedColumns], records: Iterable[Record]) -> Workbook:
-    """Return ``book`` with the columns that its sheets lack, filled with the values of ``records``."""
+def completed(workbook: Workbook, added: Iterable[AddedColumns], records: Iterable[Record]) -> Workbook:
+    """Return ``workbook`` with the columns that its sheets lack, filled with the values of ``records``."""
     texts: dict[str, dict[tuple[int, int], str]] = {}
     words: dict[str, dict[int, tuple[str, ...]]] = {}
     for lacking in added:
-        if lacking.file == book.file:
+        if lacking.file == workbook.file:
             sheet_texts = texts.setdefault(lacking.sheet, {})
             sheet_texts |= {
                 (lacking.heading, place): column.name for place, column in lacking.columns.items()
@@ -50,14 +50,14 @@ def completed(book: Workbook, added: Iterable[AddedColumns], records: Iterable[R
                 {place: tuple(enum) for place, enum in allowed.items()}
             )
     for record in records:
-        if record.file == book.file and record.sheet in texts:
+        if record.file == workbook.file and record.sheet in texts:
             for place, name in record.added.items():
                 texts[record.sheet][record.row, place] = record.cells[name]
     grids = tuple(
         _with_texts(grid, texts[grid.name], words[grid.name]) if grid.name in texts else grid
-        for grid in book.grids
+        for grid in workbook.grids
     )
-    return replace(book, grids=grids)
+    return replace(workbook, grids=grids)
 
 
 def _with_texts(

@@ -37,7 +37,7 @@ class ColumnPlan:
     """
 
     blocks: list[TableBlock] = field(default_factory=list)
-    remarks: list[CellFinding] = field(default_factory=list)
+    findings: list[CellFinding] = field(default_factory=list)
     skipped: list[SkippedCells] = field(default_factory=list)
     serial: Field | None = None
     numbered: Field | None = None
@@ -158,13 +158,13 @@ class BlockDraft:
         heading = self.heading(label)
         told = {"heading": heading, "typed": typed(heading), **facts}
         row = self.table.heading.row + label.down
-        self.plan.remarks.append(self.reporter.remark(code, row, label.column, under=under, **told))
+        self.plan.findings.append(self.reporter.finding(code, row, label.column, under=under, **told))
 
     def say_left(self, label: HeadingLabel) -> None:
         """Tell that a column has no place; a bank's export has its channel and time every month."""
         self.say("sheet-heading-left", label)
         if self.vocabulary.sides and label.text.startswith(("交易", "对手", "日志")):
-            self.plan.remarks[-1] = replace(self.plan.remarks[-1], is_routine=True)
+            self.plan.findings[-1] = replace(self.plan.findings[-1], is_routine=True)
 
     def ask(self, code: str, label: HeadingLabel, **facts: object) -> None:
         """Ask about a column, which is not read until the clerk has answered."""

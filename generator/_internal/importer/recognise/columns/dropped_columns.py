@@ -275,7 +275,7 @@ def _is_unexplained_money(draft: BlockDraft, label: HeadingLabel) -> bool:
     amount = money[0]
     if OWN_COST.search(label.text) or (TOTAL.search(label.text) and _is_sum_of_group(draft, label, amounts)):
         return False
-    if PAID.search(amount.lower) or any(r.finding.code == "sheet-heading-twice" for r in draft.plan.remarks):
+    if PAID.search(amount.lower) or any(r.finding.code == "sheet-heading-twice" for r in draft.plan.findings):
         return False
     is_change = any(words.search(label.lower) for words in (DEDUCTED, ADDED, PAID))
     if vocabulary.is_confirmed(amount.upper, amount.lower):
@@ -350,8 +350,8 @@ def unplaced_heading(
     if _may_be_free(grid, label, table, vocabulary, taken):
         names = "、".join(column.name for column in vocabulary.schema.fields)
         facts = {"heading": heading, "typed": typed(heading), "columns": names}
-        return reporter.remark("sheet-heading-unknown", row, label.column, **facts)
-    return reporter.remark("sheet-heading-left", row, label.column, heading=heading)
+        return reporter.finding("sheet-heading-unknown", row, label.column, **facts)
+    return reporter.finding("sheet-heading-left", row, label.column, heading=heading)
 
 
 def may_be_missing(draft: BlockDraft, label: HeadingLabel) -> bool:

@@ -131,8 +131,8 @@ def _place_by_heading(draft: BlockDraft, label: HeadingLabel) -> bool:
         draft.leave(label, _("记住的对应：这一列不收"))
     elif kind := vocabulary.personal_kind(label.upper, label.lower):
         draft.leave(label, _("个人信息，没有读入"))
-        remark = draft.reporter.remark("sheet-personal-column", None, label.column, kind=_(_PERSONAL[kind]))
-        draft.plan.remarks.append(remark)
+        finding = draft.reporter.finding("sheet-personal-column", None, label.column, kind=_(_PERSONAL[kind]))
+        draft.plan.findings.append(finding)
     elif column is None and vocabulary.is_confirmed(label.upper, label.lower):
         # Her answer names no column of this item: a guess in its place would pass as hers.
         draft.ask_for_field(label)
@@ -255,7 +255,7 @@ def _report_unheaded(
         rows = [row for row in rows if sum(not cell.is_blank for cell in grid.rows[row]) > 1]
         rows = [row for row in rows if not is_foot_row(grid, row)]
         if rows:
-            plan.remarks.append(reporter.remark("sheet-cell-outside", rows[0], column, count=len(rows)))
+            plan.findings.append(reporter.finding("sheet-cell-outside", rows[0], column, count=len(rows)))
 
 
 def _add_columns(grid: Grid, vocabulary: Vocabulary, confirmed: ColumnMapping, plan: ColumnPlan) -> None:
@@ -360,6 +360,6 @@ def compare_sums_in_words(draft: BlockDraft) -> None:
             if all(abs(figure) * factor != abs(read) for figure in figures for factor in factors):
                 stated = draft.cells.figures(own)[row]
                 facts = {"read": f"{read:,.2f}", "target": draft.heading(own), "stated": f"{stated:,.2f}"}
-                draft.plan.remarks.append(
-                    draft.reporter.remark("sum-in-words", row, label.column, under=None, **facts)
+                draft.plan.findings.append(
+                    draft.reporter.finding("sum-in-words", row, label.column, under=None, **facts)
                 )

@@ -204,7 +204,11 @@ def _unit_of_quantity(draft: BlockDraft) -> str:
 
 
 def _doubt(draft: BlockDraft, label: HeadingLabel, column: Field, doubt: str) -> None:
-    said = (remark.finding for remark in draft.plan.remarks if remark.finding.code == "sheet-amount-meaning")
+    said = (
+        cell_finding.finding
+        for cell_finding in draft.plan.findings
+        if cell_finding.finding.code == "sheet-amount-meaning"
+    )
     if not any(finding.place.column == column.name for finding in said):
         draft.say("sheet-amount-meaning", label, column.name, column=column.name, doubt=doubt)
 

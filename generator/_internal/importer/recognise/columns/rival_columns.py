@@ -277,7 +277,7 @@ def _report_two_entries(draft: BlockDraft, claims: Sequence[HeadingLabel]) -> No
     amounts = [draft.cells.figures(own) for role in ("income", "expense") if (own := draft.in_role(role))]
     for row in sorted(set(by_side.get("income", ())) & set(by_side.get("expense", ()))):
         if len(amounts) == 2 and all(figures.get(row) for figures in amounts):
-            draft.plan.remarks.append(draft.reporter.remark("sheet-two-entries", row))
+            draft.plan.findings.append(draft.reporter.finding("sheet-two-entries", row))
             return
 
 

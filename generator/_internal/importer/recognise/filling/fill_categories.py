@@ -52,7 +52,7 @@ def fill_categories(
     if not item.suggested or kind is None or lead is None:
         return
     chooser = _CategoryChooser(item, (kind, lead), blocks, sources, spellings)
-    unread = {(r.finding.place.line, r.finding.place.column) for r in reading.remarks if r.finding.is_error}
+    unread = {(r.finding.place.line, r.finding.place.column) for r in reading.findings if r.finding.is_error}
     troubled = {line for line, _column in unread}
     # An amount may stand under a heading that was not understood.
     has_heading_error = bool(troubled - {record.row + 1 for record in reading.records}) and not any(
@@ -72,15 +72,15 @@ def fill_categories(
             # The amount is the trouble; a missing category would only distract.
             record.cells[kind] = category_of_the_rest(item.suggested.get("expense", {}))
             if record.row + 1 not in troubled and not has_heading_error:
-                reading.remarks.append(_sideless(record, blocks[record.block], item, reporter))
+                reading.findings.append(_sideless(record, blocks[record.block], item, reporter))
         else:
             record.cells[kind], is_sure = chooser.choose(record, side)
             filled += [record] if record.cells[kind] else []
             if record.cells[kind] and not is_sure:
                 record.inferred.add(kind)
                 facts = {"column": kind, "value": record.cells[kind]}
-                reading.remarks.append(
-                    reporter.remark(
+                reading.findings.append(
+                    reporter.finding(
                         "sheet-category-unsure", record.row, chooser.place(record), under=kind, **facts
                     )
                 )
@@ -88,7 +88,9 @@ def fill_categories(
         is_added = kind in filled[0].added.values()
         code = "sheet-categories" if is_added else "sheet-categories-blank"
         place = chooser.place(filled[0]) if is_added else None
-        reading.remarks.append(reporter.remark(code, None, place, under=kind, column=kind, count=len(filled)))
+        reading.findings.append(
+            reporter.finding(code, None, place, under=kind, column=kind, count=len(filled))
+        )
 
 
 def _side(record: Record, item: DisclosureItem) -> str:
@@ -105,8 +107,8 @@ def _sideless(
     column = block.column_of(names[0]) or block.column_of(names[1])
     code = "sheet-amount-both" if Decimal(record.cells.get(names[0]) or 0) else "sheet-amount-absent"
     if column is None:
-        return reporter.remark(code, record.row)
-    return reporter.remark(code, record.row, column.index, under=column.field.name)
+        return reporter.finding(code, record.row)
+    return reporter.finding(code, record.row, column.index, under=column.field.name)
 
 
 class _CategoryChooser:

@@ -95,19 +95,19 @@ def fill_gaps(
             _fill_constant(records, column, around, spellings, reporter, reading)
     fill_categories(reading, plan.blocks, item, around.sources, spellings, reporter)
     on_sheet = {column.field.name for block in plan.blocks for column in block.columns} - set(lacking)
-    reading.remarks += [
-        reporter.remark("sheet-amount-reckoned", None, places.get(name), under=name, column=name)
+    reading.findings += [
+        reporter.finding("sheet-amount-reckoned", None, places.get(name), under=name, column=name)
         for name in reckon_amounts(records, item, on_sheet)
     ]
     computed = item.schema.name_of("balance") if "running_balance" in item.laws else None
     # An opening balance that cannot be read might have told whose account this is.
-    unread = {(r.finding.place.line, r.finding.place.column) for r in reading.remarks if r.finding.is_error}
+    unread = {(r.finding.place.line, r.finding.place.column) for r in reading.findings if r.finding.is_error}
     undecided = series_columns(item) if computed and (records[0].row + 1, computed) in unread else ()
     for name in lacking:
         if name not in (computed, *undecided) and not any(record.cells[name] for record in records):
             facts = {"column": name}
-            reading.remarks.append(
-                reporter.remark("sheet-column-missing", heading, places[name], under=name, **facts)
+            reading.findings.append(
+                reporter.finding("sheet-column-missing", heading, places[name], under=name, **facts)
             )
 
 
@@ -139,10 +139,10 @@ def _heed_named_accounts(
     # Where only the exceptions are marked, the other rows are of the usual account.
     rest = assumed if any(named) and assumed not in named else ""
     if not (rest and not all(named)):
-        reading.remarks[:] = [
-            remark
-            for remark in reading.remarks
-            if (remark.finding.code, remark.finding.place.column) != ("sheet-column-filled", name)
+        reading.findings[:] = [
+            finding
+            for finding in reading.findings
+            if (finding.finding.code, finding.finding.place.column) != ("sheet-column-filled", name)
         ]
     for record in reading.records:
         record.cells[name] = assumed if record.is_opening and is_opened and any(named) else rest
@@ -246,8 +246,8 @@ def _fill(
     for record in records:
         record.cells[name] = word
     facts = {"column": name, "source": source, "value": word}
-    reading.remarks.append(
-        reporter.remark("sheet-column-filled", None, _added_place(records[0], name), under=name, **facts)
+    reading.findings.append(
+        reporter.finding("sheet-column-filled", None, _added_place(records[0], name), under=name, **facts)
     )
 
 

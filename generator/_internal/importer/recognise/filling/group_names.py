@@ -48,7 +48,7 @@ class GroupNames:
     def __init__(self, schema: TableSchema, reporter: FindingFactory) -> None:
         # Only in lists of persons: in other tables the group is the subject of a row and never repeats.
         self._column = schema.name_of("group") if schema.name_of("person") else None
-        self._speaker = reporter
+        self._reporter = reporter
         self._name, self._is_caption, self._filled = "", False, 0
 
     @property
@@ -81,8 +81,8 @@ class GroupNames:
             cells[self._column] = self._name
             self._filled += not self._is_caption
 
-    def remarks(self) -> Iterator[CellFinding]:
+    def findings(self) -> Iterator[CellFinding]:
         """Yield one finding for all rows whose group was filled in."""
         if self._filled and self._column is not None:
             facts = {"column": self._column, "count": self._filled}
-            yield self._speaker.remark("sheet-group-continued", None, under=self._column, **facts)
+            yield self._reporter.finding("sheet-group-continued", None, under=self._column, **facts)

@@ -30,7 +30,7 @@ def put_in_order(
     before = list(records)
     if reading.is_backwards:
         records.reverse()
-        reading.remarks.append(reporter.remark("sheet-newest-first"))
+        reading.findings.append(reporter.finding("sheet-newest-first"))
     openings = [record for record in records if record.is_opening]
     accounts = {tuple(r.cells[name] for name in series_columns(item)) for r in records if not r.is_opening}
     if len(openings) == 1 and len(accounts) == 1:
@@ -75,7 +75,7 @@ def days_turning_back(
         if (is_run or turns > 1) and (before - after).days > (_DAYS_LATE if lacks_month else _MONTHS_LATE):
             column = plan.blocks[other.block].column_of(day)
             place = split.day if split else column.index if column else None
-            yield reporter.remark(
+            yield reporter.finding(
                 "sheet-days-turn-back", other.row, place, under=day, before=before, after=after
             )
             return
@@ -98,7 +98,7 @@ def _date_openings(records: list[Record], day: str, item: DisclosureItem) -> Non
 
 def _fill_days(reading: TableRows, day: str, reporter: FindingFactory) -> None:
     """Copy each date down to the following rows of its block that have none."""
-    unread = {r.finding.place.line for r in reading.remarks if r.finding.place.column == day}
+    unread = {r.finding.place.line for r in reading.findings if r.finding.place.column == day}
     last: dict[int, str] = {}
     filled = 0
     for record in reading.records:
@@ -112,4 +112,4 @@ def _fill_days(reading: TableRows, day: str, reporter: FindingFactory) -> None:
             filled += 1
     if filled:
         facts = {"column": day, "count": filled}
-        reading.remarks.append(reporter.remark("sheet-group-continued", None, under=day, **facts))
+        reading.findings.append(reporter.finding("sheet-group-continued", None, under=day, **facts))

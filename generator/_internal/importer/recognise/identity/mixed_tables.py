@@ -32,19 +32,19 @@ def mixed_columns(
     grid: Grid, headings: Sequence[Heading], vocabulary: Vocabulary, reporter: FindingFactory
 ) -> list[CellFinding]:
     """Return a finding at each heading of an account or a subsidy that shares its table with another."""
-    remarks = category_sums(grid, headings, vocabulary, reporter)
+    findings = category_sums(grid, headings, vocabulary, reporter)
     for heading in headings:
         for account, label in _accounts(grid, heading, vocabulary).items():
-            remarks.append(
-                reporter.remark("sheet-accounts-mixed", heading.row, label.column, account=account)
+            findings.append(
+                reporter.finding("sheet-accounts-mixed", heading.row, label.column, account=account)
             )
-    for row in range(min(len(grid.rows), TITLE_ROWS)) if not remarks else ():
+    for row in range(min(len(grid.rows), TITLE_ROWS)) if not findings else ():
         for depth in (1, 2):
             found = _subsidies(grid, heading_at(grid, row, depth), vocabulary)
             if found:
                 last = row + depth - 1
-                return [reporter.remark("sheet-subsidies-mixed", last, label.column) for label in found]
-    return remarks
+                return [reporter.finding("sheet-subsidies-mixed", last, label.column) for label in found]
+    return findings
 
 
 def _accounts(grid: Grid, heading: Heading, vocabulary: Vocabulary) -> dict[str, HeadingLabel]:
@@ -116,4 +116,4 @@ def category_sums(
         for side, pattern in enumerate(_SUMS):
             if any(map(pattern.fullmatch, texts)):
                 found.setdefault(side, number)
-    return [reporter.remark("sheet-category-sums", min(found.values()))] if len(found) == len(_SUMS) else []
+    return [reporter.finding("sheet-category-sums", min(found.values()))] if len(found) == len(_SUMS) else []

@@ -73,8 +73,8 @@ def settle_unit(
     clashing += _named_in_entries(grid, table.rows, money) if factors == {1} else ()
     for one in [*clashing, *(one for one in in_entries if money and one.factor not in factors)]:
         facts = {"unit": unit_called(one.factor), "other": unit_called(factor)}
-        plan.remarks.append(reporter.remark("sheet-units-differ", one.row, one.column, **facts))
-    plan.remarks += _beside_ten_thousands(grid, table, plan, reporter) if not general else ()
+        plan.findings.append(reporter.finding("sheet-units-differ", one.row, one.column, **facts))
+    plan.findings += _beside_ten_thousands(grid, table, plan, reporter) if not general else ()
     rows = frozenset(one.row for one in own if one.row is not None)
     return SheetUnit(factor, rows, unit_called(factor) if factor != 1 and unbound else "")
 
@@ -101,7 +101,7 @@ def _beside_ten_thousands(
         if column.factor is None and "元" not in column.heading and 0 < largest(column) < limit:
             facts = {"column": column.field.name, "unit": unit_called(headed[0].factor or Decimal(1))}
             row = table.heading.row + table.heading.depth - 1
-            yield reporter.remark("sheet-unit-open", row, column.index, **facts)
+            yield reporter.finding("sheet-unit-open", row, column.index, **facts)
 
 
 def _mentions(grid: Grid, rows: Sequence[int]) -> Iterator[_Mention]:

@@ -188,7 +188,7 @@ def _by_balance(draft: BlockDraft, amount: HeadingLabel, moves: Mapping[int, Dec
                     text[1:] if text[0] == "-" else f"-{text.lstrip('+')}"
                 )
         elif figure > 0 and text[0] != "+" and not (row in ends and balances.get(row) == figure):
-            draft.plan.remarks.append(draft.reporter.remark("sheet-side-open", row, amount.column))
+            draft.plan.findings.append(draft.reporter.finding("sheet-side-open", row, amount.column))
 
 
 def _by_marks(

@@ -49,7 +49,7 @@ class _TotalNames:
                 continue
             name, value = self._meaning(words)
             if name is None:
-                self._reading.remarks += self._report_unread(total, places, words)
+                self._reading.findings += self._report_unread(total, places, words)
             elif not any(self._has_own(place, name) for place in places) or value in SIDES.values():
                 self._name(total, places, name, value)
                 ends.append((total, places[-1], name))
@@ -146,12 +146,12 @@ class _TotalNames:
         elif len(places) < len(self._records) and total.row not in self._rows.answered:
             texts = (normalise_label(whole_row_text(grid, row)) for row in (first - 1, first))
             if not any(rest in text for text in texts):
-                yield self._rows.reporter.remark("sheet-total-words", total.row, total.column)
+                yield self._rows.reporter.finding("sheet-total-words", total.row, total.column)
 
     def _ask(self, total: Subtotal, doubt: str) -> None:
         if total.row not in self._rows.answered:
             reporter = self._rows.reporter
             cell = answer_place(reporter.sheet, total.row, total.column)
-            self._reading.remarks.append(
-                reporter.remark("sheet-total-name", total.row, total.column, doubt=doubt, cell=cell)
+            self._reading.findings.append(
+                reporter.finding("sheet-total-name", total.row, total.column, doubt=doubt, cell=cell)
             )

@@ -193,7 +193,7 @@ def _subjects(draft: BlockDraft) -> tuple[HeadingLabel | None, dict[int, str]]:
 
 def _refuse(draft: BlockDraft, row: int) -> int:
     """Report the list once, and read none of it: every other finding would be of a doubled entry."""
-    draft.plan.remarks.append(draft.reporter.remark("sheet-vouchers", row))
+    draft.plan.findings.append(draft.reporter.finding("sheet-vouchers", row))
     for label in list(draft.unplaced):
         draft.leave(label, _("凭证表，没有读入"))
     for line in draft.table.rows:
@@ -244,8 +244,8 @@ def _pass_totals(draft: BlockDraft, lines: VoucherLines, rows: Sequence[int]) ->
             stated = figure_in(draft.grid.rows[row][label.column])
             if stated is not None and stated not in allowed:
                 facts = {"word": word, "stated": stated, "counted": sums[-1], "column": draft.heading(label)}
-                draft.plan.remarks.append(
-                    draft.reporter.remark("sheet-total", row, label.column, under=None, **facts)
+                draft.plan.findings.append(
+                    draft.reporter.finding("sheet-total", row, label.column, under=None, **facts)
                 )
         _pass(draft, row, _("{word}：借贷两方的合计，不是收入和支出").format(word=word))
 

@@ -71,16 +71,16 @@ def settle_sides(
     if not vote and any(line.flow for line in lines):
         headings = {"debit": typed(debit.heading), "credit": typed(credit.heading)}
         row = table.heading.row + table.heading.depth - 1
-        context.reading.remarks += [
-            context.reporter.remark("sheet-sides-open", row, column.index, **headings) for column in pair
+        context.reading.findings += [
+            context.reporter.finding("sheet-sides-open", row, column.index, **headings) for column in pair
         ]
     if vote >= 0:
         return None
     if income is debit and subjects and as_mapped == swapped:
-        context.reading.remarks.append(context.reporter.remark("sheet-subject-sides"))
+        context.reading.findings.append(context.reporter.finding("sheet-subject-sides"))
     elif income is debit:
         reason = _("余额") if as_mapped != swapped else _("表的样子和摘要")
-        context.reading.remarks.append(context.reporter.remark("sheet-bank-sides", reason=reason))
+        context.reading.findings.append(context.reporter.finding("sheet-bank-sides", reason=reason))
     other = {pair[0].index: pair[1].field, pair[1].index: pair[0].field}
     columns = tuple(replace(column, field=other.get(column.index, column.field)) for column in block.columns)
     return replace(block, columns=columns)

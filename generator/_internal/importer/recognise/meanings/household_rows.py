@@ -69,7 +69,7 @@ class ListRows:
         column = block.column_of(name)
         place = column.index if column is not None and column.index <= block.last else block.first
         cell = answer_place(self.reporter.sheet, record.row, place)
-        return self.reporter.remark(code, record.row, place, under=None, cell=cell, **facts)
+        return self.reporter.finding(code, record.row, place, under=None, cell=cell, **facts)
 
 
 def ask_about_households(rows: ListRows, schema: TableSchema, scheme: str) -> list[CellFinding]:

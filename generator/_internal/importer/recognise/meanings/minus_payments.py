@@ -37,7 +37,7 @@ def with_plain_payments(
     grid: Grid, rows: Sequence[int], blocks: Sequence[TableBlock], reporter: FindingFactory
 ) -> tuple[Grid, list[CellFinding]]:
     """Return ``grid`` with such payments positive, and a finding for each column of them."""
-    remarks = []
+    findings = []
     for block in blocks:
         role = "expense" if block.sides is None else "income"
         column = next((column for column in block.columns if column.field.role == role), None)
@@ -45,12 +45,12 @@ def with_plain_payments(
             continue
         code, turned = _reading(grid, rows, block, column)
         if code:
-            remarks.append(reporter.remark(code, None, column.index, under=column.field.name))
+            findings.append(reporter.finding(code, None, column.index, under=column.field.name))
         cells = {(row, column.index): _turned(grid.rows[row][column.index]) for row in turned}
         if cells:
             # Red that goes with the minus says no more than the minus did.
             grid = replace(grid.with_cells(cells), red=frozenset(grid.red) - cells.keys())
-    return grid, remarks
+    return grid, findings
 
 
 def with_signed_balances(

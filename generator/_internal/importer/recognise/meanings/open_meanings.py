@@ -87,12 +87,12 @@ def ask_about_openings(
         first_day = min((line.day for line in below if line.day), default="")
         is_answered = loose.answers.of_cell(row, column) is Role.OPENING
         if amount and (is_expense or is_called):
-            remark = context.reporter.remark("sheet-opening-sign", row, column, amount=abs(amount))
-            context.reading.remarks.append(remark)
+            finding = context.reporter.finding("sheet-opening-sign", row, column, amount=abs(amount))
+            context.reading.findings.append(finding)
         elif not is_answered and _is_earlier(label, first_day, has_gap=has_gap):
             cell = answer_place(context.reporter.sheet, row, column)
-            remark = context.reporter.remark("sheet-opening-earlier", row, column, amount=amount, cell=cell)
-            context.reading.remarks.append(remark)
+            finding = context.reporter.finding("sheet-opening-earlier", row, column, amount=amount, cell=cell)
+            context.reading.findings.append(finding)
 
 
 def _is_earlier(label: str, first_day: str, *, has_gap: bool) -> bool:
@@ -122,8 +122,8 @@ def ask_about_units(
             is_said = _COUNTED_IN.search(words) or (row in free and _names_row(words, labels))
             if is_said and loose.answers.of_cell(row, column) is not Role.OTHER:
                 place = answer_place(context.reporter.sheet, row, column)
-                context.reading.remarks.append(
-                    context.reporter.remark("sheet-note-meaning", row, column, cell=place)
+                context.reading.findings.append(
+                    context.reporter.finding("sheet-note-meaning", row, column, cell=place)
                 )
 
 
@@ -159,8 +159,8 @@ def ask_below_notes(
                 note = None
             if note is not None and not is_settled:
                 cell = answer_place(context.reporter.sheet, line.row, line.column)
-                context.reading.remarks.append(
-                    context.reporter.remark(
+                context.reading.findings.append(
+                    context.reporter.finding(
                         "sheet-below-note", line.row, line.column, above=note + 1, cell=cell
                     )
                 )

@@ -117,7 +117,7 @@ def report_states(draft: BlockDraft, label: HeadingLabel, code: str = "sheet-sta
         facts = {"heading": heading, "typed": typed(heading), "state": _quoted(draft, found[row])}
         facts["cell"] = draft.answer_place(row, label)
         own_code = "sheet-paid-differs" if row in differing else code
-        draft.plan.remarks.append(draft.reporter.remark(own_code, row, label.column, under=None, **facts))
+        draft.plan.findings.append(draft.reporter.finding(own_code, row, label.column, under=None, **facts))
     return bool(rows)
 
 
@@ -158,8 +158,8 @@ def report_summary_states(draft: BlockDraft) -> None:
         figures = [draft.cells.figures(own).get(row, 0) for own in money]
         if any(figures) and not (min(figures) < 0 and says_reversal(text)):
             cell = draft.answer_place(row, label)
-            draft.plan.remarks.append(
-                draft.reporter.remark("sheet-summary-state", row, label.column, state=match[0], cell=cell)
+            draft.plan.findings.append(
+                draft.reporter.finding("sheet-summary-state", row, label.column, state=match[0], cell=cell)
             )
 
 

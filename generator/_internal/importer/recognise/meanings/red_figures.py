@@ -43,16 +43,16 @@ def meant_figures(
 ) -> tuple[Grid, list[CellFinding]]:
     """Return ``grid`` with its red reversals negative, and a finding wherever a sign is in doubt."""
     changed: dict[tuple[int, int], Cell] = {}
-    remarks = []
+    findings = []
     for block in blocks:
         for column in block.columns:
             if not is_money(column.field) or column.field.role == "balance":
                 continue
             for row, code in _doubts(grid, rows, block, column):
-                remarks.append(reporter.remark(code, row, column.index, under=column.field.name))
+                findings.append(reporter.finding(code, row, column.index, under=column.field.name))
                 if code == "sheet-red-negative":
                     changed[row, column.index] = _negated(grid.rows[row][column.index])
-    return grid.with_cells(changed), remarks
+    return grid.with_cells(changed), findings
 
 
 def _doubts(

@@ -59,9 +59,9 @@ def report_remarks(draft: BlockDraft, label: HeadingLabel) -> None:
             # What is owed changes with every payment; in a ledger a remark's sum is seldom the row's own.
             if closing is not None:
                 _ask(draft, "sheet-remark-meaning", row, label, stray)
-            elif not any(r.finding.place.line == row + 1 and r.finding.is_error for r in draft.plan.remarks):
-                draft.plan.remarks.append(
-                    draft.reporter.remark("sheet-remark-sum", row, label.column, sum=stray)
+            elif not any(r.finding.place.line == row + 1 and r.finding.is_error for r in draft.plan.findings):
+                draft.plan.findings.append(
+                    draft.reporter.finding("sheet-remark-sum", row, label.column, sum=stray)
                 )
 
 
@@ -99,4 +99,4 @@ def _other_meaning(draft: BlockDraft, text: str) -> str:
 
 def _ask(draft: BlockDraft, code: str, row: int, label: HeadingLabel, state: str) -> None:
     cell = draft.answer_place(row, label)
-    draft.plan.remarks.append(draft.reporter.remark(code, row, label.column, state=state, cell=cell))
+    draft.plan.findings.append(draft.reporter.finding(code, row, label.column, state=state, cell=cell))

@@ -27,4 +27,4 @@ def unread_remarks(
     if remarked:
         column = rows.plan.blocks[remarked[0].block].column_of(name)
         place = column.index if column is not None else None
-        yield rows.reporter.remark("sheet-remarks-unread", remarked[0].row, place, count=len(remarked))
+        yield rows.reporter.finding("sheet-remarks-unread", remarked[0].row, place, count=len(remarked))

@@ -98,10 +98,10 @@ def _check_other_columns(
             if _ROUNDING * run.size < abs(stated - counted) < abs(counted) / 5:
                 facts: dict[str, Any] = {"stated": f"{stated:f}", "counted": f"{counted:f}"}
                 column = _("{column} 列").format(column=column_name(place))
-                remark = context.reporter.remark(
+                finding = context.reporter.finding(
                     "sheet-total", line.row, place, word=word, column=column, **facts
                 )
-                context.reading.remarks.append(remark)
+                context.reading.findings.append(finding)
 
 
 def _claim_strays(context: ReadContext, line: FigureLine, block: TableBlock, structure: Structure) -> None:
@@ -124,12 +124,12 @@ def _report_unread(context: ReadContext, found: SheetRow, facts: TableFacts) -> 
             continue
         cell = context.grid.rows[place[0]][place[1]]
         if cell.kind is not Kind.TEXT and not cell.is_blank:
-            context.reading.remarks.append(problem)
+            context.reading.findings.append(problem)
         elif not cell.is_blank and not (
             total_word([cell]) or closing_word([cell]) or amount_in_words([cell])
         ):
-            remark = context.reporter.remark("sheet-total-unread", *place, under=name, column=name)
-            context.reading.remarks.append(remark)
+            finding = context.reporter.finding("sheet-total-unread", *place, under=name, column=name)
+            context.reading.findings.append(finding)
 
 
 def _report_total(
@@ -150,7 +150,7 @@ def _report_total(
             # The other side of the account may be another table of this import.
             _claim(context, line.row, place, Role.TOTAL, run.stated[name], line.label, word, field=name)
         elif not structure.doubts and not context.has_open_columns:
-            context.reading.remarks.append(_wrong_total(context, line, place, name, run, word))
+            context.reading.findings.append(_wrong_total(context, line, place, name, run, word))
     return (
         _("{word}：与上面各行不符") if any(map(run.counted.get, run.differing())) else _("{word}：用来核对")
     )
@@ -165,9 +165,9 @@ def _wrong_total(
         "counted": f"{run.counted[name]:f}",
         "column": name,
     }
-    remark = context.reporter.remark("sheet-total", line.row, place, under=name, **facts)
+    finding = context.reporter.finding("sheet-total", line.row, place, under=name, **facts)
     amounts = ((entry.row, entry.amounts.get(name, Decimal(0))) for entry in run.lines)
-    return with_likely_row(remark, run.stated[name] - run.counted[name], amounts)
+    return with_likely_row(finding, run.stated[name] - run.counted[name], amounts)
 
 
 def _claim(
@@ -194,7 +194,7 @@ def note_loose_figures(
     """Check the totals in titles and notes, and keep their other figures for the finished table."""
     context.reading.opening = loose.opening
     for row, column in sorted(loose.unread):
-        context.reading.remarks.append(context.reporter.remark("sheet-figure-unread", row, column))
+        context.reading.findings.append(context.reporter.finding("sheet-figure-unread", row, column))
     for line in loose.lines:
         if line in structure.totals.missed:
             _report_total(context, line, structure, facts, _("合计"))
@@ -208,7 +208,7 @@ def note_loose_figures(
         if facts.sides:
             _claim(context, row, figure.column, None, figure.amount, figure.label, "")
         elif figure.is_cell:
-            context.reading.remarks.append(context.reporter.remark("sheet-above-heading", row))
+            context.reading.findings.append(context.reporter.finding("sheet-above-heading", row))
 
 
 def ask_about(context: ReadContext, structure: Structure) -> None:
@@ -224,8 +224,8 @@ def ask_about(context: ReadContext, structure: Structure) -> None:
             "cell": answer_place(context.reporter.sheet, line.row, line.column),
             "answer": answer_word(role),
         }
-        context.reading.remarks.append(
-            context.reporter.remark("sheet-row-doubt", line.row, line.column, **facts)
+        context.reading.findings.append(
+            context.reporter.finding("sheet-row-doubt", line.row, line.column, **facts)
         )
 
 

@@ -61,17 +61,19 @@ class RowAnswers:
 
 
 def answers_for(
-    book: Workbook, answers: Mapping[tuple[str, str, str], Role]
+    workbook: Workbook, answers: Mapping[tuple[str, str, str], Role]
 ) -> tuple[dict[tuple[str, str], dict[str, Role]], list[CellFinding]]:
-    """Return the answers about ``book`` by file and sheet, and a finding for each that names no cell of it.
+    """Return the answers about ``workbook`` by file and sheet, and a finding for each that names no cell.
 
     An answer may leave out the sheet where only one holds anything.
     """
-    filled = {grid.name: grid for grid in book.grids if any(not c.is_blank for row in grid.rows for c in row)}
+    filled = {
+        grid.name: grid for grid in workbook.grids if any(not c.is_blank for row in grid.rows for c in row)
+    }
     found: dict[tuple[str, str], dict[str, Role]] = {}
     unplaced = []
     for (file, sheet, cell), role in answers.items():
-        if file != book.file:
+        if file != workbook.file:
             continue
         grid = filled.get(sheet or (next(iter(filled)) if len(filled) == 1 else ""))
         place = parse_cell_name(f"A{cell}" if cell.isdigit() else cell)

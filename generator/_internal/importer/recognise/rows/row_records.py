@@ -82,7 +82,7 @@ class TableRows:
 
     records: list[Record] = field(default_factory=list)
     footer: Footer = field(default_factory=Footer)
-    remarks: list[CellFinding] = field(default_factory=list)
+    findings: list[CellFinding] = field(default_factory=list)
     skipped: list[SkippedCells] = field(default_factory=list)
     says_nothing: bool = False
     is_backwards: bool = False
@@ -245,7 +245,7 @@ def opening_record(
     if filled:
         problems = (
             *problems,
-            context.reporter.remark("sheet-opening", record.row, columns="、".join(filled)),
+            context.reporter.finding("sheet-opening", record.row, columns="、".join(filled)),
         )
     return replace(record, cells=cells, is_opening=True), problems
 
@@ -269,10 +269,10 @@ def _cell_at(context: ReadContext, row: int, column: MappedColumn) -> Cell:
     cell = context.grid.rows[above[0]][above[1]]
     if column.field.is_numeric and not cell.is_blank:
         facts = {"first": above[0] + 1, "column": column.field.name}
-        remark = context.reporter.remark(
+        finding = context.reporter.finding(
             "sheet-merged-amount", row, column.index, under=column.field.name, **facts
         )
-        context.reading.remarks.append(remark)
+        context.reading.findings.append(finding)
         return BLANK
     return cell
 
@@ -288,7 +288,9 @@ def _parse_cell(context: ReadContext, cell: Cell, column: MappedColumn, row: int
 
 def odd_cell(context: ReadContext, problem: CellProblem, row: int, column: MappedColumn) -> str:
     """Report a cell that could not be read, and return "" as its value."""
-    context.reading.remarks.append(problem_remark(context.reporter, problem, column.field, row, column.index))
+    context.reading.findings.append(
+        problem_remark(context.reporter, problem, column.field, row, column.index)
+    )
     return ""
 
 
@@ -307,7 +309,7 @@ def problem_remark(
         "example": _("，例如 {example}").format(example=example) if example else "",
         **problem.facts,
     }
-    return reporter.remark(problem.code, row, place, under=field_.name, **facts)
+    return reporter.finding(problem.code, row, place, under=field_.name, **facts)
 
 
 def _date_of(context: ReadContext, block: TableBlock, row: int, month: str) -> tuple[str, str]:

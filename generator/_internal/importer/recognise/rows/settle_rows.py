@@ -54,7 +54,7 @@ def settle_rows(
 ) -> None:
     """Fill the context's reading with the records, claims, findings and skipped rows of a table."""
     reading = context.reading
-    reading.remarks += [context.reporter.remark("sheet-table-above", row) for row in loose.table_above]
+    reading.findings += [context.reporter.finding("sheet-table-above", row) for row in loose.table_above]
     for number, block in enumerate(blocks):
         own = [row for row in rows if row.block == number]
         groups = GroupNames(context.item.schema, context.reporter)
@@ -76,14 +76,14 @@ def settle_rows(
                 _note_subtotal(context, line, block, run)
             if role is Role.ENTRY and _is_unpaid(context, line):
                 context.skip(line.row, _("金额是 0，不算一户"), block=block, is_understood=False)
-                reading.remarks.append(context.reporter.remark("sheet-unpaid-row", line.row, line.column))
+                reading.findings.append(context.reporter.finding("sheet-unpaid-row", line.row, line.column))
             elif role in (Role.ENTRY, Role.OPENING):
                 _take(context, found, block, groups, structure)
             else:
                 pass_summary(context, found, block, structure, facts, is_last=found.row > last)
             if role is Role.TOTAL and heads_groups:
                 groups.open(line.label)
-        reading.remarks.extend(groups.remarks())
+        reading.findings.extend(groups.findings())
         _report_rounded(context, block, [row.row for row in entries])
     note_loose_figures(context, loose, structure, facts)
     ask_about(context, structure)
@@ -113,13 +113,13 @@ def _take(
     assert line is not None and record is not None
     if _is_cut_short(context, block, found.row):
         facts: dict[str, Any] = {"cells": context.grid.widths[found.row], "columns": _original_width(context)}
-        reading.remarks.append(context.reporter.remark("row-cells", found.row, **facts))
+        reading.findings.append(context.reporter.finding("row-cells", found.row, **facts))
         return
     problems = found.problems
     if line in structure.roles:
         record, problems = opening_record(context, record, line.label, line.sole_figure, problems)
     if line not in structure.doubts:
-        reading.remarks.extend(problems)
+        reading.findings.extend(problems)
     groups.fill(record.cells)
     has_balance = line.balance is not None or (record.is_opening and line.sole_figure is not None)
     reading.records.append(
@@ -169,10 +169,10 @@ def _pass_text(
         context.skip(row, _("落款"), block=block)
     elif kind is RowKind.NOTE or (kind is RowKind.LONE and is_below and is_sentence(cells)):
         is_plain = is_usual_note(whole_row_text(grid, row))
-        reading.remarks.append(replace(context.reporter.remark("sheet-note", row), is_routine=is_plain))
+        reading.findings.append(replace(context.reporter.finding("sheet-note", row), is_routine=is_plain))
         context.skip(row, _("说明文字"), block=block, is_understood=False)
     else:
-        reading.remarks.append(context.reporter.remark("sheet-row-unplaced", row))
+        reading.findings.append(context.reporter.finding("sheet-row-unplaced", row))
 
 
 def _is_bare_total(cells: Sequence[Cell]) -> bool:
@@ -202,8 +202,8 @@ def _report_rounded(context: ReadContext, block: TableBlock, rows: Sequence[int]
         if rounded and column.field.is_numeric:
             name = column.field.name
             facts: dict[str, Any] = {"column": name, "count": len(rounded)}
-            remark = context.reporter.remark("sheet-rounded", rounded[0], column.index, under=name, **facts)
-            context.reading.remarks.append(remark)
+            finding = context.reporter.finding("sheet-rounded", rounded[0], column.index, under=name, **facts)
+            context.reading.findings.append(finding)
 
 
 def _original_width(context: ReadContext) -> int:

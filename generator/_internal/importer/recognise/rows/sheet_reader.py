@@ -71,11 +71,11 @@ def read_sheet_table(
     unit_rows: Collection[int] = (),
 ) -> TableRows:
     """Return the records of ``table`` under the columns of ``item``."""
-    reading = TableRows(remarks=list(plan.remarks), skipped=list(plan.skipped))
+    reading = TableRows(findings=list(plan.findings), skipped=list(plan.skipped))
     fixed = _constants(item, options, {**plan.stated, **constants}, reporter, reading)
     context = ReadContext(grid, item, options, fixed, plan.added, reporter, _filled_down(grid), reading)
     context = replace(
-        context, unit_rows=unit_rows, has_open_columns=any(r.finding.is_error for r in plan.remarks)
+        context, unit_rows=unit_rows, has_open_columns=any(r.finding.is_error for r in plan.findings)
     )
     _pass_titles(context, table)
     rows, loose, facts = _read_rows(context, table, plan.blocks, closings, answers)
@@ -143,7 +143,7 @@ def _read_block(
     context: ReadContext, table: SheetTable, block: TableBlock, number: int, loose: LooseFigures
 ) -> list[SheetRow]:
     maker, rows, month, section = LineMaker(context, block), [], "", 0
-    remarks = context.reading.remarks
+    findings = context.reading.findings
     context.captions.clear()
     for row, kind in _row_kinds(context, table, block, loose.answers).items():
         found = SheetRow(row, number, kind)
@@ -155,11 +155,11 @@ def _read_block(
             loose.read_text(found, block)
             continue
         # What cannot be read in a row matters only once the row is known to be an entry.
-        before = len(remarks)
+        before = len(findings)
         record, row_month = parse_record(context, block, number, row, month)
-        month = row_month if row_month.isdigit() or len(remarks) == before else month
-        found.problems = tuple(remarks[before:])
-        del remarks[before:]
+        month = row_month if row_month.isdigit() or len(findings) == before else month
+        found.problems = tuple(findings[before:])
+        del findings[before:]
         found.record, found.line = record, maker.line(record, kind, section)
         if loose.read_statement(found, block):
             found.record = found.line = None
@@ -182,7 +182,7 @@ def _constants(
             if isinstance(parsed, str):
                 fixed[column.name] = parsed
             else:
-                reading.remarks.append(problem_remark(reporter, parsed, column))
+                reading.findings.append(problem_remark(reporter, parsed, column))
     return fixed
 
 
@@ -259,7 +259,7 @@ def _check_entries(context: ReadContext, row: int, sides: tuple[str, str], answe
         # The other side may be another table.
         if counted and counted != stated and answers.of_cell(row, column) is not Role.OTHER:
             facts = {"side": side, "stated": str(stated), "counted": str(counted)}
-            context.reading.remarks.append(context.reporter.remark("sheet-entries", row, column, **facts))
+            context.reading.findings.append(context.reporter.finding("sheet-entries", row, column, **facts))
 
 
 def _note_households(

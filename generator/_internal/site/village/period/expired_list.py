@@ -17,17 +17,17 @@ from generator._internal.site.village.summary_sentences import standard_words
 from generator._internal.site.village_data import VillageData
 
 
-def closed_sentences(book: VillageData, resource: Resource) -> tuple[str, ...]:
+def closed_sentences(village_data: VillageData, resource: Resource) -> tuple[str, ...]:
     """Return the sentences for a list whose names are hidden; () for any other table."""
-    totals = book.closed.get(resource.path)
+    totals = village_data.closed.get(resource.path)
     if totals is None:
         return ()
-    obligation = book.obligations.get(resource.path)
+    obligation = village_data.obligations.get(resource.path)
     if obligation is None or obligation.state is ObligationStatus.UNPOSTED:
         reason = _("这份名单没有在公示，姓名不显示。")
     elif obligation.display is None:
         reason = _("登记簿里没有写这份名单公示到哪一天，所以姓名不显示。")
-    elif book.checked_village.as_of < obligation.display.start:
+    elif village_data.checked_village.as_of < obligation.display.start:
         reason = _("这份名单从 {start} 起公示，现在还不显示姓名。").format(
             start=day(obligation.display.start)
         )
@@ -35,7 +35,7 @@ def closed_sentences(book: VillageData, resource: Resource) -> tuple[str, ...]:
         reason = _(
             "这份名单正在公示（{start} 至 {end}），但发布网站的机器上缺少它，姓名暂时显示不了；请到公开栏看。"
         ).format(start=day(obligation.display.start), end=day(obligation.display.end))
-    elif max(book.checked_village.as_of, book.today or date.min) <= obligation.display.end:
+    elif max(village_data.checked_village.as_of, village_data.today or date.min) <= obligation.display.end:
         reason = _("这个网站不是按今天的日期生成的，姓名不显示。")
     else:
         reason = over_sentence(obligation.display.start, obligation.display.end)
@@ -47,13 +47,15 @@ def own_entry_sentence() -> str:
     return _("要查自己家的一份，本人到村里的服务窗口，或者打下面的电话。")
 
 
-def until_notice(book: VillageData, resource: Resource) -> Markup:
+def until_notice(village_data: VillageData, resource: Resource) -> Markup:
     """Return the notice above a list on display: its last day, after which a script hides the list.
 
     It is empty for other tables, and for a list that looks the same after its display.
     """
-    item, obligation = resource.item, book.obligations.get(resource.path)
-    is_passing = item.is_private and resource.path in book.tables and item.names_during != item.names_after
+    item, obligation = resource.item, village_data.obligations.get(resource.path)
+    is_passing = (
+        item.is_private and resource.path in village_data.tables and item.names_during != item.names_after
+    )
     if (
         not is_passing
         or obligation is None
@@ -77,12 +79,16 @@ def over_sentence(start: date, end: date) -> str:
     return _("公示期已满（{start} 至 {end}），名单不再显示。").format(start=day(start), end=day(end))
 
 
-def commitment_values(seal: ListCommitment) -> tuple[tuple[str, ...], ...]:
+def commitment_values(commitment: ListCommitment) -> tuple[tuple[str, ...], ...]:
     """Return for each number of a list commitment all wordings that the list's page may use.
 
     A commitment does not record which of its columns are money, nor whether a zero is of an empty column.
     """
-    rows = ngettext("{title}共 {count} 户（人）", seal.rows).format(title="", count=seal.rows).strip()
+    rows = (
+        ngettext("{title}共 {count} 户（人）", commitment.rows)
+        .format(title="", count=commitment.rows)
+        .strip()
+    )
     sums = (
         tuple(
             _("{name}合计 {total}").format(name=translate_term(name), total=shown)
@@ -93,7 +99,7 @@ def commitment_values(seal: ListCommitment) -> tuple[tuple[str, ...], ...]:
                 *(in_unit(f"{total:,}", unit) for unit in COUNTED_UNITS),
             )
         )
-        for name, total in seal.totals.items()
+        for name, total in commitment.totals.items()
         if total
     )
     return ((rows,), *sums)

@@ -66,15 +66,15 @@ _LAYOUTS: dict[tuple[int, tuple[str, ...], str, bool], tuple[TableSchema, TableL
 _MOST_ENTITIES = 3
 
 
-def period_view(book: VillageData, resource: Resource, published: ResourceFiles) -> PeriodView:
+def period_view(village_data: VillageData, resource: Resource, published: ResourceFiles) -> PeriodView:
     """Return the view of one resource, of which the files ``published`` are offered."""
-    obligation = book.obligations.get(resource.path)
-    table = book.tables.get(resource.path)
-    summary = book.summaries.get(resource.path)
-    before, after = _neighbours(book, resource)
+    obligation = village_data.obligations.get(resource.path)
+    table = village_data.tables.get(resource.path)
+    summary = village_data.summaries.get(resource.path)
+    before, after = _neighbours(village_data, resource)
     # Compare only with the directly preceding period: months may be missing.
     is_next = before is not None and before.period.end + timedelta(days=1) == resource.period.start
-    earlier = book.summaries.get(before.path) if before is not None and is_next else None
+    earlier = village_data.summaries.get(before.path) if before is not None and is_next else None
     is_shown = table is not None
     is_rows = is_shown and not resource.item.is_document
     keys = row_keys(table, table.schema) if table is not None and is_rows else ()
@@ -84,40 +84,41 @@ def period_view(book: VillageData, resource: Resource, published: ResourceFiles)
         subtitle=_subtitle(resource, summary, is_named=title != resource.title),
         question=translate_term(resource.item.question),
         chip=chip_of(obligation) if obligation is not None else None,
-        remark=_remark(book, resource),
-        held=_held_back_notice(book, resource) if resource.is_held_back else None,
-        equations=tuple(_equations(summary, resource, book.checked_village.as_of)),
-        sentences=tuple(_sentences(resource, table, summary, earlier)) or closed_sentences(book, resource),
-        corrections=tuple(newest_reason(book, resource.path)),
+        remark=_remark(village_data, resource),
+        held=_held_back_notice(village_data, resource) if resource.is_held_back else None,
+        equations=tuple(_equations(summary, resource, village_data.checked_village.as_of)),
+        sentences=tuple(_sentences(resource, table, summary, earlier))
+        or closed_sentences(village_data, resource),
+        corrections=tuple(newest_reason(village_data, resource.path)),
         notes=notes_of(resource) if is_shown else (),
-        charts=tuple(period_charts(resource, table, summary, book.closed.get(resource.path))),
+        charts=tuple(period_charts(resource, table, summary, village_data.closed.get(resource.path))),
         facts=_facts(resource) if is_shown and resource.item.is_document else (),
         texts=_texts(resource) if is_shown else (),
-        rounds=rounds_of(resource, book.config.law) if is_shown else (),
-        blocks=tuple(_blocks(book, resource)) if is_shown else (),
-        table=_rows(book, resource, table, keys) if table is not None and is_rows else None,
+        rounds=rounds_of(resource, village_data.config.law) if is_shown else (),
+        blocks=tuple(_blocks(village_data, resource)) if is_shown else (),
+        table=_rows(village_data, resource, table, keys) if table is not None and is_rows else None,
         statement=statement_html(resource, table) if table is not None and is_rows else None,
         sign_off=_sign_off(obligation),
         basis=tuple(
             article.citation
             for article in legal_basis_of(
-                resource.item, resource.village.kind, book.config, resource.period.end
+                resource.item, resource.village.kind, village_data.config, resource.period.end
             )
         ),
         spreadsheet=published.copy.path if published.copy is not None else "",
-        download=download_link(book, resource, published, is_rows=is_rows),
-        proof=_source_reference(book, resource, published.digest),
-        older=_line(book, before),
-        newer=_line(book, after),
+        download=download_link(village_data, resource, published, is_rows=is_rows),
+        proof=_source_reference(village_data, resource, published.digest),
+        older=_line(village_data, before),
+        newer=_line(village_data, after),
         item_title=translate_term(resource.item.title),
-        item_url=book.item_url(resource.item.name),
-        closed=dissolved_village_notice(book),
-        home_url=book.url,
-        receipts=period_receipts(book, resource),
-        asking=period_asking(book, resource, title, keys),
-        corrected=period_corrections(book, resource.path),
+        item_url=village_data.item_url(resource.item.name),
+        closed=dissolved_village_notice(village_data),
+        home_url=village_data.url,
+        receipts=period_receipts(village_data, resource),
+        asking=period_asking(village_data, resource, title, keys),
+        corrected=period_corrections(village_data, resource.path),
         groups=list_groups(table, keys) if table is not None and is_rows else None,
-        things=things_named(book, resource),
+        things=things_named(village_data, resource),
     )
 
 
@@ -131,16 +132,20 @@ def _layout(schema: TableSchema, hidden: tuple[str, ...] = (), *, folded: bool =
     return cached[1]
 
 
-def _neighbours(book: VillageData, resource: Resource) -> tuple[Resource | None, Resource | None]:
+def _neighbours(village_data: VillageData, resource: Resource) -> tuple[Resource | None, Resource | None]:
     """Return what was disclosed before ``resource`` and after it."""
-    siblings = [r for r in book.items[resource.item.name] if r.slug == resource.slug]
+    siblings = [r for r in village_data.items[resource.item.name] if r.slug == resource.slug]
     position = next(index for index, sibling in enumerate(siblings) if sibling is resource)
     before = siblings[position - 1] if position else None
     return before, siblings[position + 1] if position + 1 < len(siblings) else None
 
 
-def _line(book: VillageData, resource: Resource | None) -> ListLink | None:
-    return ListLink(resource_title(resource), "", None, book.resource_url(resource)) if resource else None
+def _line(village_data: VillageData, resource: Resource | None) -> ListLink | None:
+    return (
+        ListLink(resource_title(resource), "", None, village_data.resource_url(resource))
+        if resource
+        else None
+    )
 
 
 def _subtitle(resource: Resource, summary: LedgerSummary | None, *, is_named: bool) -> str:
@@ -157,24 +162,24 @@ def _subtitle(resource: Resource, summary: LedgerSummary | None, *, is_named: bo
     return translate_term(resource.item.question)
 
 
-def _remark(book: VillageData, resource: Resource) -> str:
+def _remark(village_data: VillageData, resource: Resource) -> str:
     """Return a warning over a standing text of which there is a later version."""
     if resource.item.cadence != "standing":
         return ""
-    siblings = [r for r in book.items[resource.item.name] if r.slug == resource.slug]
+    siblings = [r for r in village_data.items[resource.item.name] if r.slug == resource.slug]
     if siblings[-1] is resource or siblings[-1].is_held_back:
         return ""
     return _("这是以前的版本，现在的是「{title}」").format(title=resource_title(siblings[-1]))
 
 
-def _rows(book: VillageData, resource: Resource, table: Table, keys: Sequence[str]) -> Markup:
+def _rows(village_data: VillageData, resource: Resource, table: Table, keys: Sequence[str]) -> Markup:
     options = resource.item.laws.get("total", {})
     total = (str(options.get("label", "")), str(options.get("total", "")))
     hidden = hidden_columns(table)
     few = _FEW if table.schema.name_of(ROLE) in (None, *hidden) else _FEW_WITH_RECEIPTS
     layout = _layout(table.schema, hidden, folded=len(table) > few)
-    linked = linked_cells(book, resource, table, folded=layout.is_folded)
-    drawn = {**linked, **drawn_receipts(book, resource, table)}
+    linked = linked_cells(village_data, resource, table, folded=layout.is_folded)
+    drawn = {**linked, **drawn_receipts(village_data, resource, table)}
     return rows_html(table, layout, total=total, drawn={**drawn, **named_openings(table, drawn)}, keys=keys)
 
 
@@ -231,14 +236,14 @@ def _texts(resource: Resource) -> tuple[str, ...]:
     return paragraphs(resource.table.column(name)[0] or "")
 
 
-def _blocks(book: VillageData, resource: Resource) -> Iterator[DocumentBlock]:
+def _blocks(village_data: VillageData, resource: Resource) -> Iterator[DocumentBlock]:
     for name, table in resource.parts.items():
         title = translate_term(table.schema.title or name)
         if not len(table):
             continue
         if is_rule_book(table):
             articles = articles_of(table)
-            yield DocumentBlock(title, None, articles=articles, jumps=jumps_to(articles, book.config))
+            yield DocumentBlock(title, None, articles=articles, jumps=jumps_to(articles, village_data.config))
         elif table.schema.name_of("stage") is not None:
             yield DocumentBlock(title, None, stages=tuple(_stages(table)))
         else:
@@ -260,8 +265,8 @@ def _stages(table: Table) -> Iterator[tuple[str, str, str]]:
         )
 
 
-def _held_back_notice(book: VillageData, resource: Resource) -> HeldBackNotice:
-    version = book.versions.of(resource.path)
+def _held_back_notice(village_data: VillageData, resource: Resource) -> HeldBackNotice:
+    version = village_data.versions.of(resource.path)
     return HeldBackNotice(
         version=version.commit if version else _("尚未入库的修改"),
         since=day(version.day) if version else "",
@@ -309,8 +314,8 @@ def _sign_off_lines(
     return tuple(parts)
 
 
-def _source_reference(book: VillageData, resource: Resource, digest: str) -> SourceReference:
-    version = None if resource.item.is_private else book.versions.of(resource.path)
+def _source_reference(village_data: VillageData, resource: Resource, digest: str) -> SourceReference:
+    version = None if resource.item.is_private else village_data.versions.of(resource.path)
     return SourceReference(
         path=_("公开部分，原始名单不公开") if resource.item.is_private else resource.path,
         commit=version.commit if version else (_("不公开") if resource.item.is_private else _("尚未入库")),

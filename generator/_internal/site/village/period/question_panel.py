@@ -36,7 +36,9 @@ class AskingView:
     said: str = ""
 
 
-def period_asking(book: VillageData, resource: Resource, title: str, keys: Sequence[str]) -> AskingView:
+def period_asking(
+    village_data: VillageData, resource: Resource, title: str, keys: Sequence[str]
+) -> AskingView:
     """Return the panel of one resource's page, whose rows are called ``keys``."""
     reference, item = reference_of(resource), resource.item
     replies = tuple(
@@ -45,23 +47,34 @@ def period_asking(book: VillageData, resource: Resource, title: str, keys: Seque
             if reply.row
             else reply.title,
             reply.note,
-            f"{book.resource_url(reply.resource)}#{reply.anchor}",
+            f"{village_data.resource_url(reply.resource)}#{reply.anchor}",
         )
-        for reply in book.replies.get(resource.path, ())
+        for reply in village_data.replies.get(resource.path, ())
     )
-    return _panel(book, reference, title, _key_column(item, keys), keys, replies)
+    return _panel(village_data, reference, title, _key_column(item, keys), keys, replies)
 
 
 def row_asking(
-    book: VillageData, resource: Resource, title: str, row: str, replies: tuple[tuple[str, str, str], ...]
+    village_data: VillageData,
+    resource: Resource,
+    title: str,
+    row: str,
+    replies: tuple[tuple[str, str, str], ...],
 ) -> AskingView:
     """Return the panel of a thing's page, which refers to one ``row`` of a resource."""
-    return _panel(book, f"{reference_of(resource)}-{row}", title, "", (), replies)
+    return _panel(village_data, f"{reference_of(resource)}-{row}", title, "", (), replies)
 
 
-def item_asking(book: VillageData, item: DisclosureItem) -> AskingView:
+def item_asking(village_data: VillageData, item: DisclosureItem) -> AskingView:
     """Return the panel of an item's page."""
-    return _panel(book, reference_in(book.village.slug, item.name), translate_term(item.title), "", (), ())
+    return _panel(
+        village_data,
+        reference_in(village_data.village.slug, item.name),
+        translate_term(item.title),
+        "",
+        (),
+        (),
+    )
 
 
 def _key_column(item: DisclosureItem, keys: Sequence[str]) -> str:
@@ -77,15 +90,15 @@ def _key_column(item: DisclosureItem, keys: Sequence[str]) -> str:
 
 
 def _panel(
-    book: VillageData,
+    village_data: VillageData,
     reference: str,
     title: str,
     column: str,
     keys: Sequence[str],
     replies: tuple[tuple[str, str, str], ...],
 ) -> AskingView:
-    asking = book.config.settings.asking
-    contact = next(iter(book.village.contacts or book.config.settings.contacts), None)
+    asking = village_data.config.settings.asking
+    contact = next(iter(village_data.village.contacts or village_data.config.settings.contacts), None)
     return AskingView(
         reference=reference,
         column=column,
@@ -96,14 +109,14 @@ def _panel(
         sms=f"sms:{dialled_digits(asking.sms)}?body={quote(_('问'))}%20{reference}%20" if asking.sms else "",
         email=f"mailto:{asking.email}?subject={reference}" if asking.email else "",
         form=asking.form_for(reference),
-        message=_message(book, contact, title, reference),
+        message=_message(village_data, contact, title, reference),
         replies=replies,
-        said=_("{village}，{title}").format(village=book.village.name, title=title),
+        said=_("{village}，{title}").format(village=village_data.village.name, title=title),
     )
 
 
-def _message(book: VillageData, contact: Contact | None, title: str, reference: str) -> str:
+def _message(village_data: VillageData, contact: Contact | None, title: str, reference: str) -> str:
     text = _("我想问{village}的「{title}」，编号 {reference}。").format(
-        village=book.village.name, title=title, reference=reference
+        village=village_data.village.name, title=title, reference=reference
     )
     return f"{translate_term(contact.title)}{_('：')}{text}" if contact else text

@@ -25,81 +25,85 @@ def hidden_columns(table: Table) -> tuple[str, ...]:
     )
 
 
-def drawn_receipts(book: VillageData, resource: Resource, table: Table) -> Mapping[str, list[str]]:
+def drawn_receipts(village_data: VillageData, resource: Resource, table: Table) -> Mapping[str, list[str]]:
     """Return the cells of the column of receipts as HTML; nothing for a table without any."""
     receipts_by_row = receipts_of(table)
     name = table.schema.name_of(ROLE)
     if not receipts_by_row or name is None:
         return {}
-    url = book.resource_url(resource)
+    url = village_data.resource_url(resource)
     cells = [""] * len(table)
     for index, receipts in receipts_by_row.items():
-        cells[index] = str(receipts_html(book, receipts, url))
+        cells[index] = str(receipts_html(village_data, receipts, url))
     return {name: cells}
 
 
-def period_receipts(book: VillageData, resource: Resource) -> Markup | None:
+def period_receipts(village_data: VillageData, resource: Resource) -> Markup | None:
     """Return the receipts of a whole period, or None where the register names none."""
-    receipts = tuple(dict.fromkeys(_register_receipts(book, resource)))
-    return receipts_html(book, receipts, book.resource_url(resource)) if receipts else None
+    receipts = tuple(dict.fromkeys(_register_receipts(village_data, resource)))
+    return receipts_html(village_data, receipts, village_data.resource_url(resource)) if receipts else None
 
 
-def receipts_html(book: VillageData, receipts: Iterable[Receipt], url: str, counted: str = "") -> Markup:
+def receipts_html(
+    village_data: VillageData, receipts: Iterable[Receipt], url: str, counted: str = ""
+) -> Markup:
     """Return receipts for the page at ``url``, one below the other, behind a line that counts them.
 
     ``counted`` replaces that line, for lists that also hold photographs.
     """
     shown = list(receipts)
     title = escape(counted or ngettext("票据 {count} 张", len(shown)).format(count=len(shown)))
-    entries = "".join(_entry(book, receipt, relative_link_function(url, book.prefix)) for receipt in shown)
+    entries = "".join(
+        _entry(village_data, receipt, relative_link_function(url, village_data.prefix)) for receipt in shown
+    )
     shown_html = f'<details class="receipts"><summary>{title}</summary>{entries}</details>'
     return Markup(shown_html)  # noqa: S704 (title and entries are escaped)
 
 
-def receipt_paths(book: VillageData) -> dict[str, Stored]:
+def receipt_paths(village_data: VillageData) -> dict[str, Stored]:
     """Return the stored receipts to publish with a village, sorted by output path.
 
     These are the receipts named by the shown tables of public items; a held-back table publishes none.
     """
-    if not book.receipts:
+    if not village_data.receipts:
         return {}
     shown: dict[str, Stored] = {}
-    for resource in book.checked_village.package.resources:
-        table = book.tables.get(resource.path)
+    for resource in village_data.checked_village.package.resources:
+        table = village_data.tables.get(resource.path)
         if table is None or resource.item.is_private:
             continue
         named = [receipt for receipts in receipts_of(table).values() for receipt in receipts]
-        for receipt in (*named, *_register_receipts(book, resource)):
-            stored = book.receipts.get(receipt.sha256)
+        for receipt in (*named, *_register_receipts(village_data, resource)):
+            stored = village_data.receipts.get(receipt.sha256)
             if stored is not None and stored.is_sound:
-                shown[_path_of(book, stored)] = stored
+                shown[_path_of(village_data, stored)] = stored
     return dict(sorted(shown.items()))
 
 
-def _register_receipts(book: VillageData, resource: Resource) -> list[Receipt]:
+def _register_receipts(village_data: VillageData, resource: Resource) -> list[Receipt]:
     """Return the receipts that the register names for a period; none for private or held-back tables."""
-    if resource.item.is_private or resource.path not in book.tables:
+    if resource.item.is_private or resource.path not in village_data.tables:
         return []
     return [
         receipt
-        for line in book.checked_village.package.publications
+        for line in village_data.checked_village.package.publications
         if line.receipts and (line.item, line.stem) == (resource.item.name, resource.stem)
         for receipt in receipts_in(line.receipts)
     ]
 
 
-def _path_of(book: VillageData, stored: Stored) -> str:
+def _path_of(village_data: VillageData, stored: Stored) -> str:
     # Each village has its own copy, so that removing a receipt from one village cannot affect another.
-    return f"{book.url}receipts/{stored.name}"
+    return f"{village_data.url}receipts/{stored.name}"
 
 
-def _entry(book: VillageData, receipt: Receipt, link: Callable[[str], str]) -> str:
-    stored = book.receipts.get(receipt.sha256, Stored(receipt.sha256))
+def _entry(village_data: VillageData, receipt: Receipt, link: Callable[[str], str]) -> str:
+    stored = village_data.receipts.get(receipt.sha256, Stored(receipt.sha256))
     caption = escape(receipt.caption)
     if not stored.is_sound:
         reason = _("与登记的指纹不符，未展示") if stored.is_changed else _("票据图像暂缺")
         return f'<p class="sub">{caption}{escape(_("："))}{escape(reason)}</p>'
-    target = link(_path_of(book, stored))
+    target = link(_path_of(village_data, stored))
     if stored.kind == "pdf":
         size = _("PDF，{size} kB").format(size=max(1, round(stored.size / 1000)))
         named = escape(_("{caption}（{size}）").format(caption=receipt.caption, size=size))
