@@ -15,7 +15,15 @@ from pathlib import Path
 from setuptools import setup
 from setuptools.command.build_py import build_py
 
-SHIPPED = ("content", "content_private", "schemas", "site_config", "mkdocs.yml", "requirements/run.lock")
+SHIPPED = (
+    "content",
+    "content_private",
+    "docs",
+    "schemas",
+    "site_config",
+    "mkdocs.yml",
+    "requirements/run.lock",
+)
 
 
 class BuildWithStarter(build_py):

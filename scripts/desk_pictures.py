@@ -3,7 +3,7 @@
     .venv/bin/python scripts/desk_pictures.py
 
 Copies the sample county into a folder that is thrown away, builds it, hands in a sheet as a clerk would, and
-writes generator/manual/village.png and generator/_internal/site/pictures/*.png. The clock stands still, so
+writes docs/village.png and generator/_internal/site/pictures/*.png. The clock stands still, so
 that the same desk gives the same pictures, but for the reviewer's key name, which is drawn by lot.
 """
 
@@ -34,7 +34,7 @@ from generator._internal.desk.web.app_context import AppContext
 
 ROOT = Path(__file__).resolve().parents[1]
 PICTURES = ROOT / "generator/_internal/site/pictures"
-VILLAGE_PICTURE = ROOT / "generator/manual/village.png"
+VILLAGE_PICTURE = ROOT / "docs/village.png"
 CHROMIUM = "/usr/bin/chromium"
 FLAGS = ("--no-sandbox", "--disable-gpu", "--disable-background-networking", "--disable-component-update")
 # The browser's own words (choose a file, the order of a date) are English where it has no other language

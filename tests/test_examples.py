@@ -18,7 +18,7 @@ from tests.counties import EXAMPLES, ROOT, county_at, examples, promise_of, verd
 from tests.makers import MAKERS
 
 BAD, GOOD = EXAMPLES / "bad", EXAMPLES / "good"
-MANUAL = json.loads((ROOT / "generator/manual/examples.json").read_text(encoding="utf-8"))
+MANUAL = json.loads((ROOT / "docs/examples.json").read_text(encoding="utf-8"))
 ELSEWHERE = {"某省某办法": "测试办法", "content/qingxi/qingshi": "content/dong/xi", "清溪镇": "东山镇"} | {
     "qingshi": "xi"
 }

@@ -12,7 +12,7 @@ from tests.git.repositories import left_alone
 
 ROOT = Path(__file__).parents[1]
 _SOURCES = ("generator", "content", "content_private", "schemas", "site_config", "requirements", "mkdocs.yml")
-BUILT_FROM = (*_SOURCES, "setup.py", "pyproject.toml", "README.md", "LICENSE")
+BUILT_FROM = (*_SOURCES, "docs", "setup.py", "pyproject.toml", "README.md", "LICENSE")
 
 
 def install_wheel(work: Path) -> None:

@@ -69,6 +69,6 @@ def test_a_library_that_does_not_load_is_told(models: Path, monkeypatch: pytest.
 
 
 def test_the_manual_gives_the_digests_that_are_compared():
-    page = (Path(reader.__file__).parents[1] / "manual/pictures.md").read_text("utf-8")
+    page = (Path(__file__).parents[2] / "docs/pictures.md").read_text("utf-8")
 
     assert all(digest in page for digest in reader.KNOWN_MODELS.values())

@@ -9,7 +9,7 @@ from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
 from pathlib import Path
 
-from generator._internal import PACKAGE_FOLDER
+from generator._internal import MANUAL_FOLDER, PACKAGE_FOLDER
 from generator._internal.git.queries import LastCommits
 from generator._internal.model.village import Village
 from generator._internal.records.find_files import VillageFiles, sorted_entries
@@ -37,7 +37,9 @@ def config_digest(root: Path) -> str:
     from importlib.metadata import version
 
     digest = hashlib.blake2b(digest_size=16)
-    for base, names in ((ENGINE.parent, (ENGINE.name,)), (root, SETUP)):
+    # Of the manual, only the villagers' chapter is part of a site.
+    chapters = [path.name for path in MANUAL_FOLDER.glob("villagers*.md")]
+    for base, names in ((ENGINE.parent, [ENGINE.name]), (MANUAL_FOLDER, chapters), (root, list(SETUP))):
         for name in sorted(file for top in names for file in _files(base, top)):
             digest.update(os.fsencode(name) + b"\0" + hashlib.sha256((base / name).read_bytes()).digest())
     for library in _LIBRARIES:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from pathlib import Path
 
-from generator._internal import PACKAGE_FOLDER
+from generator._internal import PACKAGE_FOLDER, SHIPPED_FOLDER
 from generator._internal.config.catalogue.schemas import Catalogue, load_catalogue
 from generator._internal.config.config_reader import section_of
 from generator._internal.messages import _
@@ -38,11 +38,8 @@ _SAMPLE = ("content", "content_private", "site_config/county.yaml")
 
 def shipped_folder() -> Path:
     """Return where schemas, profiles and the made-up county lie: in the package, or around its source."""
-    installed = Path(__file__).parent / "shipped"
-    source = PACKAGE_FOLDER.parent
-    for folder in (installed, source):
-        if (folder / "schemas").is_dir() and (folder / "site_config" / "profiles").is_dir():
-            return folder
+    if (SHIPPED_FOLDER / "schemas").is_dir() and (SHIPPED_FOLDER / "site_config" / "profiles").is_dir():
+        return SHIPPED_FOLDER
     raise SetupError(_("安装的程序不完整，缺少公开项目的定义。请重新安装 cunwu"))
 
 

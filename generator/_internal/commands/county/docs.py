@@ -11,7 +11,7 @@ from pathlib import Path
 
 import click
 
-from generator._internal import PACKAGE_FOLDER
+from generator._internal import MANUAL_FOLDER
 from generator._internal.messages import N_, Wording, _
 from generator._internal.messages.findings.arithmetic_findings import ARITHMETIC_WORDING
 from generator._internal.messages.findings.import_findings import SHEETS
@@ -22,7 +22,7 @@ from generator._internal.messages.findings.receipt_findings import ATTACHING, RE
 from generator._internal.messages.findings.record_findings import RECORDS
 from generator._internal.messages.findings.verification_findings import VERIFICATION
 
-_EXAMPLES = PACKAGE_FOLDER / "manual" / "examples.json"
+_EXAMPLES = MANUAL_FOLDER / "examples.json"
 # The key of an example that holds the finding's place.
 PLACE = "@"
 GROUPS: Mapping[str, Mapping[str, Wording]] = {

@@ -7,7 +7,7 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, replace
 from pathlib import Path
 
-from generator._internal import PACKAGE_FOLDER
+from generator._internal import MANUAL_FOLDER
 from generator._internal.config.settings import Settings
 from generator._internal.messages import _
 from generator._internal.messages.languages import SOURCE
@@ -16,7 +16,7 @@ from generator._internal.site.mkdocs.assets import theme_files
 from generator._internal.site.mkdocs.page_renderer import PageRenderer
 from generator._internal.site.mkdocs.theme_folder import published_name
 
-FOLDER = PACKAGE_FOLDER / "manual"
+FOLDER = MANUAL_FOLDER
 # In the order of the menu; "index" is the first page.
 CHAPTERS = (
     "index",
