@@ -17,7 +17,7 @@ from pathlib import Path
 from typing import Any
 
 from generator._internal.system.crash import exit_crashed
-from generator._internal.system.verbose import VERBOSE, tell_step
+from generator._internal.system.verbose import VERBOSE, log_step
 
 try:
     import click
@@ -148,7 +148,7 @@ def _switch_verbose(context: click.Context, _option: click.Parameter, is_asked: 
     if is_asked and VERBOSE not in os.environ:
         os.environ[VERBOSE] = "1"
         context.call_on_close(lambda: os.environ.pop(VERBOSE))
-        tell_step(f"cunwu: Python {sys.version.split()[0]}, {Path(__file__).parent}")
+        log_step(f"cunwu: Python {sys.version.split()[0]}, {Path(__file__).parent}")
 
 
 # It may stand before or after the verb.

@@ -55,7 +55,7 @@ DOORS = {
     "babel": ("config.translations", "config.po_export"),
     "brotli": ("publish.releases.precompress",),
     "click": ("cli", "commands"),
-    "jinja2": ("site", "site.mkdocs"),
+    "jinja2": ("site", "system.text_templates"),
     "segno": ("site.parts.qr_code",),
     "pyarrow": ("exports.parquet_export",),
     "weasyprint": ("site.mkdocs.poster_pdf",),

@@ -11,7 +11,7 @@ from dataclasses import asdict, dataclass
 from pathlib import Path
 
 from generator._internal.git.purge.purge_record import FOLDER as PURGES
-from generator._internal.git.run_git import git_output, lines_of_git, run_git
+from generator._internal.git.run_git import git_lines, git_output, run_git
 from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.model.receipt import SHA256
 from generator._internal.programs.restic import ResticSnapshot
@@ -87,7 +87,7 @@ def purges_in(repository: Path) -> set[str]:
     """Return the paths of the purge records in the newest commit."""
     if not tip_of(repository):
         return set()
-    return set(lines_of_git(repository, "ls-tree", "-r", "--name-only", "HEAD", "--", PURGES))
+    return set(git_lines(repository, "ls-tree", "-r", "--name-only", "HEAD", "--", PURGES))
 
 
 def erased_digests(state: ServerState) -> set[str]:

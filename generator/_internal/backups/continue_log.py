@@ -11,7 +11,7 @@ from generator._internal.backups.backup_state import RESTORING, purges_in, store
 from generator._internal.config.config_reader import load_section
 from generator._internal.git.cat_file import BlobReader
 from generator._internal.git.queries import list_changes
-from generator._internal.git.run_git import must_git, run_git
+from generator._internal.git.run_git import git_text, run_git
 from generator._internal.history.county_erasures import REDONE, stale_lists_problem
 from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
@@ -47,9 +47,9 @@ def commit_folder(repository: Path, folder: Path, message: str, *, parent: str) 
         run_git(repository, "read-tree", parent or "--empty", extra=variables)
         add = ("--work-tree", str(folder), "add", "--force", "--ignore-removal", ".")
         run_git(repository, *add, extra=variables)
-        tree = must_git(repository, "write-tree", extra=variables)
+        tree = git_text(repository, "write-tree", extra=variables)
         parents = ("-p", parent) if parent else ()
-        commit = must_git(repository, "commit-tree", *parents, "-m", message, tree, extra=variables)
+        commit = git_text(repository, "commit-tree", *parents, "-m", message, tree, extra=variables)
     run_git(repository, "update-ref", "HEAD", commit, *parents[1:])
 
 

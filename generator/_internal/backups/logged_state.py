@@ -7,7 +7,7 @@ from collections.abc import Iterator, Sequence
 from pathlib import Path
 
 from generator._internal.git.cat_file import BlobReader
-from generator._internal.git.run_git import feed_git, git_output, lines_of_git
+from generator._internal.git.run_git import git_lines, git_output, try_git
 from generator._internal.messages import N_, _
 from generator._internal.model.publication_log import CHINA, PURGE, ROLLBACK, SET_UP, SET_UP_PATHS, LogEntry
 from generator._internal.model.publication_log import NAME as LOG
@@ -27,7 +27,7 @@ def outdated_parts(repository: Path, entries: Sequence[LogEntry], own: int) -> I
     if not base:
         return
     # Whatever is in one of these was pushed no earlier than that line, so what followed it is newer still.
-    commits = [*lines_of_git(repository, "rev-list", f"{base}..HEAD"), base]
+    commits = [*git_lines(repository, "rev-list", f"{base}..HEAD"), base]
     last: dict[str, LogEntry] = {}
     for entry in entries[own:]:
         if entry.kind == PURGE:
@@ -40,7 +40,7 @@ def outdated_parts(repository: Path, entries: Sequence[LogEntry], own: int) -> I
                 yield _told(path, entry, path)
     for name, entry in _changed_aspects(entries[:own], entries):
         paths, title = _ASPECTS[name]
-        if feed_git(repository, "diff", "--quiet", base, "HEAD", "--", *paths).returncode == 0:
+        if try_git(repository, "diff", "--quiet", base, "HEAD", "--", *paths).returncode == 0:
             yield _told(_(title), entry, SET_UP)
 
 

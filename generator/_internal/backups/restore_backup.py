@@ -20,7 +20,7 @@ from generator._internal.git.queries import reaches
 from generator._internal.git.remote.catch_up import CONTINUES
 from generator._internal.git.remote.receipt_refs import RECEIPTS
 from generator._internal.git.remote.remote_sync import refs_below
-from generator._internal.git.run_git import git_output, lines_of_git, must_git, run_git
+from generator._internal.git.run_git import git_lines, git_output, git_text, run_git
 from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
 from generator._internal.programs.restic import Restic, ResticSnapshot, without_password
@@ -99,7 +99,7 @@ def _restore_records(repository: Path, bundle: Path, facts: dict[str, Any]) -> I
         yield _("推送上来的历史在备份以后清除过个人信息：留着它，不取备份里的历史")
         return
     tip, present = tip_of(repository), refs_below(repository)
-    heads = dict(line.split()[::-1] for line in lines_of_git(repository, "bundle", "unbundle", str(bundle)))
+    heads = dict(line.split()[::-1] for line in git_lines(repository, "bundle", "unbundle", str(bundle)))
     newest = heads.pop("HEAD")
     is_purged = bool(tip and saved - own)
     for ref in present if is_purged else ():
@@ -133,7 +133,7 @@ def _restore_receipts(state: ServerState, folder: Path, erased: set[str]) -> Non
     names = [name for name in ReceiptFolder(folder).names() if Path(name).stem not in erased]
     if names:
         paths = "".join(f"{folder / name}\n" for name in names).encode()
-        blobs = must_git(state.lists, "hash-object", "-w", "--no-filters", "--stdin-paths", content=paths)
+        blobs = git_text(state.lists, "hash-object", "-w", "--no-filters", "--stdin-paths", content=paths)
         updates = (
             f"update {RECEIPTS}{name} {blob}\n" for name, blob in zip(names, blobs.split(), strict=True)
         )

@@ -48,7 +48,7 @@ from generator._internal.system.cache_database import (
 )
 from generator._internal.system.cache_file import os_errors_as_messages, write_bytes_atomic
 from generator._internal.system.file_stats import digest, racy_threshold
-from generator._internal.system.verbose import tell_step
+from generator._internal.system.verbose import log_step
 
 __all__ = ["BuildPaths", "BuildReport", "run_build"]
 
@@ -119,18 +119,18 @@ def run_build(
 
     def run_steps() -> BuildReport:
         with open_database(paths.cache) as cache, ExitStack() as stack:
-            tell_step(_("读设置和各村的名称"))
+            log_step(_("读设置和各村的名称"))
             build = _Build(root, paths, as_of, tell, cache, stack, today)
             if not build.finds_leaks_beside_villages():
-                tell_step(_("看哪些村有变化"))
+                log_step(_("看哪些村有变化"))
                 jobs = build.find_jobs(is_whole=is_whole)
                 build.remove_gone_villages()
-                tell_step(_("生成有变化的村"))
+                log_step(_("生成有变化的村"))
                 build.write_villages(jobs, executor or ProcessPool(workers), progress)
                 # The portal needs the memory that the jobs took.
                 del jobs
                 build.collect_findings()
-                tell_step(_("生成县的门户和审计页"))
+                log_step(_("生成县的门户和审计页"))
                 build.write_portal()
             return build.report
 

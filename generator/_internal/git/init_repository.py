@@ -6,7 +6,7 @@ import os
 from collections.abc import Sequence
 from pathlib import Path
 
-from generator._internal.git.run_git import git_output, must_git, run_git
+from generator._internal.git.run_git import git_output, git_text, run_git
 from generator._internal.messages import _
 
 _BRANCH = "main"
@@ -28,7 +28,7 @@ def init_repository(root: Path, names: Sequence[str] = (), message: str = "") ->
     if scripts:
         run_git(root, "update-index", "--chmod=+x", "--", *scripts)
     run_git(root, *author_options(root), "commit", "--quiet", "--file=-", content=message.encode())
-    return must_git(root, "rev-parse", "HEAD")
+    return git_text(root, "rev-parse", "HEAD")
 
 
 def commit_new_files(root: Path, paths: Sequence[Path], message: str) -> str:
@@ -44,7 +44,7 @@ def commit_new_files(root: Path, paths: Sequence[Path], message: str) -> str:
     run_git(
         root, *author_options(root), "commit", "--quiet", f"--message={message}", *listed, content=pathspecs
     )
-    return must_git(root, "rev-parse", "HEAD")
+    return git_text(root, "rev-parse", "HEAD")
 
 
 def author_options(root: Path) -> tuple[str, ...]:

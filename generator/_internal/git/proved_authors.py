@@ -12,7 +12,7 @@ from pathlib import Path
 
 from generator._internal.config.county_config import mask_digits
 from generator._internal.git.queries import reaches
-from generator._internal.git.run_git import feed_git, git_output, lines_of_git
+from generator._internal.git.run_git import git_lines, git_output, try_git
 
 # In the server's repository: "old new account" for each push, written by its hook.
 PUSHES = "cunwu-pushes"
@@ -68,7 +68,7 @@ def authors_by_path(root: Path, old: str, new: str, pushes: Sequence[Push]) -> d
         is_named = push.new in in_range and push.account and _COMMIT.fullmatch(push.old)
         # A purge pushes everybody's commits anew, and is the author of none.
         if is_named and reaches(root, push.new, push.old):
-            for commit in lines_of_git(root, "rev-list", push.new, f"^{push.old}", f"^{old}", "--"):
+            for commit in git_lines(root, "rev-list", push.new, f"^{push.old}", f"^{old}", "--"):
                 accounts.setdefault(commit, push.account)
     authors: dict[str, list[set[str]]] = {}
     for commit, signer, paths in commits:
@@ -96,7 +96,7 @@ def _commits(root: Path, old: str, new: str) -> Iterator[tuple[str, str, list[st
         form = "--format=%x01%H %P%x02%G? %GS" if signers else "--format=%x01%H %P%x02N "
         options = ("-z", "--name-only", "--no-renames", "--relative", "--diff-merges=combined", form)
         setting = f"gpg.ssh.allowedSignersFile={allowed}"
-        log = feed_git(root, "-c", setting, "log", *options, f"{old}..{new}", "--").stdout
+        log = try_git(root, "-c", setting, "log", *options, f"{old}..{new}", "--").stdout
     for block in log.decode("utf-8", "surrogateescape").split("\1")[1:]:
         head, *paths = block.split("\0")
         ids, _mark, signature = head.partition("\2")
@@ -119,7 +119,7 @@ def _overruled(root: Path, commit: str, parents: Sequence[str]) -> set[str]:
 
 
 def _differing(root: Path, old: str, new: str) -> set[str]:
-    listed = feed_git(root, "diff", "-z", "--name-only", "--no-renames", "--relative", old, new, "--").stdout
+    listed = try_git(root, "diff", "-z", "--name-only", "--no-renames", "--relative", old, new, "--").stdout
     return set(listed.decode("utf-8", "surrogateescape").split("\0"))
 
 

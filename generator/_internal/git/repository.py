@@ -12,12 +12,12 @@ from pathlib import Path
 from generator._internal.git.cat_file import BlobReader
 from generator._internal.git.parse_raw_log import read_changes
 from generator._internal.git.run_git import (
-    feed_git,
     git_error_message,
     git_output,
+    git_text,
     has_git,
-    must_git,
     run_git,
+    try_git,
 )
 from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
@@ -81,7 +81,7 @@ class Repository:
         if not has_git():
             raise GitRefusedError(_("没有安装 git，不能提交。请安装 git 后再试。"))
         self.top = top
-        self.store = Path(must_git(top, "rev-parse", "--absolute-git-dir"))
+        self.store = Path(git_text(top, "rev-parse", "--absolute-git-dir"))
 
     def branch(self) -> str:
         """Return the ref of the checked-out branch; raises GitRefusedError if it cannot take commits."""
@@ -130,7 +130,7 @@ class Repository:
         """Return the ids of blobs named as commit:path, "" for what is not there."""
         if not names:
             return []
-        answer = feed_git(
+        answer = try_git(
             self.top, "cat-file", "--batch-check", content="".join(f"{n}\n" for n in names).encode()
         )
         lines = answer.stdout.decode("utf-8", "replace").split("\n")
@@ -157,16 +157,16 @@ class Repository:
         """
         with tempfile.TemporaryDirectory(prefix="cunwu-") as folder:
             extra = {"GIT_INDEX_FILE": str(Path(folder) / "index")}
-            base_tree = must_git(self.top, "rev-parse", "--verify", f"{base}^{{tree}}")
-            must_git(self.top, "read-tree", base_tree, extra=extra)
+            base_tree = git_text(self.top, "rev-parse", "--verify", f"{base}^{{tree}}")
+            git_text(self.top, "read-tree", base_tree, extra=extra)
             lines = []
             for path, content in files.items():
                 blob = Blob(self._store(content)) if isinstance(content, bytes) else content
                 # Mode 0 deletes a path. Git ignores the id then, but it must have this repository's length.
                 lines.append(f"{blob.mode} {blob.oid}\t{path}" if blob else f"0 {base_tree}\t{path}")
             index_info = "".join(f"{line}\0" for line in lines).encode("utf-8", "surrogateescape")
-            must_git(self.top, "update-index", "-z", "--index-info", content=index_info, extra=extra)
-            tree = must_git(self.top, "write-tree", extra=extra)
+            git_text(self.top, "update-index", "-z", "--index-info", content=index_info, extra=extra)
+            tree = git_text(self.top, "write-tree", extra=extra)
         commits = [word for parent in parents for word in ("-p", parent)]
         options = [*_UTF8]
         extra = maker.environment()
@@ -174,7 +174,7 @@ class Repository:
             options += ["-c", "gpg.format=ssh", "-c", f"user.signingkey={key.path}"]
             options += ["-c", "gpg.ssh.program=ssh-keygen"]
             extra |= key.variables
-        result = feed_git(
+        result = try_git(
             self.top,
             *(*options, "commit-tree", tree, *commits, *(["-S"] if key else []), "-F", "-"),
             content=message.encode(),
@@ -201,7 +201,7 @@ class Repository:
         content = "\n".join([*lines, "prepare", "commit", ""]).encode()
         # The reflog needs a committer, and this machine may have none configured.
         extra = {"GIT_COMMITTER_NAME": "desk", "GIT_COMMITTER_EMAIL": "role@desk.invalid"}
-        result = feed_git(self.top, "update-ref", "-m", why, "--stdin", content=content, extra=extra)
+        result = try_git(self.top, "update-ref", "-m", why, "--stdin", content=content, extra=extra)
         return result.returncode == 0
 
     def dirty_paths(self, paths: Sequence[str]) -> list[str]:
@@ -239,7 +239,7 @@ class Repository:
             pathspecs = "".join(f"{name}\0" for name in names).encode("utf-8", "surrogateescape")
             options = ("--pathspec-from-file=-", "--pathspec-file-nul")
             for _try in range(_TRIES):
-                result = feed_git(self.top, "--literal-pathspecs", *command, *options, content=pathspecs)
+                result = try_git(self.top, "--literal-pathspecs", *command, *options, content=pathspecs)
                 if result.returncode == 0:
                     break
                 time.sleep(_PAUSE)
@@ -267,7 +267,7 @@ class Repository:
             path = Path(folder) / "allowed_signers"
             path.write_bytes(allowed)
             options = ("-c", f"gpg.ssh.allowedSignersFile={path}", "-c", "gpg.ssh.program=ssh-keygen")
-            result = feed_git(self.top, *options, "verify-commit", "--raw", commit)
+            result = try_git(self.top, *options, "verify-commit", "--raw", commit)
         output = (result.stderr + result.stdout).decode("utf-8", "replace")
         verdict = next((line for line in output.split("\n") if line.startswith(_GOOD)), "")
         if result.returncode or not verdict:
@@ -276,4 +276,4 @@ class Repository:
 
     def _store(self, content: bytes) -> str:
         # Store the exact bytes: a Windows clone must not convert line ends here.
-        return must_git(self.top, "hash-object", "-w", "--stdin", "--no-filters", content=content)
+        return git_text(self.top, "hash-object", "-w", "--stdin", "--no-filters", content=content)

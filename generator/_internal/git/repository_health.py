@@ -6,11 +6,11 @@ from pathlib import Path
 
 from generator._internal.git.run_git import (
     corruption_message,
-    feed_git,
     git_error_message,
     git_output,
     has_git,
     last_line,
+    try_git,
 )
 from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
@@ -59,14 +59,14 @@ def require_readable_head(folder: Path) -> None:
     """
     if not has_git():
         return
-    done = feed_git(folder, "cat-file", "commit", "HEAD")
+    done = try_git(folder, "cat-file", "commit", "HEAD")
     if done.returncode and head_commit(folder):
         raise SetupError(corruption_message(last_line(done.stderr)))
 
 
 def _require_none(folder: Path) -> None:
     """Raise SetupError where ``folder`` lies in a repository that had commits once."""
-    done = feed_git(folder, "rev-parse", "--git-path", "logs/HEAD", "--git-path", "objects/pack")
+    done = try_git(folder, "rev-parse", "--git-path", "logs/HEAD", "--git-path", "objects/pack")
     if done.returncode:
         if not _lies_in_a_repository(folder):
             return

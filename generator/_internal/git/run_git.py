@@ -211,12 +211,12 @@ def git_output(folder: Path, *arguments: str, in_hook: bool = False) -> str | No
     return done.stdout.decode("utf-8", "surrogateescape").removesuffix("\n")
 
 
-def lines_of_git(folder: Path, *arguments: str) -> tuple[str, ...]:
+def git_lines(folder: Path, *arguments: str) -> tuple[str, ...]:
     """Return the lines that git prints in ``folder``, none where it says no."""
     return tuple(line for line in (git_output(folder, *arguments) or "").split("\n") if line)
 
 
-def feed_git(
+def try_git(
     folder: Path,
     *arguments: str,
     content: bytes = b"",
@@ -230,7 +230,7 @@ def feed_git(
     return run_program(command(folder, *arguments), content=content, extra=extra, seconds=seconds)
 
 
-def must_git(
+def git_text(
     folder: Path, *arguments: str, content: bytes = b"", extra: Mapping[str, str] | None = None
 ) -> str:
     """Return what git prints in ``folder``, given ``content`` to read, less the white space around it.

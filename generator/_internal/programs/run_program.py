@@ -10,7 +10,7 @@ from pathlib import Path
 
 from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
-from generator._internal.system.verbose import is_verbose, tell_step
+from generator._internal.system.verbose import is_verbose, log_step
 
 # Variables that hold a user's preferences for git.
 _PERSONAL = frozenset(
@@ -61,7 +61,7 @@ def run_program(
 
     Raises SetupError where it is not installed, TimeoutError where it took longer than ``seconds``.
     """
-    tell_program(command)
+    log_program(command)
     try:
         return subprocess.run(
             command,
@@ -78,14 +78,14 @@ def run_program(
         raise TimeoutError from None
 
 
-def tell_program(command: Sequence[str]) -> None:
+def log_program(command: Sequence[str]) -> None:
     """Tell, for --verbose, a program and its verb; its other words may be names or addresses."""
     if is_verbose():
         command = command[3:] if command[0] == "setpriv" else command
         words = (word for before, word in pairwise(command) if not before.startswith("-"))
         has_verbs = command[0] in ("git", "restic", "openssl", "systemctl")
         verb = next((word for word in words if has_verbs and not word.startswith("-")), "")
-        tell_step(f"  {Path(command[0]).name} {verb}".rstrip())
+        log_step(f"  {Path(command[0]).name} {verb}".rstrip())
 
 
 def not_installed(program: str) -> SetupError:

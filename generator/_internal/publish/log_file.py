@@ -10,7 +10,7 @@ from pathlib import Path
 
 from generator._internal.git.proved_authors import KEY, UNKNOWN, Push, authors_by_path, logged_name
 from generator._internal.git.purge.purge_record import ALLOWED, FOLDER, read_purge_record, verify_record
-from generator._internal.git.run_git import feed_git, git_output, must_git
+from generator._internal.git.run_git import git_output, git_text, try_git
 from generator._internal.git.ssh_signatures import Signer
 from generator._internal.history.county_erasures import ErasureNote, county_erasures
 from generator._internal.messages import _
@@ -265,11 +265,11 @@ def register_log(root: Path, number: int) -> bool:
     """
     from generator._internal.git.remote.remote_sync import remote_of, upstream_branch
 
-    must_git(root, "add", "--", _FILES)
+    git_text(root, "add", "--", _FILES)
     identity = {} if git_output(root, "config", "user.email") else _default_identity()
-    if feed_git(root, "diff", "--cached", "--quiet", "--", _FILES).returncode:
+    if try_git(root, "diff", "--cached", "--quiet", "--", _FILES).returncode:
         message = _("登记第 {number} 次公开 [skip ci]").format(number=number)
-        must_git(root, *_config_arguments(identity), "commit", "--quiet", "--message", message, "--", _FILES)
+        git_text(root, *_config_arguments(identity), "commit", "--quiet", "--message", message, "--", _FILES)
     branch = git_output(root, "symbolic-ref", "--quiet", "HEAD")
     remote = remote_of(root, branch) if branch else None
     if branch is None or remote is None:
@@ -278,11 +278,11 @@ def register_log(root: Path, number: int) -> bool:
     for _try in range(_TRIES):
         # Tell the server's hook not to publish again for this commit.
         environment = {"CUNWU_PUBLISHING": "1"}
-        if not feed_git(root, "push", "--quiet", remote, f"HEAD:{upstream}", extra=environment).returncode:
+        if not try_git(root, "push", "--quiet", remote, f"HEAD:{upstream}", extra=environment).returncode:
             return True
         pull = ("pull", "--quiet", "--rebase", "--autostash", remote, upstream)
-        if feed_git(root, *_config_arguments(identity), *pull).returncode:
-            feed_git(root, "rebase", "--abort")
+        if try_git(root, *_config_arguments(identity), *pull).returncode:
+            try_git(root, "rebase", "--abort")
             return False
     return False
 

@@ -22,7 +22,7 @@ from generator._internal.records.find_files import VillageFiles, list_files
 from generator._internal.records.publications_file import read_register
 from generator._internal.records.source_file import SourceFile
 from generator._internal.records.table_reader import TableReader
-from generator._internal.system.verbose import tell_step
+from generator._internal.system.verbose import log_step
 
 # When re-saving in a spreadsheet explains at least this many errors, one finding replaces them.
 _MIN_EXPLAINED_ERRORS = 5
@@ -44,7 +44,7 @@ class PackageReader:
 
         Pass the ``listing`` that the privacy gate scanned, so that no file is opened twice.
         """
-        tell_step(_("读 {folder}").format(folder=village.folder))
+        log_step(_("读 {folder}").format(folder=village.folder))
         listing = listing or list_files(village, self._config)
         findings = list(listing.findings)
         resources: list[Resource] = []

@@ -77,9 +77,9 @@ def last_readable(path: Path, read: Callable[[bytes], _Place | Finding]) -> _Pla
     """
     # Sound counties never need git here.
     from generator._internal.git.cat_file import BlobReader
-    from generator._internal.git.run_git import lines_of_git
+    from generator._internal.git.run_git import git_lines
 
-    commits = lines_of_git(path.parent, "rev-list", "HEAD", "--", path.name)
+    commits = git_lines(path.parent, "rev-list", "HEAD", "--", path.name)
     with BlobReader(path.parent) as reader:
         for commit in commits:
             content = reader.read(f"{commit}:./{path.name}")

@@ -1,4 +1,4 @@
-"""Says on standard error what a verb is doing, where --verbose asks for it."""
+"""Logs the steps of a command to standard error under --verbose."""
 
 from __future__ import annotations
 
@@ -12,11 +12,11 @@ _STARTED = time.monotonic()
 
 
 def is_verbose() -> bool:
-    """Return whether steps are to be told."""
+    """Return whether steps are logged."""
     return os.environ.get(VERBOSE) == "1"
 
 
-def tell_step(text: str) -> None:
-    """Tell a step with the seconds since the start; ``text`` must hold no cell, key or address."""
+def log_step(text: str) -> None:
+    """Log a step with the seconds since the start; ``text`` must hold no cell, key or address."""
     if is_verbose():
         sys.stderr.write(f"[{time.monotonic() - _STARTED:7.2f}] {text}\n")

@@ -17,7 +17,7 @@ from generator._internal.git.remote.catch_up import catch_up, commit_of
 from generator._internal.git.remote.receipt_refs import PUBLISHING_HOOK, remote_settings
 from generator._internal.git.remote.remote_sync import CARRIED, MAIN, main_branch, remote_of, upstream_branch
 from generator._internal.git.remote.remotes import repository_root
-from generator._internal.git.run_git import feed_git, git_output, last_line, must_git, outside_git, run_git
+from generator._internal.git.run_git import git_output, git_text, last_line, outside_git, run_git, try_git
 from generator._internal.messages import N_, _
 from generator._internal.model.finding import HaltError, SetupError
 from generator._internal.programs.server_user import require_owner
@@ -65,13 +65,13 @@ def _sync(root: Path, address: str) -> bool:
     _pull(top, remote, tracked)
     has_news = commit_of(top, "HEAD") != commit_of(top, tracked)
     settings = load_settings(root, needs_private=False)
-    address = must_git(top, "remote", "get-url", "--", remote)
+    address = git_text(top, "remote", "get-url", "--", remote)
     along = CarryAlong(root, settings, lists_address(top, address))
     _carry(along, publishes=not has_news)
     said = "\n".join(along.said)
     if has_news:
         words = ("push", "--quiet", "--set-upstream", "--", remote, f"{branch}:{upstream}")
-        done = feed_git(top, *words, extra=CARRIED)
+        done = try_git(top, *words, extra=CARRIED)
         said = done.stderr.decode("utf-8", "replace")
         click.echo(said, nl=False, err=True)
         if done.returncode:
@@ -122,7 +122,7 @@ def _pull(top: Path, remote: str, tracked: str) -> None:
 
 
 def _ask(top: Path, *words: str) -> bytes:
-    done = feed_git(top, *words)
+    done = try_git(top, *words)
     if done.returncode:
         raise HaltError(_("连不上远端，或没有权限：{problem}").format(problem=last_line(done.stderr)))
     return done.stdout

@@ -20,7 +20,7 @@ from generator._internal.git.purge.purge_record import ALLOWED
 from generator._internal.git.purge.value_patterns import ValuePatterns
 from generator._internal.git.queries import reaches
 from generator._internal.git.remote.remote_sync import fetch, remote_of, upstream_branch
-from generator._internal.git.run_git import feed_git, git_output, must_git
+from generator._internal.git.run_git import git_output, git_text, try_git
 from generator._internal.git.ssh_signatures import find_signer
 from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
@@ -59,7 +59,7 @@ class PurgedRemote:
 
 def open_remote(root: Path, key: Path | None) -> PurgedRemote:
     """Fetch all that the remote holds; raises PurgeRefusedError where it would not take the purge."""
-    branch = must_git(root, "symbolic-ref", "HEAD")
+    branch = git_text(root, "symbolic-ref", "HEAD")
     name = remote_of(root, branch)
     if name is None:
         raise PurgeRefusedError(_("这个仓库没有远端，不能 --push"))
@@ -69,7 +69,7 @@ def open_remote(root: Path, key: Path | None) -> PurgedRemote:
     if main not in refs or not fetch(root, name, refspecs, is_trusted=False):
         raise PurgeRefusedError(_("连不上远端「{remote}」，或没有权限").format(remote=name))
     # A push may have arrived between the listing and the fetch.
-    refs = {ref: must_git(root, "rev-parse", _here(name, ref)) for ref in refs}
+    refs = {ref: git_text(root, "rev-parse", _here(name, ref)) for ref in refs}
     # The server of lists asks for no signature.
     if not holds_lists(root):
         _require_known_key(root, key, refs[main])
@@ -80,7 +80,7 @@ def open_remote(root: Path, key: Path | None) -> PurgedRemote:
 def _require_known_key(root: Path, key: Path | None, commit: str) -> None:
     with tempfile.TemporaryDirectory(prefix="cunwu-") as folder:
         allowed = Path(folder) / "allowed_signers"
-        allowed.write_bytes(feed_git(root, "cat-file", "blob", f"{commit}:{ALLOWED}").stdout)
+        allowed.write_bytes(try_git(root, "cat-file", "blob", f"{commit}:{ALLOWED}").stdout)
         try:
             find_signer(root, key, allowed)
         except SetupError as problem:
@@ -93,7 +93,7 @@ def push_purge(root: Path, remote: PurgedRemote, record: str) -> bool:
         click.echo(_("没有推送：这里的提交和远端的有冲突。请重新克隆，在新的克隆里再清除一次"), err=True)
         return False
     others = {
-        ref: must_git(root, "rev-parse", _here(remote.name, ref))
+        ref: git_text(root, "rev-parse", _here(remote.name, ref))
         for ref in remote.refs
         if ref != remote.main and ref not in remote.sites
     }
@@ -112,7 +112,7 @@ def push_purge(root: Path, remote: PurgedRemote, record: str) -> bool:
         message = _("远端的 {ref} 还是清除以前的：放网站的分支请用 cunwu publish --branch 换掉，别的请删去")
         click.echo(message.format(ref=ref), err=True)
     # What is still stored here after the purge has been searched; of the rest nothing is known.
-    unseen = [ref for ref, old in remote.of_host.items() if feed_git(root, "cat-file", "-e", old).returncode]
+    unseen = [ref for ref, old in remote.of_host.items() if try_git(root, "cat-file", "-e", old).returncode]
     if unseen:
         message = _("平台自己管的 {ref} 等 {count} 处改不了，里面可能还有：请托管平台删去")
         click.echo(message.format(ref=unseen[0], count=len(unseen)), err=True)
@@ -155,7 +155,7 @@ def finish_here(root: Path, patterns: ValuePatterns) -> bool:
 def is_published(root: Path, remote: PurgedRemote, record: str) -> bool:
     """Take over the log that the server committed; return whether it names the record, or there is none."""
     fetch(root, remote.name, [f"+{remote.main}:{remote.tracking}"], is_trusted=False)
-    feed_git(root, "-c", "core.hooksPath=/dev/null", "merge", "--quiet", "--ff-only", remote.tracking)
+    try_git(root, "-c", "core.hooksPath=/dev/null", "merge", "--quiet", "--ff-only", remote.tracking)
     county = county_beside(root) if holds_lists(root) else root
     if county is None:
         click.echo(_("已推送；旁边没有县的仓库，没有看网站是不是已经换好"))
@@ -179,12 +179,12 @@ def _remote_log(county: Path) -> bytes:
         return b""
     main = upstream_branch(county, branch)
     fetch(county, name, [f"+{main}:{_here(name, main)}"], is_trusted=False)
-    return feed_git(county, "cat-file", "blob", f"{_here(name, main)}:{LOG}").stdout
+    return try_git(county, "cat-file", "blob", f"{_here(name, main)}:{LOG}").stdout
 
 
 def _push(root: Path, force: str, remote: str, refspec: str) -> str | None:
     """Print and return what the remote says to a push; None where it refuses."""
-    done = feed_git(root, "push", "--quiet", force, "--", remote, refspec)
+    done = try_git(root, "push", "--quiet", force, "--", remote, refspec)
     said = done.stderr.decode("utf-8", "replace")
     click.echo(said, nl=False)
     return None if done.returncode else said

@@ -20,7 +20,7 @@ from generator._internal.git.remote.receipt_refs import (
 )
 from generator._internal.git.remote.remote_sync import MAIN, main_branch, remote_of, upstream_branch
 from generator._internal.git.remote.remotes import host_of, repository_root
-from generator._internal.git.run_git import git_output, must_git, run_git
+from generator._internal.git.run_git import git_output, git_text, run_git
 from generator._internal.messages import _
 from generator._internal.model.finding import HaltError
 from generator._internal.privacy.scan.require_private_root import is_allowed_host, require_known_hosts
@@ -195,7 +195,7 @@ class CarryAlong:
     def _add_remote(self, top: Path) -> None:
         top.mkdir(mode=0o700, parents=True, exist_ok=True)
         init_repository(top)
-        branch = must_git(top, "symbolic-ref", "--short", "HEAD")
+        branch = git_text(top, "symbolic-ref", "--short", "HEAD")
         upstream = {f"branch.{branch}.remote": _ORIGIN, f"branch.{branch}.merge": f"{_HEADS}main"}
         for key, value in (remote_settings(_ORIGIN, self._address) | upstream).items():
             run_git(top, "config", key, value)

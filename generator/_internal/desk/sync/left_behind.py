@@ -9,7 +9,7 @@ from generator._internal.config.settings import Settings
 from generator._internal.desk.submissions.submission_contents import BRANCH
 from generator._internal.git.purge.purge_record import FOLDER as PURGES
 from generator._internal.git.remote.remotes import repository_root
-from generator._internal.git.run_git import lines_of_git, run_git
+from generator._internal.git.run_git import git_lines, run_git
 from generator._internal.messages import _
 
 # Beside the records. A new file anywhere else, such as a clerk's workbook, is not the county's.
@@ -31,7 +31,7 @@ def left_behind(root: Path, settings: Settings, remote: str) -> Iterator[str]:
         text = _("{folder} 里有名单没有送出：名单要放在旁边的 名称-private 仓库里，提交以后才随记录走")
         yield text.format(folder=lists)
     unsent = ("--max-count=1", f"--branches={BRANCH}*", "--not", "HEAD", f"--remotes={remote}")
-    if lines_of_git(root, "rev-list", *unsent):
+    if git_lines(root, "rev-list", *unsent):
         yield _("有等待审核的表没有送出：请在填报台按「送出」")
 
 

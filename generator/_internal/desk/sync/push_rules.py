@@ -22,7 +22,7 @@ from generator._internal.git.purge.purge_record import (
 )
 from generator._internal.git.queries import reaches
 from generator._internal.git.repository import Repository
-from generator._internal.git.run_git import git_output, lines_of_git, run_git
+from generator._internal.git.run_git import git_lines, git_output, run_git
 from generator._internal.git.ssh_signatures import Verdict
 from generator._internal.messages import _
 from generator._internal.model.finding import Finding, Place, SetupError
@@ -179,7 +179,7 @@ def _unsigned(repository: Repository, commits: Sequence[Commit], prefix: str) ->
 def _new_purges(repository: Repository, before: str, tip: str, prefix: str) -> list[str]:
     """Return the paths of the purge records that ``tip`` holds and ``before`` does not."""
     old_records, new_records = (
-        set(lines_of_git(repository.top, "ls-tree", "-r", "--name-only", commit, "--", f"{prefix}{FOLDER}/"))
+        set(git_lines(repository.top, "ls-tree", "-r", "--name-only", commit, "--", f"{prefix}{FOLDER}/"))
         for commit in (before, tip)
     )
     return sorted(path for path in new_records - old_records if path.endswith(".json"))

@@ -27,7 +27,7 @@ from generator._internal.git.remote.remote_sync import (
     upstream_branch,
 )
 from generator._internal.git.repository import GitRefusedError, Repository
-from generator._internal.git.run_git import git_output, lines_of_git
+from generator._internal.git.run_git import git_lines, git_output
 from generator._internal.messages import N_, _
 from generator._internal.model.finding import HaltError
 from generator._internal.privacy.scan.require_private_root import require_private_root
@@ -119,9 +119,7 @@ class Sync:
             return None
         upstream = upstream_branch(repository.top, branch).removeprefix(_HEADS)
         tracked = repository.find(f"refs/remotes/{remote}/{upstream}")
-        return frozenset(
-            lines_of_git(repository.top, "rev-list", "HEAD", *([f"^{tracked}"] if tracked else []))
-        )
+        return frozenset(git_lines(repository.top, "rev-list", "HEAD", *([f"^{tracked}"] if tracked else [])))
 
     def bundle(self, folder: Path, today: date) -> tuple[Path, ...]:
         """Write the commits that the remote lacks as git bundles, and return their paths."""

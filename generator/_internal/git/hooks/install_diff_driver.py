@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from generator._internal.git.run_git import git_output, lines_of_git, outside_git, run_git
+from generator._internal.git.run_git import git_lines, git_output, outside_git, run_git
 
 _LINE = "*.csv diff=cunwu"
 _COMMAND, _TEXTCONV = "diff.cunwu.command", "diff.cunwu.textconv"
@@ -35,7 +35,7 @@ def remove_driver(folder: Path) -> bool:
     """Take the driver out of the clone around ``folder``; return whether it was there."""
     attributes = _attributes(folder)
     lines = _lines(attributes)
-    was_set = bool(lines_of_git(folder, "config", "--local", "--get-regexp", r"^diff\.cunwu\."))
+    was_set = bool(git_lines(folder, "config", "--local", "--get-regexp", r"^diff\.cunwu\."))
     if was_set:
         run_git(folder, "config", "--local", "--remove-section", "diff.cunwu")
     if _LINE in lines:

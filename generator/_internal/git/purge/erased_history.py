@@ -17,7 +17,7 @@ from generator._internal.git.purge.purge_record import (
 )
 from generator._internal.git.queries import list_changes, reaches
 from generator._internal.git.remote.remote_sync import refs_below
-from generator._internal.git.run_git import git_output, lines_of_git, must_git
+from generator._internal.git.run_git import git_lines, git_output, git_text
 from generator._internal.model.finding import Finding, Place, SetupError
 from generator._internal.model.manifest import NAME as MANIFEST
 
@@ -29,7 +29,7 @@ _SHORT = 7
 
 def proved_records(top: Path, commit: str, trusted: str) -> list[PurgeRecord]:
     """Return the purge records in ``commit`` that a key which is allowed in ``trusted`` has signed."""
-    paths = lines_of_git(top, "ls-tree", "--name-only", commit, "--", f"{FOLDER}/")
+    paths = git_lines(top, "ls-tree", "--name-only", commit, "--", f"{FOLDER}/")
     if not paths:
         return []
     records = []
@@ -76,7 +76,7 @@ def judge_push(top: Path, pushed: str) -> tuple[str, list[Finding]]:
 
 
 def _brought_back(top: Path, records: Sequence[PurgeRecord], revisions: list[str]) -> Iterator[Finding]:
-    commits = lines_of_git(top, "rev-list", *revisions, "--")
+    commits = git_lines(top, "rev-list", *revisions, "--")
     for record in records:
         if stale := next((commit for commit in commits if commit in record.commits), None):
             yield Finding.of("push-erased", Place(FOLDER), commit=stale[:_SHORT], day=record.day.isoformat())
@@ -109,7 +109,7 @@ def stored_remains(top: Path, records: Sequence[PurgeRecord]) -> set[str]:
     """Return the ids of the erased commits, files and tags that the repository at ``top`` still stores."""
     ids = {name for record in records for name in (*record.commits, *record.objects)}
     queries = "".join(f"{name}\n" for name in sorted(ids) if name.isalnum()).encode()
-    answers = must_git(top, "cat-file", "--batch-check=%(objectname)", content=queries).split("\n")
+    answers = git_text(top, "cat-file", "--batch-check=%(objectname)", content=queries).split("\n")
     return ids.intersection(answers)
 
 
@@ -118,7 +118,7 @@ def stale_refs(top: Path, remains: set[str]) -> list[str]:
     return [
         ref
         for ref, name in refs_below(top).items()
-        if name in remains or not remains.isdisjoint(lines_of_git(top, "rev-list", name, "--"))
+        if name in remains or not remains.isdisjoint(git_lines(top, "rev-list", name, "--"))
     ]
 
 

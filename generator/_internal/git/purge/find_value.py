@@ -12,7 +12,7 @@ from generator._internal.git.purge.filter_repo import is_below
 from generator._internal.git.purge.purge_record import FOLDER
 from generator._internal.git.purge.value_patterns import ValuePatterns, is_text
 from generator._internal.git.queries import AddedBlob, list_all_blobs, list_changes
-from generator._internal.git.run_git import git_output, lines_of_git, start_git
+from generator._internal.git.run_git import git_lines, git_output, start_git
 from generator._internal.model.publication_log import is_log_file
 
 # Yields the texts packed into a file (a workbook, a PDF, an image), None for a part that cannot be read.
@@ -68,7 +68,7 @@ class SearchResult:
 def survey(root: Path, patterns: ValuePatterns, files: tuple[str, ...], look: Look) -> SearchResult:
     """Return where the values, and the paths ``files``, occur in the repository at ``root``."""
     everything = (*(f"--exclude={ref}" for ref in site_refs(root)), "--all")
-    reachable = frozenset(lines_of_git(root, "rev-list", "--objects", *everything, "--no-object-names"))
+    reachable = frozenset(git_lines(root, "rev-list", "--objects", *everything, "--no-object-names"))
     changes = list_changes(root, everything)
     uncommitted = reachable - {change.blob for change in changes}
     changes += [

@@ -15,7 +15,7 @@ from generator._internal.git.purge.find_value import Look, SearchResult, survey
 from generator._internal.git.purge.purge_record import FOLDER, PurgeRecord, line_digests, write_record
 from generator._internal.git.purge.value_patterns import ValuePatterns
 from generator._internal.git.remote.remote_sync import refs_below
-from generator._internal.git.run_git import feed_git, git_output, has_git, lines_of_git, must_git, run_git
+from generator._internal.git.run_git import git_lines, git_output, git_text, has_git, run_git, try_git
 from generator._internal.git.ssh_signatures import PURGE, Signer
 from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
@@ -70,7 +70,7 @@ def _gaps(root: Path) -> Iterator[str]:
     """Yield a message for each way in which the local history is incomplete."""
     if git_output(root, "rev-parse", "--is-shallow-repository") != "false":
         yield _("这是浅克隆，历史不完整；请先运行 git fetch --unshallow")
-    if lines_of_git(root, "config", "--get-regexp", r"^(extensions\.partialclone|remote\..*\.promisor)$"):
+    if git_lines(root, "config", "--get-regexp", r"^(extensions\.partialclone|remote\..*\.promisor)$"):
         yield _("这是部分克隆，历史不完整；请重新完整克隆")
     if (git_folder(root) / "objects" / "info" / "alternates").exists():
         yield _("这个仓库借用了别的仓库的内容（alternates），清除不到那里；请重新完整克隆")
@@ -88,7 +88,7 @@ def _unfinished_work(root: Path) -> Iterator[str]:
         yield _("有没提交的改动或没纳入版本的文件；请先提交、移走或删去")
     if git_output(root, "rev-parse", "--verify", "--quiet", "refs/stash") is not None:
         yield _("有用 git stash 收起的改动；请先取出提交，或丢弃（git stash drop）")
-    if len(lines_of_git(root, "worktree", "list")) > 1:
+    if len(git_lines(root, "worktree", "list")) > 1:
         yield _("这个仓库还有别的工作文件夹（git worktree list）；请先移除")
     if None in (git_output(root, "var", "GIT_COMMITTER_IDENT"), git_output(root, "var", "GIT_AUTHOR_IDENT")):
         yield _("git 还不知道提交人是谁；请设置 user.name 和 user.email")
@@ -96,7 +96,7 @@ def _unfinished_work(root: Path) -> Iterator[str]:
 
 def _unrewritable_refs(root: Path, patterns: ValuePatterns) -> Iterator[str]:
     """Yield the branches and tags that a rewrite cannot mend."""
-    for line in lines_of_git(root, "for-each-ref", "--format=%(objecttype) %(*objecttype) %(refname:short)"):
+    for line in git_lines(root, "for-each-ref", "--format=%(objecttype) %(*objecttype) %(refname:short)"):
         kinds, _space, name = line.rpartition(" ")
         redacted = patterns.removed_from_text(name)
         if redacted != name:
@@ -121,7 +121,7 @@ def purge_history(
     root: Path, request: PurgeRequest, before: SearchResult, look: Look, signer: Signer | None
 ) -> PurgeResult:
     """Rewrite the history at ``root``, rescan it, and commit a purge record; raises SetupError."""
-    head_before = must_git(root, "rev-parse", "HEAD")
+    head_before = git_text(root, "rev-parse", "HEAD")
     versions, lines = _digests(root, before.edited, request.spellings)
     for ref in site_refs(root):
         run_git(root, "update-ref", "--no-deref", "-d", ref)
@@ -129,11 +129,11 @@ def purge_history(
     rewritten = rewrite(root, request.spellings, request.files, tuple(before.spared))
     commits = {old: new for old, new in rewritten.items() if old != new}
     unmapped -= {*_tips_and_notes(root), *commits}
-    if request.onto and feed_git(root, *_NO_HOOKS, "rebase", "--quiet", request.onto).returncode:
-        feed_git(root, "rebase", "--abort")
+    if request.onto and try_git(root, *_NO_HOOKS, "rebase", "--quiet", request.onto).returncode:
+        try_git(root, "rebase", "--abort")
     prune(root)
     left = survey(root, request.spellings, request.files, look)
-    stored = set(lines_of_git(root, "cat-file", "--batch-all-objects", "--batch-check=%(objectname)"))
+    stored = set(git_lines(root, "cat-file", "--batch-all-objects", "--batch-check=%(objectname)"))
     is_clean = left.is_empty and not (before.gone & stored)
     redact = request.spellings.removed_from_text
     record = PurgeRecord(
@@ -147,7 +147,7 @@ def purge_history(
         messages=len(before.messages),
         is_clean=is_clean,
         head_before=head_before,
-        head_after=must_git(root, "rev-parse", "HEAD"),
+        head_after=git_text(root, "rev-parse", "HEAD"),
         commits=commits,
         signer=signer.name if signer else "",
         versions=versions,
@@ -170,17 +170,17 @@ def purge_history(
 
 def _tips_and_notes(root: Path) -> set[str]:
     """Return what the refs point at, and the commits of notes: a rewrite maps neither tags nor notes."""
-    return {*refs_below(root).values(), *lines_of_git(root, "rev-list", "--glob=refs/notes/*", "--")}
+    return {*refs_below(root).values(), *git_lines(root, "rev-list", "--glob=refs/notes/*", "--")}
 
 
 def push_commands(root: Path) -> list[str]:
     """Return the commands by which an administrator brings the new history to every remote."""
-    branches = lines_of_git(root, "for-each-ref", "--format=%(refname:lstrip=2)", "refs/heads")
+    branches = git_lines(root, "for-each-ref", "--format=%(refname:lstrip=2)", "refs/heads")
     commands = []
-    for remote in lines_of_git(root, "remote"):
+    for remote in git_lines(root, "remote"):
         commands += [f"git push --force --all {remote}", f"git push --force --tags {remote}"]
         below = f"refs/remotes/{remote}/"
-        for ref in lines_of_git(root, "for-each-ref", "--format=%(refname)", below):
+        for ref in git_lines(root, "for-each-ref", "--format=%(refname)", below):
             branch = ref.removeprefix(below)
             if branch not in (*branches, "HEAD"):
                 commands.append(f"git push --force {remote} {ref}:refs/heads/{branch}")

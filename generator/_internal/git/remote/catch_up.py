@@ -7,7 +7,7 @@ from pathlib import Path
 from generator._internal.git.init_repository import author_options
 from generator._internal.git.purge.purge_record import FOLDER as PURGES
 from generator._internal.git.queries import reaches
-from generator._internal.git.run_git import feed_git, git_output, last_line, lines_of_git
+from generator._internal.git.run_git import git_lines, git_output, last_line, try_git
 from generator._internal.messages import _
 from generator._internal.model.finding import HaltError
 
@@ -28,15 +28,15 @@ def catch_up(top: Path, theirs: str) -> None:
     if commit_of(top, "HEAD") is not None and not reaches(top, theirs, "HEAD"):
         _require_same_purges(top, theirs)
         # A rebase would drop the signatures of approvals, which are merges.
-        has_merges = bool(lines_of_git(top, "rev-list", "--merges", f"{theirs}..HEAD"))
+        has_merges = bool(git_lines(top, "rev-list", "--merges", f"{theirs}..HEAD"))
         words = ("merge", "--quiet", "--no-edit") if has_merges else ("rebase", "--quiet")
         if last_saved := _last_restored(top, theirs):
             words, theirs = ("rebase", "--quiet", "--onto", theirs), last_saved
-    done = feed_git(top, *author_options(top), *words, theirs)
+    done = try_git(top, *author_options(top), *words, theirs)
     if done.returncode:
-        both = "、".join(lines_of_git(top, "diff", "--name-only", "--diff-filter=U"))
+        both = "、".join(git_lines(top, "diff", "--name-only", "--diff-filter=U"))
         if both:
-            feed_git(top, words[0], "--abort")
+            try_git(top, words[0], "--abort")
         raise HaltError(
             _(
                 "{folder} 和远端的合不到一起（{problem}），没有送出。"
@@ -48,7 +48,7 @@ def catch_up(top: Path, theirs: str) -> None:
 def _last_restored(top: Path, theirs: str) -> str | None:
     """Return the last of our commits that ``theirs`` covers, if it was restored since we last joined it."""
     trailer = f"--format=%(trailers:key={CONTINUES},valueonly)"
-    for saved in lines_of_git(top, "log", "--max-parents=0", trailer, theirs, "^HEAD", "--"):
+    for saved in git_lines(top, "log", "--max-parents=0", trailer, theirs, "^HEAD", "--"):
         if saved.isalnum() and commit_of(top, saved):
             return git_output(top, "merge-base", "HEAD", saved)
         # We are older than the backup: it has all that the remote had when we last looked.
@@ -58,7 +58,7 @@ def _last_restored(top: Path, theirs: str) -> str | None:
 
 def _require_same_purges(top: Path, theirs: str) -> None:
     """Raise HaltError if only one side was purged: joining them would bring back what was erased."""
-    here, there = (set(lines_of_git(top, "ls-tree", tip, "--", f"{PURGES}/")) for tip in ("HEAD", theirs))
+    here, there = (set(git_lines(top, "ls-tree", tip, "--", f"{PURGES}/")) for tip in ("HEAD", theirs))
     if there - here:
         message = _("远端清除过个人信息，{folder} 里还是清除以前的，没有送出。请删掉它，重新克隆")
         raise HaltError(message.format(folder=top))

@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from itertools import groupby
 from pathlib import Path
 
-from generator._internal.git.run_git import feed_git, git_output, must_git
+from generator._internal.git.run_git import git_output, git_text, try_git
 from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
 from generator._internal.model.publication_log import ERASURES
@@ -62,7 +62,7 @@ def copy_to_branch(
     forgets = forgets or (bool(before) and _is_purged_since(root, before, folder))
     same = complete_trees(root, before, known) if before and known else {}
     blobs = hash_files(root, folder, files(same))
-    blobs[_NO_JEKYLL] = must_git(root, "hash-object", "-w", "--stdin")
+    blobs[_NO_JEKYLL] = git_text(root, "hash-object", "-w", "--stdin")
     folders = write_trees(root, blobs, same)
     tree = folders[""]
     output = git_output(root, "diff-tree", "-r", "--name-only", before, tree) if before else None
@@ -70,22 +70,22 @@ def copy_to_branch(
     if not before:
         changed = len((git_output(root, "ls-tree", "-r", "--name-only", tree) or "").split("\n"))
     parents = ("-p", before) if before and not forgets else ()
-    commit = must_git(
+    commit = git_text(
         root, *_author_options(root), "commit-tree", tree, *parents, "-F", "-", content=message.encode()
     )
     if remote:
         lease = (f"--force-with-lease={ref}:{before}",) if forgets else ()
-        must_git(root, "push", "--quiet", *lease, "--", remote, f"{commit}:{ref}")
+        git_text(root, "push", "--quiet", *lease, "--", remote, f"{commit}:{ref}")
     else:
         # An empty old value means that the branch must not exist yet.
-        must_git(root, "update-ref", ref, commit, before)
+        git_text(root, "update-ref", ref, commit, before)
     return BranchCopy(commit, changed, folders)
 
 
 def _is_purged_since(root: Path, commit: str, folder: Path) -> bool:
     """Return whether the log of the site in ``folder`` tells of an erasure that that of ``commit`` lacks."""
     count = _count_erasures((folder / LOG).read_bytes()) if (folder / LOG).is_file() else 0
-    return count > 0 and count > _count_erasures(feed_git(root, "cat-file", "blob", f"{commit}:{LOG}").stdout)
+    return count > 0 and count > _count_erasures(try_git(root, "cat-file", "blob", f"{commit}:{LOG}").stdout)
 
 
 def _count_erasures(log: bytes) -> int:
@@ -101,7 +101,7 @@ def _branch_head(root: Path, ref: str, remote: str) -> str:
         raise SetupError(_("连不上远端「{remote}」，或没有权限").format(remote=remote))
     tip = output.split("\t")[0] if output else ""
     if tip:
-        must_git(root, "fetch", "--quiet", "--no-write-fetch-head", "--", remote, tip)
+        git_text(root, "fetch", "--quiet", "--no-write-fetch-head", "--", remote, tip)
     return tip
 
 
@@ -118,7 +118,7 @@ def hash_files(root: Path, folder: Path, paths: Iterable[str]) -> dict[str, str]
     """
     relative_paths = list(paths)
     places = "".join(f"{folder.resolve() / path}\n" for path in relative_paths).encode()
-    object_ids = must_git(root, "hash-object", "-w", "--no-filters", "--stdin-paths", content=places).split()
+    object_ids = git_text(root, "hash-object", "-w", "--no-filters", "--stdin-paths", content=places).split()
     return dict(zip(relative_paths, object_ids, strict=True))
 
 
@@ -140,7 +140,7 @@ def write_trees(root: Path, files: Mapping[str, str], folders: Mapping[str, str]
     for _depth, level in groupby(sorted(entries, key=_depth_of, reverse=True), key=_depth_of):
         paths = list(level)
         content = "".join(f"{''.join(entries[path])}\0" for path in paths).encode()
-        new_ids = must_git(root, "mktree", "-z", "--batch", content=content).split()
+        new_ids = git_text(root, "mktree", "-z", "--batch", content=content).split()
         for path, object_id in zip(paths, new_ids, strict=True):
             tree_ids[path] = object_id
             if path:
@@ -154,14 +154,14 @@ def complete_trees(root: Path, commit: str, expected: Mapping[str, str]) -> dict
     The result is empty if the repository lacks any object below one of them.
     """
     queries = "".join(f"{commit}:{path}\n" for path in expected).encode()
-    answers = feed_git(root, "cat-file", "--batch-check", content=queries).stdout.decode().splitlines()
+    answers = try_git(root, "cat-file", "--batch-check", content=queries).stdout.decode().splitlines()
     matching = {
         path: object_id
         for (path, object_id), line in zip(expected.items(), answers, strict=False)
         if line.startswith(f"{object_id} tree ")
     }
     object_ids = "".join(f"{object_id}\n" for object_id in matching.values()).encode()
-    walked = feed_git(root, "rev-list", "--objects", "--quiet", "--stdin", content=object_ids)
+    walked = try_git(root, "rev-list", "--objects", "--quiet", "--stdin", content=object_ids)
     return matching if matching and not walked.returncode else {}
 
 

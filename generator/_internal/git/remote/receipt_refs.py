@@ -14,7 +14,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 
 from generator._internal.git.remote.remotes import host_of
-from generator._internal.git.run_git import feed_git, git_output, last_line, must_git, run_git
+from generator._internal.git.run_git import git_output, git_text, last_line, run_git, try_git
 from generator._internal.messages import _
 from generator._internal.model.finding import HaltError
 from generator._internal.model.receipt import KINDS
@@ -44,7 +44,7 @@ class Carrier:
         self, *words: str, objects: Mapping[str, str] | None = None
     ) -> subprocess.CompletedProcess[bytes]:
         """Return how a git that talks to the remote ended."""
-        return feed_git(self.top, *self.options, *words, extra={**self.extra, **(objects or {})})
+        return try_git(self.top, *self.options, *words, extra={**self.extra, **(objects or {})})
 
     def push(
         self, refspecs: Sequence[str], *, publishes: bool, objects: Mapping[str, str] | None = None
@@ -72,7 +72,7 @@ class Carrier:
         """Send receipts, given by name, and return what the remote said."""
         with self._passing_objects() as objects:
             blobs = {
-                name: must_git(self.top, "hash-object", "-w", "--stdin", content=content, extra=objects)
+                name: git_text(self.top, "hash-object", "-w", "--stdin", content=content, extra=objects)
                 for name, content in files.items()
             }
             refspecs = [f"+{blob}:{RECEIPTS}{name}" for name, blob in blobs.items()]
@@ -91,7 +91,7 @@ class Carrier:
     @contextmanager
     def _passing_objects(self) -> Iterator[dict[str, str]]:
         """Yield variables with which git writes objects elsewhere, so that no receipt stays in a clone."""
-        own = must_git(self.top, "rev-parse", "--path-format=absolute", "--git-path", "objects")
+        own = git_text(self.top, "rev-parse", "--path-format=absolute", "--git-path", "objects")
         with tempfile.TemporaryDirectory(prefix="cunwu-") as folder:
             (Path(folder) / "info").mkdir()
             (Path(folder) / "info/alternates").write_bytes(os.fsencode(own) + b"\n")

@@ -10,7 +10,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from generator._internal.git.remote.remotes import list_remotes
-from generator._internal.git.run_git import feed_git, git_output, lines_of_git
+from generator._internal.git.run_git import git_lines, git_output, try_git
 
 # Tells the hook before a push that lists and receipts have been sent.
 CARRIED = {"CUNWU_CARRIED": "1"}
@@ -46,7 +46,7 @@ def remote_of(top: Path, branch: str) -> str | None:
     name = branch.removeprefix("refs/heads/")
     chosen = git_output(top, "config", "--get", f"branch.{name}.remote")
     configured = tuple(dict.fromkeys(remote.name for remote in list_remotes(top)))
-    remotes = [remote for remote in lines_of_git(top, "remote") if remote in configured]
+    remotes = [remote for remote in git_lines(top, "remote") if remote in configured]
     if chosen in remotes:
         return chosen
     return remotes[0] if len(remotes) == 1 else None
@@ -70,7 +70,7 @@ def fetch(top: Path, source: str, refspecs: Sequence[str], *, is_trusted: bool) 
     prune = ("--prune",) if is_trusted else ()
     options = ("--quiet", "--no-tags", "--no-write-fetch-head", "--no-recurse-submodules", *prune)
     try:
-        result = feed_git(
+        result = try_git(
             top,
             *(*strict, "-c", "gc.auto=0", "fetch", *options, "--", source, *refspecs),
             extra=no_prompts(),
@@ -84,7 +84,7 @@ def fetch(top: Path, source: str, refspecs: Sequence[str], *, is_trusted: bool) 
 def push(top: Path, remote: str, refspecs: Sequence[str]) -> PushResult:
     """Push the refs and return the result."""
     try:
-        result = feed_git(
+        result = try_git(
             top,
             *("push", "--porcelain", "--no-follow-tags", "--", remote, *refspecs),
             extra=no_prompts() | CARRIED,
@@ -105,13 +105,13 @@ def push(top: Path, remote: str, refspecs: Sequence[str]) -> PushResult:
 
 def refs_below(top: Path, *prefixes: str) -> dict[str, str]:
     """Return the commit of each ref below ``prefixes``, by full ref name."""
-    output = lines_of_git(top, "for-each-ref", "--format=%(objectname) %(refname)", "--", *prefixes)
+    output = git_lines(top, "for-each-ref", "--format=%(objectname) %(refname)", "--", *prefixes)
     return {ref: commit for commit, _space, ref in (line.partition(" ") for line in output)}
 
 
 def refs_holding(top: Path, commit: str, prefix: str) -> set[str]:
     """Return the refs below ``prefix`` that are merged into ``commit``."""
-    output = lines_of_git(top, "for-each-ref", f"--merged={commit}", "--format=%(refname)", prefix)
+    output = git_lines(top, "for-each-ref", f"--merged={commit}", "--format=%(refname)", prefix)
     return set(output)
 
 
@@ -124,7 +124,7 @@ def create_bundle(top: Path, path: Path, refs: Iterable[str], known: Iterable[st
     """Bundle ``refs`` without the history of the commits ``known``; return False if nothing is left."""
     lines = [*refs, *(f"^{commit}" for commit in known)]
     content = "".join(f"{line}\n" for line in lines).encode()
-    result = feed_git(top, "bundle", "create", "--quiet", str(path), "--stdin", content=content)
+    result = try_git(top, "bundle", "create", "--quiet", str(path), "--stdin", content=content)
     return result.returncode == 0
 
 
@@ -155,14 +155,14 @@ def holds_bundle(top: Path, path: Path, bundle: Bundle, *, quarantine: Path) -> 
     A bundle without prerequisites is unpacked in ``quarantine`` first, to keep foreign objects out.
     """
     if bundle.needs:
-        return feed_git(top, "bundle", "verify", "--quiet", str(path)).returncode == 0
+        return try_git(top, "bundle", "verify", "--quiet", str(path)).returncode == 0
     form = git_output(top, "rev-parse", "--show-object-format")
     with tempfile.TemporaryDirectory(dir=quarantine) as folder:
-        if feed_git(Path(folder), "init", "--quiet", "--bare", f"--object-format={form}").returncode:
+        if try_git(Path(folder), "init", "--quiet", "--bare", f"--object-format={form}").returncode:
             return False
         if not fetch(Path(folder), str(path), ("+refs/*:refs/carried/*",), is_trusted=False):
             return False
-        first = lines_of_git(Path(folder), "rev-list", "--max-parents=0", "--all")
+        first = git_lines(Path(folder), "rev-list", "--max-parents=0", "--all")
     return any(git_output(top, "cat-file", "-e", f"{commit}^{{commit}}") is not None for commit in first)
 
 

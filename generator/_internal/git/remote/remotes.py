@@ -8,7 +8,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from pathlib import Path
 
-from generator._internal.git.run_git import git_output, has_git, lines_of_git, run_git
+from generator._internal.git.run_git import git_lines, git_output, has_git, run_git
 
 # How an address may name the host it reaches; anything else is an address that we do not understand.
 _SCHEME = re.compile(r"([A-Za-z][A-Za-z0-9+.-]*)://(.*)", re.DOTALL)
@@ -52,14 +52,14 @@ def is_ignored(top: Path, folder: Path) -> bool:
 
 def list_remotes(top: Path) -> Iterator[Remote]:
     """Yield where the repository at ``top`` fetches from and pushes to, as its configuration rewrites it."""
-    for name in lines_of_git(top, "remote"):
+    for name in git_lines(top, "remote"):
         urls = [
-            *lines_of_git(top, "remote", "get-url", "--all", "--", name),
-            *lines_of_git(top, "remote", "get-url", "--push", "--all", "--", name),
+            *git_lines(top, "remote", "get-url", "--all", "--", name),
+            *git_lines(top, "remote", "get-url", "--push", "--all", "--", name),
         ]
         for url in dict.fromkeys(urls):
             yield Remote(name, host_of(url))
-    for line in lines_of_git(top, "config", "--get-regexp", _PUSHING):
+    for line in git_lines(top, "config", "--get-regexp", _PUSHING):
         key, _space, value = line.partition(" ")
         # Git also accepts a URL in place of a remote's name.
         if ":" in value or "/" in value:

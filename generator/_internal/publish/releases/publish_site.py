@@ -85,7 +85,7 @@ from generator._internal.publish.server.web_server import passing_lists
 from generator._internal.records.find_files import County, walk_county
 from generator._internal.system.file_lock import file_lock
 from generator._internal.system.parallel_map import parallel_map
-from generator._internal.system.verbose import tell_step
+from generator._internal.system.verbose import log_step
 
 
 @dataclass(frozen=True, slots=True)
@@ -167,7 +167,7 @@ def publish_site(
     manifest = built_manifest(site)
     open_target(target)
     with file_lock(target / LOCK, options.waiting):
-        tell_step(_("比较记录和公开日志"))
+        log_step(_("比较记录和公开日志"))
         served = current_release(target)
         stored_log = open_logbook(config.root, served)
         log = with_erasures(config, stored_log, moment, manifest, served, options.pushes)
@@ -197,11 +197,11 @@ def publish_site(
         logged = logged_manifest(config, plan.manifest, log.entries[-1]) if is_empty else None
         line = log.entries[-1] if logged else entry
         name = name_of(line.number, line.site)
-        tell_step(_("复制有变化的文件"))
+        log_step(_("复制有变化的文件"))
         with stage(
             site, logged or plan.manifest, target, name, is_whole=options.is_whole, carried=plan.carried
         ) as staged:
-            tell_step(_("核对网页，查个人信息"))
+            log_step(_("核对网页，查个人信息"))
             if problems := inspect(staged, options.scan, options.rules, packs=True):
                 return problems
             if problems := note_lists(staged, config, county, entry.as_of, options.day, options.rules):
@@ -211,7 +211,7 @@ def publish_site(
                 log.write(config.root)
                 result = UnchangedSite(staged.former, len(log.entries))
             elif logged:
-                tell_step(_("记入公开日志，切换"))
+                log_step(_("记入公开日志，切换"))
                 precompress_portal(staged)
                 result = UnchangedSite(_switch_to(config, staged, log, entry.as_of, options)[0], line.number)
             else:

@@ -10,7 +10,7 @@ from datetime import datetime
 from pathlib import Path
 
 from generator._internal.config.county_config import CountyConfig
-from generator._internal.git.run_git import feed_git, git_output, run_git
+from generator._internal.git.run_git import git_output, run_git, try_git
 from generator._internal.model.publication_log import CHINA, state_after
 from generator._internal.publish.log_file import LogFile
 from generator._internal.publish.releases.release_folders import RELEASES
@@ -65,7 +65,7 @@ def hashes_from_log(
         return None
     content = config.settings.content
     # In a subfolder git would compare only the paths below that subfolder's name: ":/" asks for all.
-    diff = feed_git(
+    diff = try_git(
         content, "diff-tree", "-r", "-z", "--name-only", "--no-renames", logged_tree, tree, "--", ":/"
     )
     if diff.returncode:

@@ -10,7 +10,7 @@ from pathlib import Path
 
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.config.engine_version import LOCK
-from generator._internal.git.run_git import feed_git, git_output
+from generator._internal.git.run_git import git_output, try_git
 from generator._internal.model.manifest import HELD, Manifest
 from generator._internal.publish.releases.release_folders import RELEASES
 from generator._internal.records.find_files import COUNTY, TOWNSHIP
@@ -54,7 +54,7 @@ def still_held(config: CountyConfig, target: Path, folders: Collection[str]) -> 
 def has_other_config(config: CountyConfig, commit: str) -> bool:
     """Return whether the committed configuration is known to differ from that of ``commit``."""
     compare = ("diff", "--quiet", "--end-of-options", commit, "HEAD", "--", *_CONFIG_PATHS)
-    return feed_git(config.root, *compare).returncode == 1
+    return try_git(config.root, *compare).returncode == 1
 
 
 def _changed_since(config: CountyConfig, commit: str) -> _Difference | None:
@@ -62,7 +62,7 @@ def _changed_since(config: CountyConfig, commit: str) -> _Difference | None:
     if not commit:
         return None
     options = ("--name-only", "-z", "--no-renames", "--relative", "--end-of-options")
-    diff = feed_git(config.settings.content, "diff", *options, commit, "HEAD", "--", ".")
+    diff = try_git(config.settings.content, "diff", *options, commit, "HEAD", "--", ".")
     if diff.returncode:
         return None
     paths = os.fsdecode(diff.stdout).split("\0")[:-1]

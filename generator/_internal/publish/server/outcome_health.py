@@ -7,7 +7,7 @@ from datetime import date, timedelta
 from pathlib import Path
 
 from generator._internal.config.county_config import CountyConfig, load_config
-from generator._internal.git.run_git import feed_git, git_output
+from generator._internal.git.run_git import git_output, try_git
 from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
 from generator._internal.model.manifest import HELD, KEPT
@@ -119,7 +119,7 @@ def _is_behind(store: Path, work: Path, served: str) -> bool:
 
     def differs(commit: str, *paths: str) -> bool:
         words = ("diff", "--quiet", "--end-of-options", commit, "HEAD", "--", *paths)
-        return bool(commit) and feed_git(store, *words).returncode == 1
+        return bool(commit) and try_git(store, *words).returncode == 1
 
     # A setting that changes no page makes no release, but the publishing script notes how far it came.
     note = work / ".git/cunwu-looked"

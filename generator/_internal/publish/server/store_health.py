@@ -10,7 +10,7 @@ from pathlib import Path
 from generator._internal.git.hooks.hook_templates import MARK, nightly_script, publishing_script, scripts
 from generator._internal.git.hooks.list_hooks import list_scripts
 from generator._internal.git.purge.purge_record import ALLOWED
-from generator._internal.git.run_git import feed_git, git_output
+from generator._internal.git.run_git import git_output, try_git
 from generator._internal.messages import _
 from generator._internal.model.log_signatures import NAME as SIGNATURES
 from generator._internal.programs.run_program import run_program
@@ -35,7 +35,7 @@ def examine_store(state: ServerState, publish: Path) -> Iterator[HealthReading]:
 def _is_whole(repository: Path) -> bool:
     """Return whether git finds every object that a bare repository's refs lead to."""
     words = (f"--git-dir={repository}", "fsck", "--connectivity-only", "--no-dangling")
-    return feed_git(Path(repository.anchor), *words).returncode == 0
+    return try_git(Path(repository.anchor), *words).returncode == 0
 
 
 def _has_commits(folder: Path) -> bool:

@@ -9,7 +9,7 @@ from pathlib import Path
 
 from generator._internal.config.settings import Settings
 from generator._internal.git.cat_file import BlobReader
-from generator._internal.git.run_git import feed_git, git_output, must_git, run_git
+from generator._internal.git.run_git import git_output, git_text, run_git, try_git
 from generator._internal.messages import _
 from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.model.publication_log import (
@@ -52,7 +52,7 @@ def publication_proof(
     entries = read_log((root / LOG).read_bytes() if (root / LOG).is_file() else b"")[0]
     is_confirmed = _LAST_STEP in said
     if is_confirmed:
-        run_git(root, "config", _CONFIRMED, must_git(root, "rev-parse", "HEAD"))
+        run_git(root, "config", _CONFIRMED, git_text(root, "rev-parse", "HEAD"))
         git_output(root, "config", "--unset", _WAITING)
     elif has_sent:
         run_git(root, "config", _WAITING, str(len(entries)))
@@ -118,7 +118,7 @@ def _is_rolled_back(entries: Sequence[LogEntry], unlogged: Sequence[str]) -> boo
 def _is_set_up_logged(root: Path) -> bool:
     bases = (git_output(root, "log", "-1", "--format=%H", "--", LOG), git_output(root, "config", _CONFIRMED))
     diffs = (("--end-of-options", base, "HEAD", "--", *SET_UP_PATHS) for base in bases if base)
-    return any(feed_git(root, "diff", "--quiet", *words).returncode == 0 for words in diffs)
+    return any(try_git(root, "diff", "--quiet", *words).returncode == 0 for words in diffs)
 
 
 def _hidden(entries: Sequence[LogEntry]) -> list[str]:
