@@ -14,13 +14,13 @@ from typing import TYPE_CHECKING
 
 import pytest
 
-from tests.hypothesis_examples import load_profiles
-from tests.once import made_once
+from tests.support.hypothesis_examples import load_profiles
+from tests.support.once import made_once
 
 if TYPE_CHECKING:
     from playwright.sync_api import Browser
 
-    from tests.clusters import Cluster
+    from tests.support.clusters import Cluster
 
 _MEMORY = Path("/dev/shm")
 # What two workers ever hold at once, with as much again to spare.
@@ -79,7 +79,7 @@ def pytest_collection_finish() -> None:
 @pytest.fixture(scope="session")
 def browser() -> Iterator[Browser]:
     """Yield Chromium, which a process starts once; each test opens a context of its own in it."""
-    from tests.end_to_end.browsing import chromium, end_chromium
+    from tests.support.browser.browsing import chromium, end_chromium
 
     with chromium() as browser:
         yield browser
@@ -89,7 +89,7 @@ def browser() -> Iterator[Browser]:
 @pytest.fixture(scope="module")
 def scheduler(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Cluster]:
     """Yield a cluster that is its scheduler alone: to start one takes longer than to build a village."""
-    from tests.clusters import started
+    from tests.support.clusters import started
 
     with started(tmp_path_factory.mktemp("cluster")) as running:
         yield running
@@ -105,7 +105,7 @@ def cluster(scheduler: Cluster) -> Iterator[Cluster]:
 @pytest.fixture(scope="session")
 def sample(tmp_path_factory: pytest.TempPathFactory) -> Path:
     """Return the root of the sample county, built."""
-    from tests.end_to_end.conftest import build_sample
+    from tests.support.build.sample_site import build_sample
 
     return made_once(tmp_path_factory, "sample", build_sample)
 
@@ -113,6 +113,6 @@ def sample(tmp_path_factory: pytest.TempPathFactory) -> Path:
 @pytest.fixture(scope="session")
 def installed(tmp_path_factory: pytest.TempPathFactory) -> Path:
     """Return the program of an environment that holds the wheel."""
-    from tests.wheel import install_wheel
+    from tests.support.wheel import install_wheel
 
     return made_once(tmp_path_factory, "wheel", install_wheel) / "venv" / "bin" / "cunwu"

@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 
 from generator.api import CountyRecords, SetupError, open_county
-from tests.sample import AS_OF, ROOT, lean_sample
+from tests.support.sample import AS_OF, ROOT, lean_sample
 
 LEDGER = "content/qingxi/qingshi/finance/2026-09.csv"
 

@@ -14,8 +14,8 @@ from generator._internal.messages.findings.privacy_findings import PRIVACY
 from generator._internal.messages.findings.receipt_findings import ATTACHING
 from generator._internal.messages.findings.verification_findings import VERIFICATION
 from generator._internal.model.finding import Finding, Place
-from tests.counties import EXAMPLES, ROOT, county_at, examples, promise_of, verdict_on
-from tests.makers import MAKERS
+from tests.support.counties import EXAMPLES, ROOT, county_at, examples, promise_of, verdict_on
+from tests.support.makers import MAKERS
 
 BAD, GOOD = EXAMPLES / "bad", EXAMPLES / "good"
 MANUAL = json.loads((ROOT / "docs/examples.json").read_text(encoding="utf-8"))

@@ -19,8 +19,8 @@ from pathlib import Path
 import pytest
 import yaml
 
-from tests.git.repositories import Repo
-from tests.wheel import BUILT_FROM
+from tests.support.git.repositories import Repo
+from tests.support.wheel import BUILT_FROM
 
 ROOT = Path(__file__).parents[1]
 PIP = Path(sys.executable).with_name("pip")

@@ -8,7 +8,7 @@ import pytest
 
 from generator._internal.config.county_config import load_config
 from generator._internal.messages import WORDING
-from tests.sample import ROOT
+from tests.support.sample import ROOT
 
 PROMISES = load_config(ROOT)
 INSTITUTIONS = PROMISES.institutions

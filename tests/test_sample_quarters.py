@@ -10,7 +10,7 @@ import pytest
 
 from generator._internal.model.period import Period
 from generator._internal.model.resource import Package, Resource
-from tests.counties import sample_packages
+from tests.support.counties import sample_packages
 
 _PACKAGES = {package.village.slug: package for package in sample_packages()[1]}
 VILLAGES = ("hexin", "qingshi", "shiqiao", "zhuyuan")

@@ -17,7 +17,7 @@ from generator._internal.model.resource import Resource
 from generator._internal.model.village import Village
 from generator._internal.records.find_files import County, SourceFile, walk_county
 from generator._internal.records.package_reader import PackageReader
-from tests.sample import AS_OF, ROOT, copy_sample
+from tests.support.sample import AS_OF, ROOT, copy_sample
 
 FOLDER = Path(__file__).parent / "slips"
 

@@ -11,7 +11,7 @@ from types import ModuleType
 
 import pytest
 
-from tests.git.repositories import Repo
+from tests.support.git.repositories import Repo
 
 ROOT = Path(__file__).parents[1]
 

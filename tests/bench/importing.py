@@ -9,8 +9,8 @@ from random import Random
 from tests.bench import ours
 from tests.bench.measure import run_measured
 from tests.bench.names import ROOT
-from tests.importer.habits import PAYMENTS, RECEIPTS, SEPTEMBER
-from tests.importer.making import xlsx
+from tests.support.importer.habits import PAYMENTS, RECEIPTS, SEPTEMBER
+from tests.support.importer.making import xlsx
 
 SIZES, RUNS = (3_000, 30_000), 3
 

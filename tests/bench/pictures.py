@@ -27,11 +27,11 @@ from generator._internal.privacy.leaks import UNREADABLE, has_errors
 from generator._internal.privacy.redact.clean_image import clean_image
 from generator._internal.privacy.redact.cover_numbers import proposed_bars
 from generator._internal.privacy.scan.leak_scanner import LeakScanner
-from tests.ocr.conftest import MODELS
-from tests.ocr.layouts import LAYOUTS, receipt_in, shows_through
-from tests.ocr.photographs import HEADING, ledger_page, ledger_rows, photographed, receipt
-from tests.receipts import scan
-from tests.sample import copy_sample
+from tests.support.ocr.layouts import LAYOUTS, receipt_in, shows_through
+from tests.support.ocr.models import MODELS
+from tests.support.ocr.photographs import HEADING, ledger_page, ledger_rows, photographed, receipt
+from tests.support.receipts import scan
+from tests.support.sample import copy_sample
 
 DAY = date(2026, 11, 22)
 IN_PDF, FIRST_SEED = "in a PDF", 1_000

@@ -3,20 +3,15 @@
 from __future__ import annotations
 
 import shutil
-from datetime import date
 from pathlib import Path
 
 import pytest
 
-from generator._internal.build.build_county import BuildPaths, BuildReport, run_build
-from tests.builder import furnished
-from tests.counties import changed
-from tests.once import made_once
-from tests.sample import AS_OF, copy_sample
-
-# Two villages and three offices of the sample, which is more than one process builds alone; the two villages
-# that are left out take as long again.
-LIGHT = ("_county", "baiyun/_township", "baiyun/shiqiao", "qingxi/_township", "qingxi/zhuyuan")
+from tests.support.build import furnished
+from tests.support.build.light import LIGHT, build
+from tests.support.counties import changed
+from tests.support.once import made_once
+from tests.support.sample import copy_sample
 
 
 @pytest.fixture
@@ -35,10 +30,6 @@ def sample_once(tmp_path_factory: pytest.TempPathFactory) -> Path:
 def built_county(sample_once: Path, tmp_path: Path) -> Path:
     """Return a copy of one's own of the light part of the sample county that was built."""
     return shutil.copytree(sample_once, tmp_path / "county")
-
-
-def build(county: Path, *, workers: int = 1, as_of: date = AS_OF) -> BuildReport:
-    return run_build(county, BuildPaths.below(county), as_of=as_of, workers=workers)
 
 
 @pytest.fixture(scope="session")

@@ -15,8 +15,8 @@ import pytest
 
 from generator._internal.build import village_builder
 from generator._internal.model.finding import SetupError
-from tests.builder.conftest import LIGHT, build
-from tests.sample import copy_sample, tree
+from tests.support.build.light import LIGHT, build
+from tests.support.sample import copy_sample, tree
 
 LEDGER = "content/baiyun/shiqiao/finance/2026-03.csv"
 

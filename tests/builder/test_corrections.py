@@ -7,9 +7,9 @@ from pathlib import Path
 import pytest
 
 from generator._internal.build.build_county import BuildPaths, BuildReport, run_build
-from tests.builder.furnished import furnished
-from tests.counties import AS_OF, changed
-from tests.git.recording import Records
+from tests.support.build.furnished import furnished
+from tests.support.counties import AS_OF, changed
+from tests.support.git.recording import Records
 
 LEDGER = "content/dong/xi/finance/2026-01.csv"
 NOTE = ("买办公用纸", "买办公用纸和笔")

@@ -14,8 +14,8 @@ from generator._internal.build.build_county import BuildPaths, BuildReport, run_
 from generator._internal.model.manifest import read_manifest
 from generator._internal.publish.releases.release_folders import files_below
 from generator._internal.publish.verify.verify_site import verify_site
-from tests.builder.furnished import furnished
-from tests.counties import AS_OF, changed
+from tests.support.build.furnished import furnished
+from tests.support.counties import AS_OF, changed
 
 FILES = ("downloads/county.sqlite", "downloads/county.zip")
 PERSONS = ("田某甲", "冉某乙", "向某丙")

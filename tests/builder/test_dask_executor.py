@@ -19,9 +19,9 @@ from generator._internal.build.jobs import BuildContext
 from generator._internal.build.workers.dask_executor import DaskExecutor, brief_of, run_batch
 from generator._internal.config.county_config import load_config
 from generator._internal.model.finding import SetupError
-from tests.builder.conftest import LIGHT
-from tests.clusters import Cluster, started
-from tests.sample import AS_OF, copy_sample
+from tests.support.build.light import LIGHT
+from tests.support.clusters import Cluster, started
+from tests.support.sample import AS_OF, copy_sample
 
 
 def built(county: Path, cluster: Cluster, **options: Any) -> BuildReport:

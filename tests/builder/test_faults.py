@@ -14,9 +14,9 @@ from pathlib import Path
 
 import pytest
 
-from tests.builder.furnished import LEDGER, NOTE, WRITTEN, build, command, furnished, pages, started
-from tests.counties import ROOT, changed
-from tests.sample import tree
+from tests.support.build.furnished import LEDGER, NOTE, WRITTEN, build, command, furnished, pages, started
+from tests.support.counties import ROOT, changed
+from tests.support.sample import tree
 
 
 def kept_files(root: Path) -> list[Path]:

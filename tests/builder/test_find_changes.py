@@ -14,7 +14,7 @@ from generator._internal.git import run_git
 from generator._internal.git.queries import read_head_state
 from generator._internal.git.work_tree import index_digests
 from generator._internal.system.cache_database import open_database
-from tests.git.recording import Records
+from tests.support.git.recording import Records
 
 FOLDERS = {"dong/xi", "dong/xi-2", "nan/xi"}
 LEDGER = "content/dong/xi/finance/2026-01.csv"

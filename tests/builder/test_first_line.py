@@ -11,9 +11,9 @@ import pytest
 
 from generator._internal.build.build_county import BuildPaths, run_build
 from generator._internal.model.publication_log import NAME as LOG
-from tests.builder.furnished import WRITTEN, pages
-from tests.once import made_once
-from tests.publish.shown_county import AUGUST, LINE, LIST, PERSONS, REGISTER, ShownCounty
+from tests.support.build.furnished import WRITTEN, pages
+from tests.support.once import made_once
+from tests.support.publish.shown_county import AUGUST, LINE, LIST, PERSONS, REGISTER, ShownCounty
 
 
 def begin(folder: Path) -> None:

@@ -14,9 +14,9 @@ import pytest
 from generator._internal.build.build_county import BuildPaths, run_build
 from generator._internal.build.workers.executors import ProcessPool
 from generator._internal.system import file_stats
-from tests.builder.furnished import LEDGER, NOTE, WRITTEN, build, pages
-from tests.counties import AS_OF, ROOT, changed
-from tests.git.recording import Records
+from tests.support.build.furnished import LEDGER, NOTE, WRITTEN, build, pages
+from tests.support.counties import AS_OF, ROOT, changed
+from tests.support.git.recording import Records
 
 
 @pytest.fixture

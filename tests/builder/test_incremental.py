@@ -13,8 +13,8 @@ import pytest
 from generator._internal.build.build_county import BuildPaths, run_build
 from generator._internal.records.find_files import list_files
 from generator._internal.system import file_stats
-from tests.builder.conftest import build
-from tests.sample import AS_OF, tree
+from tests.support.build.light import build
+from tests.support.sample import AS_OF, tree
 
 LEDGER = "content/baiyun/shiqiao/finance/2026-03.csv"
 STEPS = 4

@@ -12,8 +12,8 @@ import pytest
 
 from generator._internal.build.portal import page_groups
 from generator._internal.site.parts import pagination
-from tests.builder import furnished
-from tests.languages import speak
+from tests.support.build import furnished
+from tests.support.languages import speak
 
 OWN = Path("content/dong/xi")
 VILLAGES = {

@@ -12,9 +12,9 @@ import pytest
 from generator._internal.model.finding import SetupError
 from generator._internal.model.manifest import read_manifest
 from generator._internal.publish.verify.verify_site import verify_site
-from tests.builder.conftest import build
-from tests.languages import make_up, speak
-from tests.sample import copy_sample, tree
+from tests.support.build.light import build
+from tests.support.languages import make_up, speak
+from tests.support.sample import copy_sample, tree
 
 
 def one_village(folder: Path) -> Path:

@@ -22,10 +22,10 @@ from generator._internal.build.jobs import BuildContext, BuildResult, Result, Vi
 from generator._internal.reports.county_check import check_county
 from generator._internal.reports.village_summaries import SummaryCache, VillageSummary, pack_text
 from generator._internal.system import parallel_map
-from tests import counties
-from tests.builder import furnished
-from tests.pages.test_city import summary_of
-from tests.sample import AS_OF, copy_sample
+from tests.support import counties
+from tests.support.build import furnished
+from tests.support.pages.summaries import summary_of
+from tests.support.sample import AS_OF, copy_sample
 
 # A village of forty pages may cost a process so many bytes: a city has 4,338 of them.
 MOST_KEPT, MOST_SUMMED = 4_500, 500

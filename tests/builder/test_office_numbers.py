@@ -11,7 +11,7 @@ from generator._internal.config.county_config import load_config
 from generator._internal.model.site import File
 from generator._internal.privacy.scan.privacy_gate import PrivacyGate
 from generator._internal.records.find_files import walk_county
-from tests.sample import ROOT
+from tests.support.sample import ROOT
 
 OFFICE = "000-10010001"
 LINK = '<a href="tel:00010010001">打电话<small> 000-10010001</small></a>'

@@ -17,7 +17,7 @@ from generator._internal.importer.write.register_entry import entry_for, registe
 from generator._internal.model.period import Period
 from generator._internal.model.resource import Publication
 from generator._internal.records.find_files import walk_county
-from tests.counties import county_at
+from tests.support.counties import county_at
 
 DAY = date(2026, 4, 8)
 FOOT = Footer("报账员", "村务监督委员会", DAY, date(2026, 4, 10), date(2026, 4, 26), "村口")

@@ -12,10 +12,10 @@ from generator._internal.importer.receipts.attach_receipts import ReceiptTarget,
 from generator._internal.model.finding import SetupError
 from generator._internal.records.find_files import walk_county
 from generator._internal.reports.county_check import check_county
-from tests.builder.conftest import LIGHT, build
-from tests.end_to_end.conftest import commit
-from tests.receipts import paper, photograph
-from tests.sample import AS_OF, copy_sample, tree
+from tests.support.build.light import LIGHT, build
+from tests.support.build.sample_site import commit
+from tests.support.receipts import paper, photograph
+from tests.support.sample import AS_OF, copy_sample, tree
 
 STEM, ROW = "2026-03", "004"
 PAGE = f"site/shiqiao/finance/{STEM}/index.html"

@@ -10,8 +10,8 @@ from pathlib import Path
 
 import pytest
 
-from tests.git.recording import Records
-from tests.sample import ROOT, copy_sample, tree
+from tests.support.git.recording import Records
+from tests.support.sample import ROOT, copy_sample, tree
 
 DAY = "2026-10-20"
 LEDGER = "content/qingxi/qingshi/finance/2026-09.csv"

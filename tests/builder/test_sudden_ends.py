@@ -19,8 +19,8 @@ import pytest
 
 from generator._internal.build import build_county as building
 from generator._internal.build.build_county import BuildPaths, run_build
-from tests.builder.furnished import LEDGER, NOTE, WRITTEN, build, command, furnished, pages, started
-from tests.counties import AS_OF, ROOT, changed
+from tests.support.build.furnished import LEDGER, NOTE, WRITTEN, build, command, furnished, pages, started
+from tests.support.counties import AS_OF, ROOT, changed
 
 _DAY_NS = 86_400_000_000_000
 

@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.counties import changed, county_at, verdict_on
+from tests.support.counties import changed, county_at, verdict_on
 
 VILLAGE = "content/dong/xi"
 

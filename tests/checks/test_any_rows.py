@@ -9,9 +9,9 @@ import pytest
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
-from tests.checks.small import context_of, findings_of, resource_of, table_of
-from tests.checks.trials import HEAD, TRIALS, Trial
-from tests.hypothesis_examples import scaled
+from tests.support.checks.small import context_of, findings_of, resource_of, table_of
+from tests.support.checks.trials import HEAD, TRIALS, Trial
+from tests.support.hypothesis_examples import scaled
 
 texts = st.none() | st.sampled_from(["号1", "号 3", "99999999999", "其中：甲", "甲", "壹元", "男", "女"])
 days = st.none() | st.sampled_from([date.min, date.max, date(2024, 2, 29), date(2026, 2, 14)]) | st.dates()

@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.counties import EXAMPLES, changed, county_at, verdict_on
+from tests.support.counties import EXAMPLES, changed, county_at, verdict_on
 
 Spoil = Callable[..., list[str]]
 ELECTION = "content/dong/xi/election/2026-02-08.yaml"

@@ -8,8 +8,8 @@ import pytest
 
 from generator._internal.checks.check_context import CheckContext, cited, rule_rows
 from generator._internal.config.county_config import load_config
-from tests.checks.small import LAW, article, context_of, read, resource_of
-from tests.counties import ROOT
+from tests.support.checks.small import LAW, article, context_of, read, resource_of
+from tests.support.counties import ROOT
 
 TABLE = read("类型 状态", "诉求,办结", "诉求,", "出租,办结", ",办结")
 

@@ -9,8 +9,8 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from generator._internal.formats.cells.numerals import read_sum
-from tests.checks.small import found, read
-from tests.hypothesis_examples import scaled
+from tests.support.checks.small import found, read
+from tests.support.hypothesis_examples import scaled
 
 DIGITS = "零壹贰叁肆伍陆柒捌玖"
 

@@ -10,40 +10,12 @@ import pytest
 from generator._internal.checks.arithmetic.continuity import continuity
 from generator._internal.checks.registry import check_sequence
 from generator._internal.model.finding import Finding
-from generator._internal.model.item import DisclosureItem
 from generator._internal.model.period import Period
 from generator._internal.model.resource import Resource
-from generator._internal.records.csv_file import read_csv
-from generator._internal.records.table_reader import TableReader
-from tests.checks.small import VILLAGE
-from tests.counties import changed, sample_packages, verdict_on, written
+from tests.support.checks.ledgers import BANK, CASH, GROUP, file_of, ledger
+from tests.support.counties import changed, verdict_on, written
 
-BANK, CASH, GROUP = "村集体,银行", "村委会,现金", "组级集体,银行"
 LAST = "2026-02"
-
-
-def item(name: str) -> DisclosureItem:
-    return sample_packages()[0].catalogue.versions[name][-1]
-
-
-def file_of(name: str, stem: str, rows: list[str]) -> Resource:
-    """Return a file of an item whose rows are written as in it."""
-    described = item(name)
-    header = ",".join(field.name for field in described.schema.filled_in)
-    path = f"{stem}.csv"
-    content = "\n".join([header, *rows]).encode() + b"\n"
-    table, findings = read_csv(content, path, TableReader(described.schema))
-    period, _, slug = stem.partition("--")
-    return Resource(VILLAGE, described, Period.parse(period), slug, path, "", table, findings=tuple(findings))
-
-
-def ledger(stem: str, accounts: dict[str, str], word: str = "上月结转") -> Resource:
-    """Return a month in which each account is brought forward and nothing happens."""
-    rows = [
-        f"{at:03},{stem[:7]}-01,,{word},{account},{word},,,{balance},"
-        for at, (account, balance) in enumerate(accounts.items(), 1)
-    ]
-    return file_of("finance", stem, rows)
 
 
 def told(resources: list[Resource], *nil: str) -> list[str]:

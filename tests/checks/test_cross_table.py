@@ -10,8 +10,8 @@ from hypothesis import strategies as st
 
 from generator._internal.checks.cross_table import nearest
 from generator._internal.model.resource import Resource
-from tests.checks.small import LAW, article, context_of, findings_of, found, read, resource_of
-from tests.hypothesis_examples import scaled
+from tests.support.checks.small import LAW, article, context_of, findings_of, found, read, resource_of
+from tests.support.hypothesis_examples import scaled
 
 NAMED = {"column": "凭证", "item": "other", "to": "凭证号"}
 

@@ -9,7 +9,7 @@ import pytest
 from generator._internal.checks.calendar.dates import ageing_days
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.resource import Resource
-from tests.checks.small import LAW, article, context_of, findings_of, found, read, resource_of
+from tests.support.checks.small import LAW, article, context_of, findings_of, found, read, resource_of
 
 STEP = {"from": "起", "to": "止", **LAW}
 HEAD = "起:date 止:date"

@@ -14,8 +14,8 @@ from generator._internal.importer.write.shorten_records import shorten_county
 from generator._internal.model.finding import SetupError
 from generator._internal.records.package_reader import PackageReader
 from generator._internal.site.public_table import csv_bytes
-from tests.counties import changed, county_at, sample_packages, verdict_on, written
-from tests.sample import copy_sample
+from tests.support.counties import changed, county_at, sample_packages, verdict_on, written
+from tests.support.sample import copy_sample
 
 FEBRUARY = "content/dong/xi/finance/2026-02.csv"
 MARCH = "content/dong/xi/finance/2026-03.csv"

@@ -17,8 +17,8 @@ from generator._internal.checks.arithmetic.ledger_arithmetic import money
 from generator._internal.checks.check_village import check_village
 from generator._internal.records.csv_file import read_csv
 from generator._internal.records.table_reader import TableReader
-from tests.counties import AS_OF, changed, sample_packages, verdict_on, written
-from tests.hypothesis_examples import scaled
+from tests.support.counties import AS_OF, changed, sample_packages, verdict_on, written
+from tests.support.hypothesis_examples import scaled
 
 Spoil = Callable[..., list[str]]
 JANUARY, FEBRUARY, SHEET = "finance/2026-01.csv", "finance/2026-02.csv", "finance_summary/2025Q4.csv"

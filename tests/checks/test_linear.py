@@ -15,8 +15,8 @@ import pytest
 
 from generator._internal.checks.check_context import CheckContext
 from generator._internal.model.resource import Resource
-from tests.checks.small import CHECKS, context_of, resource_of, table_of
-from tests.checks.trials import HEAD, TRIALS, Trial
+from tests.support.checks.small import CHECKS, context_of, resource_of, table_of
+from tests.support.checks.trials import HEAD, TRIALS, Trial
 
 MANY, FEW = 20_000, 5_000
 FIRST = date(1960, 1, 1)

@@ -10,7 +10,7 @@ import pytest
 from generator._internal.checks.elections.quorum import BODIES, MODES
 from generator._internal.config.county_config import load_config
 from generator._internal.site.portal.dictionary_pages import cited_by
-from tests.counties import ROOT, changed, county_at, verdict_on
+from tests.support.counties import ROOT, changed, county_at, verdict_on
 
 Spoil = Callable[..., list[str]]
 RULES, MEETING, ELECTION = "village_rules/2026.yaml", "meeting/2026-01-20.yaml", "election/2026-02-08.yaml"

@@ -10,8 +10,17 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from generator._internal.model.table import Table
-from tests.checks.small import LAW, article, context_of, findings_of, found, read, resource_of, table_of
-from tests.hypothesis_examples import scaled
+from tests.support.checks.small import (
+    LAW,
+    article,
+    context_of,
+    findings_of,
+    found,
+    read,
+    resource_of,
+    table_of,
+)
+from tests.support.hypothesis_examples import scaled
 
 VOTES = {"votes": "赞成", "of": "应到"}
 HEAD = "应到:integer 赞成:integer"

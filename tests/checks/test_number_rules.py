@@ -10,8 +10,8 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from generator._internal.checks.arithmetic.number_rules import money_or_count, rounded
-from tests.checks.small import LAW, article, context_of, findings_of, found, read, table_of
-from tests.hypothesis_examples import scaled
+from tests.support.checks.small import LAW, article, context_of, findings_of, found, read, table_of
+from tests.support.hypothesis_examples import scaled
 
 WIDE = Context(prec=200)
 RATIO = {"is": "率", "of": "数", "base": "基数"}

@@ -12,7 +12,7 @@ from generator._internal.checks.calendar.obligations import Obligation
 from generator._internal.checks.check_village import check_village
 from generator._internal.model.resource import Package, Resource
 from generator._internal.model.table import Table
-from tests.counties import changed, county_at, sample_packages, verdict_on, written
+from tests.support.counties import changed, county_at, sample_packages, verdict_on, written
 
 REGISTER = "content/dong/xi/publications.csv"
 LEDGER = "财务收支,2026-01,1,公开,报账员,村务监督委员会,2026-02-09,2026-02-10,2026-02-25,村委会公开栏,"

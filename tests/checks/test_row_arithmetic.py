@@ -9,7 +9,7 @@ import pytest
 
 from generator._internal.model.item import Field, TableSchema
 from generator._internal.model.table import Table
-from tests.checks.small import findings_of, read, resource_of
+from tests.support.checks.small import findings_of, read, resource_of
 
 
 def test_a_row_of_which_is_not_added_again() -> None:

@@ -8,7 +8,7 @@ import pytest
 
 from generator._internal.model.item import Field, TableSchema
 from generator._internal.model.table import Table
-from tests.checks.small import LAW, article, context_of, findings_of, found, read, resource_of
+from tests.support.checks.small import LAW, article, context_of, findings_of, found, read, resource_of
 
 
 def test_what_a_row_of_a_kind_needs_is_asked_of_no_other_row():

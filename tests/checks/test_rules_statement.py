@@ -9,7 +9,7 @@ import pytest
 from generator._internal.checks.registry import require_valid_checks
 from generator._internal.config.county_config import load_config
 from generator._internal.model.finding import SetupError
-from tests.counties import changed, county_at
+from tests.support.counties import changed, county_at
 
 TIES, FIGURES, MATTERS = "schemas/ties.yaml", "schemas/figures.yaml", "schemas/matters.yaml"
 TEAM, GRANTS = "schemas/team.yaml", "schemas/grants.yaml"

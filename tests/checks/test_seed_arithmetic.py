@@ -19,8 +19,8 @@ from generator._internal.model.resource import Package, Resource
 from generator._internal.records.csv_file import read_csv
 from generator._internal.records.document_file import read_document
 from generator._internal.records.table_reader import TableReader
-from tests.checks.small import VILLAGE
-from tests.counties import AS_OF, BASE, ROOT
+from tests.support.checks.small import VILLAGE
+from tests.support.counties import AS_OF, BASE, ROOT
 
 OVERVIEW = """\
 镇,建制村,社区,村（社区）合计,村民小组,居民小组,小组合计,户数,常住人口,面积

@@ -7,9 +7,9 @@ from pathlib import Path
 import pytest
 
 from generator._internal.checks.registry import check_resource
-from tests.checks.small import context_of
-from tests.checks.test_continuity import file_of
-from tests.counties import changed, verdict_on
+from tests.support.checks.ledgers import file_of
+from tests.support.checks.small import context_of
+from tests.support.counties import changed, verdict_on
 
 OPENING = "001,2026-02-01,,上月结转,村集体,银行,上月结转,,,100.00,"
 

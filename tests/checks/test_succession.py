@@ -12,9 +12,9 @@ from generator._internal.checks.succession import succession_findings, successio
 from generator._internal.model.resource import Package, Resource
 from generator._internal.model.village import Village
 from generator._internal.reports.county_check import check_county
-from tests.checks.small import VILLAGE
-from tests.checks.test_continuity import BANK, CASH, ledger
-from tests.counties import AS_OF, EXAMPLES, county_at
+from tests.support.checks.ledgers import BANK, CASH, ledger
+from tests.support.checks.small import VILLAGE
+from tests.support.counties import AS_OF, EXAMPLES, county_at
 
 LAST, FIRST = date(2026, 2, 28), date(2026, 3, 1)
 

@@ -7,8 +7,8 @@ from pathlib import Path
 
 import pytest
 
-from tests.checks.small import LAW, article, context_of, findings_of, resource_of, table_of
-from tests.counties import EXAMPLES, changed, county_at, verdict_on, written
+from tests.support.checks.small import LAW, article, context_of, findings_of, resource_of, table_of
+from tests.support.counties import EXAMPLES, changed, county_at, verdict_on, written
 
 VILLAGE = "content/dong/xi"
 BY_ELECTION = EXAMPLES / "good" / "by-election-by-exactly-two-thirds"

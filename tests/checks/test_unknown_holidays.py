@@ -8,9 +8,9 @@ import pytest
 
 from generator._internal.config.county_config import load_config
 from generator._internal.publish.server.outcome_health import holidays_reading
-from tests.commands.conftest import cunwu
-from tests.counties import county_at, written
-from tests.sample import ROOT
+from tests.support.cli import cunwu
+from tests.support.counties import county_at, written
+from tests.support.sample import ROOT
 
 LIST = (
     "编号,组,户主,类别,保障人数,数量,单位,标准,金额,起始年月\n001,一组,田某甲,低保,1,3,月,400.00,1200.00,\n"

@@ -6,8 +6,8 @@ from pathlib import Path
 
 import pytest
 
-from tests.commands.conftest import cunwu
-from tests.receipts import LEDGER, county_with_store, paper, photograph
+from tests.support.cli import cunwu
+from tests.support.receipts import LEDGER, county_with_store, paper, photograph
 
 WHERE = ("--village", "溪口村", "--item", "财务收支", "--period", "2026-02")
 ROW = ("--row", "004")

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from tests.commands.conftest import cunwu, started
-from tests.commands.test_check import plant_error
+from tests.support.checks.planted import plant_error
+from tests.support.cli import cunwu, started
 
 
 def test_a_clean_county_is_built_into_site_and_site_audit(small):

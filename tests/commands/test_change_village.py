@@ -12,8 +12,8 @@ from generator._internal.model.village import Village
 from generator._internal.publish.server.web_server import redirects_by_code
 from generator._internal.records.find_files import walk_county
 from generator._internal.site.village.related_villages import relatives_of
-from tests.commands.conftest import cunwu
-from tests.sample import tree
+from tests.support.cli import cunwu
+from tests.support.sample import tree
 
 DAY = "2026-11-01"
 NEW = "qingzhu=青竹村=999901203000"

@@ -5,18 +5,8 @@ from __future__ import annotations
 import json
 import shutil
 
-from tests.commands.conftest import cunwu, started
-
-LEDGER = "content/qingxi/qingshi/finance/2026-03.csv"
-
-
-def plant_error(county):
-    path = county / LEDGER
-    lines = path.read_text(encoding="utf-8").split("\n")
-    cells = lines[2].split(",")
-    cells[7] = "三千"
-    lines[2] = ",".join(cells)
-    path.write_text("\n".join(lines), encoding="utf-8", newline="")
+from tests.support.checks.planted import LEDGER, plant_error
+from tests.support.cli import cunwu, started
 
 
 def test_warnings_alone_end_with_zero(county):

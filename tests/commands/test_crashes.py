@@ -11,9 +11,9 @@ import pytest
 
 from generator._internal.git.hooks.install_hooks import install_hooks
 from generator._internal.scaffold.template_files import script_folder
-from tests.commands.conftest import cunwu
-from tests.git.repositories import Repo, left_alone
-from tests.sample import ROOT
+from tests.support.cli import cunwu
+from tests.support.git.repositories import Repo, left_alone
+from tests.support.sample import ROOT
 
 
 def broken(folder: Path, library: str) -> dict[str, str]:

@@ -10,7 +10,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.counties import county_at
+from tests.support.counties import county_at
 
 VERBS = {
     "a report": ("owners", "--output", "CODEOWNERS"),

@@ -6,8 +6,8 @@ import shutil
 import sqlite3
 from pathlib import Path
 
-from tests.commands.conftest import cunwu
-from tests.counties import ROOT, county_at, lean
+from tests.support.cli import cunwu
+from tests.support.counties import ROOT, county_at, lean
 
 
 def test_a_database_is_written_and_what_is_not_in_it_is_said(tmp_path: Path):

@@ -6,7 +6,7 @@ import subprocess
 import sys
 from pathlib import Path
 
-from tests.commands.conftest import cunwu
+from tests.support.cli import cunwu
 
 
 def test_the_exported_tree_is_printed_by_stock_mkdocs(small, tmp_path):

@@ -9,9 +9,9 @@ from pathlib import Path
 
 import pytest
 
-from tests.commands.conftest import cunwu, started
-from tests.counties import county_at
-from tests.importer.making import ENTRIES, HEADING, changed, text, xlsx
+from tests.support.cli import cunwu, started
+from tests.support.counties import county_at
+from tests.support.importer.making import ENTRIES, HEADING, changed, text, xlsx
 
 TITLE = ["溪口村2026年3月财务收支公开表"]
 ROWS = [

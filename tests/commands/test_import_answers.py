@@ -7,9 +7,9 @@ from pathlib import Path
 
 import pytest
 
-from tests.commands.conftest import cunwu
-from tests.counties import county_at
-from tests.importer.making import xlsx
+from tests.support.cli import cunwu
+from tests.support.counties import county_at
+from tests.support.importer.making import xlsx
 
 HEADING = ["日期", "摘要", "主体", "账户", "收入", "支出"]
 MARCH = "content/dong/xi/finance/2026-03.csv"

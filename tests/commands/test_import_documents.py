@@ -4,14 +4,13 @@ from __future__ import annotations
 
 import json
 from pathlib import Path
-from typing import Any
 
 import pytest
 
-from tests.commands.conftest import cunwu
-from tests.importer.test_statements import BALANCE
-from tests.importer.word_files import PICTURE, table, word_file
-from tests.sample import lean_sample
+from tests.support.importer.documents import errors, imported
+from tests.support.importer.statements import BALANCE
+from tests.support.importer.word_files import PICTURE, table, word_file
+from tests.support.sample import lean_sample
 
 SIGNED = ("青石村村民委员会", "2026年10月15日")
 NOTICE = "content/qingxi/qingshi/notice/2026-10-15.yaml"
@@ -23,17 +22,6 @@ def county(tmp_path: Path) -> Path:
     schema = Path("schemas/interim_balance.yaml")
     (root / schema).write_bytes((Path(__file__).parents[2] / schema).read_bytes())
     return root
-
-
-def imported(county: Path, content: bytes, *options: str, name: str = "a.docx") -> tuple[int, dict[str, Any]]:
-    path = county.parent / name
-    path.write_bytes(content)
-    done = cunwu("import", path, "--root", county, "--as-of", "2026-12-18", "--format", "json", *options)
-    return done.returncode, json.loads(done.stdout)
-
-
-def errors(report: dict[str, Any]) -> list[tuple[str, str]]:
-    return [(found["code"], found["cell"]) for found in report["findings"] if found["severity"] == "error"]
 
 
 def test_a_notice_is_written_but_not_in_a_dry_run_and_replaced_only_on_request(county: Path):

@@ -9,7 +9,7 @@ from typing import Any
 
 import pytest
 
-from tests.commands.conftest import cunwu
+from tests.support.cli import cunwu
 
 VILLAGES = (
     "乡镇,村名,代码\n清溪镇,青石村,999921100201\n白云乡,青石村,999921200201\n白云乡,王村,999921200202\n"

@@ -8,9 +8,9 @@ from pathlib import Path
 import openpyxl
 import pytest
 
-from tests.commands.conftest import cunwu
-from tests.counties import county_at
-from tests.importer.making import HEADING, changed, xlsx
+from tests.support.cli import cunwu
+from tests.support.counties import county_at
+from tests.support.importer.making import HEADING, changed, xlsx
 
 ROWS = [
     ["溪口村2026年3月财务收支公开表"],

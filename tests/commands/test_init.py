@@ -14,7 +14,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.wheel import without_source
+from tests.support.wheel import without_source
 
 
 def run(program: Path, *arguments: str | Path, cwd: Path) -> subprocess.CompletedProcess[str]:

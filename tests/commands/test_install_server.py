@@ -10,10 +10,10 @@ from random import Random
 
 import pytest
 
-from tests.commands.conftest import cunwu
-from tests.counties import changed, county_at, lean, written
-from tests.git.repositories import Repo, left_alone
-from tests.privacy.generators import mobile
+from tests.support.cli import cunwu
+from tests.support.counties import changed, county_at, lean, written
+from tests.support.git.repositories import Repo, left_alone
+from tests.support.privacy.generators import mobile
 
 NOTICE = "content/dong/xi/notice/2026-02-20.yaml"
 LEDGER = "content/dong/xi/finance/2026-02.csv"

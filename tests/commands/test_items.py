@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import json
 
-from tests.commands.conftest import cunwu
-from tests.sample import ROOT
+from tests.support.cli import cunwu
+from tests.support.sample import ROOT
 
 KEYS = {
     *("name", "title", "category", "layout", "cadence", "due"),

@@ -8,8 +8,8 @@ from pathlib import Path
 import pytest
 
 from generator._internal.privacy.detectors.named_facts import NO_FACT, masked_cells
-from tests.commands.conftest import cunwu
-from tests.counties import ROOT, changed, county_at, lean
+from tests.support.cli import cunwu
+from tests.support.counties import ROOT, changed, county_at, lean
 
 
 @pytest.mark.parametrize(

@@ -9,8 +9,8 @@ from pathlib import Path
 import pytest
 
 from generator._internal.commands.common_options import effective_date
-from tests.commands.conftest import cunwu
-from tests.counties import ROOT, changed, county_at, lean
+from tests.support.cli import cunwu
+from tests.support.counties import ROOT, changed, county_at, lean
 
 NAME = "田某"
 PAGE, DATA = "site/xi/subsidy/2025Q4--elderly/index.html", "site/xi/data/subsidy-2025q4-elderly.csv"

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from tests.commands.conftest import cunwu
+from tests.support.cli import cunwu
 
 
 @pytest.mark.parametrize("village", ["qingshi", "999901201000", "999901101000", "青石村"])

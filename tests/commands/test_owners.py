@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from tests.commands.conftest import cunwu
+from tests.support.cli import cunwu
 
 PEOPLE = """keepers:
   - {name: admin, role: 县管理员, accounts: ["@admin"]}

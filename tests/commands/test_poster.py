@@ -10,8 +10,8 @@ from pathlib import Path
 import pypdf
 import pytest
 
-from tests.commands.conftest import cunwu
-from tests.sample import copy_sample
+from tests.support.cli import cunwu
+from tests.support.sample import copy_sample
 
 
 def with_address(root: Path, *lines: str) -> Path:

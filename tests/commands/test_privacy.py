@@ -9,10 +9,10 @@ from random import Random
 
 import pytest
 
-from tests.commands.conftest import cunwu
-from tests.git.test_queries import Repository
-from tests.privacy import files
-from tests.privacy.generators import citizen, mobile
+from tests.support.cli import cunwu
+from tests.support.git.plain_repository import Repository
+from tests.support.privacy import files
+from tests.support.privacy.generators import citizen, mobile
 
 PERSON, PHONE = str(citizen(Random(8))), str(mobile(Random(8)))
 LEAK = f"户主,说明\n甲,{PHONE}\n"

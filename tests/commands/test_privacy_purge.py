@@ -12,9 +12,9 @@ from generator._internal.commands.privacy.privacy_hooks import install_hook
 from generator._internal.commands.privacy.privacy_purge import purge
 from generator._internal.git.purge.purge_record import read_purge_record, verify_record
 from generator._internal.git.purge.value_patterns import REMOVED
-from tests.git.repositories import Repo, allow, make_key
-from tests.privacy import files
-from tests.privacy.generators import citizen, mobile
+from tests.support.git.repositories import Repo, allow, make_key
+from tests.support.privacy import files
+from tests.support.privacy.generators import citizen, mobile
 
 RNG = Random(31)
 PHONE, PERSON = str(mobile(RNG)), str(citizen(RNG))

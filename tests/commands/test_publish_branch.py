@@ -8,9 +8,9 @@ from pathlib import Path
 import pytest
 
 from generator._internal.publish.releases.release_folders import files_below
-from tests.commands.conftest import cunwu
-from tests.counties import county_at, lean, written
-from tests.git.repositories import Repo
+from tests.support.cli import cunwu
+from tests.support.counties import county_at, lean, written
+from tests.support.git.repositories import Repo
 
 FILES = Path(__file__).parents[2] / "generator/_internal/scaffold/files"
 

@@ -9,9 +9,9 @@ from pathlib import Path
 import pytest
 
 from generator._internal.git.purge.value_patterns import REMOVED, ValuePatterns
-from tests.commands.conftest import cunwu
-from tests.counties import ROOT, changed, county_at, lean, written
-from tests.git.repositories import Repo
+from tests.support.cli import cunwu
+from tests.support.counties import ROOT, changed, county_at, lean, written
+from tests.support.git.repositories import Repo
 
 NAME = "周大勇"
 LEDGER, PLAIN = "content/dong/xi/finance/2026-02.csv", "修三组路灯"

@@ -20,9 +20,9 @@ from generator._internal.model.publication_log import next_entry
 from generator._internal.model.site import File
 from generator._internal.publish.releases.record_hashes import record_hashes
 from generator.cli import verbs
-from tests.counties import county_at, lean
-from tests.git.recording import Records
-from tests.sample import tree
+from tests.support.counties import county_at, lean
+from tests.support.git.recording import Records
+from tests.support.sample import tree
 
 LEDGER = "content/dong/xi/finance/2026-01.csv"
 

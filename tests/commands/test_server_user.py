@@ -16,9 +16,9 @@ import pytest
 
 from generator._internal.model.finding import SetupError
 from generator._internal.publish.server.nightly_job import NightlyJob
-from tests.commands.server_places import readable_place
-from tests.counties import county_at, lean, written
-from tests.git.repositories import Repo, left_alone
+from tests.support.counties import county_at, lean, written
+from tests.support.git.repositories import Repo, left_alone
+from tests.support.server_places import readable_place
 
 ROOT = Path(__file__).parents[2]
 # Tests of this file may run in several processes at once.

@@ -5,9 +5,9 @@ from __future__ import annotations
 import zipfile
 from pathlib import Path
 
-from tests.commands.conftest import cunwu
-from tests.sample import lean_sample, tree
-from tests.webapp.clerks import git
+from tests.support.cli import cunwu
+from tests.support.desk.clerks import git
+from tests.support.sample import lean_sample, tree
 
 VILLAGE = "content/qingxi/qingshi"
 LEDGER, MINUTES = f"{VILLAGE}/finance/2026-09.csv", f"{VILLAGE}/meeting/2026-06-26.yaml"

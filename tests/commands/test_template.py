@@ -9,8 +9,8 @@ from typing import Any
 import openpyxl
 import pytest
 
-from tests.commands.conftest import cunwu
-from tests.counties import county_at
+from tests.support.cli import cunwu
+from tests.support.counties import county_at
 
 MARCH = "content/dong/xi/finance/2026-03.csv"
 

@@ -11,7 +11,7 @@ from openpyxl.styles import Font
 
 from generator._internal.scaffold.plan_villages import listed_county, plan_villages
 from generator._internal.scaffold.village_list import ListError, read_village_list
-from tests.commands.conftest import cunwu
+from tests.support.cli import cunwu
 
 COUNTY = "999921000000"
 HEADER = "乡镇,村名,区划代码\n"

@@ -8,7 +8,7 @@ import sys
 from pathlib import Path
 
 from tests.catalogue import POT, TERMS_POT, read_translation
-from tests.commands.conftest import cunwu
+from tests.support.cli import cunwu
 
 
 def asked(language: str, *arguments: str, cwd: Path) -> subprocess.CompletedProcess[str]:

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.counties import county_at
+from tests.support.counties import county_at
 
 
 @pytest.fixture

@@ -10,8 +10,8 @@ import yaml
 
 from generator._internal.config.county_config import load_config
 from generator._internal.model.finding import SetupError
-from tests.counties import changed
-from tests.sample import ROOT
+from tests.support.counties import changed
+from tests.support.sample import ROOT
 
 PROMISES = load_config(ROOT)
 CODES = PROMISES.codes

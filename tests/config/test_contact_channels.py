@@ -8,7 +8,7 @@ import pytest
 
 from generator._internal.config.settings import ContactChannels, load_settings
 from generator._internal.model.finding import SetupError
-from tests.sample import copy_sample
+from tests.support.sample import copy_sample
 
 
 @pytest.fixture

@@ -8,8 +8,8 @@ from hypothesis import strategies as st
 
 from generator._internal.config.yaml_document import read_plain
 from generator._internal.config.yaml_reader import read_any
-from tests.hypothesis_examples import scaled
-from tests.sample import ROOT
+from tests.support.hypothesis_examples import scaled
+from tests.support.sample import ROOT
 
 _INDENTS = st.sampled_from(["", "", "  ", "  ", "    ", " ", "   ", "- ", "  - ", "  - ", "-", "- - "])
 _KEYS = st.sampled_from(

@@ -10,7 +10,7 @@ import pytest
 from generator._internal.config.catalogue.forbidden_columns import personal_heading
 from generator._internal.config.county_config import load_config
 from generator._internal.model.finding import SetupError
-from tests.sample import ROOT
+from tests.support.sample import ROOT
 
 
 @pytest.mark.parametrize(

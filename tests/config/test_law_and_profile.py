@@ -10,7 +10,7 @@ import pytest
 from generator._internal.config.catalogue.due_dates import DueDate, load_profile, load_workdays
 from generator._internal.config.county_config import load_config
 from generator._internal.model.period import Period
-from tests.counties import ROOT
+from tests.support.counties import ROOT
 
 
 @pytest.mark.parametrize(

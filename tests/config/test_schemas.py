@@ -10,7 +10,7 @@ import pytest
 
 from generator._internal.config.county_config import load_config
 from generator._internal.model.period import Period
-from tests.counties import ROOT, changed, verdict_on, written
+from tests.support.counties import ROOT, changed, verdict_on, written
 
 FINANCE, OLD = "schemas/finance.yaml", "schemas/finance--2025.yaml"
 TIME_BANK = """\

@@ -9,7 +9,7 @@ import pytest
 from generator._internal.checks.registry import require_valid_checks
 from generator._internal.config.county_config import load_config
 from generator._internal.model.finding import SetupError
-from tests.counties import changed, written
+from tests.support.counties import changed, written
 
 SETTINGS = "site_config/county.yaml"
 PROFILE = "site_config/profiles/chongqing.yaml"

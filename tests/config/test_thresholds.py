@@ -10,7 +10,7 @@ import pytest
 from generator._internal.config.county_config import load_config
 from generator._internal.config.settings import load_settings
 from generator._internal.model.finding import SetupError
-from tests.counties import changed
+from tests.support.counties import changed
 
 SETTINGS = "site_config/county.yaml"
 LINE = 'thresholds: {测试限额: "300000", 测试大额: "50000"}'

@@ -8,7 +8,7 @@ import pytest
 
 from generator._internal.config.county_config import load_config
 from generator._internal.model.finding import SetupError
-from tests.counties import changed, county_at
+from tests.support.counties import changed, county_at
 
 FINANCE, PURCHASE = "schemas/finance.yaml", "schemas/purchase.yaml"
 COLUMN = "role: receipts, optional: true, "

@@ -11,8 +11,8 @@ from hypothesis import strategies as st
 
 from generator._internal.config.catalogue.due_dates import load_workdays
 from generator._internal.model.finding import SetupError
-from tests.counties import ROOT, written
-from tests.hypothesis_examples import scaled
+from tests.support.counties import ROOT, written
+from tests.support.hypothesis_examples import scaled
 
 TABLE = "schemas/codes/holidays.yaml"
 WORKDAYS = load_workdays(ROOT)

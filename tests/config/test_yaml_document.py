@@ -9,7 +9,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from generator._internal.config.yaml_document import read_yaml
-from tests.hypothesis_examples import scaled
+from tests.support.hypothesis_examples import scaled
 
 
 @pytest.mark.parametrize(

@@ -5,7 +5,7 @@ from __future__ import annotations
 from generator._internal.diff.daff_format import highlight
 from generator._internal.diff.table_diff import TableDiff, compare_tables
 from generator._internal.diff.text_table import TextTable, parse_text_table
-from tests.diff.test_table_diff import KEYED
+from tests.support.keyed_table import KEYED
 
 
 def told(before: str, after: str) -> list[str]:

@@ -7,7 +7,7 @@ import pytest
 from generator._internal.config.county_config import CountyConfig, load_config
 from generator._internal.diff.file_diff import FileChanges, compare_versions
 from generator._internal.records.record_path import parse_record_path
-from tests.sample import ROOT
+from tests.support.sample import ROOT
 
 LEDGER = "content/qingxi/qingshi/finance/2026-03.csv"
 HEAD = "序号,日期,凭证号,摘要,主体,账户,类别,收入,支出,结余,备注\n"

@@ -13,7 +13,7 @@ from generator._internal.diff.manual_changes import ManualChanges, entered_of, l
 from generator._internal.diff.table_diff import TableDiff, compare_tables
 from generator._internal.diff.text_table import TextTable, parse_text_table
 from generator._internal.model.item import DisclosureItem
-from tests.sample import ROOT
+from tests.support.sample import ROOT
 
 LEDGER = "序号,日期,凭证号,摘要,主体,账户,类别,收入,支出,结余,备注\n"
 BEFORE = LEDGER + (

@@ -12,16 +12,9 @@ from hypothesis import strategies as st
 
 from generator._internal.diff.table_diff import TableDiff, compare_tables
 from generator._internal.diff.text_table import CompareProblem, TextTable, normalise_number, parse_text_table
-from generator._internal.model.item import Field, TableSchema
+from generator._internal.model.item import TableSchema
+from tests.support.keyed_table import KEYED
 
-KEYED = TableSchema(
-    (
-        Field("编号", "string", {}),
-        Field("姓", "string", {}, aliases=("户主", "姓名")),
-        Field("金额", "number", {}),
-    ),
-    ("编号",),
-)
 LOOSE = TableSchema(KEYED.fields)
 HEAD = "编号,姓,金额\n"
 

@@ -8,11 +8,9 @@ from typing import Any
 import pytest
 from playwright.sync_api import Browser, Page
 
-from tests.end_to_end.axe import ALL, ALL_BUT_COLOURS, COLOURS, bring_axe, violations
-from tests.end_to_end.browsing import DESK, LARGE_TYPE, PHONE
-from tests.end_to_end.test_phone import PER_TEMPLATE, address
-
-__all__ = ["address"]
+from tests.support.browser.addresses import PER_TEMPLATE
+from tests.support.browser.axe import ALL, ALL_BUT_COLOURS, COLOURS, bring_axe, violations
+from tests.support.browser.browsing import DESK, LARGE_TYPE, PHONE
 
 # One after the other on a page that is loaded once: a phone, the same in large type, a desk. The colours of
 # large type are those of the phone, and only laxer rules hold for them: they are not looked at again.

@@ -15,8 +15,8 @@ import pytest
 from click.testing import CliRunner, Result
 
 from generator.cli import verbs
-from tests.git.recording import Records
-from tests.sample import lean_sample
+from tests.support.git.recording import Records
+from tests.support.sample import lean_sample
 
 LEDGER = "content/qingxi/qingshi/finance/2026-06.csv"
 PAGE = "qingshi/finance/2026-06/index.html"

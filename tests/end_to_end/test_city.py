@@ -10,11 +10,11 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Browser, Page
 
-from tests.end_to_end.browsing import PHONE, hosted
-from tests.end_to_end.conftest import build
-from tests.end_to_end.fitting import misfits
-from tests.end_to_end.test_search import ask, titles
-from tests.sample import lean_sample
+from tests.support.browser.browsing import PHONE, hosted
+from tests.support.browser.fitting import misfits
+from tests.support.browser.searching import ask, titles
+from tests.support.build.sample_site import build
+from tests.support.sample import lean_sample
 
 MARKS = "石溪河东坪云竹泉凤高柏沙田园岭松槐龙虎新安和平"
 NAMES = [f"{one}{MARKS[(n + step) % len(MARKS)]}村" for step in range(1, 6) for n, one in enumerate(MARKS)]

@@ -14,13 +14,22 @@ from playwright.sync_api import Browser, Locator, Page
 
 from generator._internal.build.build_county import BuildPaths, run_build
 from generator._internal.formats.ocr.reader import VARIABLE, read_picture
-from tests.end_to_end.browsing import DESK, PHONE
-from tests.ocr.conftest import MODELS
-from tests.ocr.photographs import jpeg, ledger_page, photographed, printed
-from tests.privacy.generators import mobile
-from tests.receipts import photograph
-from tests.sample import AS_OF
-from tests.webapp.clerks import EXPENSE, INCOME, OPENING, PASSPHRASE, TARGET, git, lean_git_county, ledger
+from tests.support.browser.browsing import DESK, PHONE
+from tests.support.desk.clerks import (
+    EXPENSE,
+    INCOME,
+    OPENING,
+    PASSPHRASE,
+    TARGET,
+    git,
+    lean_git_county,
+    ledger,
+)
+from tests.support.ocr.models import MODELS
+from tests.support.ocr.photographs import jpeg, ledger_page, photographed, printed
+from tests.support.privacy.generators import mobile
+from tests.support.receipts import photograph
+from tests.support.sample import AS_OF
 
 SHEET = ledger(OPENING, INCOME.replace("3000.00", "三千"), EXPENSE.replace("维修养护", "杂事"))
 PRINTED = (

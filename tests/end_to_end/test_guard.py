@@ -10,11 +10,11 @@ import pytest
 from generator._internal.build.build_county import BuildPaths, BuildReport, run_build
 from generator._internal.git.hooks.install_hooks import install_hooks
 from generator._internal.reports.county_check import check_county
-from tests.commands.conftest import cunwu
-from tests.counties import AS_OF, county_at, lean
-from tests.git.repositories import Repo
-from tests.privacy.planted import CARRIERS, number
-from tests.sample import ROOT, tree
+from tests.support.cli import cunwu
+from tests.support.counties import AS_OF, county_at, lean
+from tests.support.git.repositories import Repo
+from tests.support.privacy.planted import CARRIERS, number
+from tests.support.sample import ROOT, tree
 
 
 def build(root: Path) -> BuildReport:

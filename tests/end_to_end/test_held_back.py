@@ -8,9 +8,9 @@ from pathlib import Path
 
 import pytest
 
-from tests.end_to_end.conftest import build, commit
-from tests.pages.parsing import Parsed
-from tests.sample import copy_sample, lean_sample, tree
+from tests.support.build.sample_site import build, commit
+from tests.support.pages.parsing import Parsed
+from tests.support.sample import copy_sample, lean_sample, tree
 
 FILE = "content/qingxi/qingshi/finance/2026-03.csv"
 PAGE = "qingshi/finance/2026-03/index.html"

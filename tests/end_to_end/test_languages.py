@@ -10,15 +10,15 @@ import pytest
 from playwright.sync_api import Browser
 
 from tests.catalogue import POT, read_translation
-from tests.counties import lean
-from tests.end_to_end.axe import bring_axe, violations
-from tests.end_to_end.browsing import hosted
-from tests.end_to_end.conftest import build, pages_of
-from tests.end_to_end.test_links import target_of
-from tests.languages import make_up, speak
-from tests.pages.parsing import Parsed
-from tests.sample import copy_sample, tree
-from tests.soak import with_soak
+from tests.support.browser.axe import bring_axe, violations
+from tests.support.browser.browsing import hosted
+from tests.support.browser.links import target_of
+from tests.support.build.sample_site import build, pages_of
+from tests.support.counties import lean
+from tests.support.languages import make_up, speak
+from tests.support.pages.parsing import Parsed
+from tests.support.sample import copy_sample, tree
+from tests.support.soak import with_soak
 
 LANGUAGES = ("zh-Hans", "zh-Hant", "en", "ug")
 KINDS = (

@@ -15,8 +15,8 @@ from generator._internal.publish.releases.village_trees import DisplayedList, Tr
 from generator._internal.publish.server.caddy_config import caddy_config
 from generator._internal.publish.server.nginx_config import nginx_config
 from generator._internal.publish.server.web_server import ServerOptions
-from tests.end_to_end.browsing import hosted
-from tests.end_to_end.web_servers import NAME, Server, caddy, free_port, nginx
+from tests.support.browser.browsing import hosted
+from tests.support.browser.web_servers import NAME, Server, caddy, free_port, nginx
 
 LIST = "qingshi/subsidy/2026Q3--elderly/"
 LAST_MINUTE = datetime(2026, 10, 29, 15, 59, tzinfo=UTC)  # 23:59 in China

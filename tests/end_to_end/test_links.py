@@ -4,14 +4,14 @@ from __future__ import annotations
 
 import re
 from pathlib import Path
-from posixpath import dirname, join, normpath
-from urllib.parse import unquote, urlsplit
+from urllib.parse import urlsplit
 
 import pytest
 
-from tests.end_to_end.conftest import pages_of
-from tests.pages.parsing import Parsed
-from tests.sample import tree
+from tests.support.browser.links import target_of
+from tests.support.build.sample_site import pages_of
+from tests.support.pages.parsing import Parsed
+from tests.support.sample import tree
 
 FILING = "https://beian.miit.gov.cn/"
 ADDRESS = "https://cunwu.example/a/b/"  # of the site as conftest builds it
@@ -27,15 +27,6 @@ def files(request: pytest.FixtureRequest, sample: Path) -> dict[str, bytes]:
 @pytest.fixture(scope="module")
 def pages(files: dict[str, bytes]) -> dict[str, Parsed]:
     return {path: Parsed(text) for path, text in pages_of(files).items()}
-
-
-def target_of(page: str, link: str) -> str:
-    """Return the file that ``link`` on ``page`` leads to; "" when it leaves the site."""
-    wanted = unquote(urlsplit(link).path)
-    path = normpath(join(dirname(page), wanted))
-    if path.startswith(".."):
-        return ""
-    return normpath(join(path, "index.html")) if wanted.endswith("/") else path
 
 
 def test_every_link_and_source_is_relative_and_leads_to_a_file(files, pages):

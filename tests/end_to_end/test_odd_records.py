@@ -7,10 +7,10 @@ from collections.abc import Iterator
 import pytest
 from playwright.sync_api import Browser, Page
 
-from tests.end_to_end.browsing import LARGE_TYPE, hosted, on_the_sample_s_day
-from tests.end_to_end.fitting import broken_figures, misfits
-from tests.end_to_end.odd_county import NAME, ROWS, odd_county
-from tests.end_to_end.test_search import DONE
+from tests.support.browser.browsing import LARGE_TYPE, hosted, on_the_sample_s_day
+from tests.support.browser.fitting import broken_figures, misfits
+from tests.support.browser.odd_county import NAME, ROWS, odd_county
+from tests.support.browser.searching import DONE
 
 PAGES = (
     "odd/",

@@ -10,8 +10,8 @@ import pytest
 from playwright.sync_api import Browser, BrowserContext, Page
 from playwright.sync_api import Error as BrowserError
 
-from tests.end_to_end.browsing import hosted, on_the_sample_s_day
-from tests.end_to_end.conftest import copy_site
+from tests.support.browser.browsing import hosted, on_the_sample_s_day
+from tests.support.build.sample_site import copy_site
 
 LEDGER = "qingshi/finance/2026-09/"
 PASSING = "qingshi/subsidy/2026Q3--elderly/"

@@ -9,43 +9,13 @@ from urllib.parse import urlsplit
 import pytest
 from playwright.sync_api import Browser, BrowserContext, Locator, Page, Request, Response
 
-from tests.end_to_end.browsing import DESK, PHONE, on_the_sample_s_day
-from tests.soak import with_soak
-from tests.web import served, served_below
+from tests.support.browser.addresses import PER_TEMPLATE
+from tests.support.browser.browsing import DESK, PHONE, on_the_sample_s_day
+from tests.support.web import served
 
-PREFIX = "a/b/"  # a site is put where its owner likes, so no link may lean on the root
 DEMO = "演示数据：地名、人名、金额均为虚构"
 HEADING_SIZE = "parseFloat(getComputedStyle(document.querySelector('h1')).fontSize)"
 HIDDEN_WIDTH = "(article => article.scrollWidth - article.clientWidth)(document.querySelector('article'))"
-# One page of each kind.
-KINDS = (
-    "",
-    "dictionary/",
-    "dictionary/finance/",
-    "dictionary/how-to/",
-    "dictionary/how-to-read/",
-    "404.html",
-    "county/",
-    "county/subsidy_standard/2026/",
-    "qingxi/",
-    "hexin/",
-    "qingshi/",
-    "qingshi/topics/finance/",
-    "qingshi/finance/",
-    "qingshi/finance/2026-09/",
-    "qingshi/finance/2026-05/",
-    "qingshi/finance_summary/2026Q3/",
-    "qingshi/subsidy/2026Q3--elderly/",
-    "qingshi/subsidy/2026Q1--farmland/",
-    "qingshi/election/2026-04-18/",
-    "qingshi/village_rules/2026/",
-    "qingshi/topics/rules/",
-    "qingshi/projects/no-2026-02/",
-    "qingshi/notice/2026-08-03--water/",
-    "zhuyuan/finance/",
-)
-# These come from the same templates as another page of the list.
-PER_TEMPLATE = with_soak(KINDS, "county/", "hexin/", "qingshi/topics/rules/", "zhuyuan/finance/")
 # Pages with tables, which are widest on a desk.
 WIDE = (
     "dictionary/finance/",
@@ -107,13 +77,6 @@ class Watch:
         box = self.page.locator(selector).first.bounding_box()
         assert box is not None
         return box["y"] + box["height"]
-
-
-@pytest.fixture(scope="module")
-def address(sample: Path, tmp_path_factory: pytest.TempPathFactory) -> Iterator[str]:
-    """Serve the site below a prefix on this machine; yield its address."""
-    with served_below(sample / "site", PREFIX, tmp_path_factory.mktemp("web")) as address:
-        yield address
 
 
 @pytest.fixture(scope="module")

@@ -13,7 +13,7 @@ from generator._internal.checks.check_village import check_village
 from generator._internal.config.county_config import load_config
 from generator._internal.records.find_files import walk_county
 from generator._internal.records.package_reader import PackageReader
-from tests.sample import AS_OF, ROOT
+from tests.support.sample import AS_OF, ROOT
 
 
 @pytest.fixture(scope="module")

@@ -8,10 +8,7 @@ from collections.abc import Iterator
 import pytest
 from playwright.sync_api import Browser, BrowserContext, Page, Route
 
-from tests.end_to_end.browsing import DESK, PHONE, on_the_sample_s_day
-from tests.end_to_end.test_phone import address
-
-__all__ = ["address"]
+from tests.support.browser.browsing import DESK, PHONE, on_the_sample_s_day
 
 LEDGER = "qingshi/finance/2026-09/"
 SPOKEN = """

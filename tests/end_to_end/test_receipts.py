@@ -10,11 +10,11 @@ from playwright.sync_api import Browser, ViewportSize
 from generator._internal.config.county_config import load_config
 from generator._internal.importer.receipts.attach_receipts import ReceiptTarget, UploadedFile, attach_files
 from generator._internal.records.find_files import walk_county
-from tests.end_to_end.browsing import DESK, PHONE
-from tests.end_to_end.conftest import build
-from tests.receipts import paper, photograph
-from tests.sample import AS_OF, lean_sample
-from tests.web import served
+from tests.support.browser.browsing import DESK, PHONE
+from tests.support.build.sample_site import build
+from tests.support.receipts import paper, photograph
+from tests.support.sample import AS_OF, lean_sample
+from tests.support.web import served
 
 PAGE = "qingshi/finance/2026-09/"
 

@@ -9,15 +9,12 @@ from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
-from playwright.sync_api import Browser, Locator, Page
+from playwright.sync_api import Browser, Page
 
-from tests.end_to_end.browsing import hosted
+from tests.support.browser.browsing import hosted
+from tests.support.browser.searching import DONE, ask, titles
 
 PHONE = {"width": 360, "height": 780}
-DONE = """() => {
-  const said = document.querySelector("[data-search-count]").textContent;
-  return said !== "" && !/正在|还在/.test(said);
-}"""
 # What a reader of 青石村 would type, and where it must lead; none was copied from the page.
 ASKED = [
     ("路灯", "2026年 群众诉求办理"),
@@ -104,21 +101,6 @@ def opened(browser: Browser, url: str) -> Iterator[Page]:
         page = context.new_page()
         page.goto(url)
         yield page
-
-
-def ask(page: Page, query: str) -> Locator:
-    """Type ``query`` and wait until all was looked through; return the list of what is found."""
-    page.get_by_role("searchbox").fill(query)
-    page.wait_for_function(DONE)
-    return page.locator("[data-search-hits] li")
-
-
-def titles(hits: Locator) -> list[str]:
-    return hits.locator("a > :first-child").evaluate_all(
-        "all => all.map(each => each.firstChild.nodeType === 3"
-        " && !each.querySelector('mark') ? each.firstChild.data : [...each.childNodes].filter(node =>"
-        " node.nodeName !== 'SMALL').map(node => node.textContent).join(''))"
-    )
 
 
 @pytest.mark.parametrize(("query", "title"), ASKED)

@@ -20,8 +20,7 @@ from generator._internal.build.build_county import BuildPaths, run_build
 from generator._internal.publish.releases.release_folders import files_below
 from generator._internal.site.mkdocs.site_menu import PASSING_ROBOTS
 from generator.cli import verbs
-from tests.counties import AS_OF, ROOT, county_at, lean
-from tests.end_to_end.web_servers import (
+from tests.support.browser.web_servers import (
     NAME,
     PASSWORD,
     Server,
@@ -30,7 +29,8 @@ from tests.end_to_end.web_servers import (
     nginx,
     passwords,
 )
-from tests.publish.putting import put_out
+from tests.support.counties import AS_OF, ROOT, county_at, lean
+from tests.support.publish.putting import put_out
 
 RUN = {"nginx": nginx, "caddy": caddy}
 AUDIT = f"audit.{NAME}"

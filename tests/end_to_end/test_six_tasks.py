@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Browser, Locator, Page
 
-from tests.end_to_end.browsing import hosted, on_the_sample_s_day
+from tests.support.browser.browsing import hosted, on_the_sample_s_day
 
 PHONE = {"width": 360, "height": 640}
 # A swipe moves the page by what stands between the bars, less two lines to find one's place again.

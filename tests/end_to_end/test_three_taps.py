@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Browser, Locator, Page
 
-from tests.end_to_end.browsing import chromium, hosted, on_the_sample_s_day
+from tests.support.browser.browsing import chromium, hosted, on_the_sample_s_day
 
 PHONE = {"width": 390, "height": 844}
 VILLAGE = "qingshi/"  # what the code and the short address on every poster lead to

@@ -10,9 +10,9 @@ import pytest
 from click.testing import CliRunner
 
 from generator._internal.commands.clerk.new import new
-from tests.end_to_end.conftest import DATA, build
-from tests.pages.parsing import Parsed
-from tests.sample import lean_sample
+from tests.support.build.sample_site import DATA, build
+from tests.support.pages.parsing import Parsed
+from tests.support.sample import lean_sample
 
 PAGE = "qingshi/time_bank/2026Q3/index.html"
 

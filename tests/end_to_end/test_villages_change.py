@@ -8,10 +8,10 @@ from pathlib import Path
 
 import pytest
 
-from tests.commands.conftest import cunwu
-from tests.counties import ROOT, changed, county_at, lean, written
-from tests.end_to_end.web_servers import Server, free_port, nginx
-from tests.git.repositories import Repo
+from tests.support.browser.web_servers import Server, free_port, nginx
+from tests.support.cli import cunwu
+from tests.support.counties import ROOT, changed, county_at, lean, written
+from tests.support.git.repositories import Repo
 
 CLOSED_ON = "2026-04-01"
 # Beside the base's own village, one for each thing that can happen.

@@ -9,8 +9,8 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Browser, BrowserContext, Page
 
-from tests.end_to_end.browsing import hosted, on_the_sample_s_day
-from tests.end_to_end.conftest import copy_site
+from tests.support.browser.browsing import hosted, on_the_sample_s_day
+from tests.support.build.sample_site import copy_site
 
 HOME = "qingshi/"
 TITLES = "qingshi/search/titles.json"

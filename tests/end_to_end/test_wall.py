@@ -13,8 +13,8 @@ import pypdf
 import pytest
 from playwright.sync_api import Browser, Page
 
-from tests.end_to_end.browsing import DESK, PHONE, on_the_sample_s_day
-from tests.web import served_below
+from tests.support.browser.browsing import DESK, PHONE, on_the_sample_s_day
+from tests.support.web import served_below
 
 LEDGER = "qingshi/finance/2026-09/"
 LIST = "qingshi/subsidy/2026Q3--elderly/"

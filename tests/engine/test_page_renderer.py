@@ -13,8 +13,8 @@ from generator._internal.config.settings import Settings
 from generator._internal.model.finding import SetupError
 from generator._internal.model.site import NavEntry, Page, Site
 from generator._internal.site.mkdocs.page_renderer import PageRenderer
-from tests.engine.conftest import NASTY, village_named
-from tests.engine.reading import links_in, words_in
+from tests.support.pages.handmade import NASTY, village_named
+from tests.support.pages.reading import links_in, words_in
 
 
 @pytest.mark.parametrize("site_url", ["", "https://cunwu.example.cn/gongkai/"])

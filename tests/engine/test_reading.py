@@ -14,7 +14,7 @@ from generator._internal.config.settings import Settings
 from generator._internal.model.site import File, Page, Site
 from generator._internal.site.mkdocs.assets import public_files, theme_files
 from generator._internal.site.mkdocs.page_renderer import PageRenderer
-from tests.engine.conftest import NASTY
+from tests.support.pages.handmade import NASTY
 
 _FEED = re.compile(r'<link rel="alternate" type="application/atom\+xml" title="([^"]*)" href="([^"]*)">')
 _META = re.compile(r'<meta property="(og:\w+)" content="([^"]*)">')

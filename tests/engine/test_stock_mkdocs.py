@@ -15,7 +15,7 @@ from generator._internal.config.settings import Settings
 from generator._internal.model.site import Page, Site
 from generator._internal.site.mkdocs.mkdocs_export import write_docs_tree
 from generator._internal.site.mkdocs.page_renderer import PageRenderer
-from tests.engine.reading import links_in, words_in
+from tests.support.pages.reading import links_in, words_in
 
 
 @pytest.fixture

@@ -18,8 +18,8 @@ from generator._internal.exports.sqlite_export import NAME
 from generator._internal.model.finding import SetupError
 from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.model.publication_log import next_entry
-from tests.git.repositories import Repo
-from tests.sample import AS_OF, ROOT, copy_sample, lean_sample
+from tests.support.git.repositories import Repo
+from tests.support.sample import AS_OF, ROOT, copy_sample, lean_sample
 
 NOON = datetime(2026, 10, 20, 12, tzinfo=UTC)
 

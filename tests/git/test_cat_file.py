@@ -5,7 +5,7 @@ from __future__ import annotations
 from pathlib import Path
 
 from generator._internal.git.cat_file import BlobReader
-from tests.git.recording import Records
+from tests.support.git.recording import Records
 
 
 def test_old_bytes_come_back_whole_and_in_the_order_asked(tmp_path: Path):

@@ -8,7 +8,7 @@ import pytest
 
 from generator._internal.git.git_log import Commit, list_commits
 from generator._internal.git.queries import list_messages
-from tests.git.recording import Records
+from tests.support.git.recording import Records
 
 MESSAGE = "更正付款单位\n\n更正原因：漏了一个字，多付 30 元（凭证 12 号）\n审核: 村监委会 陈婷\n"
 REASON = "漏了一个字，多付 30 元（凭证 12 号）"

@@ -10,7 +10,7 @@ import pytest
 from generator._internal.git.remote.copy_to_branch import copy_to_branch
 from generator._internal.model.finding import SetupError
 from generator._internal.publish.releases.release_folders import files_below
-from tests.git.repositories import Repo
+from tests.support.git.repositories import Repo
 
 
 @pytest.fixture

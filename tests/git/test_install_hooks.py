@@ -11,8 +11,8 @@ import pytest
 
 from generator._internal.git.hooks.install_hooks import install_hooks
 from generator._internal.model.finding import SetupError
-from tests.git.repositories import Repo
-from tests.privacy.generators import citizen, mobile
+from tests.support.git.repositories import Repo
+from tests.support.privacy.generators import citizen, mobile
 
 RNG = Random(23)
 PERSON, PHONE = str(citizen(RNG)), str(mobile(RNG))

@@ -19,8 +19,8 @@ from generator._internal.git.remote.remote_sync import create_bundle, holds_bund
 from generator._internal.git.repository import CommitAuthor, Repository
 from generator._internal.privacy.scan.embedded_texts import embedded_texts
 from generator._internal.publish.releases.release_folders import files_below
-from tests.git.repositories import Repo
-from tests.privacy.generators import mobile
+from tests.support.git.repositories import Repo
+from tests.support.privacy.generators import mobile
 
 PHONE = str(mobile(Random(7)))
 

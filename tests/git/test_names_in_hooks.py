@@ -5,8 +5,8 @@ from __future__ import annotations
 from pathlib import Path
 
 from generator._internal.git.hooks.install_hooks import install_hooks
-from tests.commands.conftest import cunwu
-from tests.git.repositories import Repo
+from tests.support.cli import cunwu
+from tests.support.git.repositories import Repo
 
 CLEAN = "摘要,支出\n修路,100\n"
 NAMED = CLEAN + "慰问李四癌症,500\n"

@@ -25,9 +25,9 @@ from generator._internal.git.purge.purge_history import (
 from generator._internal.git.purge.purge_record import read_purge_record
 from generator._internal.git.purge.value_patterns import REMOVED, ValuePatterns, ValueTooShortError
 from generator._internal.privacy.scan.embedded_texts import embedded_texts
-from tests.git.repositories import Repo
-from tests.privacy import files
-from tests.privacy.generators import citizen_x, mobile
+from tests.support.git.repositories import Repo
+from tests.support.privacy import files
+from tests.support.privacy.generators import citizen_x, mobile
 
 RNG = Random(11)
 PHONE, PERSON = str(mobile(RNG)), str(citizen_x(RNG))

@@ -11,7 +11,7 @@ from generator._internal.git.commit_messages import list_notes, list_ref_commits
 from generator._internal.git.repository import Blob, CommitAuthor, GitRefusedError, Repository
 from generator._internal.model.finding import SetupError
 from generator._internal.programs.locked_keys import WrongPassphraseError, make_locked_key, unlocked
-from tests.git.repositories import Repo
+from tests.support.git.repositories import Repo
 
 MAKER = CommitAuthor("报账员", datetime(2026, 10, 20, 1, 0, tzinfo=UTC))
 CHINESE = "目录 一/表 格.csv"

@@ -25,7 +25,7 @@ from generator._internal.git.repository import Repository
 from generator._internal.git.repository_health import head_commit
 from generator._internal.git.run_git import git_output
 from generator._internal.model.finding import SetupError
-from tests.git.recording import Records
+from tests.support.git.recording import Records
 
 ROWS = "".join(f"{number},第{number * 37 % 101}户\n" for number in range(40))
 # What people set to read git their own way; {own} is a file of patterns that fit every record.

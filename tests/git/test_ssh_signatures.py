@@ -20,7 +20,7 @@ from generator._internal.git.purge.purge_record import (
 )
 from generator._internal.git.ssh_signatures import PURGE, Signer, find_signer, verify_signature
 from generator._internal.model.finding import SetupError
-from tests.git.repositories import Repo, allow, make_key
+from tests.support.git.repositories import Repo, allow, make_key
 
 TEXT = "清除记录\n".encode()
 

@@ -12,8 +12,8 @@ from generator._internal.git.queries import LastCommit, LastCommits
 from generator._internal.records.find_files import walk_county
 from generator._internal.site.portal.portal_site import portal_site
 from generator._internal.site.renderer import Renderer
-from tests.pages.drawing import draw, draw_audit, open_village, page_at
-from tests.sample import AS_OF, ROOT
+from tests.support.pages.drawing import draw, draw_audit, open_village, page_at
+from tests.support.sample import AS_OF, ROOT
 
 FOLDER = Path(__file__).parent
 # Golden file: address below the village.

@@ -26,7 +26,7 @@ from generator._internal.history.timeline import (
     read_timeline,
 )
 from generator._internal.system.cache_database import open_database
-from tests.git.recording import Records
+from tests.support.git.recording import Records
 
 FOLDERS = ["dong/xi", "dong/bei", "dong/_township", "_county"]
 LEDGER = "content/dong/xi/finance/2026-01.csv"

@@ -13,7 +13,7 @@ from generator._internal.history.timeline import NO_TIMELINE
 from generator._internal.model.publication_log import NAME, PUBLICATION, START, LogEntry
 from generator._internal.reports.village_summaries import unpack_text
 from generator._internal.system.cache_database import open_database
-from tests.counties import county_at, lean
+from tests.support.counties import county_at, lean
 
 FOLDERS = ("dong/xi", "dong/_township")
 

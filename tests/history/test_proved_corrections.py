@@ -19,9 +19,9 @@ from generator._internal.history.corrections.county_corrections import (
     CountyCorrections,
     read_county_corrections,
 )
-from tests.pages.drawing import ledger
-from tests.pages.test_correction_pages import LINE, RIGHT, ROWS
-from tests.pages.test_public_corrections import SEPTEMBER, VILLAGE, Public
+from tests.support.pages.corrections import LINE, RIGHT, ROWS
+from tests.support.pages.drawing import ledger
+from tests.support.pages.public_corrections import SEPTEMBER, VILLAGE, Public
 
 LARGE = (RIGHT[0], "5,办公用品,村集体,银行,办公费,,908.00,92.00")
 DECLARED = LINE.replace(",1,公开,", ",2,更正,") + "抄错了"

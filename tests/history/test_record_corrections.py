@@ -19,8 +19,8 @@ from generator._internal.history.corrections.record_corrections import (
 from generator._internal.history.public_versions import PublicVersion
 from generator._internal.history.timeline import read_timeline
 from generator._internal.records.record_path import parse_record_path
-from tests.git.recording import Records
-from tests.sample import ROOT
+from tests.support.git.recording import Records
+from tests.support.sample import ROOT
 
 FOLDER = "content/dong/xi/finance"
 JANUARY, FEBRUARY, MARCH = (f"{FOLDER}/2026-0{month}.csv" for month in (1, 2, 3))

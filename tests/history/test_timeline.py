@@ -11,7 +11,7 @@ import pytest
 
 from generator._internal.git.cat_file import BlobReader
 from generator._internal.history.timeline import NO_TIMELINE, FileVersion, Timeline, read_timeline
-from tests.git.recording import Records
+from tests.support.git.recording import Records
 
 LEDGER = "content/dong/xi/finance/2026-01.csv"
 ROWS = "".join(f"{number:03},甲,{number}.00\n" for number in range(1, 30))

@@ -30,10 +30,10 @@ from generator._internal.model.receipt import Receipt, read_receipts
 from generator._internal.privacy.scan.require_receipt_store import require_receipt_store
 from generator._internal.records.find_files import walk_county
 from generator._internal.records.receipt_store import look_up, store_of
-from tests.counties import AS_OF, changed, county_at, verdict_on, written
-from tests.privacy.generators import citizen, mobile
-from tests.privacy.test_clean_image import bomb
-from tests.receipts import (
+from tests.support.counties import AS_OF, changed, county_at, verdict_on, written
+from tests.support.privacy.bombs import bomb
+from tests.support.privacy.generators import citizen, mobile
+from tests.support.receipts import (
     LEDGER,
     REGISTER,
     STORE,

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from tests.importer.cases import CASES, Case
-from tests.importer.reading import read
+from tests.support.importer.cases import CASES, Case
+from tests.support.importer.reading import read
 
 
 @pytest.mark.parametrize("case", CASES, ids=[case.name for case in CASES])

@@ -2,16 +2,11 @@
 
 from __future__ import annotations
 
-from datetime import date
-
 import pytest
 
-from generator._internal.config.county_config import load_config
-from generator._internal.formats.cells.header_names import ColumnMapping
 from generator._internal.importer.import_results import ImportReport
-from generator._internal.importer.import_tables import ImportOptions, import_tables
-from tests.importer.making import text, xlsx
-from tests.importer.reading import ROOT
+from tests.support.importer.making import text, xlsx
+from tests.support.importer.outcomes import errors, put, said, told
 
 TITLE = ["青石村2026年10月收支明细账"]
 HEADING = ["日期", "凭证号", "摘要", "收入", "支出", "余额", "经手人"]
@@ -28,27 +23,8 @@ LEDGER = [
 ]
 
 
-def put(*files: tuple[str, bytes], **wishes: object) -> ImportReport:
-    """Return what the files become in the sample county, where nothing is written."""
-    options = ImportOptions(writes=False, **wishes)  # type: ignore[arg-type]
-    return import_tables(files, load_config(ROOT), options, date(2026, 12, 18))
-
-
 def lines(report: ImportReport, number: int = 0) -> list[str]:
     return report.placed[number].target.content.decode().splitlines()[1:]
-
-
-def errors(report: ImportReport) -> list[str]:
-    found = [finding for _file, finding in report.all_remarks() if finding.finding.is_error]
-    return [f"{finding.cell}:{finding.finding.code}" for finding in found]
-
-
-def told(report: ImportReport) -> set[str]:
-    return {finding.finding.code for _file, finding in (*report.all_remarks(), *report.read_back())}
-
-
-def said(**constants: str) -> ColumnMapping:
-    return ColumnMapping(constants=constants)
 
 
 @pytest.mark.parametrize("name", ["收支明细账.xlsx", "收支明细账.csv"])

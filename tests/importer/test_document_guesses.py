@@ -7,11 +7,11 @@ from pathlib import Path
 import pytest
 
 from generator._internal.importer.documents.document_yaml import rows_of
-from tests.commands.test_import_documents import errors, imported
-from tests.importer import test_statements
-from tests.importer.test_word_documents import SIGNED, body, open_texts, read
-from tests.importer.word_files import run, table, word_file
-from tests.sample import lean_sample
+from tests.support.importer import statements
+from tests.support.importer.documents import errors, imported
+from tests.support.importer.word_documents import SIGNED, body, open_texts, read
+from tests.support.importer.word_files import run, table, word_file
+from tests.support.sample import lean_sample
 
 MET = ("村民代表会议决议", "2026年10月12日召开村民代表会议，应到25人，实到20人。")
 ELECTED = ("换届选举结果", "2026年10月12日举行选举。")
@@ -126,13 +126,13 @@ def test_votes_that_reach_no_candidate_stay_open(lines: tuple[str, ...]):
 
 
 def test_last_year_s_column_is_accounted_for_as_unchecked():
-    lines = test_statements.read(test_statements.INCOME)[1].lines
+    lines = statements.read(statements.INCOME)[1].lines
 
     assert [line.number for line in lines if line.fate == "left_out" and "没有核对" in line.why] == [3]
 
 
 def test_a_statement_without_its_groups_says_how_to_supply_them(county: Path):
-    content = test_statements.INCOME.encode()
+    content = statements.INCOME.encode()
     given = [
         f"--set={pair}" for pair in ("份额总数=8", "每份分配=10", "通过会议=成员大会", "通过日期=2026-12-01")
     ]

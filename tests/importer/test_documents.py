@@ -5,7 +5,7 @@ from __future__ import annotations
 from generator._internal.config.county_config import load_config
 from generator._internal.importer.documents.fields.recognise_document import recognise_document
 from generator._internal.importer.documents.reading.text_source import DocumentTable
-from tests.importer.reading import ROOT
+from tests.support.importer.reading import ROOT
 
 
 def test_seats_that_an_election_s_sheet_does_not_state_are_as_many_as_were_elected_and_that_is_told():

@@ -7,8 +7,8 @@ from typing import Any
 
 import pytest
 
-from tests.importer.making import Rows, xlsx
-from tests.importer.test_clerks_sheets import errors, put, said
+from tests.support.importer.making import Rows, xlsx
+from tests.support.importer.outcomes import errors, put, said
 
 TITLE = ["青石村2026年10月财务收支明细"]
 HEADING = ["日期", "凭证号", "摘要", "收入", "支出", "余额"]

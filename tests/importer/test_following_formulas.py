@@ -14,7 +14,7 @@ from generator._internal.formats.cells.grid import BLANK, Grid, Workbook, number
 from generator._internal.formats.sheets.xls_file import formula_texts
 from generator._internal.importer.read.cell_edits import with_edits
 from generator._internal.importer.read.open_file import open_workbook
-from tests.importer.making import xls
+from tests.support.importer.making import xls
 
 
 def sheet(rows: list[list[float | None]], formulas: Mapping[str, str], name: str = "账") -> Grid:

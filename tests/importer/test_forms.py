@@ -9,8 +9,8 @@ from collections.abc import Callable
 import pytest
 
 from generator._internal.importer.read.open_file import open_workbook
-from tests.importer.making import ENTRIES, HEADING, LEDGER, TITLE, repacked, text, xls, xlsx, zipped
-from tests.importer.reading import read
+from tests.support.importer.making import ENTRIES, HEADING, LEDGER, TITLE, repacked, text, xls, xlsx, zipped
+from tests.support.importer.reading import read
 
 TABLE = [TITLE, HEADING, *ENTRIES]
 PLACE = "qingshi/finance/2026-03"

@@ -6,12 +6,12 @@ import pytest
 
 from generator._internal.formats.cells.header_names import ColumnMapping
 from generator._internal.importer.import_results import ImportReport
-from tests.importer.making import xlsx
-from tests.importer.test_clerks_sheets import errors, put
-from tests.importer.test_proof import cell, column, sheet
-from tests.importer.test_what_books_mean import BOOK, PLAIN, lines
+from tests.support.importer.cash_books import BOOK, PLAIN, lines
+from tests.support.importer.debts import DEBTS
+from tests.support.importer.making import xlsx
+from tests.support.importer.outcomes import errors, put
+from tests.support.importer.sheets import cell, column, sheet
 
-DEBTS = "石桥村村集体2023年第四季度债权债务明细表"
 LAND = ("石桥村村集体2023年资源登记簿", "序号|资源名称|类型|坐落|面积（亩）|经营方式")
 
 

@@ -15,8 +15,8 @@ from generator._internal.importer.import_tables import ImportOptions, import_tab
 from generator._internal.importer.recognise.identity.table_identity import GivenIdentity
 from generator._internal.importer.write.shorten_records import shorten_county
 from generator._internal.model.finding import SetupError
-from tests.counties import county_at
-from tests.importer.making import HEADING, changed, identity, mobile, text, with_column, xlsx
+from tests.support.counties import county_at
+from tests.support.importer.making import HEADING, changed, identity, mobile, text, with_column, xlsx
 
 MARCH = "content/dong/xi/finance/2026-03.csv"
 REGISTER = "content/dong/xi/publications.csv"

@@ -14,9 +14,9 @@ from generator._internal.importer.recognise.identity.table_identity import Given
 from generator._internal.importer.write.import_target import NEW, SAME
 from generator._internal.model.period import Period
 from generator._internal.model.receipt import Receipt
-from tests.counties import AS_OF, county_at, written
-from tests.importer.making import xlsx
-from tests.receipts import LEDGER, named_in_ledger, spot_in
+from tests.support.counties import AS_OF, county_at, written
+from tests.support.importer.making import xlsx
+from tests.support.receipts import LEDGER, named_in_ledger, spot_in
 
 RECEIPT = Receipt("路灯发票", "4d" * 32)
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from generator._internal.importer.import_results import ImportReport
-from tests.importer.test_columns_by_contents import column, imported, stops
+from tests.support.importer.columns import column, imported, stops
 
 # The sample's account closes September with 130396.47.
 BOOK = "石桥村村集体2026年10月银行存款日记账"

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from tests.importer.making import Rows, xlsx
-from tests.importer.test_clerks_sheets import errors, put, told
+from tests.support.importer.making import Rows, xlsx
+from tests.support.importer.outcomes import errors, put, told
 
 
 def found(title: str, *rows: list[object]) -> tuple[dict[str, str], list[str]]:

@@ -16,8 +16,18 @@ from generator._internal.importer.cell_findings import CellFinding
 from generator._internal.importer.excel_output.annotated_workbook import marked_copy
 from generator._internal.importer.import_tables import ImportOptions, import_tables
 from generator._internal.importer.read.open_file import open_workbook
-from tests.importer.making import ENTRIES, HEADING, TITLE, changed, identity, repacked, text, xls, xlsx
-from tests.importer.reading import county, read
+from tests.support.importer.making import (
+    ENTRIES,
+    HEADING,
+    TITLE,
+    changed,
+    identity,
+    repacked,
+    text,
+    xls,
+    xlsx,
+)
+from tests.support.importer.reading import county, read
 
 SHEET = [TITLE, HEADING, *ENTRIES]
 WRONG = changed(changed(SHEET, 3, 7, "二百"), 4, 6, "杂事")

@@ -6,9 +6,9 @@ import pytest
 
 from generator._internal.importer.import_results import ImportReport
 from generator._internal.importer.recognise.rows.row_words import Role
-from tests.importer.test_clerks_sheets import errors
-from tests.importer.test_proof import LIST, column, sheet
-from tests.importer.test_what_books_mean import lines
+from tests.support.importer.cash_books import lines
+from tests.support.importer.outcomes import errors
+from tests.support.importer.sheets import LIST, column, sheet
 
 BOOK = ("石桥村村集体2023年10-11月现金日记账", "日期|摘要|收入|支出", "10月1日|上月结转|9000|")
 OCTOBER = ("10月3日|收租金|5000|", "10月9日|付电费||800")

@@ -11,10 +11,18 @@ from random import Random
 import pytest
 
 from generator._internal.importer.import_tables import ImportOptions, import_tables
-from tests.hypothesis_examples import scaled
-from tests.importer.habits import LEDGER_HABITS, LIST_HABITS, UNHEARD, USUAL, Sheet, ledger, subsidy_list
-from tests.importer.making import xlsx
-from tests.importer.reading import county
+from tests.support.hypothesis_examples import scaled
+from tests.support.importer.habits import (
+    LEDGER_HABITS,
+    LIST_HABITS,
+    UNHEARD,
+    USUAL,
+    Sheet,
+    ledger,
+    subsidy_list,
+)
+from tests.support.importer.making import xlsx
+from tests.support.importer.reading import county
 
 pytestmark = pytest.mark.hypothesis
 KINDS = {"ledger": (ledger, LEDGER_HABITS), "list": (subsidy_list, LIST_HABITS)}

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pytest
 
-from tests.importer.making import ENTRIES, HEADING, LEDGER, TITLE, changed, zipped
-from tests.importer.making_ods import MIME, ods, ods_cell, ods_document
-from tests.importer.reading import read
+from tests.support.importer.making import ENTRIES, HEADING, LEDGER, TITLE, changed, zipped
+from tests.support.importer.making_ods import MIME, ods, ods_cell, ods_document
+from tests.support.importer.reading import read
 
 TABLE = [TITLE, HEADING, *ENTRIES]
 PLACE = "qingshi/finance/2026-03"

@@ -6,10 +6,10 @@ import pytest
 
 from generator._internal.importer.import_results import ImportReport
 from generator._internal.importer.recognise.rows.row_words import Role
-from tests.importer.making import xlsx
-from tests.importer.test_clerks_sheets import errors, put
-from tests.importer.test_proof import column, sheet
-from tests.importer.test_what_books_mean import BOOK, PLAIN, lines
+from tests.support.importer.cash_books import BOOK, PLAIN, lines
+from tests.support.importer.making import xlsx
+from tests.support.importer.outcomes import errors, put
+from tests.support.importer.sheets import column, sheet
 
 # No month of the sample county stands before this one.
 FIRST = BOOK.replace("2026年10月", "2023年10月")

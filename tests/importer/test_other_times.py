@@ -5,9 +5,9 @@ from __future__ import annotations
 import pytest
 
 from generator._internal.importer.recognise.rows.row_words import Role
-from tests.importer.test_clerks_sheets import errors
-from tests.importer.test_proof import LIST, column, hint, sheet
-from tests.importer.test_what_books_mean import lines
+from tests.support.importer.cash_books import lines
+from tests.support.importer.outcomes import errors
+from tests.support.importer.sheets import LIST, column, hint, sheet
 
 BOOK = ("石桥村村集体2023年10月现金日记账", "日期|摘要|收入|支出")
 ENTRIES = ("10月3日|收租金|5000|", "10月9日|付电费||800", "|本月合计|5000|800")

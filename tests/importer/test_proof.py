@@ -3,44 +3,19 @@
 from __future__ import annotations
 
 from decimal import Decimal
-from typing import Any
 
 import pytest
 
 from generator._internal.formats.cells.grid import Grid, text_cell
 from generator._internal.importer.account.cell_fates import Fate, account_for, without_fate
 from generator._internal.importer.cell_findings import FindingFactory
-from generator._internal.importer.import_results import ImportReport
 from generator._internal.importer.prove.verdict import GivenFigure, Witness
 from generator._internal.importer.recognise.rows.row_words import Role
-from tests.importer.making import xlsx
-from tests.importer.test_clerks_sheets import errors, put
+from tests.support.importer.making import xlsx
+from tests.support.importer.outcomes import errors, put
+from tests.support.importer.sheets import LEDGER, LIST, PLAIN, cell, column, hint, sheet
 
-# 石桥村's collective had 130,396.47 in the bank at the end of September.
-LEDGER = "石桥村村集体2026年10月银行存款收支公开表"
-LIST = "石桥村2026年第四季度耕地地力保护补贴公示表"
-PLAIN = ("日期|摘要|收入|支出", "10-09|收堰塘承包费|6000|", "10-12|付水泥款||1500", "10-20|付保洁工资||1600")
 CLOSING = "133296.47"
-
-
-def cell(text: str) -> Any:
-    if text[:3] == "10-":
-        return f"2026-{text}"
-    return float(text) if text.lstrip("-").replace(".", "", 1).isdigit() else text or None
-
-
-def sheet(*rows: str, **wishes: Any) -> ImportReport:
-    """Return what becomes of a sheet whose rows are written with bars between their cells."""
-    return put(("表.xlsx", xlsx([[cell(text) for text in row.split("|")] for row in rows])), **wishes)
-
-
-def column(report: ImportReport, name: str) -> list[str]:
-    assert errors(report) == []
-    return [row[name] for row in report.placed[0].rows()]
-
-
-def hint(report: ImportReport) -> str:
-    return next(finding.finding.hint for _file, finding in report.all_remarks() if finding.finding.is_error)
 
 
 @pytest.mark.parametrize("label", ["上月银行账户余额", "上月结转（银行存款）", "9月结余", "接上月", "老底子"])

@@ -15,8 +15,8 @@ from generator._internal.importer.recognise.identity.table_identity import Given
 from generator._internal.importer.write.import_target import SAME
 from generator._internal.model.period import read_stem
 from generator._internal.model.receipt import Receipt
-from tests.counties import AS_OF, county_at
-from tests.receipts import LEDGER, named_in_ledger, spot_in
+from tests.support.counties import AS_OF, county_at
+from tests.support.receipts import LEDGER, named_in_ledger, spot_in
 
 OLD, NEW = Receipt("路灯发票", "4d" * 32), Receipt("收据", "5e" * 32)
 

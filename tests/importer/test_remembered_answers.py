@@ -13,9 +13,9 @@ from generator._internal.formats.cells.header_names import ColumnMapping
 from generator._internal.importer.import_results import ImportReport
 from generator._internal.importer.import_tables import ImportOptions, import_tables
 from generator._internal.importer.recognise.filling.category_words import told_category
-from tests.commands.conftest import cunwu
-from tests.importer.making import xlsx
-from tests.importer.reading import ROOT
+from tests.support.cli import cunwu
+from tests.support.importer.making import xlsx
+from tests.support.importer.reading import ROOT
 
 HEADING = ["日期", "摘要", "收入", "支出"]
 UNSURE = "sheet-category-unsure"

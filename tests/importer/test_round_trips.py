@@ -11,9 +11,9 @@ from typing import Any
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
-from tests.hypothesis_examples import scaled
-from tests.importer.making import HEADING, text, xls, xlsx
-from tests.importer.reading import read
+from tests.support.hypothesis_examples import scaled
+from tests.support.importer.making import HEADING, text, xls, xlsx
+from tests.support.importer.reading import read
 
 PLACE = "qingshi/finance/2026-03"
 INCOMES = ["发包收入", "租赁收入", "财政补助", "利息"]

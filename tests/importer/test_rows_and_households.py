@@ -8,9 +8,9 @@ import pytest
 from openpyxl import Workbook
 
 from generator._internal.importer.recognise.rows.row_words import Role
-from tests.importer.making import xlsx
-from tests.importer.test_clerks_sheets import put, told
-from tests.importer.test_columns_by_contents import LAND, LIST, column, imported, rows_of, stops
+from tests.support.importer.columns import LAND, LIST, column, imported, rows_of, stops
+from tests.support.importer.making import xlsx
+from tests.support.importer.outcomes import put, told
 
 WELFARE = "石桥村2026年10月低保公示名单"
 DEBTS = "石桥村村集体2026年第四季度债权债务明细表"

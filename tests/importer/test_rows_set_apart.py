@@ -7,10 +7,10 @@ from decimal import Decimal
 import pytest
 
 from generator._internal.formats.cells.header_names import ColumnMapping
-from tests.importer.test_clerks_sheets import errors
-from tests.importer.test_hidden_doubles import DEBTS
-from tests.importer.test_proof import LEDGER, LIST, column, sheet
-from tests.importer.test_subtotal_names import codes
+from tests.support.importer.codes import codes
+from tests.support.importer.debts import DEBTS
+from tests.support.importer.outcomes import errors
+from tests.support.importer.sheets import LEDGER, LIST, column, sheet
 
 CONTRACTS = ("石桥村村集体2023年承包租赁合同一览表", "序号|项目|承包人|合同起止时间|年租金（元）|备注")
 

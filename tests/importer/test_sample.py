@@ -13,8 +13,8 @@ import pytest
 from generator._internal.importer.write.table_csv import csv_content, difference, parse_table_rows
 from generator._internal.model.period import read_stem
 from generator._internal.records.find_files import list_files
-from tests.importer.making import xlsx
-from tests.importer.reading import ROOT, asked_for, county, read
+from tests.support.importer.making import xlsx
+from tests.support.importer.reading import ROOT, asked_for, county, read
 
 
 def tables() -> list[tuple[str, str]]:

@@ -9,9 +9,9 @@ import pytest
 import xlwt
 from openpyxl.styles import Font
 
-from tests.importer.making import repacked, text, xls, xlsx, zipped
-from tests.importer.making_ods import MIME, ods_document
-from tests.importer.reading import Read, read
+from tests.support.importer.making import repacked, text, xls, xlsx, zipped
+from tests.support.importer.making_ods import MIME, ods_document
+from tests.support.importer.reading import Read, read
 
 TITLE = ["石桥村村集体2026年10月银行存款日记账"]
 HEADING = ["日期", "摘要", "收入", "支出", "余额"]

@@ -10,8 +10,8 @@ import pytest
 import xlwt
 
 from generator._internal.formats.cells.number_format import shown_number, shown_text
-from tests.importer.making import ENTRIES, HEADING, TITLE, changed, xls, xlsx
-from tests.importer.reading import read
+from tests.support.importer.making import ENTRIES, HEADING, TITLE, changed, xls, xlsx
+from tests.support.importer.reading import read
 
 TABLE = [TITLE, HEADING, *ENTRIES]
 LEDGER = "qingshi/finance/2026-03"

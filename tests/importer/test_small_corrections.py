@@ -14,9 +14,9 @@ from generator._internal.importer.import_results import ImportReport
 from generator._internal.importer.import_tables import ImportOptions, import_tables
 from generator._internal.records.find_files import walk_county
 from generator._internal.records.package_reader import PackageReader
-from tests.commands.conftest import cunwu
-from tests.counties import county_at
-from tests.importer.making import HEADING, text
+from tests.support.cli import cunwu
+from tests.support.counties import county_at
+from tests.support.importer.making import HEADING, text
 
 TODAY = date(2026, 12, 18)
 VILLAGE = "content/dong/xi"

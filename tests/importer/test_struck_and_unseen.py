@@ -10,8 +10,8 @@ from openpyxl.cell.text import InlineFont
 from openpyxl.formatting.rule import FormulaRule
 from openpyxl.styles import Font, PatternFill
 
-from tests.importer.making import ENTRIES, HEADING, TITLE, changed, xls, xlsx
-from tests.importer.reading import read
+from tests.support.importer.making import ENTRIES, HEADING, TITLE, changed, xls, xlsx
+from tests.support.importer.reading import read
 
 TABLE = [TITLE, HEADING, *ENTRIES]
 

@@ -10,20 +10,15 @@ from openpyxl.styles import Alignment
 
 from generator._internal.importer.import_results import ImportReport
 from generator._internal.importer.recognise.rows.row_words import Role
-from tests.importer.test_clerks_sheets import errors, put
-from tests.importer.test_hidden_doubles import DEBTS
-from tests.importer.test_proof import LEDGER, LIST, PLAIN, cell, column, sheet
+from tests.support.importer.codes import codes
+from tests.support.importer.debts import DEBTS
+from tests.support.importer.outcomes import errors, put
+from tests.support.importer.sheets import LEDGER, LIST, PLAIN, cell, column, sheet
 
 OWED = "序号|单位或个人|事由|金额"
 CLAIM, OWING = "1|绿源公司|承包费|9000", ("2|路桥公司|修路|6000", "3|文印店|印刷|3000")
 PAID = "序号|姓名|金额"
 FIRST, SECOND = ("1|甲某一|300", "2|甲某二|400"), ("3|甲某三|350", "4|甲某四|350")
-
-
-def codes(report: ImportReport) -> list[str]:
-    """Return the findings that the clerk sees as errors or reminders, but that on the day of posting."""
-    found = (finding.finding.code for _file, finding in report.all_remarks() if not finding.is_routine)
-    return [code for code in found if code.startswith("sheet-") and code != "sheet-register-open"]
 
 
 @pytest.mark.parametrize("heading", [(), ("应收款",)])

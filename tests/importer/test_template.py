@@ -15,7 +15,7 @@ from generator._internal.importer.excel_output.workbook_template import FIRST_RO
 from generator._internal.importer.write.table_csv import difference
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.period import Period
-from tests.importer.reading import county, read
+from tests.support.importer.reading import county, read
 
 TABLES = [
     version

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pytest
 
-from tests.importer.test_clerks_sheets import errors
-from tests.importer.test_proof import column, sheet
-from tests.importer.test_what_books_mean import BOOK, lines
+from tests.support.importer.cash_books import BOOK, lines
+from tests.support.importer.outcomes import errors
+from tests.support.importer.sheets import column, sheet
 
 LET = ("石桥村村集体2023年承包合同台账", "合同编号|标的|承包方|开始日期|到期日期")
 POND = "HT01|鱼塘|某养殖场|2021-01-01|2028-12-31"

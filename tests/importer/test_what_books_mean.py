@@ -7,14 +7,8 @@ import pytest
 from generator._internal.formats.cells.header_names import ColumnMapping
 from generator._internal.importer.import_results import ImportReport
 from generator._internal.importer.recognise.rows.row_words import Role
-from tests.importer.test_proof import column, sheet
-
-BOOK = "石桥村村集体2026年10月银行存款日记账"
-PLAIN = "日期|摘要|收入|支出"
-
-
-def lines(report: ImportReport, code: str) -> list[int | None]:
-    return [r.finding.place.line for _file, r in report.all_remarks() if r.finding.code == code]
+from tests.support.importer.cash_books import BOOK, PLAIN, lines
+from tests.support.importer.sheets import column, sheet
 
 
 def cells(report: ImportReport, name: str) -> list[str]:

@@ -7,9 +7,9 @@ import pytest
 from generator._internal.formats.cells.header_names import ColumnMapping
 from generator._internal.importer.import_results import ImportReport
 from generator._internal.importer.recognise.rows.row_words import Role
-from tests.importer.making import xlsx
-from tests.importer.test_clerks_sheets import put
-from tests.importer.test_columns_by_contents import ASSETS, LAND, LIST, column, imported, rows_of, stops
+from tests.support.importer.columns import ASSETS, LAND, LIST, column, imported, rows_of, stops
+from tests.support.importer.making import xlsx
+from tests.support.importer.outcomes import put
 
 CONTRACTS = "石桥村股份经济合作社2026年承包合同一览表"
 RESOURCES = "石桥村股份经济合作社2026年资源登记簿"

@@ -13,9 +13,9 @@ from generator._internal.formats.cells.header_names import ColumnMapping
 from generator._internal.importer.import_results import ImportReport
 from generator._internal.importer.import_tables import ImportOptions, import_tables
 from generator._internal.importer.recognise.identity.table_identity import GivenIdentity
-from tests.commands.conftest import cunwu
-from tests.importer.making import xlsx
-from tests.importer.test_columns_by_contents import column, rows_of
+from tests.support.cli import cunwu
+from tests.support.importer.columns import column, rows_of
+from tests.support.importer.making import xlsx
 
 HEAD = "日期,摘要,收入,支出"
 RENT, POWER = "9月3日,收门面租金,900,", "9月8日,付电费,,200"

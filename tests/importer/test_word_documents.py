@@ -2,41 +2,14 @@
 
 from __future__ import annotations
 
-from functools import cache
-
 import pytest
 
-from generator._internal.config.county_config import load_config
 from generator._internal.importer.documents.document_yaml import rows_of
 from generator._internal.importer.documents.fields.document_account import settled_lines
-from generator._internal.importer.documents.fields.recognise_document import (
-    RecognisedDocument,
-    recognise_document,
-)
 from generator._internal.importer.documents.identify_document import identify_document, is_document_text
 from generator._internal.importer.documents.reading.text_source import read_source
-from generator._internal.importer.recognise.identity.table_identity import CountyIndex
-from tests.importer.reading import ROOT
-from tests.importer.word_files import ARTICLES, PICTURE, numbered, run, table, word_file
-
-SIGNED = ("青石村村民委员会（盖章）", "二〇二六年十月十五日")
-
-
-@cache
-def index() -> CountyIndex:
-    return CountyIndex(load_config(ROOT).catalogue.versions, ())
-
-
-def read(item: str, *blocks: str, **parts: str) -> RecognisedDocument:
-    return recognise_document(index().items[item][-1], read_source("a.docx", word_file(*blocks, **parts)))
-
-
-def body(*blocks: str, **parts: str) -> str:
-    return read("notice", "通知", *blocks, *SIGNED, **parts).fields["正文"]
-
-
-def open_texts(found: RecognisedDocument) -> list[str]:
-    return [line.text for line in found.lines if line.fate == "open"]
+from tests.support.importer.word_documents import SIGNED, body, index, open_texts, read
+from tests.support.importer.word_files import ARTICLES, PICTURE, numbered, run, table, word_file
 
 
 @pytest.mark.parametrize(

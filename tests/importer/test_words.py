@@ -8,9 +8,9 @@ from pathlib import Path
 import pytest
 
 from generator._internal.messages.findings.import_findings import SHEETS
-from tests.importer.cases import CASES
-from tests.importer.reading import read
-from tests.importer.test_files import FILES
+from tests.support.importer.cases import CASES
+from tests.support.importer.odd_files import FILES
+from tests.support.importer.reading import read
 
 TESTS = Path(__file__).parent
 PICTURES = TESTS.parent / "ocr" / "test_photographed_tables.py"

@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from generator._internal.site.mkdocs.manual import CHAPTERS
-from tests.commands.conftest import cunwu
+from tests.support.cli import cunwu
 
 
 @pytest.fixture(scope="session")

@@ -7,11 +7,11 @@ from pathlib import Path
 
 import pytest
 
-from tests.commands.conftest import cunwu
-from tests.git.recording import Records
-from tests.manual.blocks import Block, Reader, blocks_of, every_block
-from tests.receipts import photograph
-from tests.sample import lean_sample
+from tests.support.cli import cunwu
+from tests.support.git.recording import Records
+from tests.support.manual.blocks import Block, Reader, blocks_of, every_block
+from tests.support.receipts import photograph
+from tests.support.sample import lean_sample
 
 # By page and first line: what is not run here, and why. Those of "operators" are walked in test_walk.py.
 NOT_RUN = {

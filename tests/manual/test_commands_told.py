@@ -12,8 +12,8 @@ import pytest
 from generator._internal.commands.county.docs import GROUPS, PLACE, commands_of, examples, options_of
 from generator._internal.messages import WORDING
 from generator.cli import verbs
-from tests.manual.blocks import PAGES
-from tests.pages.parsing import Parsed
+from tests.support.manual.blocks import PAGES
+from tests.support.pages.parsing import Parsed
 
 _FENCED = re.compile(r"^```sh\n(.*?)^```$", re.MULTILINE | re.DOTALL)
 _SPAN = re.compile(r"(?<!`)`([^`\n]+)`(?!`)")

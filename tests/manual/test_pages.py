@@ -13,11 +13,11 @@ from axe_playwright_python.sync_playwright import Axe
 from generator._internal.messages.languages import SOURCE
 from generator._internal.site.mkdocs.manual import CHAPTERS, FOLDER, reading_pages, url_of
 from tests.catalogue import draw_reading
-from tests.end_to_end.browsing import DESK, PHONE
-from tests.manual.blocks import README, ROOT
-from tests.pages.parsing import Parsed
-from tests.sample import tree
-from tests.web import served
+from tests.support.browser.browsing import DESK, PHONE
+from tests.support.manual.blocks import README, ROOT
+from tests.support.pages.parsing import Parsed
+from tests.support.sample import tree
+from tests.support.web import served
 
 _LINK = re.compile(r"(?<!`)\]\(([^)\s]+)\)")
 OUTSIDE = ("https://specs.frictionlessdata.io/table-schema/", "https://framework.frictionlessdata.io/")

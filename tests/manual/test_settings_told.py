@@ -20,9 +20,9 @@ from generator._internal.config.settings import load_settings
 from generator._internal.privacy.allowlist import load_allowances
 from generator._internal.records.village_file import read_township, read_village
 from generator._internal.scaffold.template_files import template_text
-from tests.manual.asked import noted
-from tests.manual.tables import named, named_below, rows_below
-from tests.sample import ROOT
+from tests.support.manual.asked import noted
+from tests.support.manual.tables import named, named_below, rows_below
+from tests.support.sample import ROOT
 
 # Told by one process of ours to another; nobody sets them.
 _INWARD = {"CUNWU_CARRIED", "CUNWU_PUBLISHING", "CUNWU_RECEIVED", "CUNWU_PASSPHRASE"}

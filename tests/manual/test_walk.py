@@ -11,10 +11,10 @@ from pathlib import Path
 
 import pytest
 
-from tests.commands.server_places import readable_place
-from tests.end_to_end.web_servers import Server, free_port, nginx
-from tests.manual.blocks import Block, Reader, blocks_of
-from tests.publish.machines import ssh_server
+from tests.support.browser.web_servers import Server, free_port, nginx
+from tests.support.manual.blocks import Block, Reader, blocks_of
+from tests.support.publish.machines import ssh_server
+from tests.support.server_places import readable_place
 
 USER = "cunwu-walked"
 NAME = "cunwu.example.gov.cn"

@@ -9,7 +9,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from generator._internal.model.period import Period
-from tests.hypothesis_examples import scaled
+from tests.support.hypothesis_examples import scaled
 
 KINDS = ("day", "month", "quarter", "half", "year")
 days = st.dates(date(1001, 1, 1), date(2998, 12, 31))

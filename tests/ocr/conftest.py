@@ -7,8 +7,7 @@ from pathlib import Path
 import pytest
 
 from generator._internal.formats.ocr.reader import VARIABLE
-
-MODELS = Path(__file__).parents[2] / "build" / "models" / "rapidocr" / "models"
+from tests.support.ocr.models import MODELS
 
 
 @pytest.fixture

@@ -12,8 +12,8 @@ from PIL import Image
 
 from generator._internal.formats.ocr import reader
 from generator._internal.model.finding import SetupError
-from tests.commands.conftest import cunwu
-from tests.ocr.conftest import MODELS
+from tests.support.cli import cunwu
+from tests.support.ocr.models import MODELS
 
 FINDER, READER = reader.KNOWN_MODELS
 

@@ -9,13 +9,12 @@ from random import Random
 import pytest
 
 from generator._internal.formats.ocr.reader import read_picture
-from tests.commands.conftest import cunwu
-from tests.ocr.photographs import jpeg, printed
-from tests.privacy.generators import citizen, mobile
-from tests.receipts import county_with_store
-from tests.webapp.clerks import TARGET, Clerk, git_county, ledger, work_of
-
-WHERE = ("--village", "溪口村", "--item", "财务收支", "--period", "2026-02", "--row", "004", "--looked-at")
+from tests.support.cli import cunwu
+from tests.support.desk.clerks import TARGET, Clerk, git_county, ledger, work_of
+from tests.support.ocr.photographs import jpeg, printed
+from tests.support.ocr.places import WHERE
+from tests.support.privacy.generators import citizen, mobile
+from tests.support.receipts import county_with_store
 
 
 @pytest.mark.usefixtures("readings")

@@ -10,10 +10,10 @@ import pytest
 
 from generator._internal.model.receipt import stored_name
 from generator._internal.privacy.scan.scan_folder import scan_path
-from tests.commands.conftest import cunwu
-from tests.ocr.photographs import jpeg, printed
-from tests.privacy.generators import mobile
-from tests.receipts import STORE, county_with_store
+from tests.support.cli import cunwu
+from tests.support.ocr.photographs import jpeg, printed
+from tests.support.privacy.generators import mobile
+from tests.support.receipts import STORE, county_with_store
 
 
 def note(seed: int) -> tuple[bytes, str]:

@@ -19,12 +19,12 @@ from generator._internal.privacy.scan.joined_numbers import rejoined_lines
 from generator._internal.privacy.scan.leak_scanner import LeakScanner
 from generator._internal.privacy.scan.scan_folder import scan_path
 from generator._internal.privacy.scan.scan_pictures import Picture, scan_pictures
-from tests.commands.conftest import cunwu
-from tests.ocr.layouts import LAYOUTS, Sheet, drawn_pdf, patch_of, qr_picture, shows_through
-from tests.ocr.photographs import jpeg, printed
-from tests.ocr.test_covered_numbers import WHERE
-from tests.privacy.generators import card, citizen, mobile
-from tests.receipts import county_with_store, scan
+from tests.support.cli import cunwu
+from tests.support.ocr.layouts import LAYOUTS, Sheet, drawn_pdf, patch_of, qr_picture, shows_through
+from tests.support.ocr.photographs import jpeg, printed
+from tests.support.ocr.places import WHERE
+from tests.support.privacy.generators import card, citizen, mobile
+from tests.support.receipts import county_with_store, scan
 
 PERSON, PHONE, CARD = citizen(Random(1)), mobile(Random(1)), card(Random(1))
 INVOICE = "26442000000123456789"

@@ -16,11 +16,19 @@ from generator._internal.config.county_config import load_config
 from generator._internal.importer.import_results import ImportReport
 from generator._internal.importer.import_tables import ImportOptions, import_tables
 from generator._internal.importer.read.open_file import open_workbook
-from tests.commands.conftest import cunwu
-from tests.ocr.photographs import HEADING, WIDTHS, jpeg, ledger_page, ledger_rows, photographed, printed
-from tests.receipts import paper, saved
-from tests.sample import copy_sample
-from tests.webapp.clerks import Clerk, git_county, work_of
+from tests.support.cli import cunwu
+from tests.support.desk.clerks import Clerk, git_county, work_of
+from tests.support.ocr.photographs import (
+    HEADING,
+    WIDTHS,
+    jpeg,
+    ledger_page,
+    ledger_rows,
+    photographed,
+    printed,
+)
+from tests.support.receipts import paper, saved
+from tests.support.sample import copy_sample
 
 pytestmark = pytest.mark.usefixtures("readings")
 TARGET = "content/qingxi/qingshi/finance/2026-10.csv"

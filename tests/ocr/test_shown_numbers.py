@@ -10,11 +10,11 @@ import pytest
 from PIL import ImageDraw
 
 from generator._internal.privacy.scan.scan_folder import Tally, scan_path
-from tests.commands.conftest import cunwu, started
-from tests.counties import county_at
-from tests.ocr.photographs import jpeg, photographed, printed, receipt
-from tests.privacy.generators import citizen, mobile
-from tests.receipts import scan
+from tests.support.cli import cunwu, started
+from tests.support.counties import county_at
+from tests.support.ocr.photographs import jpeg, photographed, printed, receipt
+from tests.support.privacy.generators import citizen, mobile
+from tests.support.receipts import scan
 
 
 def kinds(folder: Path) -> dict[str, set[str]]:

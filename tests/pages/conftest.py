@@ -9,10 +9,9 @@ import pytest
 from generator._internal.config.county_config import CountyConfig, load_config
 from generator._internal.model.site import Site
 from generator._internal.site.village_data import VillageData
-from tests.pages.drawing import SmallCounty, draw, open_village
-from tests.sample import ROOT
-
-VILLAGES = ("county", "baiyun", "hexin", "shiqiao", "qingxi", "qingshi", "zhuyuan")
+from tests.support.pages.drawing import SmallCounty, draw, open_village
+from tests.support.pages.villages import VILLAGES
+from tests.support.sample import ROOT
 
 
 @pytest.fixture

@@ -4,25 +4,20 @@ from __future__ import annotations
 
 import re
 from dataclasses import replace
-from datetime import date, datetime
+from datetime import date
 from urllib.parse import urljoin, urlsplit
 from xml.etree import ElementTree
 
 import pytest
 
 from generator._internal.config.county_config import CountyConfig
-from generator._internal.config.settings import load_settings
 from generator._internal.model.site import File, Site
 from generator._internal.site.feeds.atom_feeds import NEWEST, NEWEST_OF_COUNTY, county_feed, newest_posted
 from generator._internal.site.village_data import VillageData
-from tests.pages.drawing import SmallCounty, draw, file_at, ledger
-from tests.pages.test_public_table import LIST, NAMES, POSTED
-from tests.sample import ROOT
+from tests.support.pages.drawing import SmallCounty, draw, file_at, ledger
+from tests.support.pages.feeds import ATOM, BASE, HOST, held_to_the_rules
+from tests.support.pages.posted_list import LIST, NAMES, POSTED
 
-ATOM = "{http://www.w3.org/2005/Atom}"
-BASE = "{http://www.w3.org/XML/1998/namespace}base"
-ONCE = {"id", "title", "updated", "subtitle", "published", "summary"}
-HOST = f"{load_settings(ROOT).site_url.rstrip('/') or 'https://host.invalid'}/"
 POSTED_TWICE = (
     "finance,2026-09,1,公开,报账员,监委会,2026-10-09,2026-10-10,2026-10-20,公开栏,",
     "finance,2026-09,2,更正,报账员,监委会,2026-10-14,2026-10-15,2026-10-25,公开栏,少写一个零 <&>",
@@ -32,38 +27,6 @@ NOTICE = '标题: "停水 <b>&\\"通知\\""\n日期: "2026-09-05"\n发布: 村�
 
 def feeds_of(site: Site) -> list[File]:
     return [file for file in site.files if file.path.endswith("feed.xml")]
-
-
-def held_to_the_rules(file: File, host: str = HOST) -> list[ElementTree.Element]:
-    """Assert what RFC 4287 asks of every feed; return its entries."""
-    assert file.content.startswith(b'<?xml version="1.0" encoding="utf-8"?>\n')
-    root = ElementTree.fromstring(file.content)
-    assert root.tag == f"{ATOM}feed"
-    base = urljoin(host + file.path, root.attrib[BASE])
-    entries = root.findall(f"{ATOM}entry")
-    for element in (root, *entries):
-        names = [child.tag.removeprefix(ATOM) for child in element]
-        assert {"id", "title", "updated"} <= set(names)
-        assert [name for name in names if name in ONCE and names.count(name) > 1] == []
-        address = urlsplit(element.findtext(f"{ATOM}id", ""))
-        assert address.scheme == "tag" and re.fullmatch(r"[\w.,:/-]+", address.path)
-        for name in ("updated", "published"):
-            text = element.findtext(f"{ATOM}{name}")
-            if text is not None:
-                assert datetime.fromisoformat(text).utcoffset() is not None
-        links = [link.attrib for link in element.findall(f"{ATOM}link")]
-        pairs = [(link["rel"], link.get("type")) for link in links]
-        assert len(set(pairs)) == len(pairs)
-        assert "alternate" in [link["rel"] for link in links]
-    assert root.findtext(f"{ATOM}author/{ATOM}name")
-    own = next(link.attrib["href"] for link in root.findall(f"{ATOM}link") if link.attrib["rel"] == "self")
-    assert urljoin(base, own) == host + file.path
-    ids = [entry.findtext(f"{ATOM}id") for entry in entries]
-    assert len(set(ids)) == len(ids)
-    updated = [entry.findtext(f"{ATOM}updated", "") for entry in entries]
-    assert updated == sorted(updated, reverse=True)
-    assert not updated or root.findtext(f"{ATOM}updated") == updated[0]
-    return entries
 
 
 @pytest.mark.parametrize("name", ["county", "baiyun", "hexin", "shiqiao", "qingxi", "qingshi", "zhuyuan"])

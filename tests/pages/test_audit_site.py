@@ -11,10 +11,10 @@ from generator._internal.checks.calendar.obligations import ObligationStatus
 from generator._internal.model.village import Township
 from generator._internal.privacy.allowlist import AllowlistEntry
 from generator._internal.site.renderer import Renderer
-from tests.pages.conftest import VILLAGES
-from tests.pages.drawing import draw_audit, page_at
-from tests.pages.parsing import Parsed
-from tests.sample import AS_OF, ROOT
+from tests.support.pages.drawing import draw_audit, page_at
+from tests.support.pages.parsing import Parsed
+from tests.support.pages.villages import VILLAGES
+from tests.support.sample import AS_OF, ROOT
 
 TOWNSHIPS = (Township("baiyun", "白云镇", "1"), Township("qingxi", "清溪镇", "2"))
 

@@ -14,7 +14,7 @@ from generator._internal.model.item import DisclosureItem, Field
 from generator._internal.records.csv_file import read_csv
 from generator._internal.records.document_file import read_document
 from generator._internal.records.table_reader import TableReader
-from tests.sample import ROOT
+from tests.support.sample import ROOT
 
 CATALOGUE = load_config(ROOT).catalogue
 ITEMS = [

@@ -6,9 +6,9 @@ from datetime import date
 
 from generator._internal.checks.calendar.obligations import coming_of
 from generator._internal.site.village.calendar_page import calendar_file, calendar_view
-from tests.pages.drawing import page_at
-from tests.pages.parsing import Parsed
-from tests.sample import AS_OF
+from tests.support.pages.drawing import page_at
+from tests.support.pages.parsing import Parsed
+from tests.support.sample import AS_OF
 
 
 def test_what_hangs_on_the_board_is_listed_with_the_day_it_comes_down(books):

@@ -11,7 +11,7 @@ from hypothesis import strategies as st
 
 from generator._internal.model.item import Field
 from generator._internal.site.parts.html_tables import format_cell, format_column
-from tests.pages.parsing import Parsed
+from tests.support.pages.parsing import Parsed
 
 
 def field(kind: str, **more) -> Field:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from generator._internal.checks.registry import ALL_CHECKS, CHECK_TITLES
 from generator._internal.config.county_config import load_config
 from generator._internal.site.portal.dictionary_pages import check_descriptions
-from tests.sample import ROOT
+from tests.support.sample import ROOT
 
 
 def test_every_law_has_a_title():

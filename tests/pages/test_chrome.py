@@ -13,7 +13,7 @@ from generator._internal.site.mkdocs.page_renderer import PageRenderer
 from generator._internal.site.portal.portal_site import portal_site
 from generator._internal.site.renderer import Renderer
 from generator._internal.site.village_data import VillageData
-from tests.sample import ROOT
+from tests.support.sample import ROOT
 
 # With a dozen items in its menu; the sample's fullest village has over sixty.
 USUAL, FULLEST = "shiqiao", "qingshi"

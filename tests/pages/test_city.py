@@ -7,14 +7,12 @@ import json
 from collections import Counter
 from collections.abc import Mapping
 from dataclasses import dataclass
-from datetime import date, timedelta
 from itertools import islice, permutations
 from posixpath import join, normpath
 from typing import Any
 
 import pytest
 
-from generator._internal.checks.calendar.obligations import ObligationStatus
 from generator._internal.model.site import Site
 from generator._internal.model.village import Township
 from generator._internal.site.audit.audit_townships import FIRST
@@ -22,10 +20,11 @@ from generator._internal.site.parts.pagination import MAX_VILLAGES_ON_ONE_PAGE, 
 from generator._internal.site.parts.pinyin import spelling
 from generator._internal.site.portal.portal_site import portal_site
 from generator._internal.site.renderer import Renderer
-from tests.pages.drawing import draw_audit, file_at, page_at
-from tests.pages.parsing import Parsed
-from tests.sample import AS_OF, ROOT
-from tests.soak import with_soak
+from tests.support.pages.drawing import draw_audit, file_at, page_at
+from tests.support.pages.parsing import Parsed
+from tests.support.pages.summaries import summary_of
+from tests.support.sample import AS_OF, ROOT
+from tests.support.soak import with_soak
 
 VILLAGES, PER_TOWNSHIP, PAGES = 4338, 17, 40
 # What a page may weigh, raw and packed; Material's page around it takes some 8 kB of the first.
@@ -50,36 +49,6 @@ class City:
     @property
     def villages(self) -> list[dict[str, Any]]:
         return [summary for summary in self.summaries if summary["kind"] == "village"]
-
-
-def summary_of(number: int, name: str, township: str) -> dict[str, Any]:
-    """Return what the build knows of a village, every tenth of which is behind with a year of its books."""
-    late = [late_entry(number, month) for month in range(1, 13)] if number % 10 == 0 else []
-    counts = dict.fromkeys((state.value for state in ObligationStatus), 0)
-    facts = {"figure": "支出", "entity": "村集体", "since": "2026-07-01", "period": "2026年第三季度"}
-    return {
-        "slug": f"v{number:04}",
-        "name": name,
-        "kind": "village",
-        "township": township,
-        "closed": False,
-        "households": 200 + number % 900 if number % 50 else None,
-        "counts": counts | {"on-time": 40 - len(late), "overdue": len(late)},
-        "held": 0,
-        "short": 0,
-        "corrected": 0,
-        "late": late,
-        "newest": {f"item{n}": ["2026年9月", "on-time"] for n in range(30)},
-        "per_household": [facts | {"amount": str(1000 * (number % 700))}],
-        "flagged": [],
-    }
-
-
-def late_entry(number: int, month: int) -> dict[str, str]:
-    due = date(2025, month, 15) + timedelta(days=number % 7)
-    basis = "《重庆市实施办法》第三十条"
-    facts = {"item": "财务收支", "period": f"2025年{month}月", "due": due.isoformat()}
-    return facts | {"posted": "", "days": "", "basis": basis}
 
 
 def office(slug: str, name: str, kind: str, township: str) -> dict[str, Any]:

@@ -17,9 +17,9 @@ from generator._internal.site.feeds.correction_feeds import (
     county_correction_feed,
     newest_corrections,
 )
-from tests.pages.drawing import draw, page_at
-from tests.pages.test_atom_feeds import ATOM, HOST, held_to_the_rules
-from tests.pages.test_correction_pages import RIGHT, Corrections
+from tests.support.pages.corrections import RIGHT, Corrections
+from tests.support.pages.drawing import draw, page_at
+from tests.support.pages.feeds import ATOM, HOST, held_to_the_rules
 
 PATH = "liuhe/corrections/feed.xml"
 

@@ -2,65 +2,27 @@
 
 from __future__ import annotations
 
-import re
 from dataclasses import replace
-from datetime import date
 from pathlib import Path
 
 import pytest
 
-from generator._internal.history.corrections.published_corrections import read_corrections, with_log
+from generator._internal.history.corrections.published_corrections import read_corrections
 from generator._internal.history.corrections.record_corrections import CorrectionHistory
 from generator._internal.history.timeline import read_timeline
 from generator._internal.site.audit.correction_flags import correction_facts, flag_rules
 from generator._internal.site.village.correction_pages import corrections_url
-from generator._internal.site.village_data import VillageData, village_data
-from tests.git.recording import Records
-from tests.pages.drawing import SmallCounty, draw, ledger, page_at
-from tests.sample import AS_OF
+from generator._internal.site.village_data import village_data
+from tests.support.git.recording import Records
+from tests.support.pages.corrections import LINE, RIGHT, ROWS, Corrections, words
+from tests.support.pages.drawing import SmallCounty, draw, ledger, page_at
 
 FILE = "content/yunxi/liuhe/finance/2026-09.csv"
-ROWS = ("1,上月结转,村集体,银行,上月结转,,,1000.00", "5,办公用品,村集体,银行,办公费,,380.00,620.00")
-RIGHT = ("1,上月结转,村集体,银行,上月结转,,,1000.00", "5,办公用品,村集体,银行,办公费,,308.00,692.00")
-LINE = "财务收支,2026-09,1,公开,报账员,监委会,2026-10-08,2026-10-09,2026-10-14,公开栏,"
-
-
-class Corrections:
-    """A village's ledger, posted on 9 October 2026, in a repository where it can be corrected."""
-
-    def __init__(self, root: Path) -> None:
-        self.county = SmallCounty(root)
-        self.records = Records(root)
-        self.county.register(LINE)
-        self.put(*ROWS)
-        self.records.commit("2026-10-01")
-
-    def put(self, *rows: str) -> None:
-        """Write the ledger."""
-        self.county.put("finance/2026-09.csv", ledger(*rows))
-
-    def book(self, as_of: date = AS_OF) -> VillageData:
-        """Return the village with what was corrected."""
-        checked_village = self.county.book(as_of).checked_village
-        config = self.county.book(as_of).config
-        folder = checked_village.package.village.folder
-        history = read_timeline(self.county.root / "content", "content").parted([folder], "content")
-        found = read_corrections(checked_village, with_log(history, config)[folder], config)
-        return village_data(checked_village, config, self.county.book(as_of).versions, corrections=found)
-
-    def content(self, url: str = "finance/2026-09/") -> str:
-        """Return a page's content."""
-        return page_at(draw(self.book()), url).content
 
 
 @pytest.fixture
 def corrections(tmp_path: Path) -> Corrections:
     return Corrections(tmp_path / "county")
-
-
-def words(content: str) -> str:
-    """Return what a reader reads."""
-    return re.sub(r"\s+", " ", re.sub(r"<[^>]+>", " ", content))
 
 
 def test_the_page_shows_old_and_new_when_who_why_and_the_balance_in_one_line(corrections: Corrections):

@@ -10,10 +10,10 @@ from generator._internal.model.site import File, Site
 from generator._internal.site.portal.portal_site import portal_site
 from generator._internal.site.renderer import Renderer
 from generator._internal.site.search.county_search import search_parts
-from tests.pages.drawing import file_at, page_at
-from tests.pages.parsing import Parsed
-from tests.pages.test_portal_site import SUMMARIES, TOWNSHIPS
-from tests.sample import ROOT
+from tests.support.pages.drawing import file_at, page_at
+from tests.support.pages.parsing import Parsed
+from tests.support.pages.portal import SUMMARIES, TOWNSHIPS
+from tests.support.sample import ROOT
 
 
 def titles(name: str, *pages: str) -> dict[str, Any]:

@@ -13,9 +13,9 @@ import frictionless
 import pytest
 
 from generator._internal.model.site import Site
-from tests.pages.conftest import VILLAGES
-from tests.pages.drawing import SmallCounty, file_at, ledger
-from tests.soak import with_soak
+from tests.support.pages.drawing import SmallCounty, file_at, ledger
+from tests.support.pages.villages import VILLAGES
+from tests.support.soak import with_soak
 
 MONTH = ledger("1,期初,村委会,银行,期初,,,1000.00", "6,购纸,村委会,银行,办公费,,30.50,969.50")
 

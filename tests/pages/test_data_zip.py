@@ -11,8 +11,8 @@ import pytest
 
 from generator._internal.site.downloads.data_package import publish_resource
 from generator._internal.site.downloads.data_zip import zipped_package
-from tests.pages.drawing import SmallCounty, draw, file_at, ledger, page_at
-from tests.pages.test_public_table import LIST, NAMES, POSTED
+from tests.support.pages.drawing import SmallCounty, draw, file_at, ledger, page_at
+from tests.support.pages.posted_list import LIST, NAMES, POSTED
 
 LINE = "财务收支,2026-09,1,公开,报账员,监委会,2026-10-08,2026-10-09,2026-10-14,公开栏,"
 

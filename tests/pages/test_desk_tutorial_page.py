@@ -11,9 +11,9 @@ from generator._internal.model.site import Site
 from generator._internal.site.portal.desk_tutorial_page import HOW, how_page, how_pictures
 from generator._internal.site.portal.portal_site import portal_site
 from generator._internal.site.renderer import Renderer
-from tests.pages.drawing import page_at
-from tests.pages.parsing import Parsed
-from tests.sample import ROOT
+from tests.support.pages.drawing import page_at
+from tests.support.pages.parsing import Parsed
+from tests.support.sample import ROOT
 
 LIMIT = 40_000
 

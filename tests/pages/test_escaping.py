@@ -14,10 +14,10 @@ from generator._internal.model.village import Township
 from generator._internal.site.mkdocs.page_renderer import PageRenderer
 from generator._internal.site.portal.portal_site import portal_site
 from generator._internal.site.renderer import Renderer
-from tests.counties import lean
-from tests.hypothesis_examples import scaled
-from tests.pages.drawing import LEDGER, SmallCounty, draw
-from tests.pages.parsing import Parsed, squeeze
+from tests.support.counties import lean
+from tests.support.hypothesis_examples import scaled
+from tests.support.pages.drawing import LEDGER, SmallCounty, draw
+from tests.support.pages.parsing import Parsed, squeeze
 
 HARMLESS = "甲乙丙丁"
 TOWNSHIPS = (Township("yunxi", "云溪镇", "1"),)

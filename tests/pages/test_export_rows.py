@@ -8,8 +8,8 @@ from decimal import Decimal
 from generator._internal.config.county_config import load_config
 from generator._internal.exports.export_rows import judged_rows, village_rows
 from generator._internal.exports.export_tables import PERIODS, PUBLICATIONS, item_tables, own_tables
-from tests.pages.drawing import SmallCounty, ledger
-from tests.sample import ROOT
+from tests.support.pages.drawing import SmallCounty, ledger
+from tests.support.sample import ROOT
 
 
 def rows_of(county: SmallCounty) -> list[tuple[str, dict[str, object]]]:

@@ -11,9 +11,9 @@ from generator._internal.site.portal.dictionary_pages import KIND_TITLES
 from generator._internal.site.portal.guide_page import guide_page, mistake_lines
 from generator._internal.site.portal.portal_site import portal_site
 from generator._internal.site.renderer import Renderer
-from tests.pages.drawing import page_at
-from tests.pages.parsing import Parsed
-from tests.sample import ROOT
+from tests.support.pages.drawing import page_at
+from tests.support.pages.parsing import Parsed
+from tests.support.sample import ROOT
 
 
 @pytest.fixture(scope="module")

@@ -9,8 +9,8 @@ import pytest
 from generator._internal.site.parts.number_text import day
 from generator._internal.site.village.calendar_page import calendar_view
 from generator._internal.site.village.home_page import home_view
-from tests.pages.drawing import SmallCounty, ledger, page_at
-from tests.pages.parsing import Parsed
+from tests.support.pages.drawing import SmallCounty, ledger, page_at
+from tests.support.pages.parsing import Parsed
 
 AUGUST = ledger("1,期初,村委会,银行,期初,,,1000.00", "6,购纸,村委会,银行,办公费,,30.00,970.00").replace(
     "2026-09", "2026-08"

@@ -20,9 +20,9 @@ from generator._internal.site.household_comparison import (
 )
 from generator._internal.site.households_page import households_board, households_page, own_lines
 from generator._internal.site.renderer import Renderer
-from tests.pages.drawing import SmallCounty, draw, draw_audit, ledger, page_at
-from tests.pages.parsing import Parsed
-from tests.sample import AS_OF, ROOT
+from tests.support.pages.drawing import SmallCounty, draw, draw_audit, ledger, page_at
+from tests.support.pages.parsing import Parsed
+from tests.support.sample import AS_OF, ROOT
 
 NAMES = ("甲村", "乙村", "丙村", "丁村", "戊村", "己村")
 RENDERER = Renderer(ROOT / "site_config" / "theme")

@@ -9,7 +9,7 @@ import pytest
 from generator._internal.model.item import Field, TableSchema
 from generator._internal.model.table import Table
 from generator._internal.site.parts.html_tables import TableLayout, rows_html
-from tests.pages.parsing import Parsed
+from tests.support.pages.parsing import Parsed
 
 SCHEMA = TableSchema(
     (

@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from generator._internal.site.village.item_page import category_lines, item_view, rule_book_jumps
-from tests.pages.drawing import SmallCounty, ledger, page_at
-from tests.pages.parsing import Parsed
+from tests.support.pages.drawing import SmallCounty, ledger, page_at
+from tests.support.pages.parsing import Parsed
 
 
 def view_of(book, name: str):

@@ -6,8 +6,8 @@ import pytest
 
 from generator._internal.model.item import LAYOUTS
 from generator._internal.records.frictionless_adapter import table_schema_descriptor
-from tests.pages.drawing import SmallCounty, page_at
-from tests.pages.parsing import Parsed
+from tests.support.pages.drawing import SmallCounty, page_at
+from tests.support.pages.parsing import Parsed
 
 COLUMNS = """\
   - {name: 编号, type: string, example: N-1, constraints: {required: true, unique: true}}

@@ -8,7 +8,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from generator._internal.site.ledger_summary import EntityTotals, by_category, sum_periods
-from tests.pages.drawing import SmallCounty, ledger
+from tests.support.pages.drawing import SmallCounty, ledger
 
 TWO_ENTITIES = ledger(
     "1,期初,村委会,银行,期初,,,1000.00",

@@ -9,8 +9,8 @@ from itertools import pairwise
 import pytest
 
 from generator._internal.git.queries import LastCommit, LastCommits
-from tests.pages.drawing import SmallCounty, ledger, page_at
-from tests.pages.parsing import Parsed
+from tests.support.pages.drawing import SmallCounty, ledger, page_at
+from tests.support.pages.parsing import Parsed
 
 BAD_BALANCE = ledger(
     "1,期初,村委会,银行,期初,,,1000.00",

@@ -10,31 +10,16 @@ import pytest
 
 from generator._internal.messages import use_language
 from generator._internal.messages.languages import Language
-from generator._internal.model.village import Township
 from generator._internal.site.mkdocs.manual import READING, reading_pages
 from generator._internal.site.portal.dictionary_pages import CADENCE_TITLES
 from generator._internal.site.portal.portal_site import portal_site
 from generator._internal.site.renderer import Renderer
-from tests.pages.drawing import page_at
-from tests.pages.parsing import Parsed
-from tests.sample import ROOT
+from tests.support.pages.drawing import page_at
+from tests.support.pages.parsing import Parsed
+from tests.support.pages.portal import SUMMARIES, TOWNSHIPS
+from tests.support.sample import ROOT
 
 RENDERER = Renderer(ROOT / "site_config" / "theme")
-TOWNSHIPS = (Township("baiyun", "白云镇", "1"), Township("qingxi", "清溪镇", "2"))
-
-
-def summary(slug: str, name: str, kind: str, township: str, *, closed: bool = False) -> dict[str, object]:
-    return {"slug": slug, "name": name, "kind": kind, "township": township, "closed": closed}
-
-
-SUMMARIES = [
-    summary("county", "示范县", "county", ""),
-    summary("baiyun", "白云镇", "township", "baiyun"),
-    summary("hexin", "河心社区", "community", "baiyun"),
-    summary("qingxi", "清溪镇", "township", "qingxi"),
-    summary("qingshi", "青石村", "village", "qingxi"),
-    summary("laojie", "老街村", "village", "qingxi", closed=True),
-]
 
 
 @pytest.fixture(scope="module")

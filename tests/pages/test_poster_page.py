@@ -9,9 +9,9 @@ import pytest
 from generator._internal.model.spoken_references import reference_of, row_keys
 from generator._internal.site.renderer import Renderer
 from generator._internal.site.village.poster_page import PosterView, poster_html, poster_view, resources_for
-from tests.pages.drawing import SmallCounty, ledger
-from tests.pages.parsing import Parsed
-from tests.sample import ROOT
+from tests.support.pages.drawing import SmallCounty, ledger
+from tests.support.pages.parsing import Parsed
+from tests.support.sample import ROOT
 
 SUBSIDY = "编号,组,户主,数量,单位,标准,金额,备注\n"
 REGISTERED = (

@@ -8,7 +8,7 @@ from generator._internal.config.county_config import load_config
 from generator._internal.site.portal.dictionary_pages import privacy_lines
 from generator._internal.site.portal.portal_site import portal_site
 from generator._internal.site.renderer import Renderer
-from tests.sample import ROOT
+from tests.support.sample import ROOT
 
 
 def test_every_item_has_its_policy_in_the_dictionary(config):

@@ -13,19 +13,14 @@ from generator._internal.model.list_commitment import ListCommitment
 from generator._internal.privacy.redact.expire_lists import commit_to_lists, expire_lists
 from generator._internal.records.commitment_file import commitment_text
 from generator._internal.records.find_files import walk_county
-from tests.pages.drawing import SmallCounty, draw, page_at
-from tests.pages.parsing import Parsed
+from tests.support.pages.drawing import SmallCounty, draw, page_at
+from tests.support.pages.parsing import Parsed
+from tests.support.pages.posted_list import LIST, NAMES, POSTED, URL
 
-NAMES = ("谭某卯", "欧阳某乙", "冉丙")
 MASKED = ["谭**", "欧阳**", "冉**"]
-LIST = "编号,组,户主,数量,单位,标准,金额,备注\n" + "".join(
-    f"{number:03},一组,{name},3.00,月,50.00,150.00,含 5 月\n" for number, name in enumerate(NAMES, start=1)
-)
-POSTED = "补贴发放,2026Q3--elderly,1,公开,民政专干,村务监督委员会,2026-10-12,2026-10-14,2026-10-29,公开栏,"
 AGAIN = (
     "补贴发放,2026Q3--elderly,2,更正,民政专干,村务监督委员会,2026-11-01,2026-11-02,2026-11-17,公开栏,一户漏列"
 )
-URL = "subsidy/2026Q3--elderly/"
 
 
 def shown_on(county: SmallCounty, day: str) -> list[str]:

@@ -11,7 +11,7 @@ from hypothesis import strategies as st
 from generator._internal.model.item import Field, TableSchema
 from generator._internal.model.table import Table
 from generator._internal.site.public_table import csv_bytes
-from tests.hypothesis_examples import scaled
+from tests.support.hypothesis_examples import scaled
 
 _CELL = st.text(st.sampled_from('甲1. ,"\n\r\t;\\'), max_size=4)
 

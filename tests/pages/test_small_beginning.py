@@ -10,7 +10,7 @@ import pytest
 
 from generator._internal.config.county_config import load_config
 from generator.api import open_county
-from tests.commands.conftest import cunwu
+from tests.support.cli import cunwu
 
 
 @pytest.fixture(scope="module")

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from tests.pages.drawing import SmallCounty, page_at
-from tests.pages.parsing import Parsed
+from tests.support.pages.drawing import SmallCounty, page_at
+from tests.support.pages.parsing import Parsed
 
 HEAD = "行次,主体,类别,项目,金额,说明\n"
 

@@ -7,7 +7,7 @@ from datetime import date
 import pytest
 
 from generator._internal.site.village.item_page import item_view
-from tests.pages.drawing import SmallCounty, ledger
+from tests.support.pages.drawing import SmallCounty, ledger
 
 MONTH = ledger("1,期初,村委会,银行,期初,,,1000.00")
 LINE = "财务收支,2026-09,1,{},报账员,监委会,2026-10-09,{},{},公开栏,"

@@ -7,7 +7,7 @@ from decimal import Decimal
 import pytest
 
 from generator._internal.site.village.summary_sentences import ledger_sentence, list_sentence, year_sentence
-from tests.pages.drawing import SmallCounty, ledger
+from tests.support.pages.drawing import SmallCounty, ledger
 
 AUGUST = """\
 序号,日期,凭证号,摘要,主体,账户,类别,收入,支出,结余,备注

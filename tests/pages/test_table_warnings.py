@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from tests.pages.drawing import page_at
-from tests.pages.parsing import Parsed
+from tests.support.pages.drawing import page_at
+from tests.support.pages.parsing import Parsed
 
 
 @pytest.mark.parametrize(

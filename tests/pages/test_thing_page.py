@@ -6,9 +6,9 @@ import re
 from collections.abc import Sequence
 
 from generator._internal.model.site import Page, Site
-from tests.pages.drawing import LEDGER, SmallCounty, page_at
-from tests.pages.parsing import Parsed
-from tests.sample import ROOT
+from tests.support.pages.drawing import LEDGER, SmallCounty, page_at
+from tests.support.pages.parsing import Parsed
+from tests.support.sample import ROOT
 
 PROJECTS = (
     "项目号,主体,项目,预算,资金来源,决议,开标日,施工单位,合同价,结算价,已付,开工日,完工日,验收日,进度,备注\n"

@@ -12,10 +12,10 @@ import pytest
 from generator._internal.model.site import Page, Site
 from generator._internal.site.search.search_text import CELL, lists_persons
 from generator._internal.site.village_data import VillageData
-from tests.pages.drawing import SmallCounty, file_at, ledger, page_at
-from tests.pages.parsing import Parsed
-from tests.pages.test_public_table import LIST, NAMES, POSTED
-from tests.pages.test_public_table import URL as PASSING
+from tests.support.pages.drawing import SmallCounty, file_at, ledger, page_at
+from tests.support.pages.parsing import Parsed
+from tests.support.pages.posted_list import LIST, NAMES, POSTED
+from tests.support.pages.posted_list import URL as PASSING
 
 VILLAGES = ("county", "baiyun", "hexin", "shiqiao", "qingxi", "qingshi", "zhuyuan")
 ELEMENT = {"r": "tr", "a": "section", "s": "li"}

@@ -6,9 +6,9 @@ from random import Random
 
 import pytest
 
-from tests.privacy import files
-from tests.privacy.generators import citizen, mobile
-from tests.privacy.test_carriers_office import leaks
+from tests.support.privacy import files
+from tests.support.privacy.generators import citizen, mobile
+from tests.support.privacy.leaks import leaks
 
 PERSON, PHONE = str(citizen(Random(4))), str(mobile(Random(4)))
 PACKET = f"<x:xmpmeta xmlns:x='adobe:ns:meta/'><d>{PHONE}</d></x:xmpmeta>".encode()

@@ -7,24 +7,16 @@ from random import Random
 import pytest
 
 from generator._internal.formats.text_piece import Limits
-from generator._internal.privacy.extractors.extract import read_file
-from generator._internal.privacy.scan.leak_scanner import LeakScanner
-from tests.privacy import files
-from tests.privacy.generators import citizen, mobile
+from tests.support.privacy import files
+from tests.support.privacy.generators import citizen, mobile
+from tests.support.privacy.leaks import leaks
 
 PERSON, PHONE = str(citizen(Random(4))), str(mobile(Random(4)))
 HALVES = (PHONE[:5], PHONE[5:])
-KEYS = ("line", "column", "cell", "sheet", "where", "kind")
 PACKET = f"<x:xmpmeta xmlns:x='adobe:ns:meta/'><creator>{PHONE}</creator></x:xmpmeta>"
 TABLE = (
     "<w:tbl><w:tr><w:tc>{}</w:tc><w:tc>{}</w:tc></w:tr><w:tr><w:tc>{}</w:tc><w:tc>{}</w:tc></w:tr></w:tbl>"
 ).format(*map(files.paragraph, ("户主", "说明", "甲", PERSON)))
-
-
-def leaks(name: str, content: bytes, limits: Limits | None = None):
-    """Return where something was found in a file, and what."""
-    found = LeakScanner().judge(name, read_file(name, content, limits), is_content=False)
-    return [tuple(leak.facts()[key] for key in KEYS) for leak in found]
 
 
 PLACES = {

@@ -12,8 +12,8 @@ import pytest
 
 from generator._internal.privacy.extractors.extract import extract_text
 from generator._internal.privacy.extractors.html_text import hides_numbers, read_markup
-from tests.privacy.generators import citizen, mobile
-from tests.privacy.test_carriers_office import leaks
+from tests.support.privacy.generators import citizen, mobile
+from tests.support.privacy.leaks import leaks
 
 PERSON, PHONE = str(citizen(Random(4))), str(mobile(Random(4)))
 HEAD, TAIL = PHONE[:3], PHONE[3:]

@@ -3,8 +3,6 @@
 from __future__ import annotations
 
 import io
-import struct
-import zlib
 
 import pytest
 from PIL import Image, ImageCms, ImageDraw
@@ -14,7 +12,8 @@ from generator._internal.formats.text_piece import UNSEEN, Limits, Notice
 from generator._internal.privacy.extractors.extract import read_file
 from generator._internal.privacy.redact.clean_image import LONGEST_SIDE, clean_image
 from generator._internal.privacy.redact.clean_receipt import ReceiptRejectedError
-from tests.receipts import photograph, picture, saved
+from tests.support.privacy.bombs import bomb
+from tests.support.receipts import photograph, picture, saved
 
 RED, WHITE = (255, 0, 0), (255, 255, 255)
 
@@ -167,17 +166,6 @@ def test_a_picture_of_four_inks_comes_out_in_its_colours():
     content = saved(Image.new("CMYK", (20, 20), (0, 255, 255, 0)), "JPEG", quality=95)
 
     assert is_near(opened(clean_image(content)).getpixel((10, 10)), RED)
-
-
-def bomb(width: int, height: int) -> bytes:
-    """Return a PNG of a few kB that unpacks to a great many pixels."""
-
-    def chunk(kind: bytes, body: bytes) -> bytes:
-        return struct.pack(">I", len(body)) + kind + body + struct.pack(">I", zlib.crc32(kind + body))
-
-    head = struct.pack(">IIBBBBB", width, height, 1, 0, 0, 0, 0)
-    body = zlib.compress(bytes((width + 7) // 8 + 1) * 100)
-    return b"\x89PNG\r\n\x1a\n" + chunk(b"IHDR", head) + chunk(b"IDAT", body) + chunk(b"IEND", b"")
 
 
 @pytest.mark.parametrize("side", [9_500, 40_000])

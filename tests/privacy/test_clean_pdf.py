@@ -13,7 +13,7 @@ from generator._internal.formats.text_piece import Limits
 from generator._internal.privacy.extractors.pdf_text import read_pdf
 from generator._internal.privacy.redact.clean_pdf import PAGE_LIMIT, clean_pdf
 from generator._internal.privacy.redact.clean_receipt import ReceiptRejectedError
-from tests.receipts import paper, photograph, scan
+from tests.support.receipts import paper, photograph, scan
 
 
 def test_the_text_stays_and_all_that_is_not_drawn_goes():

@@ -22,8 +22,8 @@ from generator._internal.privacy.detectors.check_digits import (
 )
 from generator._internal.privacy.detectors.detect_personal_data import detect, detect_row, is_suspicious
 from generator._internal.privacy.detectors.normalise import _TABLE, normalise
-from tests.hypothesis_examples import scaled
-from tests.privacy.generators import MAKERS, check_mark, fill
+from tests.support.hypothesis_examples import scaled
+from tests.support.privacy.generators import MAKERS, check_mark, fill
 
 # Published examples, their pieces so far apart that a scan of this file finds none of them.
 STANDARD_ID = (

@@ -12,7 +12,7 @@ from generator._internal.privacy.detectors.detect_personal_data import (
     is_suspicious,
     office_lines,
 )
-from tests.privacy.generators import fill
+from tests.support.privacy.generators import fill
 
 FILLINGS = 20
 # The kind wanted, and a row of heading=text.

@@ -7,7 +7,7 @@ import random
 import pytest
 
 from generator._internal.privacy.detectors.detect_personal_data import detect, is_suspicious
-from tests.privacy.generators import fill
+from tests.support.privacy.generators import fill
 
 FILLINGS = 12
 # Kind, heading, text. Where the kind is a family of kinds, any of them will do.

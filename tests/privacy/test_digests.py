@@ -14,8 +14,8 @@ from generator._internal.privacy.detectors.detect_personal_data import detect, d
 from generator._internal.privacy.extractors.extract import read_file
 from generator._internal.privacy.extractors.yaml_text import read_yaml_text
 from generator._internal.privacy.scan.leak_scanner import LeakScanner
-from tests.hypothesis_examples import scaled
-from tests.privacy.generators import citizen, mobile
+from tests.support.hypothesis_examples import scaled
+from tests.support.privacy.generators import citizen, mobile
 
 
 def digests(count: int) -> list[str]:

@@ -17,7 +17,7 @@ from generator._internal.privacy.redact.expire_lists import (
     expire_lists,
 )
 from generator._internal.records.find_files import walk_county
-from tests.counties import changed, county_at, verdict_on, written
+from tests.support.counties import changed, county_at, verdict_on, written
 
 LIST = Path("content_private/dong/xi/subsidy/2025Q4--elderly.csv")
 SALT = LIST.with_suffix(".salt")

@@ -9,7 +9,7 @@ from PIL import Image
 
 from generator._internal.formats.jpeg_metadata import bare_jpeg, is_bare_jpeg
 from generator._internal.privacy.redact.clean_image import clean_image
-from tests.receipts import photograph, picture, saved
+from tests.support.receipts import photograph, picture, saved
 
 CLEAN = clean_image(photograph(500, 400))
 PLACES = (2, CLEAN.rindex(b"\xff\xda"))  # before all segments, and between the scans of the pixels

@@ -14,9 +14,9 @@ from generator._internal.messages.findings.privacy_findings import KINDS, PRIVAC
 from generator._internal.privacy.allowlist import load_allowances
 from generator._internal.privacy.scan.privacy_gate import PrivacyGate, finding_of
 from generator._internal.records.find_files import walk_county
-from tests.counties import AS_OF, county_at, written
-from tests.privacy import files, generators
-from tests.privacy.planted import VILLAGE
+from tests.support.counties import AS_OF, county_at, written
+from tests.support.privacy import files, generators
+from tests.support.privacy.planted import VILLAGE
 
 RNG = Random(31)
 MASK = "*"

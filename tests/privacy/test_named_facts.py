@@ -10,7 +10,7 @@ from generator._internal.privacy.detectors.name_prefilter import may_name
 from generator._internal.privacy.detectors.named_facts import masked_cells, masked_text, named_hits
 from generator._internal.privacy.detectors.normalise import normalise
 from generator._internal.privacy.redact.mask_files import masked_file
-from tests.privacy.summary_figures import HARMLESS, judged, summaries
+from tests.support.privacy.summary_figures import HARMLESS, judged, summaries
 
 
 def nothing_allowed(_column: str, _kind: str) -> bool:

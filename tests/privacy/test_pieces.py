@@ -9,7 +9,7 @@ from itertools import accumulate, pairwise
 import pytest
 
 from generator._internal.privacy.detectors.detect_personal_data import detect, detect_row
-from tests.privacy.generators import MAKERS
+from tests.support.privacy.generators import MAKERS
 
 
 def cut(kind: str, lengths: Sequence[int]) -> list[str]:

@@ -11,8 +11,8 @@ from generator._internal.config.county_config import CountyConfig, load_config
 from generator._internal.git.remote.remotes import host_of
 from generator._internal.model.finding import SetupError
 from generator._internal.privacy.scan.require_private_root import require_private_root
-from tests.counties import changed, county_at
-from tests.git.repositories import Repo
+from tests.support.counties import changed, county_at
+from tests.support.git.repositories import Repo
 
 SETTINGS = "site_config/county.yaml"
 

@@ -17,9 +17,9 @@ from generator._internal.formats.text_piece import Extracted, Limits
 from generator._internal.privacy.extractors import extract
 from generator._internal.privacy.extractors.extract import extract_text
 from generator._internal.privacy.scan.scan_folder import Tally, scan_entries, scan_output, scan_path
-from tests.privacy import files
-from tests.privacy.generators import citizen, landline, mobile
-from tests.sample import ROOT, copy_sample
+from tests.support.privacy import files
+from tests.support.privacy.generators import citizen, landline, mobile
+from tests.support.sample import ROOT, copy_sample
 
 PERSON, PHONE, OFFICE = str(citizen(Random(5))), str(mobile(Random(5))), landline(Random(5))
 

@@ -11,8 +11,8 @@ import pytest
 from generator._internal.model.finding import SetupError
 from generator._internal.privacy.scan.scan_folder import Tally
 from generator._internal.privacy.scan.scan_git import scan_history, scan_message, scan_range, scan_staged
-from tests.git.test_queries import Repository
-from tests.privacy.generators import citizen, mobile
+from tests.support.git.plain_repository import Repository
+from tests.support.privacy.generators import citizen, mobile
 
 PERSON, PHONE = str(citizen(Random(7))), str(mobile(Random(7)))
 LEAK = f"户主,说明\n甲,{PHONE}\n"

@@ -13,10 +13,10 @@ from pathlib import Path
 import boto3
 import pytest
 
-from tests.once import made_once
-from tests.publish.buckets import Store
-from tests.publish.fronts import Failing, start_front
-from tests.publish.places import Place, make_changed, web
+from tests.support.once import made_once
+from tests.support.publish.buckets import Store
+from tests.support.publish.fronts import Failing, start_front
+from tests.support.publish.places import Place, make_changed, web
 
 
 @pytest.fixture(scope="session")

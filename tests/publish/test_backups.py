@@ -16,11 +16,11 @@ import pytest
 
 from generator._internal.backups.make_backup import make_backup
 from generator._internal.publish.server.server_state import read_state
-from tests.commands.conftest import cunwu
-from tests.git.repositories import Repo
-from tests.publish.backed_up import BackedUp
-from tests.publish.hooked_server import COUNTY, LISTED
-from tests.publish.shown_county import AUGUST
+from tests.support.cli import cunwu
+from tests.support.git.repositories import Repo
+from tests.support.publish.backed_up import BackedUp
+from tests.support.publish.hooked_server import COUNTY, LISTED
+from tests.support.publish.shown_county import AUGUST
 
 LIST_PAGE = "qingshi/subsidy/2026Q2--elderly/index.html"
 NAME = "欧阳某癸"

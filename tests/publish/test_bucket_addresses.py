@@ -4,26 +4,11 @@ from __future__ import annotations
 
 import base64
 import hashlib
-from typing import Any
 
 import pytest
-from botocore.awsrequest import AWSResponse
 
 from generator._internal.publish.mirrors.bucket_client import Bucket
-
-
-class Line:
-    """Takes requests in the place of the network."""
-
-    def __init__(self, bucket: Bucket) -> None:
-        self.sent: list[Any] = []
-        bucket._client.meta.events.register("before-send.s3", self.take)
-
-    def take(self, request: Any, **_others: object) -> AWSResponse:
-        self.sent.append(request)
-        answer = AWSResponse(request.url, 200, {}, None)
-        answer._content = b"<DeleteResult/>"
-        return answer
+from tests.support.publish.line import Line
 
 
 @pytest.fixture(autouse=True)

@@ -23,9 +23,9 @@ from generator._internal.publish.mirrors.bucket_client import Bucket
 from generator._internal.publish.mirrors.sync_bucket import INDEX, mirror
 from generator._internal.publish.releases.precompress import compress, without_copies
 from generator._internal.publish.releases.release_folders import files_below
-from tests.publish.buckets import Store
-from tests.publish.fronts import HANGS
-from tests.sample import AS_OF, lean_sample
+from tests.support.publish.buckets import Store
+from tests.support.publish.fronts import HANGS
+from tests.support.sample import AS_OF, lean_sample
 
 pytestmark = pytest.mark.usefixtures("credentials")
 

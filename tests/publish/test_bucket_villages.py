@@ -15,9 +15,9 @@ from generator._internal.publish.mirrors.bucket_objects import OWN
 from generator._internal.publish.mirrors.sync_bucket import INDEX, SyncResult, mirror, place_of_part
 from generator._internal.publish.releases.precompress import without_copies
 from generator._internal.publish.releases.release_folders import files_below
-from tests.publish.buckets import Store
-from tests.publish.fronts import Failing
-from tests.publish.released import PAGE, VILLAGES, County
+from tests.support.publish.buckets import Store
+from tests.support.publish.fronts import Failing
+from tests.support.publish.released import PAGE, VILLAGES, County
 
 pytestmark = pytest.mark.usefixtures("credentials")
 

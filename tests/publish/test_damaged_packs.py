@@ -12,9 +12,9 @@ from generator._internal.git.queries import read_head_state
 from generator._internal.git.repository_health import head_commit
 from generator._internal.model.finding import SetupError
 from generator._internal.model.publication_log import NAME as LOG
-from tests.commands.conftest import cunwu
-from tests.git.repositories import Repo
-from tests.publish.places import LEDGER, Place
+from tests.support.cli import cunwu
+from tests.support.git.repositories import Repo
+from tests.support.publish.places import LEDGER, Place
 
 VERBS = ("check", "build", "diff", "verify", "publish")
 PACK, INDEX = "objects/pack/pack-*.pack", "objects/pack/pack-*.idx"

@@ -12,7 +12,7 @@ from generator._internal.records.find_files import walk_county
 from generator._internal.records.package_reader import PackageReader
 from generator._internal.site.public_table import Totals
 from generator._internal.site.village.period.expired_list import commitment_values, totals_sentence
-from tests.counties import ROOT, county_at
+from tests.support.counties import ROOT, county_at
 
 
 def test_a_list_without_a_count_of_persons_states_none_and_still_agrees_with_its_seal(tmp_path: Path):

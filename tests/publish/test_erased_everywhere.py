@@ -6,8 +6,8 @@ from pathlib import Path
 
 import pytest
 
-from tests.commands.conftest import cunwu
-from tests.publish.test_erasure import NAME, holders, open_server
+from tests.support.cli import cunwu
+from tests.support.publish.erasure import NAME, holders, open_server
 
 
 @pytest.mark.soak

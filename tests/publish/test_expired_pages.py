@@ -11,8 +11,8 @@ from generator._internal.config.county_config import load_config
 from generator._internal.publish.display_periods import PublicationRegisters
 from generator._internal.publish.expired_pages import ExpiredList, close_list, closed_page
 from generator._internal.publish.releases.village_trees import DisplayedList
-from tests.counties import changed, county_at
-from tests.languages import make_up, speak
+from tests.support.counties import changed, county_at
+from tests.support.languages import make_up, speak
 
 PAGE = "xi/subsidy/2025Q4--elderly/index.html"
 DATA = "xi/data/subsidy-2025q4-elderly.csv"

@@ -16,10 +16,10 @@ import pytest
 from generator._internal.model.finding import SetupError
 from generator._internal.programs.rsync import rsync_release
 from generator._internal.publish.releases.release_folders import files_below
-from tests.commands.conftest import cunwu
-from tests.counties import ROOT, changed, county_at, lean
-from tests.git.repositories import Repo
-from tests.publish.machines import ssh_server
+from tests.support.cli import cunwu
+from tests.support.counties import ROOT, changed, county_at, lean
+from tests.support.git.repositories import Repo
+from tests.support.publish.machines import ssh_server
 
 LEDGER = "content/dong/xi/finance/2026-02.csv"
 PAGE = "xi/finance/2026-02/index.html"

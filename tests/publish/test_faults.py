@@ -14,11 +14,11 @@ from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.publish.releases.release_folders import LOCK
 from generator._internal.publish.verify.verify_site import manifest_of_site
 from generator._internal.system.file_lock import file_lock
-from tests.commands.conftest import cunwu
-from tests.counties import written
-from tests.git.repositories import Repo
-from tests.publish.machines import ssh_server, wait_for_calls
-from tests.publish.places import LEDGER, PROGRAM, Place, kill_at, seconds_of
+from tests.support.cli import cunwu
+from tests.support.counties import written
+from tests.support.git.repositories import Repo
+from tests.support.publish.machines import ssh_server, wait_for_calls
+from tests.support.publish.places import LEDGER, PROGRAM, Place, kill_at, seconds_of
 
 
 @contextmanager

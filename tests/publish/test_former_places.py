@@ -6,8 +6,8 @@ import shutil
 
 import pytest
 
-from tests.commands.conftest import cunwu
-from tests.publish.backed_up import BackedUp
+from tests.support.cli import cunwu
+from tests.support.publish.backed_up import BackedUp
 
 
 @pytest.mark.soak

@@ -34,7 +34,7 @@ from generator._internal.publish.releases.village_trees import (
     read_tree,
     trees_of,
 )
-from tests.counties import county_at
+from tests.support.counties import county_at
 
 HASH = "0f" * 32
 PART = "xi/manifest.json"

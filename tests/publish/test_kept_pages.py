@@ -10,10 +10,10 @@ import pytest
 
 from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.model.publication_log import read_log, state_after
-from tests.commands.conftest import cunwu
-from tests.publish.hooked_server import COUNTY, LISTED, NEIGHBOUR, HookedServer
-from tests.publish.shown_county import AUGUST, LEDGER, VILLAGE
-from tests.soak import with_soak
+from tests.support.cli import cunwu
+from tests.support.publish.hooked_server import COUNTY, LISTED, NEIGHBOUR, HookedServer
+from tests.support.publish.shown_county import AUGUST, LEDGER, VILLAGE
+from tests.support.soak import with_soak
 
 MONTH, NEXT_DOOR = "qingshi/finance/2026-08/index.html", "zhuyuan/finance/2026-08/index.html"
 OWN, NEIGHBOURS = f"{VILLAGE}/village.yaml", f"{NEIGHBOUR}/finance/2026-08.csv"

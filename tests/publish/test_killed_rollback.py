@@ -14,7 +14,7 @@ import pytest
 
 from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.model.publication_log import read_log
-from tests.commands.conftest import cunwu
+from tests.support.cli import cunwu
 
 # What moves a name: between two of these nobody outside sees a difference.
 _MOVES = frozenset(("os.rename", "os.symlink", "os.remove", "os.rmdir", "shutil.rmtree"))

@@ -8,11 +8,11 @@ import pytest
 
 from generator._internal.config.settings import load_settings
 from generator._internal.desk.sync.left_behind import left_behind
-from tests.commands.conftest import cunwu
-from tests.git.repositories import Repo
-from tests.publish.backed_up import BackedUp
-from tests.publish.shown_county import AUGUST, LIST, SETTINGS
-from tests.publish.test_carried_along import LISTED, Office, append, commit, git
+from tests.support.cli import cunwu
+from tests.support.git.repositories import Repo
+from tests.support.publish.backed_up import BackedUp
+from tests.support.publish.office import LISTED, Office, append, commit, git
+from tests.support.publish.shown_county import AUGUST, LIST, SETTINGS
 
 
 @pytest.fixture

@@ -12,11 +12,11 @@ from generator._internal.git.init_repository import author_options
 from generator._internal.git.run_git import run_git
 from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.model.publication_log import LogEntry, read_log
-from tests.commands.conftest import cunwu
-from tests.git.repositories import Repo, allow, make_key
-from tests.publish.backed_up import BackedUp
-from tests.publish.hooked_server import LISTED
-from tests.publish.shown_county import AUGUST
+from tests.support.cli import cunwu
+from tests.support.git.repositories import Repo, allow, make_key
+from tests.support.publish.backed_up import BackedUp
+from tests.support.publish.hooked_server import LISTED
+from tests.support.publish.shown_county import AUGUST
 
 ERASED = "site_config/erased_receipts.txt"
 WHY = ("--kind", "name", "--role", "县管理员", "--reason", "误写姓名", "--yes")

@@ -11,7 +11,7 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 import pytest
 
 from generator._internal.commands.county.comment import CommentError, MergeRequest, put_comment
-from tests.web import SHUTDOWN_POLL
+from tests.support.web import SHUTDOWN_POLL
 
 MARK = "<!-- cunwu-check -->"
 TOKEN = "secret-token"

@@ -8,9 +8,9 @@ from pathlib import Path
 
 import pytest
 
-from tests.git.repositories import left_alone
-from tests.publish.shown_county import AUGUST, HEAD, LINE, LIST, REGISTER, VILLAGE, ShownCounty
-from tests.publish.test_returning_records import RAISED, amounts, county_with_list
+from tests.support.git.repositories import left_alone
+from tests.support.publish.listed_county import RAISED, amounts, county_with_list
+from tests.support.publish.shown_county import AUGUST, HEAD, LINE, LIST, REGISTER, VILLAGE, ShownCounty
 
 JULY, SEPTEMBER = f"{VILLAGE}/finance/2026-07.csv", f"{VILLAGE}/finance/2026-09.csv"
 # August closes with 49000.00.

@@ -28,10 +28,10 @@ from generator._internal.publish.releases.village_trees import (
     VillageTree,
     garbage_collect,
 )
-from tests.commands.conftest import cunwu
-from tests.counties import changed, county_at
-from tests.git.repositories import Repo
-from tests.publish.places import LEDGER, build
+from tests.support.cli import cunwu
+from tests.support.counties import changed, county_at
+from tests.support.git.repositories import Repo
+from tests.support.publish.places import LEDGER, build
 
 NOW = datetime(2026, 3, 5, 12, tzinfo=UTC)
 SITE = Manifest({}, facts={"as_of": "2026-03-05", "engine": "1"})

@@ -7,10 +7,10 @@ from pathlib import Path
 import pytest
 
 from generator._internal.model.publication_log import NAME as LOG
-from tests.commands.conftest import cunwu
-from tests.counties import changed
-from tests.git.repositories import Repo
-from tests.publish.test_erasure import LEDGER, NAMED, PLAIN, Server, open_server
+from tests.support.cli import cunwu
+from tests.support.counties import changed
+from tests.support.git.repositories import Repo
+from tests.support.publish.erasure import LEDGER, NAMED, PLAIN, Server, open_server
 
 
 @pytest.fixture(scope="module")

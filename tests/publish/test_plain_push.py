@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from tests.publish.test_carried_along import LIST, LISTED, MONTH, Office, append, commit, git
+from tests.support.publish.office import LIST, LISTED, MONTH, Office, append, commit, git
 
 
 def asks_for_lists(office: Office) -> bool:

@@ -15,7 +15,7 @@ from generator._internal.publish.releases.precompress import original_of, withou
 from generator._internal.publish.releases.release_folders import current_release, files_below
 from generator._internal.publish.releases.stage_release import change_between
 from generator._internal.publish.verify.verify_site import verify_site
-from tests.publish.putting import put_out
+from tests.support.publish.putting import put_out
 
 LONG = "村务公开，收支清楚。\n".encode() * 200
 FILES = {

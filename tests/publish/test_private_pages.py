@@ -15,8 +15,8 @@ from click.testing import CliRunner, Result
 from generator._internal.build.build_county import BuildPaths, run_build
 from generator._internal.publish.private_pages import differs_by_lists, is_list_file
 from generator.cli import verbs
-from tests.counties import ROOT, county_at, lean
-from tests.git.recording import Records
+from tests.support.counties import ROOT, county_at, lean
+from tests.support.git.recording import Records
 
 LISTS = {"subsidy", "welfare_list"}
 ON_DISPLAY = date(2026, 1, 15)

@@ -9,23 +9,9 @@ from pathlib import Path
 import pytest
 
 from generator._internal.git.proved_authors import authors_by_path, known_pushes
-from tests.git.repositories import Repo, left_alone
-from tests.publish.shown_county import AUGUST, REGISTER, ShownCounty
-
-
-def commit(repo: Repo, file: str, text: str, *options: str) -> str:
-    (repo.root / file).parent.mkdir(parents=True, exist_ok=True)
-    (repo.root / file).write_text(text, "utf-8")
-    repo.git("add", "--all")
-    repo.git(*options, "commit", "--quiet", "--message", "改")
-    return repo.git("rev-parse", "HEAD").strip()
-
-
-def key_at(path: Path) -> tuple[str, tuple[str, ...]]:
-    """Return a new public key, and the options with which git signs by it."""
-    subprocess.run(["ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", path], check=True)
-    settings = ("gpg.format=ssh", f"user.signingKey={path}", "commit.gpgSign=true")
-    return path.with_suffix(".pub").read_text(), tuple(word for one in settings for word in ("-c", one))
+from tests.support.git.authors import commit, key_at
+from tests.support.git.repositories import Repo, left_alone
+from tests.support.publish.shown_county import AUGUST, REGISTER, ShownCounty
 
 
 def test_two_pushes_that_go_out_together_keep_each_its_own_account(tmp_path: Path):

@@ -11,10 +11,10 @@ from pathlib import Path
 import pytest
 
 from generator._internal.publish.server.server_state import stored_setting
-from tests.commands.conftest import cunwu
-from tests.publish.backed_up import BackedUp
-from tests.publish.hooked_server import COUNTY, LISTED
-from tests.publish.shown_county import AUGUST, REGISTER
+from tests.support.cli import cunwu
+from tests.support.publish.backed_up import BackedUp
+from tests.support.publish.hooked_server import COUNTY, LISTED
+from tests.support.publish.shown_county import AUGUST, REGISTER
 
 PAGE = "qingshi/subsidy/2026Q2--elderly/index.html"
 

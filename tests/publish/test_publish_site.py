@@ -29,11 +29,11 @@ from generator._internal.publish.releases.release_folders import files_below, ke
 from generator._internal.publish.verify.verify_site import Look, Read, verify_site
 from generator._internal.system import parallel_map
 from generator.cli import verbs
-from tests.counties import AS_OF, ROOT, changed, lean
-from tests.git.repositories import allow, make_key
-from tests.publish.authority import Authority
-from tests.receipts import county_with_store, kept, named_in_ledger, paper, photograph
-from tests.web import served
+from tests.support.counties import AS_OF, ROOT, changed, lean
+from tests.support.git.repositories import allow, make_key
+from tests.support.publish.authority import Authority
+from tests.support.receipts import county_with_store, kept, named_in_ledger, paper, photograph
+from tests.support.web import served
 
 
 def git(root: Path, *arguments: str) -> str:

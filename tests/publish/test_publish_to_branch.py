@@ -8,8 +8,8 @@ import pytest
 
 from generator._internal.commands.server.publish import put_on_branch
 from generator._internal.publish.releases.release_folders import files_below
-from tests.git.repositories import Repo
-from tests.publish.released import County
+from tests.support.git.repositories import Repo
+from tests.support.publish.released import County
 
 
 @pytest.fixture

@@ -6,8 +6,8 @@ from pathlib import Path
 
 import pytest
 
-from tests.publish.hooked_server import HookedServer
-from tests.publish.shown_county import AUGUST, LINE, REGISTER
+from tests.support.publish.hooked_server import HookedServer
+from tests.support.publish.shown_county import AUGUST, LINE, REGISTER
 
 
 @pytest.mark.soak

@@ -6,8 +6,8 @@ from pathlib import Path
 
 from generator._internal.config.county_config import load_config
 from generator._internal.publish.releases.release_sources import hold, is_held
-from tests.counties import changed, county_at
-from tests.git.repositories import Repo
+from tests.support.counties import changed, county_at
+from tests.support.git.repositories import Repo
 
 LOCK = "site_config/engine.lock"
 

@@ -7,25 +7,9 @@ from pathlib import Path
 
 import pytest
 
-from tests.publish.hooked_server import POSTED_LIST
-from tests.publish.shown_county import AUGUST, LIST, PERSONS, REGISTER, VILLAGE, ShownCounty
-
-RAISED = PERSONS.replace("2.00,月,50.00,100.00", "3.00,月,50.00,150.00")
-
-
-def county_with_list(folder: Path, line: str = POSTED_LIST, *, seals: bool = True) -> ShownCounty:
-    county = ShownCounty(folder)
-    county.begin()
-    county.write(LIST, PERSONS)
-    county.append(REGISTER, line)
-    if seals:
-        county.run("privacy", "seal")
-    county.publish()
-    return county
-
-
-def amounts(county: ShownCounty) -> list[tuple[str, str]]:
-    return sorted((kind, money) for _title, kind, money in county.told())
+from tests.support.publish.hooked_server import POSTED_LIST
+from tests.support.publish.listed_county import RAISED, amounts, county_with_list
+from tests.support.publish.shown_county import AUGUST, LIST, PERSONS, VILLAGE, ShownCounty
 
 
 def test_a_list_that_is_withheld_and_sealed_again_is_told_with_the_difference(tmp_path):

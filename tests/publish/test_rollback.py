@@ -13,9 +13,9 @@ import pytest
 
 from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.publish.releases.release_folders import files_below, kept_releases, log_line_number
-from tests.commands.conftest import cunwu
-from tests.counties import ROOT, changed, county_at, lean
-from tests.git.repositories import Repo
+from tests.support.cli import cunwu
+from tests.support.counties import ROOT, changed, county_at, lean
+from tests.support.git.repositories import Repo
 
 REGISTER = "content/dong/xi/publications.csv"
 LEDGER = "content/dong/xi/finance/2026-02.csv"

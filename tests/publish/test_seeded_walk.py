@@ -23,10 +23,10 @@ import pytest
 
 from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.model.publication_log import days_of, read_log
-from tests.commands.conftest import cunwu
-from tests.publish import walk_edits
-from tests.publish.hooked_server import COUNTY, LISTED, HookedServer
-from tests.publish.walk_edits import MISTAKES, SOUND, VILLAGES, Edit, Editor
+from tests.support.cli import cunwu
+from tests.support.publish import walk_edits
+from tests.support.publish.hooked_server import COUNTY, LISTED, HookedServer
+from tests.support.publish.walk_edits import MISTAKES, SOUND, VILLAGES, Edit, Editor
 
 # `WALK_SEEDS="7 8" pytest -m soak` walks other ways.
 _SEEDS = [int(seed) for seed in os.environ.get("WALK_SEEDS", "3 4 5").split()]

@@ -17,9 +17,9 @@ from generator._internal.publish.mirrors.hosting_limits import passed_limits
 from generator._internal.publish.server.caddy_config import caddy_config
 from generator._internal.publish.server.nginx_config import nginx_config
 from generator._internal.publish.server.web_server import ServerOptions
-from tests.publish.authority import Authority
-from tests.publish.buckets import Store
-from tests.publish.test_bucket_addresses import Line
+from tests.support.publish.authority import Authority
+from tests.support.publish.buckets import Store
+from tests.support.publish.line import Line
 
 pytestmark = pytest.mark.usefixtures("credentials")
 

@@ -9,9 +9,9 @@ from pathlib import Path
 
 import pytest
 
-from tests.counties import ROOT
-from tests.publish.hooked_server import COUNTY, HookedServer
-from tests.publish.shown_county import AUGUST, VILLAGE
+from tests.support.counties import ROOT
+from tests.support.publish.hooked_server import COUNTY, HookedServer
+from tests.support.publish.shown_county import AUGUST, VILLAGE
 
 Switch = Callable[[HookedServer], object]
 OWN, TOWNSHIP = f"{VILLAGE}/village.yaml", "content/qingxi/township.yaml"

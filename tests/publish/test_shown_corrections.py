@@ -14,7 +14,16 @@ from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.model.publication_log import read_log
 from generator._internal.publish.verify.verify_folder import reader_of
 from generator._internal.publish.verify.verify_site import verify_shown
-from tests.publish.shown_county import AUGUST, HEAD, LINE, LIST, PERSONS, REGISTER, VILLAGE, ShownCounty
+from tests.support.publish.shown_county import (
+    AUGUST,
+    HEAD,
+    LINE,
+    LIST,
+    PERSONS,
+    REGISTER,
+    VILLAGE,
+    ShownCounty,
+)
 
 SCHEMA, SETTINGS = "schemas/finance.yaml", "site_config/county.yaml"
 TEMPLATE, EXTENDS = "site_config/theme/items/finance.html.j2", '{% extends "layouts/ledger.html.j2" %}\n'

@@ -16,7 +16,7 @@ from generator._internal.publish.http_client import HttpResponse, ResponseTooLar
 from generator._internal.publish.private_pages import is_list_file
 from generator._internal.publish.releases.precompress import gzip_copy, original_of, without_copies
 from generator._internal.publish.verify.verify_folder import reader_of
-from tests.web import SHUTDOWN_POLL
+from tests.support.web import SHUTDOWN_POLL
 
 
 class Host(BaseHTTPRequestHandler):

@@ -8,9 +8,9 @@ from pathlib import Path
 import pytest
 
 from generator._internal.git.proved_authors import Push, authors_by_path
-from tests.git.repositories import Repo
-from tests.publish.shown_county import AUGUST, HEAD, REGISTER, VILLAGE, ShownCounty
-from tests.publish.test_proved_authors import commit, key_at
+from tests.support.git.authors import commit, key_at
+from tests.support.git.repositories import Repo
+from tests.support.publish.shown_county import AUGUST, HEAD, REGISTER, VILLAGE, ShownCounty
 
 SEPTEMBER = f"{HEAD}001,2026-09-03,记-001,付路灯电费,村委会,银行,水电费,,700.00,,\n"
 

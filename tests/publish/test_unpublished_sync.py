@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pytest
 
-from tests.commands.conftest import cunwu
-from tests.publish.backed_up import BackedUp
-from tests.publish.shown_county import AUGUST
+from tests.support.cli import cunwu
+from tests.support.publish.backed_up import BackedUp
+from tests.support.publish.shown_county import AUGUST
 
 
 @pytest.mark.soak

@@ -22,9 +22,9 @@ from generator._internal.publish.mirrors.upload_staging import StagingUploader
 from generator._internal.publish.releases.precompress import without_copies
 from generator._internal.publish.releases.release_folders import files_below
 from generator._internal.publish.server.web_server import passing_lists, temporary_pages_pattern
-from tests.clusters import Cluster
-from tests.publish.buckets import Store
-from tests.sample import AS_OF, lean_sample
+from tests.support.clusters import Cluster
+from tests.support.publish.buckets import Store
+from tests.support.sample import AS_OF, lean_sample
 
 # What tells when it was published.
 LOG = "disclosure-log.jsonl"

@@ -20,7 +20,7 @@ from generator._internal.records.find_files import walk_county
 from generator._internal.records.package_reader import PackageReader
 from generator._internal.site.public_table import totals_of_closed
 from generator._internal.site.village.period.expired_list import totals_sentence
-from tests.counties import ROOT, changed, county_at
+from tests.support.counties import ROOT, changed, county_at
 
 SEAL = ListCommitment(3, {"金额": Decimal("1650.00"), "人数": Decimal(1200)}, "a" * 64)
 PAGE, FILE = "xi/welfare_list/2025Q4--elderly/index.html", "xi/data/welfare-list-2025q4-elderly.sealed.yaml"

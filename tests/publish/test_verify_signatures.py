@@ -30,8 +30,8 @@ from generator._internal.publish.verify.verify_signatures import (
     verify_signatures,
     verify_timestamps,
 )
-from tests.git.repositories import allow, make_key
-from tests.publish.authority import Authority
+from tests.support.git.repositories import allow, make_key
+from tests.support.publish.authority import Authority
 
 NOW = datetime.now(UTC).replace(microsecond=0)
 ROLE = "县农经科"

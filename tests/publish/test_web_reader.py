@@ -14,8 +14,8 @@ from generator._internal.publish.server.nginx_config import nginx_config
 from generator._internal.publish.server.web_server import ServerOptions
 from generator._internal.publish.verify.verify_site import verify_site
 from generator._internal.publish.verify.web_reader import WebReader
-from tests.end_to_end.web_servers import free_port, nginx
-from tests.security.test_web_clients import Answer, answering
+from tests.support.browser.web_servers import free_port, nginx
+from tests.support.web_answers import Answer, answering
 
 
 def reply(status: int, body: bytes = b"", **headers: str) -> Answer:

@@ -18,8 +18,8 @@ from generator._internal.publish.server.web_server import (
     served_folder,
 )
 from generator.cli import verbs
-from tests.end_to_end.web_servers import free_port
-from tests.sample import ROOT, copy_sample
+from tests.support.browser.web_servers import free_port
+from tests.support.sample import ROOT, copy_sample
 
 
 def village(slug: str, code: str, *former: str) -> Village:

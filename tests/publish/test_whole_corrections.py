@@ -8,10 +8,10 @@ from pathlib import Path
 
 import pytest
 
-from tests.commands.conftest import cunwu
-from tests.git.repositories import left_alone
-from tests.publish.shown_county import AUGUST, VILLAGE, ShownCounty
-from tests.publish.test_proved_authors import key_at
+from tests.support.cli import cunwu
+from tests.support.git.authors import key_at
+from tests.support.git.repositories import left_alone
+from tests.support.publish.shown_county import AUGUST, VILLAGE, ShownCounty
 
 
 @pytest.fixture(scope="module")

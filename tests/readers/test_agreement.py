@@ -19,10 +19,10 @@ from generator._internal.model.item import Field, TableSchema
 from generator._internal.records.column_parsers import KEPT, ColumnParser
 from generator._internal.records.frictionless_adapter import table_schema_descriptor
 from generator._internal.records.table_reader import TableReader
-from tests.hypothesis_examples import scaled
-from tests.readers.fields import field_of as plain_field
-from tests.readers.fields import schema_of
-from tests.readers.kinds import cells_of, field_of, kinds
+from tests.support.hypothesis_examples import scaled
+from tests.support.readers.fields import field_of as plain_field
+from tests.support.readers.fields import schema_of
+from tests.support.readers.kinds import cells_of, field_of, kinds
 
 # What we refuse although Frictionless would let it pass: told in the words for clerks, never silently.
 OWN_RULES = frozenset(

@@ -13,8 +13,8 @@ from generator._internal.model.item import Field
 from generator._internal.records.column_parsers import ColumnParser
 from generator._internal.records.frictionless_adapter import FrictionlessValidator
 from generator._internal.records.table_reader import TableReader
-from tests.hypothesis_examples import scaled
-from tests.readers.fields import cells, dates, field_of, fields, numbers, schema_of
+from tests.support.hypothesis_examples import scaled
+from tests.support.readers.fields import cells, dates, field_of, fields, numbers, schema_of
 
 columns = (
     st.lists(cells, max_size=6) | st.lists(numbers | st.just(""), max_size=6) | st.lists(dates, max_size=6)

@@ -9,7 +9,7 @@ import pytest
 from generator._internal.config.county_config import load_config
 from generator._internal.records.find_files import walk_county
 from generator._internal.records.source_file import SourceFile
-from tests.counties import changed, county_at, verdict_on, written
+from tests.support.counties import changed, county_at, verdict_on, written
 
 XI = "content/dong/xi"
 HE = 'slug: he\nname: 河村\ncode: "999901202000"\nkind: village\nvalid_from: "2026-03-01"\n'

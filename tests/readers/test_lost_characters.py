@@ -7,7 +7,7 @@ import re
 import pytest
 
 from generator._internal.formats.cells.damaged_text import TRACE, has_lost_characters
-from tests.sample import ROOT
+from tests.support.sample import ROOT
 
 
 @pytest.mark.parametrize(

@@ -14,8 +14,8 @@ from hypothesis import strategies as st
 from generator._internal.config.county_config import CountyConfig, load_config
 from generator._internal.records.find_files import County, walk_county
 from generator._internal.records.package_reader import PackageReader
-from tests.counties import changed, county_at, verdict_on, written
-from tests.hypothesis_examples import scaled
+from tests.support.counties import changed, county_at, verdict_on, written
+from tests.support.hypothesis_examples import scaled
 
 VILLAGE = "content/dong/xi"
 TABLE, SHEET = f"{VILLAGE}/finance/2026-02.csv", f"{VILLAGE}/finance_summary/2025Q4.csv"

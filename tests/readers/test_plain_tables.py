@@ -9,8 +9,8 @@ from generator._internal.model.finding import Finding
 from generator._internal.model.table import Table
 from generator._internal.records.csv_file import ROW_LIMIT, read_csv
 from generator._internal.records.table_reader import TableReader
-from tests.hypothesis_examples import scaled
-from tests.readers.fields import field_of, schema_of
+from tests.support.hypothesis_examples import scaled
+from tests.support.readers.fields import field_of, schema_of
 
 SCHEMA = schema_of(
     field_of("string", {"required": True}, name="号"),

@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.counties import changed, county_at, verdict_on
+from tests.support.counties import changed, county_at, verdict_on
 
 REGISTER = "content/dong/xi/publications.csv"
 LINE = "财务收支,2026-01,1,公开,报账员,村务监督委员会,2026-02-09,2026-02-10,2026-02-25,村委会公开栏,"

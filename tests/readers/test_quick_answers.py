@@ -15,7 +15,7 @@ from generator._internal.model.item import Field
 from generator._internal.records.column_parsers import ColumnParser
 from generator._internal.records.find_files import walk_county
 from generator._internal.records.village_file import neighbour_findings
-from tests.counties import changed, county_at, verdict_on
+from tests.support.counties import changed, county_at, verdict_on
 
 DAY = date(2026, 3, 1)
 CENT = Decimal("0.01")

@@ -12,7 +12,7 @@ from PIL import Image
 from generator._internal.model.receipt import Stored, stored_name
 from generator._internal.privacy.redact.clean_image import clean_image
 from generator._internal.records.receipt_store import ReceiptFolder, look_up, picture_size, receipt_stat
-from tests.receipts import paper, photograph, picture, saved
+from tests.support.receipts import paper, photograph, picture, saved
 
 PICTURE = clean_image(photograph(320, 240))
 DIGEST = hashlib.sha256(PICTURE).hexdigest()

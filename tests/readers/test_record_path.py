@@ -6,7 +6,7 @@ import pytest
 
 from generator._internal.config.county_config import load_config
 from generator._internal.records.record_path import parse_record_path
-from tests.sample import ROOT
+from tests.support.sample import ROOT
 
 
 @pytest.mark.parametrize("root", ["content", "data/public"])

@@ -5,8 +5,8 @@ from __future__ import annotations
 import re
 from pathlib import Path
 
-from tests.commands.conftest import cunwu
-from tests.counties import changed, county_at, verdict_on
+from tests.support.cli import cunwu
+from tests.support.counties import changed, county_at, verdict_on
 
 TABLE = "content/dong/xi/finance/2026-02.csv"
 

@@ -13,7 +13,7 @@ from generator._internal.config.county_config import load_config
 from generator._internal.privacy.scan.privacy_gate import PrivacyGate
 from generator._internal.records.find_files import list_files, walk_county
 from generator._internal.records.package_reader import PackageReader
-from tests.sample import AS_OF, ROOT, copy_sample
+from tests.support.sample import AS_OF, ROOT, copy_sample
 
 VILLAGE = "qingxi/qingshi"
 # An audit hook cannot be removed, so it gets a process of its own.

@@ -15,8 +15,8 @@ from generator._internal.model.item import TableSchema
 from generator._internal.records.csv_file import read_csv
 from generator._internal.records.frictionless_adapter import table_schema_descriptor
 from generator._internal.records.table_reader import HIDDEN, TableReader
-from tests.hypothesis_examples import scaled
-from tests.readers.fields import field_of, schema_of
+from tests.support.hypothesis_examples import scaled
+from tests.support.readers.fields import field_of, schema_of
 
 LEDGER = schema_of(
     field_of("string", {"required": True, "unique": True}, name="号"),

@@ -16,10 +16,10 @@ from pathlib import Path
 
 import pytest
 
-from tests.commands.conftest import cunwu
-from tests.copies import lay
-from tests.git.repositories import Repo
-from tests.once import made_once
+from tests.support.cli import cunwu
+from tests.support.copies import lay
+from tests.support.git.repositories import Repo
+from tests.support.once import made_once
 
 HERE = Path(__file__).parent
 

@@ -13,7 +13,7 @@ import pytest
 from generator.config.county_config import load_config
 from openpyxl import Workbook
 
-from tests.sample import AS_OF, ROOT
+from tests.support.sample import AS_OF, ROOT
 
 
 def test_a_released_class_is_today_s_class_and_no_copy():

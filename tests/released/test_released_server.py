@@ -11,9 +11,9 @@ from pathlib import Path
 import pytest
 from generator.model.publication_log import NAME as LOG
 
-from tests.git.repositories import left_alone
-from tests.publish.shown_county import AUGUST, LEDGER, LINE, REGISTER
-from tests.publish.test_carried_along import LISTED, MONTH, Office, append, commit, git
+from tests.support.git.repositories import left_alone
+from tests.support.publish.office import LISTED, MONTH, Office, append, commit, git
+from tests.support.publish.shown_county import AUGUST, LEDGER, LINE, REGISTER
 
 pytestmark = pytest.mark.soak
 ROOT, RELEASE = Path(__file__).parents[2], "172c05c"

@@ -13,7 +13,7 @@ import pytest
 
 from generator._compat.former_calls import accepting
 from tests.released.surface import Released, members_of, released
-from tests.sample import ROOT
+from tests.support.sample import ROOT
 
 
 def bound(function: Any, arguments: Sequence[Any], keywords: dict[str, Any]) -> dict[str, Any]:

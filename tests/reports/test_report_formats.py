@@ -18,8 +18,8 @@ from generator._internal.reports.report_formats import (
     junit_report,
     markdown_report,
 )
-from tests.commands.conftest import cunwu
-from tests.counties import county_at
+from tests.support.cli import cunwu
+from tests.support.counties import county_at
 
 NASTY = 'A & B <script>alert("1")</script> @somebody | `x` **b** \x07 \ud800 [a](http://x)\n# 大'
 # The report's own keys, as GitLab documents them, and what it takes for each.

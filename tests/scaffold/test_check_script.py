@@ -9,8 +9,8 @@ from pathlib import Path
 import pytest
 
 from generator._internal.reports.report_formats import MARKER
-from tests.counties import changed, county_at, lean, written
-from tests.git.repositories import Repo, left_alone
+from tests.support.counties import changed, county_at, lean, written
+from tests.support.git.repositories import Repo, left_alone
 
 FILES = Path(__file__).parents[2] / "generator/_internal/scaffold/files"
 NOTICE = "content/dong/xi/notice/2026-02-20.yaml"

@@ -14,11 +14,11 @@ import pytest
 import yaml
 
 from generator._internal.model.publication_log import NAME as LOG
-from tests.commands.conftest import cunwu
-from tests.git.repositories import Repo, left_alone
-from tests.publish.hooked_server import COUNTY, HookedServer
-from tests.publish.shown_county import AUGUST
-from tests.security.test_web_clients import answering
+from tests.support.cli import cunwu
+from tests.support.git.repositories import Repo, left_alone
+from tests.support.publish.hooked_server import COUNTY, HookedServer
+from tests.support.publish.shown_county import AUGUST
+from tests.support.web_answers import answering
 
 FILES = Path(__file__).parents[2] / "generator/_internal/scaffold/files"
 PROGRAM = Path(sys.executable).with_name("cunwu")

@@ -17,8 +17,8 @@ from click.testing import CliRunner
 from generator._internal.scaffold.create_repository import EngineVersion, engine_files
 from generator._internal.scaffold.template_files import HOSTS
 from generator.cli import VERBS, verbs
-from tests.git.repositories import Repo
-from tests.web import SHUTDOWN_POLL
+from tests.support.git.repositories import Repo
+from tests.support.web import SHUTDOWN_POLL
 
 ROOT = Path(__file__).parents[2]
 FILES = ROOT / "generator/_internal/scaffold/files"

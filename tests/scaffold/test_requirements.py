@@ -17,7 +17,7 @@ from generator._internal.scaffold.create_repository import EngineVersion, engine
 from generator._internal.scaffold.engine_lock import FILE, is_pinned, lock_of, requirement_for
 from generator._internal.scaffold.template_files import HOSTS
 from generator._internal.scaffold.upgrade_files import plan_upgrade
-from tests.wheel import without_source
+from tests.support.wheel import without_source
 
 ROOT = Path(__file__).parents[2]
 PIP = Path(sys.executable).with_name("pip")

@@ -19,9 +19,9 @@ from generator._internal.site.renderer import Renderer
 from generator._internal.site.templating import template_compiler, template_sandbox
 from generator._internal.site.templating.template_cache_guard import discard_foreign_cache
 from generator._internal.system.cache_file import write_cache
-from tests.commands.conftest import cunwu
-from tests.counties import changed, county_at, written
-from tests.security.attacks import SHIPPED
+from tests.support.attacks import SHIPPED
+from tests.support.cli import cunwu
+from tests.support.counties import changed, county_at, written
 
 # Each is a way out of a template: into Python, onto the disk, or into a part that has no fence.
 ESCAPES = (

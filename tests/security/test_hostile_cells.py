@@ -18,9 +18,9 @@ from generator._internal.formats.cells.cell_parser import CellProblem, ParseOpti
 from generator._internal.formats.cells.damaged_text import FORMULA, has_unseen
 from generator._internal.formats.cells.grid import Cell, Kind
 from generator._internal.model.item import Field
-from tests.commands.conftest import cunwu
-from tests.counties import changed, county_at, lean, verdict_on, written
-from tests.security.attacks import SHIPPED
+from tests.support.attacks import SHIPPED
+from tests.support.cli import cunwu
+from tests.support.counties import changed, county_at, lean, verdict_on, written
 
 LEDGER = "content/dong/xi/finance/2026-02.csv"
 NOTICE = "content/dong/xi/notice/2026-02-20.yaml"

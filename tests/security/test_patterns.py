@@ -10,7 +10,7 @@ import pytest
 from generator._internal.config.catalogue.regex_safety import is_quick
 from generator._internal.config.county_config import load_config
 from generator._internal.model.finding import SetupError
-from tests.counties import county_at
+from tests.support.counties import county_at
 
 ROOT = Path(__file__).parents[2]
 SLOW = (

@@ -11,8 +11,8 @@ from generator._internal.build.config_cache import cached_config
 from generator._internal.build.write_output import require_own_output, write_files
 from generator._internal.model.finding import SetupError
 from generator._internal.system.cache_database import open_database
-from tests.counties import county_at, written
-from tests.git.repositories import Repo
+from tests.support.counties import county_at, written
+from tests.support.git.repositories import Repo
 
 
 @pytest.fixture

@@ -10,10 +10,10 @@ from pathlib import Path
 
 import pytest
 
-from tests.commands.conftest import cunwu
-from tests.counties import county_at, lean, written
-from tests.git.repositories import Repo, left_alone
-from tests.security.attacks import SHIPPED
+from tests.support.attacks import SHIPPED
+from tests.support.cli import cunwu
+from tests.support.counties import county_at, lean, written
+from tests.support.git.repositories import Repo, left_alone
 
 MARK = "鬼画符七三九"
 RUNNABLE = (

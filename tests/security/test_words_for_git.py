@@ -8,9 +8,9 @@ import pytest
 
 from generator._internal.git.checkouts import clone_at
 from generator._internal.model.finding import SetupError
-from tests.commands.conftest import cunwu
-from tests.counties import county_at
-from tests.git.repositories import Repo
+from tests.support.cli import cunwu
+from tests.support.counties import county_at
+from tests.support.git.repositories import Repo
 
 
 @pytest.fixture(scope="module")

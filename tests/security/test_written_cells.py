@@ -15,7 +15,7 @@ from generator._internal.git.repository import GitRefusedError
 from generator._internal.importer.write.register_entry import with_line
 from generator._internal.records.csv_file import read_csv
 from generator._internal.records.table_reader import TableReader
-from tests.counties import AS_OF, ROOT
+from tests.support.counties import AS_OF, ROOT
 
 FORMULAS = ("=1+1", "+补记一笔", "@镇农经站 要求改写", "＝合计", "-合计(一组)")
 

@@ -7,8 +7,8 @@ from pathlib import Path
 import pytest
 
 from generator._internal.desk.submissions.submission_service import GitRefusedError, NewSubmission, Submission
-from tests.git.repositories import Repo
-from tests.webapp.county import CLERK, MORNING, new_county
+from tests.support.desk.county import CLERK, MORNING, new_county
+from tests.support.git.repositories import Repo
 
 ANSWERS = 'finance:\n  "类别:支出":\n    "付护林员张有财工资": "公益事业"\n'.encode()
 

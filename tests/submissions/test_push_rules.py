@@ -12,7 +12,7 @@ import pytest
 from generator._internal.desk.sync.push_rules import check_push, has_rules
 from generator._internal.git.purge.purge_record import PurgeRecord, write_record
 from generator._internal.git.ssh_signatures import find_signer
-from tests.git.repositories import Repo, allow, make_key
+from tests.support.git.repositories import Repo, allow, make_key
 
 COUNTY = 'county: {name: 示范县, code: "999900000000"}\ncontent: content\n'
 PEOPLE = """editors:

@@ -17,8 +17,7 @@ from generator._internal.desk.submissions.submission_service import (
 )
 from generator._internal.importer.write.table_csv import RowsDiff
 from generator._internal.records.package_reader import PackageReader
-from tests.git.repositories import Repo
-from tests.webapp.county import (
+from tests.support.desk.county import (
     CLERK,
     COMMITTEE,
     ENTRY,
@@ -31,6 +30,7 @@ from tests.webapp.county import (
     after,
     new_county,
 )
+from tests.support.git.repositories import Repo
 
 PEOPLE = "# 名单\nreviewers:\n  - {name: a, role: 甲, places: [.]}\n"
 SIGNERS = "# 钥匙\nb ssh-ed25519 AAAA\n"

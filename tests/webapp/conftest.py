@@ -6,9 +6,9 @@ from pathlib import Path
 
 import pytest
 
-from tests.git.repositories import Repo
-from tests.webapp.clerks import Clerk, lean_git_county
-from tests.webapp.county import DeskCounty, machine
+from tests.support.desk.clerks import Clerk, lean_git_county
+from tests.support.desk.county import DeskCounty, machine
+from tests.support.git.repositories import Repo
 
 
 @pytest.fixture

@@ -6,8 +6,8 @@ from pathlib import Path
 
 import pytest
 
-from tests.commands.conftest import cunwu
-from tests.webapp.clerks import Clerk, enrolled, git, hand_in, reviewed, waiting
+from tests.support.cli import cunwu
+from tests.support.desk.clerks import Clerk, enrolled, git, hand_in, reviewed, waiting
 
 SHEET = (
     "青石村村委会2026年9月银行存款收支明细表\n日期,凭证号,摘要,收入,支出,余额\n"

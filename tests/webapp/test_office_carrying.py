@@ -13,8 +13,7 @@ from generator._internal.desk.submissions.submission_service import (
     SubmissionService,
     SubmissionStatus,
 )
-from tests.git.repositories import Repo
-from tests.webapp.county import (
+from tests.support.desk.county import (
     CLERK,
     FINANCE,
     MICRO,
@@ -25,6 +24,7 @@ from tests.webapp.county import (
     machine,
     new_county,
 )
+from tests.support.git.repositories import Repo
 
 TODAY = date(2026, 10, 20)
 
@@ -250,7 +250,7 @@ def test_a_submission_with_personal_data_is_not_taken_from_a_bundle(
 
 
 def test_a_private_repository_travels_in_a_bundle_of_its_own(tmp_path: Path):
-    from tests.webapp.test_office_lists import NEW, apart, brought
+    from tests.support.desk.lists import NEW, apart, brought
 
     county, lists = apart(tmp_path, has_git=True)
     public, private = county.repo.root, lists

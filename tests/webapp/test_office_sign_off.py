@@ -8,8 +8,8 @@ import pytest
 
 from generator._internal.desk.submissions.submission_service import GitRefusedError
 from generator._internal.desk.sync.push_rules import check_push
-from tests.git.repositories import Repo
-from tests.webapp.county import CLERK, FINANCE, MICRO, PASSPHRASE, DeskCounty, after, new_county
+from tests.support.desk.county import CLERK, FINANCE, MICRO, PASSPHRASE, DeskCounty, after, new_county
+from tests.support.git.repositories import Repo
 
 
 @pytest.fixture

@@ -19,7 +19,7 @@ from generator._internal.desk.web.uploads import (
 )
 from generator._internal.importer.receipts.receipt_changes import ReceiptChange
 from generator._internal.model.receipt import Receipt
-from tests.webapp.clerks import NOW
+from tests.support.desk.clerks import NOW
 
 
 @pytest.fixture

@@ -11,10 +11,10 @@ from generator._internal.desk.web import form_input
 from generator._internal.desk.web.views.hints import hint_of
 from generator._internal.messages.findings.import_findings import SHEETS
 from generator._internal.model.finding import Finding, Place, Severity
-from tests.importer.making import identity, xlsx
-from tests.importer.test_files import FILES
-from tests.soak import with_soak
-from tests.webapp.clerks import EXPENSE, INCOME, OPENING, Clerk, git_county, ledger, work_of
+from tests.support.desk.clerks import EXPENSE, INCOME, OPENING, Clerk, git_county, ledger, work_of
+from tests.support.importer.making import identity, xlsx
+from tests.support.importer.odd_files import FILES
+from tests.support.soak import with_soak
 
 # More bytes than are read at all never become a work: that is a promise of its own below.
 UNREAD = "more bytes than are read"

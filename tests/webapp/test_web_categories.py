@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from generator._internal.desk.web.build_submission import build_submissions
-from tests.webapp.clerks import EXPENSE, INCOME, OPENING, Clerk, git_county, ledger, work_of
+from tests.support.desk.clerks import EXPENSE, INCOME, OPENING, Clerk, git_county, ledger, work_of
 
 SUMMARY = "付护林员10月工资"
 

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pytest
 
-from tests.importer.making import xlsx
-from tests.importer.test_columns_by_contents import rows_of
-from tests.webapp.clerks import Clerk, work_of
+from tests.support.desk.clerks import Clerk, work_of
+from tests.support.importer.columns import rows_of
+from tests.support.importer.making import xlsx
 
 LIST = "青石村2026年第四季度高龄津贴发放花名册"
 BOOK = "青石村村集体2026年10月银行存款日记账"

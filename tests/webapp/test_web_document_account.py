@@ -15,11 +15,11 @@ from generator._internal.importer.documents.fields.recognise_document import rec
 from generator._internal.importer.documents.reading.text_source import read_source
 from generator._internal.importer.excel_output.document_template import document_template_bytes
 from generator._internal.model.period import read_stem
-from tests.importer.test_statements import BALANCE, INCOME
-from tests.importer.word_files import table, word_file
-from tests.sample import ROOT
-from tests.webapp.clerks import Clerk, git_county, hand_in, work_of
-from tests.webapp.test_web_documents import DOCUMENTS, begun, filled, shown_fields
+from tests.support.desk.clerks import Clerk, git_county, hand_in, work_of
+from tests.support.desk.documents import DOCUMENTS, begun, filled, shown_fields
+from tests.support.importer.statements import BALANCE, INCOME
+from tests.support.importer.word_files import table, word_file
+from tests.support.sample import ROOT
 
 NOTICE = word_file(
     "值班通知", "值班如下：", table("姓名|日子", "甲某|周一"), "青石村村民委员会", "2026年11月5日"

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import re
-from html import unescape
 from io import BytesIO
 from pathlib import Path
 from zipfile import ZipFile
@@ -17,8 +16,9 @@ from generator._internal.desk.web.views.document_view import document_view
 from generator._internal.importer.documents.document_fields import tidy_fields
 from generator._internal.importer.documents.document_yaml import document_text, fields_of
 from generator._internal.model.period import read_stem
-from tests.sample import AS_OF, ROOT
-from tests.webapp.clerks import Clerk, Page, enrolled, git_county, hand_in, reviewed, waiting, work_of
+from tests.support.desk.clerks import Clerk, enrolled, git_county, hand_in, reviewed, waiting, work_of
+from tests.support.desk.documents import DOCUMENTS, begun, filled, shown_fields
+from tests.support.sample import AS_OF, ROOT
 
 NOTICE = {
     "标题": "冬季用火安全提醒",
@@ -27,46 +27,12 @@ NOTICE = {
     "正文": "  天干物燥，注意用火。\r\n\r\n　出门前关好电器。 ",
 }
 FILE = "content/qingxi/qingshi/notice/2026-11-20.yaml"
-DOCUMENTS = sorted(
-    path
-    for path in (ROOT / "content").glob("*/*/*/*.yaml")
-    if not path.name.endswith((".sealed.yaml", "village.yaml"))
-)
 
 
 @pytest.fixture
 def county(tmp_path: Path) -> Path:
     """Return a county with all schemas: a document is recognised among them."""
     return git_county(tmp_path / "county")
-
-
-def begun(clerk: Clerk, item: str, village: str = "qingshi", **more: str) -> Page:
-    return clerk.follow(clerk.post("/documents", {"item": item, "village": village, **more}))
-
-
-def filled(clerk: Clerk, page: Page, fields: dict[str, str], **more: object) -> Page:
-    sent = {f"field.{name}": text for name, text in fields.items()}
-    answer = clerk.post(f"{work_of(page)}/document", {"version": page.field("version"), **sent, **more})
-    return clerk.follow(answer) if answer.status == 302 else answer
-
-
-def shown_fields(page: Page) -> dict[str, str]:
-    """Return what a browser would send back of a form that nobody touched."""
-    found = {}
-    for tag in re.findall(r'<input [^>]*name="field\.[^>]*>', page.html):
-        found[unescape(re.search(r'name="field\.([^"]*)"', tag)[1])] = unescape(
-            re.search(r'value="([^"]*)"', tag)[1]
-        )
-    for name, text in re.findall(
-        r'<textarea [^>]*name="field\.([^"]*)"[^>]*>\n(.*?)</textarea>', page.html, re.S
-    ):
-        found[unescape(name)] = unescape(text)
-    for name, options in re.findall(
-        r'<select [^>]*name="field\.([^"]*)"[^>]*>(.*?)</select>', page.html, re.S
-    ):
-        chosen = re.search(r"<option selected>([^<]*)<", options)
-        found[unescape(name)] = unescape(chosen[1]) if chosen else ""
-    return found
 
 
 def test_a_notice_goes_from_the_form_to_the_public_page(clerk: Clerk, county: Path):

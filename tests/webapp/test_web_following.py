@@ -5,8 +5,7 @@ from __future__ import annotations
 import re
 from pathlib import Path
 
-from tests.importer.making import repacked, xlsx
-from tests.webapp.clerks import (
+from tests.support.desk.clerks import (
     EXPENSE,
     HEADING,
     INCOME,
@@ -22,6 +21,7 @@ from tests.webapp.clerks import (
     waiting,
     work_of,
 )
+from tests.support.importer.making import repacked, xlsx
 
 NOVEMBER = "content/qingxi/qingshi/finance/2026-11.csv"
 CORRECTED = ledger(OPENING, INCOME, EXPENSE.replace("1200.00,614703.18", "1110.00,614793.18"))

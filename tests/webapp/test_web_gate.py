@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.webapp.clerks import PORT, Clerk, git_county, ledger
+from tests.support.desk.clerks import PORT, Clerk, git_county, ledger
 
 LAN = "192.168.1.20"
 PHONE = "192.168.1.77"

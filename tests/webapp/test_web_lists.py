@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from tests.webapp.clerks import Clerk
-from tests.webapp.test_web_proof import answer
+from tests.support.desk.clerks import Clerk
+from tests.support.desk.questions import answer
 
 TITLE = "青石村2026年第四季度耕地地力保护补贴发放表"
 

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from tests.commands.conftest import cunwu
-from tests.webapp.clerks import (
+from tests.support.cli import cunwu
+from tests.support.desk.clerks import (
     EXPENSE,
     INCOME,
     OPENING,

@@ -14,7 +14,7 @@ from generator._internal.desk.web.views.hints import hint_of
 from generator._internal.importer.excel_output.annotated_workbook import sheet_hint
 from generator._internal.messages.findings.import_findings import SHEETS
 from generator._internal.model.finding import Finding, Place
-from tests.webapp.clerks import (
+from tests.support.desk.clerks import (
     TITLE,
     Clerk,
     Page,
@@ -26,9 +26,8 @@ from tests.webapp.clerks import (
     waiting,
     work_of,
 )
+from tests.support.desk.questions import ROWS, answer, give, put_in
 
-HEADING = "日期,凭证号,摘要,主体,账户,收入,支出"
-ROWS = ("2026-10-05,记-1,收鱼塘承包费,村集体,银行,3000.00,", "2026-10-09,记-2,修水渠,村集体,银行,,1200.00")
 # September closed with 612,903.18.
 CLOSING = "614,703.18"
 DOUBTED = (
@@ -37,20 +36,6 @@ DOUBTED = (
     "2026-10-06,,村道两项,村集体,银行,,550.00",
     "2026-10-09,,收鱼塘承包费,村集体,银行,3000.00,",
 )
-
-
-def put_in(clerk: Clerk, *rows: str, heading: str = HEADING) -> Page:
-    return clerk.put_in("账.csv", "\n".join((TITLE, heading, *(rows or ROWS))).encode())
-
-
-def answer(clerk: Clerk, page: Page, route: str, **form: str) -> Page:
-    sent = {"version": page.field("version"), "file": "账.csv", "sheet": "账", **form}
-    answered = clerk.post(f"{work_of(page)}/{route}", sent)
-    return clerk.follow(answered) if answered.status == 302 else answered
-
-
-def give(clerk: Clerk, page: Page, **form: str) -> Page:
-    return answer(clerk, page, "figures", account=page.field("account"), **form)
 
 
 def review_of(clerk: Clerk, page: Page) -> Page:

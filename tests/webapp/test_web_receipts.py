@@ -17,9 +17,7 @@ from generator._internal.importer.receipts.attach_receipts import (
     UploadedFile,
     attach_files,
 )
-from tests.receipts import paper, photograph
-from tests.sample import AS_OF
-from tests.webapp.clerks import (
+from tests.support.desk.clerks import (
     EXPENSE,
     INCOME,
     OPENING,
@@ -32,6 +30,8 @@ from tests.webapp.clerks import (
     ledger,
     work_of,
 )
+from tests.support.receipts import paper, photograph
+from tests.support.sample import AS_OF
 
 PUBLISHED = "content/qingxi/qingshi/finance/2026-09.csv"
 PAGE = "qingshi/finance/2026-10/"

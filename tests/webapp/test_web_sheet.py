@@ -8,9 +8,9 @@ from pathlib import Path
 
 import pytest
 
-from tests.importer.making import identity, mobile, xlsx
-from tests.soak import with_soak
-from tests.webapp.clerks import EXPENSE, INCOME, OPENING, Clerk, git_county, ledger, work_of
+from tests.support.desk.clerks import EXPENSE, INCOME, OPENING, Clerk, git_county, ledger, work_of
+from tests.support.importer.making import identity, mobile, xlsx
+from tests.support.soak import with_soak
 
 WRONG = ledger(OPENING, INCOME.replace("3000.00", "三千"), EXPENSE.replace("维修养护", "老黄的事"))
 

@@ -8,8 +8,7 @@ from pathlib import Path
 
 from generator._internal.build.build_county import BuildPaths, run_build
 from generator._internal.desk.submissions.submission_service import SubmissionStatus
-from tests.sample import AS_OF
-from tests.webapp.clerks import (
+from tests.support.desk.clerks import (
     EXPENSE,
     INCOME,
     OPENING,
@@ -24,6 +23,7 @@ from tests.webapp.clerks import (
     waiting,
     work_of,
 )
+from tests.support.sample import AS_OF
 
 DISPLAY = {"posted_from": "2026-10-15", "posted_to": "2026-11-05", "place": "村委会公开栏"}
 PAGE = "qingshi/finance/2026-10/"

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from tests.webapp.clerks import Clerk
-from tests.webapp.test_web_proof import HEADING, answer, give, put_in
+from tests.support.desk.clerks import Clerk
+from tests.support.desk.questions import HEADING, answer, give, put_in
 
 
 def test_a_row_that_a_remark_calls_unpaid_is_confirmed_with_one_click(clerk: Clerk):

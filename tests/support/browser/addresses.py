@@ -1,0 +1,36 @@
+"""The pages that stand for each template, and their addresses."""
+
+from __future__ import annotations
+
+from tests.support.soak import with_soak
+
+PREFIX = "a/b/"  # a site is put where its owner likes, so no link may lean on the root
+# One page of each kind.
+KINDS = (
+    "",
+    "dictionary/",
+    "dictionary/finance/",
+    "dictionary/how-to/",
+    "dictionary/how-to-read/",
+    "404.html",
+    "county/",
+    "county/subsidy_standard/2026/",
+    "qingxi/",
+    "hexin/",
+    "qingshi/",
+    "qingshi/topics/finance/",
+    "qingshi/finance/",
+    "qingshi/finance/2026-09/",
+    "qingshi/finance/2026-05/",
+    "qingshi/finance_summary/2026Q3/",
+    "qingshi/subsidy/2026Q3--elderly/",
+    "qingshi/subsidy/2026Q1--farmland/",
+    "qingshi/election/2026-04-18/",
+    "qingshi/village_rules/2026/",
+    "qingshi/topics/rules/",
+    "qingshi/projects/no-2026-02/",
+    "qingshi/notice/2026-08-03--water/",
+    "zhuyuan/finance/",
+)
+# These come from the same templates as another page of the list.
+PER_TEMPLATE = with_soak(KINDS, "county/", "hexin/", "qingshi/topics/rules/", "zhuyuan/finance/")

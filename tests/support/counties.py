@@ -1,0 +1,152 @@
+"""Small counties for tests: a sound base, an example laid over it, and what is found there."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable
+from dataclasses import dataclass
+from datetime import date
+from functools import cache
+from pathlib import Path
+
+from generator._internal.checks.check_village import CheckedVillage, check_village
+from generator._internal.checks.receipt_checks import read_with_receipts
+from generator._internal.checks.registry import require_valid_checks
+from generator._internal.checks.succession import succession_findings, successions
+from generator._internal.config.county_config import CountyConfig, load_config
+from generator._internal.config.yaml_document import read_yaml
+from generator._internal.model.finding import Finding
+from generator._internal.model.resource import Package
+from generator._internal.records.find_files import walk_county
+from generator._internal.records.package_reader import PackageReader
+from tests.support.copies import lay
+
+ROOT = Path(__file__).parents[2]
+EXAMPLES = ROOT / "tests" / "examples"
+BASE = EXAMPLES / "base"
+AS_OF = date(2026, 3, 10)
+PROMISE = "promise.txt"
+GONE = ".gone"
+
+
+@dataclass(frozen=True)
+class Verdict:
+    """What is found in a county: about its folders, and village by village."""
+
+    findings: tuple[Finding, ...]
+    checked_villages: dict[str, CheckedVillage]
+
+    @property
+    def lines(self) -> list[str]:
+        """Return each finding as file:line:column:code, in reading order."""
+        return sorted(map(line_of, self.findings))
+
+    @property
+    def held_back(self) -> list[str]:
+        """Return the paths of the tables that are held back."""
+        packages = [checked_village.package for checked_village in self.checked_villages.values()]
+        return [r.path for package in packages for r in package.resources if r.is_held_back]
+
+
+def line_of(finding: Finding) -> str:
+    """Return a finding as promise.txt writes it; what is unknown is left empty."""
+    place = finding.place
+    return f"{place.file}:{place.line or ''}:{place.column or ''}:{finding.code}"
+
+
+def county_at(folder: Path, *overlays: Path) -> Path:
+    """Return ``folder`` as a county root: the repository's promises, the base, the overlays over it."""
+    for part in ("schemas", "site_config/profiles"):
+        lay(ROOT / part, folder / part)
+    for overlay in (BASE, *overlays):
+        lay(overlay, folder, without=PROMISE)
+    for mark in folder.rglob(f"*{GONE}"):
+        mark.with_suffix("").unlink()
+        mark.unlink()
+    return folder
+
+
+def lean(root: Path) -> Path:
+    """Return the county at ``root`` without the items that it has no records of.
+
+    Their pages of the dictionary, and the look through their schemas, are most of what its build would take.
+    """
+    used = {path.parent.name for path in root.glob("content*/*/*/*/*")} | {"publications"}
+    for schema in (root / "schemas").glob("*.yaml"):
+        if schema.stem not in used:
+            schema.unlink()
+    for listed in ("disclosure_items_2011", "institutions"):
+        (root / "schemas" / "codes" / f"{listed}.yaml").unlink()
+    # What the base sets for items that tests bring is no item's any more.
+    settings = root / "site_config" / "county.yaml"
+    text = settings.read_text(encoding="utf-8")
+    rules = "".join(schema.read_text(encoding="utf-8") for schema in (root / "schemas").glob("*.yaml"))
+    unused = {
+        name for name in read_yaml(text).value.get("thresholds", ()) if f"threshold: {name}" not in rules
+    }
+    lines = [
+        line for line in text.splitlines(keepends=True) if not line.startswith("items: [finance, subsidy, w")
+    ]
+    settings.write_text(
+        "".join(line for line in lines if not any(f"{name}:" in line for name in unused)), "utf-8"
+    )
+    return root
+
+
+def changed(root: Path, file: str, *edits: tuple[str, str]) -> Path:
+    """Return ``root`` with text replaced in one of its files; each old text must be there."""
+    path = root / file
+    text = path.read_text(encoding="utf-8")
+    for old, new in edits:
+        assert old in text, old
+        text = text.replace(old, new)
+    path.write_text(text, encoding="utf-8")
+    return root
+
+
+def written(root: Path, file: str, text: str) -> Path:
+    """Return ``root`` with a file more."""
+    path = root / file
+    path.parent.mkdir(parents=True, exist_ok=True)
+    path.write_text(text, encoding="utf-8", newline="")
+    return root
+
+
+def verdict_on(root: Path, as_of: date = AS_OF) -> Verdict:
+    """Return what ``check`` finds in the county at ``root``; raises SetupError."""
+    config = load_config(root)
+    require_valid_checks(config.catalogue)
+    county = walk_county(config)
+    package_reader = PackageReader(config)
+    checked_villages = {
+        village.slug: check_village(read_with_receipts(package_reader, village, config)[0], config, as_of)
+        for village in county.villages
+    }
+    found = [finding for checked_village in checked_villages.values() for finding in checked_village.findings]
+    for group in successions(county.villages):
+        found += succession_findings(*([checked_villages[v.slug].package for v in side] for side in group))
+    return Verdict((*county.findings, *found), checked_villages)
+
+
+@cache
+def sample_packages() -> tuple[CountyConfig, tuple[Package, ...]]:
+    """Return the sample county's promises and packages, read and not yet judged."""
+    config = load_config(ROOT)
+    package_reader = PackageReader(config)
+    return config, tuple(package_reader.read_package(village) for village in walk_county(config).villages)
+
+
+def examples(kind: str, makers: Iterable[str]) -> list[str]:
+    """Return the names of the examples of a kind, be they folders or made by a function."""
+    return sorted({path.name for path in (EXAMPLES / kind).iterdir() if path.is_dir()} | set(makers))
+
+
+def promise_of(folder: Path) -> tuple[date, list[str]]:
+    """Return the day on which an example is judged, and the findings it promises."""
+    lines = (folder / PROMISE).read_text(encoding="utf-8").split("\n")
+    as_of = AS_OF
+    if lines[0].startswith("as of "):
+        as_of = date.fromisoformat(lines.pop(0).removeprefix("as of "))
+    return as_of, sorted(line for line in lines if line)
+
+
+Maker = Callable[[Path], None]

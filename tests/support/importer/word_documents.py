@@ -1,0 +1,34 @@
+"""Word documents to import, and what is read from them."""
+
+from __future__ import annotations
+
+from functools import cache
+
+from generator._internal.config.county_config import load_config
+from generator._internal.importer.documents.fields.recognise_document import (
+    RecognisedDocument,
+    recognise_document,
+)
+from generator._internal.importer.documents.reading.text_source import read_source
+from generator._internal.importer.recognise.identity.table_identity import CountyIndex
+from tests.support.importer.reading import ROOT
+from tests.support.importer.word_files import word_file
+
+SIGNED = ("青石村村民委员会（盖章）", "二〇二六年十月十五日")
+
+
+@cache
+def index() -> CountyIndex:
+    return CountyIndex(load_config(ROOT).catalogue.versions, ())
+
+
+def read(item: str, *blocks: str, **parts: str) -> RecognisedDocument:
+    return recognise_document(index().items[item][-1], read_source("a.docx", word_file(*blocks, **parts)))
+
+
+def body(*blocks: str, **parts: str) -> str:
+    return read("notice", "通知", *blocks, *SIGNED, **parts).fields["正文"]
+
+
+def open_texts(found: RecognisedDocument) -> list[str]:
+    return [line.text for line in found.lines if line.fate == "open"]

@@ -1,0 +1,128 @@
+"""Drawing: from a county's folder to a village's pages, without the shell and without writing."""
+
+from __future__ import annotations
+
+import shutil
+from dataclasses import replace
+from datetime import date
+from pathlib import Path
+from typing import Any
+
+from generator._internal.checks.check_village import check_village
+from generator._internal.checks.receipt_checks import read_with_receipts
+from generator._internal.checks.registry import require_valid_checks
+from generator._internal.config.county_config import CountyConfig, load_config
+from generator._internal.git.queries import NO_VERSIONS, LastCommits
+from generator._internal.model.site import Page, Site
+from generator._internal.records.find_files import walk_county
+from generator._internal.records.package_reader import PackageReader
+from generator._internal.site.audit.audit_site import audit_plan
+from generator._internal.site.renderer import Renderer
+from generator._internal.site.village.village_site import village_site
+from generator._internal.site.village_data import VillageData, village_data
+from tests.support.copies import lay
+from tests.support.sample import AS_OF, ROOT
+
+TOWNSHIP = 'name: 云溪镇\ncode: "999801000000"\n'
+VILLAGE = """\
+slug: liuhe
+name: 柳河村
+code: "999801201000"
+kind: village
+contacts:
+  - {title: 柳河村村务监督委员会, phone: 000-20010001, hours: 周一 9:00–17:00}
+valid_from: "2001-01-01"
+"""
+REGISTER = "项目,期间,次,类型,编制,审核,审核日,张贴起,张贴止,地点,说明\n"
+LEDGER = "序号,日期,凭证号,摘要,主体,账户,类别,收入,支出,结余,备注\n"
+
+
+class SmallCounty:
+    """A county of one village that a test fills with the files it is about."""
+
+    def __init__(self, root: Path, *, schemas: bool = True) -> None:
+        self.root = root
+        lay(ROOT / "site_config", root / "site_config")
+        lay(ROOT / "schemas", root / "schemas")
+        shutil.copy2(ROOT / "mkdocs.yml", root / "mkdocs.yml")
+        if not schemas:
+            for path in (root / "schemas").glob("*.yaml"):
+                if path.name != "publications.yaml":
+                    path.unlink()
+        (root / "content_private").mkdir()
+        self.write("content/yunxi/township.yaml", TOWNSHIP)
+        self.write("content/yunxi/liuhe/village.yaml", VILLAGE)
+        self._config: CountyConfig | None = None
+
+    def write(self, path: str, text: str | bytes) -> None:
+        """Write a file below the root."""
+        target = self.root / path
+        target.parent.mkdir(parents=True, exist_ok=True)
+        target.write_bytes(text if isinstance(text, bytes) else text.encode("utf-8"))
+
+    def put(self, path: str, text: str | bytes) -> None:
+        """Write a file of the village's public records."""
+        self.write(f"content/yunxi/liuhe/{path}", text)
+
+    def put_private(self, path: str, text: str) -> None:
+        """Write a file of the village's private records."""
+        self.write(f"content_private/yunxi/liuhe/{path}", text)
+
+    def register(self, *lines: str) -> None:
+        """Write the register of publications."""
+        self.put("publications.csv", REGISTER + "".join(f"{line}\n" for line in lines))
+
+    def book(self, as_of: date = AS_OF, versions: LastCommits = NO_VERSIONS) -> VillageData:
+        """Return the village, judged."""
+        if self._config is None:
+            self._config = load_config(self.root)
+        return open_village(self._config, "liuhe", as_of, versions)
+
+    def site(self, as_of: date = AS_OF, versions: LastCommits = NO_VERSIONS) -> Site:
+        """Return the village's pages."""
+        return draw(self.book(as_of, versions))
+
+
+def open_village(
+    config: CountyConfig, village: str, as_of: date = AS_OF, versions: LastCommits = NO_VERSIONS
+) -> VillageData:
+    """Return one village of a county, judged as on ``as_of``."""
+    require_valid_checks(config.catalogue)
+    chosen = walk_county(config).village_named(village)
+    assert chosen is not None
+    package, stored = read_with_receipts(PackageReader(config), chosen, config)
+    return village_data(check_village(package, config, as_of), config, versions, stored)
+
+
+def draw(book: VillageData) -> Site:
+    """Return the site of ``book``."""
+    return village_site(book, Renderer(book.config.root / "site_config" / "theme"))
+
+
+def draw_audit(*arguments: Any) -> Site:
+    """Return the audit site that ``audit_plan`` plans, with all of its pages: a build makes one at a time."""
+    plan = audit_plan(*arguments)
+    made = (one for part in plan.parts for one in part.make())
+    return replace(plan.site, pages=tuple(make() for _url, make in made))
+
+
+def page_at(site: Site, url: str) -> Page:
+    """Return the page of ``site`` whose address below the village is ``url``."""
+    return next(page for page in site.pages if page.url == site.url + url)
+
+
+def file_at(site: Site, path: str) -> bytes:
+    """Return the bytes of the file of ``site`` whose path below the village is ``path``."""
+    return next(file.content for file in site.files if file.path == site.url + path)
+
+
+def ledger(*rows: str) -> str:
+    """Return a ledger; rows are written 日,摘要,主体,账户,类别,收入,支出,结余 (of September 2026)."""
+    lines = []
+    for number, row in enumerate(rows, start=1):
+        day, label, entity, account, category, income, expense, balance = row.split(",")
+        lines.append(
+            f"{number:03},2026-09-{int(day):02},,{label},{entity},{account},{category},"
+            f"{income},{expense},{balance},\n"
+        )
+    return LEDGER + "".join(lines)

@@ -1,0 +1,15 @@
+"""The leaks that are found in a file."""
+
+from __future__ import annotations
+
+from generator._internal.formats.text_piece import Limits
+from generator._internal.privacy.extractors.extract import read_file
+from generator._internal.privacy.scan.leak_scanner import LeakScanner
+
+KEYS = ("line", "column", "cell", "sheet", "where", "kind")
+
+
+def leaks(name: str, content: bytes, limits: Limits | None = None):
+    """Return where something was found in a file, and what."""
+    found = LeakScanner().judge(name, read_file(name, content, limits), is_content=False)
+    return [tuple(leak.facts()[key] for key in KEYS) for leak in found]

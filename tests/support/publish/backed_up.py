@@ -1,0 +1,85 @@
+"""A server with a list, a receipt and a backup, which a test may destroy."""
+
+from __future__ import annotations
+
+import shutil
+import subprocess
+from pathlib import Path
+
+from generator._internal.model.publication_log import NAME as LOG
+from tests.support.cli import cunwu
+from tests.support.git.repositories import Repo
+from tests.support.publish.hooked_server import COUNTY, HookedServer
+from tests.support.publish.shown_county import AUGUST
+from tests.support.receipts import photograph
+
+
+class BackedUp(HookedServer):
+    """The backups lie in ``disk``, and ``secret`` is the operator's copy of their key."""
+
+    def __init__(self, folder: Path) -> None:
+        super().__init__(folder)
+        self.disk, self.secret, self.kept = folder / "disk", folder / "secret", folder / "kept.jsonl"
+
+    def make(self) -> None:
+        super().make()
+        (self.folder / "收据.jpg").write_bytes(photograph())
+        where = (
+            "--village",
+            "青石村",
+            "--item",
+            "finance",
+            "--period",
+            "2026-08",
+            "--row",
+            "002",
+            "--looked-at",
+        )
+        self.run("attach", self.folder / "收据.jpg", *where)
+        self.commit()
+
+    def begin(self) -> None:
+        super().begin()
+        self.run("backup", self.store, "--to", self.disk)
+        shutil.copy(self.folder / "srv/county-keys/backup", self.secret)
+
+    def correct(self) -> None:
+        """Publish one more line, which the clone does not take in."""
+        self.edit(AUGUST, "维修水渠", "维修东渠")
+        self.commit()
+        assert "已发布" in self.attempt("origin", "main").stderr
+
+    def destroy(self) -> None:
+        """Keep the log as an auditor does, lose the server's disk, and install a new server."""
+        shutil.copy(self.www / "current" / LOG, self.kept)
+        shutil.rmtree(self.folder / "srv")
+        self.install()
+
+    def restore(self, *options: str | Path) -> subprocess.CompletedProcess[str]:
+        return cunwu("restore", self.store, "--from", self.disk, "--key", self.secret, *options)
+
+    def stored(self) -> list[Path]:
+        """Return a folder with the files of each backup, as restic itself gives them back."""
+        folders = []
+        for snapshot in (self.disk / "snapshots").iterdir():
+            folders.append(self.folder / "read" / snapshot.name)
+            words = ("--repo", self.disk, "--password-file", self.secret, "--no-cache", "--quiet")
+            subprocess.run(["restic", *words, "restore", snapshot.name, "--target", folders[-1]], check=True)
+        return folders
+
+    def is_continued(self) -> bool:
+        """Return whether the served site verifies against the auditor's log."""
+        return cunwu("verify", self.www / "current", "--log", self.kept, cwd=self.work).returncode == 0
+
+    def begin_with_lists_repository(self) -> Repo:
+        """Begin as a county does whose lists travel by a repository of their own, and return its clone."""
+        self.make()
+        lists = Repo(self.folder / "county-private")
+        shutil.move(self.root / "content_private", self.folder / "moved")
+        shutil.copytree(self.folder / "moved", lists.root / "content", dirs_exist_ok=True)
+        lists.commit("名单")
+        self.edit(COUNTY, "content_private", "../county-private/content")
+        self.commit()
+        self.install("--backup", self.disk)
+        self.run("sync", self.store)
+        return lists

@@ -1,0 +1,65 @@
+"""The sample county, copied where a test may change it."""
+
+from __future__ import annotations
+
+import shutil
+from collections.abc import Collection
+from datetime import date
+from pathlib import Path
+
+from generator._internal.config.county_config import load_config
+from tests.support.copies import lay
+from tests.support.counties import lean
+
+ROOT = Path(__file__).parents[2]
+AS_OF = date(2026, 10, 20)
+PARTS = ("content", "content_private", "schemas", "site_config", "mkdocs.yml")
+
+
+def copy_sample(target: Path, *villages: str, items: Collection[str] = ()) -> Path:
+    """Return ``target`` as a county root of its own: the sample's records and set-up, without history.
+
+    Where ``villages`` are named ("qingxi/qingshi", "_county"), of them alone, and where ``items`` are, of
+    these alone: to build all takes seconds.
+    """
+    target.mkdir(parents=True, exist_ok=True)
+    for part in PARTS:
+        source = ROOT / part
+        if source.is_dir():
+            lay(source, target / part)
+        else:
+            shutil.copy2(source, target / part)
+    if villages:
+        for folder in [*target.glob("content*/*/*/"), *target.glob("content*/*/")]:
+            name = folder.relative_to(target).as_posix().partition("/")[2]
+            if not any(f"{name}/".startswith(f"{own}/") or own.startswith(f"{name}/") for own in villages):
+                shutil.rmtree(folder)
+    for folder in target.glob("content*/*/*/*/") if items else ():
+        if folder.name not in items:
+            shutil.rmtree(folder)
+    return target
+
+
+def sample_with(target: Path, *items: str, villages: Collection[str] = ()) -> Path:
+    """Return the sample with all its schemas, and the records and register lines of ``items`` alone."""
+    root = copy_sample(target, *villages, items=items)
+    versions = load_config(ROOT).catalogue.versions
+    starts = tuple(f"{word}," for item in items for word in (item, versions[item][-1].title))
+    for register in root.glob("content/*/*/publications.csv"):
+        header, *lines = register.read_text(encoding="utf-8").splitlines(keepends=True)
+        register.write_text(header + "".join(line for line in lines if line.startswith(starts)), "utf-8")
+    return root
+
+
+def lean_sample(target: Path, *items: str, villages: Collection[str] = ("qingxi/qingshi",)) -> Path:
+    """Return ``sample_with`` without the other items' schemas: the cheapest to build with real figures."""
+    return lean(sample_with(target, *items, villages=villages))
+
+
+def tree(folder: Path) -> dict[str, bytes]:
+    """Return every file below ``folder`` with its bytes."""
+    return {
+        path.relative_to(folder).as_posix(): path.read_bytes()
+        for path in sorted(folder.rglob("*"))
+        if path.is_file()
+    }
