@@ -12,7 +12,7 @@ from generator._internal.config.county_config import CountyConfig, load_config
 from generator._internal.importer.recognise.footers import Footer
 from generator._internal.importer.recognise.parsed_table import ParsedTable
 from generator._internal.importer.recognise.rows.row_records import Record
-from generator._internal.importer.write.import_target import DIFFERENT, NEW, SAME, is_outside, target_of
+from generator._internal.importer.write.import_target import ImportState, is_outside, target_of
 from generator._internal.importer.write.register_entry import entry_for, register_line_text, with_line
 from generator._internal.model.period import Period
 from generator._internal.model.resource import Publication
@@ -60,7 +60,7 @@ def test_a_table_is_new_then_the_same_then_another(config: CountyConfig):
     draft = draft_of(config, {"编号": "001", "摘要": "水费"})
     target = target_of(draft, config)
     assert target is not None
-    assert (target.shown, target.state) == ("content/dong/xi/finance/2026-08.csv", NEW)
+    assert (target.shown, target.state) == ("content/dong/xi/finance/2026-08.csv", ImportState.NEW)
 
     target.path.write_bytes(target.content)
     again = target_of(draft, config)
@@ -72,7 +72,11 @@ def test_a_table_is_new_then_the_same_then_another(config: CountyConfig):
     assert again is not None
     assert other is not None
     assert broken is not None
-    assert (again.state, other.state, broken.state) == (SAME, DIFFERENT, DIFFERENT)
+    assert (again.state, other.state, broken.state) == (
+        ImportState.SAME,
+        ImportState.DIFFERENT,
+        ImportState.DIFFERENT,
+    )
     assert again.content == target.content
 
 

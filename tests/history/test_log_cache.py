@@ -10,7 +10,7 @@ from generator._internal.config.county_config import load_config
 from generator._internal.history.corrections.published_corrections import with_log
 from generator._internal.history.log_cache import LogCache
 from generator._internal.history.timeline import NO_TIMELINE
-from generator._internal.model.publication_log import NAME, PUBLICATION, START, LogEntry
+from generator._internal.model.publication_log import NAME, START, LogEntry, LogKind
 from generator._internal.reports.village_summaries import unpack_text
 from generator._internal.system.cache_database import open_database
 from tests.support.counties import county_at, lean
@@ -24,7 +24,8 @@ def line(number: int, chance: Random) -> bytes:
     folder = chance.choice(("xi", "xi", "xi", "gone"))
     changes = {f"content/dong/{folder}/finance/2026-0{chance.randint(1, 3)}.csv": f"{number:064}"}
     return (
-        LogEntry(number, START, PUBLICATION, moment, date(2026, 3, 1), "0.1.0", START, changes).line() + b"\n"
+        LogEntry(number, START, LogKind.PUBLICATION, moment, date(2026, 3, 1), "0.1.0", START, changes).line()
+        + b"\n"
     )
 
 

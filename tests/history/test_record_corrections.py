@@ -10,8 +10,8 @@ import pytest
 
 from generator._internal.config.county_config import CountyConfig, load_config
 from generator._internal.git.cat_file import BlobReader
+from generator._internal.history.corrections.correction_kinds import CorrectionKind
 from generator._internal.history.corrections.record_corrections import (
-    MOVED,
     Correction,
     PublishedFile,
     corrections_of,
@@ -233,4 +233,4 @@ def test_who_only_renamed_a_published_file_is_named(records: Records, config: Co
 
     with BlobReader(records.root) as reader:
         (found,) = corrections_of([file], reader.read)
-    assert (found.kind, found.role, found.reason) == (MOVED, "会计", "分账")
+    assert (found.kind, found.role, found.reason) == (CorrectionKind.MOVED, "会计", "分账")

@@ -8,10 +8,10 @@ from pathlib import Path
 import pytest
 
 from generator._internal.config.county_config import load_config
-from generator._internal.importer.import_results import HELD, REPLACED, ImportedTable, ImportReport
+from generator._internal.importer.import_results import ImportedTable, ImportReport
 from generator._internal.importer.import_tables import ImportOptions, import_tables
 from generator._internal.importer.recognise.identity.table_identity import GivenIdentity
-from generator._internal.importer.write.import_target import NEW, SAME
+from generator._internal.importer.write.import_target import ImportState
 from generator._internal.model.period import Period
 from generator._internal.model.receipt import Receipt
 from tests.support.counties import AS_OF, county_at, written
@@ -55,7 +55,7 @@ def test_the_same_sheet_changes_nothing(root: Path):
 
     imported_table, report = imported(root, sheet_of(root))
 
-    assert (imported_table.state, codes(report)) == (SAME, [])
+    assert (imported_table.state, codes(report)) == (ImportState.SAME, [])
     assert (root / LEDGER).read_bytes() == before
 
 
@@ -68,7 +68,7 @@ def test_a_row_that_is_added_leaves_the_receipts_where_they_were(root: Path):
     imported_table, report = imported(root, rows)
 
     lines = (root / LEDGER).read_text(encoding="utf-8").splitlines()
-    assert (imported_table.state, codes(report)) == (REPLACED, [])
+    assert (imported_table.state, codes(report)) == (ImportState.REPLACED, [])
     assert lines[0].endswith(",票据")
     assert [line.rpartition(",")[2] for line in lines[1:]] == [
         "",
@@ -85,7 +85,7 @@ def test_a_row_that_is_gone_is_said_aloud(root: Path):
 
     imported_table, report = imported(root, rows)
 
-    assert (imported_table.state, codes(report)) == (REPLACED, ["sheet-receipts-gone"])
+    assert (imported_table.state, codes(report)) == (ImportState.REPLACED, ["sheet-receipts-gone"])
     assert "sha256" not in (root / LEDGER).read_text(encoding="utf-8")
 
 
@@ -108,7 +108,7 @@ def test_a_table_that_cannot_be_read_is_not_replaced_while_it_names_receipts(roo
 
     imported_table, report = imported(root, rows)
 
-    assert (imported_table.state, codes(report)) == (HELD, ["sheet-receipts-unread"])
+    assert (imported_table.state, codes(report)) == (ImportState.HELD, ["sheet-receipts-unread"])
     assert (root / LEDGER).read_text(encoding="utf-8") == text.replace("摘要", "事项", 1)
 
 
@@ -120,7 +120,7 @@ def test_a_new_table_has_no_column_that_nobody_filled_in(tmp_path: Path):
 
     imported_table, _report = imported(root, rows)
 
-    assert imported_table.state == NEW
+    assert imported_table.state == ImportState.NEW
     assert (root / LEDGER).read_bytes() == before
 
 
@@ -134,5 +134,5 @@ def test_a_downloaded_table_imports_back_to_the_same_bytes(tmp_path: Path, has_r
 
     report = import_tables([("a.csv", content)], load_config(root), ImportOptions(given), AS_OF)
 
-    assert [imported.state for imported in report.placed] == [NEW]
+    assert [imported.state for imported in report.placed] == [ImportState.NEW]
     assert (root / LEDGER).read_bytes() == content

@@ -8,11 +8,11 @@ from pathlib import Path
 import pytest
 
 from generator._internal.config.county_config import load_config
-from generator._internal.importer.import_results import REPLACED, ImportedTable, ImportReport
+from generator._internal.importer.import_results import ImportedTable, ImportReport
 from generator._internal.importer.import_tables import ImportOptions, import_tables
 from generator._internal.importer.receipts.receipt_changes import ReceiptChange
 from generator._internal.importer.recognise.identity.table_identity import GivenIdentity
-from generator._internal.importer.write.import_target import SAME
+from generator._internal.importer.write.import_target import ImportState
 from generator._internal.model.period import read_stem
 from generator._internal.model.receipt import Receipt
 from tests.support.counties import AS_OF, county_at
@@ -58,7 +58,7 @@ def codes(report: ImportReport) -> list[str]:
 def test_without_changes_the_same_file_comes_out(root: Path):
     imported_table, _report = imported(root)
 
-    assert imported_table.state == SAME
+    assert imported_table.state == ImportState.SAME
     assert imported_table.target.content == (root / LEDGER).read_bytes()
 
 
@@ -68,7 +68,7 @@ def test_a_receipt_stands_beside_its_row_and_nothing_else_changes(root: Path):
     imported_table, report = imported(root, change(root, 4))
 
     lines = imported_table.target.content.decode().splitlines()
-    assert (imported_table.state, codes(report)) == (REPLACED, [])
+    assert (imported_table.state, codes(report)) == (ImportState.REPLACED, [])
     assert [line.rpartition(",")[0] for line in lines] == before
     assert cells_of(imported_table)[3] == f"收据 sha256:{NEW.sha256}"
     assert sum(map(bool, cells_of(imported_table))) == 1
@@ -121,4 +121,4 @@ def test_a_receipt_of_another_table_is_none_of_this_one(root: Path):
         root, ReceiptChange("content/dong/xi/finance/2026-01.csv", was.key, (), NEW)
     )
 
-    assert (imported_table.state, codes(report)) == (SAME, [])
+    assert (imported_table.state, codes(report)) == (ImportState.SAME, [])

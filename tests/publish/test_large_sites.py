@@ -14,7 +14,7 @@ import pytest
 
 from generator._internal.model.long_log_lines import read_long_line
 from generator._internal.model.manifest import Manifest
-from generator._internal.model.publication_log import PUBLICATION, START, LogEntry, read_line, read_log
+from generator._internal.model.publication_log import START, LogEntry, LogKind, read_line, read_log
 from generator._internal.publish.verify.verify_site import verify_site
 
 PAGE = b"<h1>"
@@ -27,7 +27,7 @@ def first_line(villages: int, records: int) -> LogEntry:
     names = [f"finance/{2000 + number}-01.csv" for number in range(records)]
     paths = [f"{folder}/{name}" for folder in folders for name in names]
     return LogEntry(
-        *(1, START, PUBLICATION, datetime(2026, 11, 22, tzinfo=UTC), date(2026, 11, 22), "1", START),
+        *(1, START, LogKind.PUBLICATION, datetime(2026, 11, 22, tzinfo=UTC), date(2026, 11, 22), "1", START),
         changes={path: hashlib.sha256(path.encode()).hexdigest() for path in paths},
         shown={folder: dict.fromkeys(names, "money=0/1.00/0") for folder in folders},
         by=dict.fromkeys(paths, "account:会计"),

@@ -10,7 +10,7 @@ from typing import ClassVar
 
 import pytest
 
-from generator._internal.commands.auditor.reproduce import DIFFERENT, EXTRA, MISSING, compare_sites
+from generator._internal.commands.auditor.reproduce import MismatchKind, compare_sites
 from generator._internal.commands.county.comment import MergeRequest, put_comment
 from generator._internal.publish.http_client import HttpResponse, ResponseTooLargeError, http_request
 from generator._internal.publish.private_pages import is_list_file
@@ -54,7 +54,11 @@ def test_two_sites_differ_by_what_one_lacks_and_by_what_is_not_the_same():
 
     found = [(mismatch.path, mismatch.kind) for mismatch in compare_sites(published, anew)]
 
-    assert found == [("a.html", MISSING), ("b.html", DIFFERENT), ("c.html", EXTRA)]
+    assert found == [
+        ("a.html", MismatchKind.MISSING),
+        ("b.html", MismatchKind.DIFFERENT),
+        ("c.html", MismatchKind.EXTRA),
+    ]
 
 
 def test_an_answer_may_be_as_long_as_was_said_and_no_longer(address: str):

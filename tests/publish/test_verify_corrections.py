@@ -9,9 +9,9 @@ import pytest
 
 from generator._internal.model.manifest import Manifest
 from generator._internal.model.publication_log import (
-    ROLLBACK,
     START,
     LogEntry,
+    LogKind,
     next_entry,
     read_log,
     state_after,
@@ -36,7 +36,7 @@ def entries(*states: dict[str, str], back: int = 0) -> list[LogEntry]:
             as_of=date(2026, 11, 22),
             engine="1",
             site=START,
-            kind=ROLLBACK if is_back else "publication",
+            kind=LogKind.ROLLBACK if is_back else "publication",
             record=known[back - 1].digest if is_back else "",
         )
         content += entry.line() + b"\n"

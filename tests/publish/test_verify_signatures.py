@@ -16,9 +16,9 @@ from generator._internal.model.finding import Finding
 from generator._internal.model.log_signatures import NAME, NAMESPACE, LogSignature, read_signatures
 from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.model.publication_log import (
-    PURGE,
     START,
     LogEntry,
+    LogKind,
     next_entry,
     read_log,
     timestamp_path,
@@ -165,7 +165,7 @@ def purged_by(root: Path, day: date, signer: Signer | None) -> LogEntry:
     name = signer.name if signer is not None else ""
     record = PurgeRecord(day, "手机号", "x", "x", ("content/a.csv",), (), (), 0, True, "a", "b", {}, name)
     digest = hashlib.sha256(write_record(root, record, signer)[0].read_bytes()).hexdigest()
-    return replace(entries_at(NOW)[0], kind=PURGE, record=digest)
+    return replace(entries_at(NOW)[0], kind=LogKind.PURGE, record=digest)
 
 
 def test_a_purge_stays_proved_when_its_key_runs_out_and_that_is_a_reminder(key: Path, tmp_path: Path):

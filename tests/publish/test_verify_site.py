@@ -13,7 +13,7 @@ import pytest
 from generator._internal.messages.findings.verification_findings import VERIFICATION
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.manifest import Manifest, manifest_of
-from generator._internal.model.publication_log import PURGE, START, LogEntry, next_entry, read_log
+from generator._internal.model.publication_log import START, LogEntry, LogKind, next_entry, read_log
 from generator._internal.model.site import File
 from generator._internal.publish.releases.release_folders import files_below
 from generator._internal.publish.verify.verify_folder import FolderLook, Memory, Watched, reader_of
@@ -190,7 +190,7 @@ def test_a_version_that_was_published_and_is_in_no_history_is_a_rewrite():
 
 
 def purge(record: str) -> LogEntry:
-    return LogEntry(3, START, PURGE, MOMENT, date(2026, 11, 1), "1", START, {}, record)
+    return LogEntry(3, START, LogKind.PURGE, MOMENT, date(2026, 11, 1), "1", START, {}, record)
 
 
 def test_a_purge_whose_signed_record_names_the_file_explains_what_is_missing():

@@ -18,7 +18,7 @@ from generator._internal.backups.make_backup import open_backups
 from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
 from generator._internal.programs.restic import local_folder, without_password
-from generator._internal.publish.server.server_health import BAD, DOUBTFUL, GOOD, ONE_NIGHT, HealthReading
+from generator._internal.publish.server.server_health import ONE_NIGHT, Health, HealthReading
 from generator._internal.publish.server.server_state import ServerState
 
 
@@ -27,38 +27,38 @@ def backup_reading(state: ServerState, now: datetime) -> HealthReading:
     return HealthReading("backup", *_judge(state, now))
 
 
-def _judge(state: ServerState, now: datetime) -> tuple[str, str, str]:
+def _judge(state: ServerState, now: datetime) -> tuple[Health, str, str]:
     repository = state.repository
     place, outcome = backup_place(repository), read_outcome(repository)
     again = _("运行 cunwu backup {repository}，照提示办").format(repository=repository)
     if (repository / RESTORING).exists():
-        return BAD, _("恢复还没有做完，不发布，也不备份"), _("运行 cunwu restore，照提示办")
+        return Health.BAD, _("恢复还没有做完，不发布，也不备份"), _("运行 cunwu restore，照提示办")
     if not place:
         advice = _("运行 cunwu backup {repository} --to 另一块磁盘上的文件夹").format(repository=repository)
-        return DOUBTFUL, _("没有备份：这块磁盘坏了，名单和票据就可能找不回来"), advice
+        return Health.DOUBTFUL, _("没有备份：这块磁盘坏了，名单和票据就可能找不回来"), advice
     if outcome.problem:
-        return BAD, _("最近一次备份没有成：{problem}").format(problem=outcome.problem), again
+        return Health.BAD, _("最近一次备份没有成：{problem}").format(problem=outcome.problem), again
     try:
         restic = open_backups(repository, place)
         snapshots = restic.snapshots()
         restic.check_structure()
     except SetupError as problem:
-        return BAD, str(problem), again
+        return Health.BAD, str(problem), again
     if outcome.place != place:
         # A restored server has made no backup itself.
         if not snapshots or not continues(stored_log(repository), snapshots[-1]):
-            return DOUBTFUL, _("还没有备份过"), again if tip_of(repository) else ""
+            return Health.DOUBTFUL, _("还没有备份过"), again if tip_of(repository) else ""
         outcome = BackupOutcome(snapshots[-1].moment.isoformat(), place, snapshots[-1].tags["erasures"])
     moment, folder = datetime.fromisoformat(outcome.moment), local_folder(place)
     told = _("最近一次备份：{moment}，在 {place}").format(
         moment=moment.astimezone().strftime("%Y-%m-%d %H:%M"), place=without_password(place)
     )
     if not snapshots or snapshots[-1].moment < moment:
-        return BAD, _("{place} 里找不到最近一次备份").format(place=without_password(place)), again
+        return Health.BAD, _("{place} 里找不到最近一次备份").format(place=without_password(place)), again
     if now - moment > ONE_NIGHT:
-        return BAD, told, again
+        return Health.BAD, told, again
     if outcome.erasures != erasure_tag(state):
-        return BAD, _("备份里还有后来清除的个人信息"), again
+        return Health.BAD, _("备份里还有后来清除的个人信息"), again
     if folder is not None and folder.stat().st_dev == repository.stat().st_dev:
-        return DOUBTFUL, told, _("它和仓库在同一块磁盘上，会一起坏：请用 cunwu backup --to 换一个地方")
-    return GOOD, told, ""
+        return Health.DOUBTFUL, told, _("它和仓库在同一块磁盘上，会一起坏：请用 cunwu backup --to 换一个地方")
+    return Health.GOOD, told, ""

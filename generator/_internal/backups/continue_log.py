@@ -17,7 +17,7 @@ from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
 from generator._internal.model.log_signatures import NAME as SIGNATURES
 from generator._internal.model.publication_log import NAME as LOG
-from generator._internal.model.publication_log import PURGE, LogEntry, is_append_only, read_log
+from generator._internal.model.publication_log import LogEntry, LogKind, is_append_only, read_log
 from generator._internal.publish.log_file import LogFile
 from generator._internal.publish.server.server_state import ServerState
 from generator._internal.system.atomic_write import write_atomic
@@ -66,7 +66,9 @@ def later_lines(own: bytes, given_log: LogFile) -> Sequence[LogEntry]:
 def lacks_purge(repository: Path, log: bytes, *, after: int) -> bool:
     """Return whether ``log``, beyond line ``after``, tells of a purge that the repository lacks."""
     known = _purge_digests(repository)
-    return any(entry.kind == PURGE and entry.record not in known for entry in read_log(log)[0][after:])
+    return any(
+        entry.kind == LogKind.PURGE and entry.record not in known for entry in read_log(log)[0][after:]
+    )
 
 
 def stale_lists(lists: Path, log: bytes) -> str:
@@ -84,7 +86,7 @@ def lost_records(repository: Path, lines: Sequence[LogEntry]) -> list[str]:
     """Return the records of which ``lines`` published a version that the repository does not hold."""
     wanted: dict[str, str] = {}
     for entry in lines:
-        if entry.kind == PURGE:
+        if entry.kind == LogKind.PURGE:
             wanted.clear()  # it may have rewritten them
         wanted |= {digest: path for path, digest in entry.changes.items() if digest}
     # A list is logged under its own name, by the digest of the commitment beside it.

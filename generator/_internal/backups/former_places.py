@@ -11,7 +11,7 @@ from generator._internal.git.run_git import git_output, run_git
 from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
 from generator._internal.programs.restic import local_folder, without_password
-from generator._internal.publish.server.server_health import BAD, DOUBTFUL, HealthReading
+from generator._internal.publish.server.server_health import Health, HealthReading
 from generator._internal.publish.server.server_state import ServerState
 
 # A JSON object: for each place the ``erasure_tag`` of its backups, "" where that is not known.
@@ -40,9 +40,12 @@ def former_readings(state: ServerState) -> Iterator[HealthReading]:
         if is_empty or place == without_password(backup_place(state.repository)):
             continue
         if erasures and erasures != erasure_tag(state):
-            level, told = BAD, _("以前备份的地方 {place} 里还有后来清除的个人信息")
+            level, told = Health.BAD, _("以前备份的地方 {place} 里还有后来清除的个人信息")
         else:
-            level, told = DOUBTFUL, _("以前备份的地方 {place} 不再清理：期满的名单、清除的内容会留在里面")
+            level, told = (
+                Health.DOUBTFUL,
+                _("以前备份的地方 {place} 不再清理：期满的名单、清除的内容会留在里面"),
+            )
         advice = _("删去那里的备份，再运行 cunwu backup {repository} --forget {place}")
         advice = advice.format(repository=state.repository, place=place)
         yield HealthReading("former-backup", level, told.format(place=place), advice)

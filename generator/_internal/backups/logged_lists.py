@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 
 from generator._internal.model.publication_log import LogEntry
-from generator._internal.model.shown_records import CLOSED, HELD, MISSING, read_aspects, shown_after
+from generator._internal.model.shown_records import ShownState, read_aspects, shown_after
 from generator._internal.records.source_file import SEAL_SUFFIX
 
 
@@ -25,7 +25,8 @@ def unproved_lists(entries: Sequence[LogEntry], saved: int | None) -> list[str]:
     withdrawn = {
         name.removesuffix(SEAL_SUFFIX)
         for name, aspects in _records_after(entries[:saved]).items()
-        if name not in now or now[name].get("state") in {HELD, MISSING} - {aspects.get("state")}
+        if name not in now
+        or now[name].get("state") in {ShownState.HELD, ShownState.MISSING} - {aspects.get("state")}
     }
     return sorted(unsealed | withdrawn)
 
@@ -34,7 +35,11 @@ def changed_lists(former: Sequence[LogEntry], entries: Sequence[LogEntry]) -> li
     """Return the lists that ``entries`` leave absent, back again, or with other figures than ``former``."""
     before, now = _lists_after(former), _lists_after(entries)
     once = {name for entry in former for name in _lists_after([entry])}
-    gone = (name for name, aspects in before.items() if name not in now and aspects.get("state") != CLOSED)
+    gone = (
+        name
+        for name, aspects in before.items()
+        if name not in now and aspects.get("state") != ShownState.CLOSED
+    )
     other = (name for name in now.keys() & once if _figures(before.get(name)) != _figures(now[name]))
     return sorted({*gone, *other})
 

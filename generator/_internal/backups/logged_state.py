@@ -9,7 +9,7 @@ from pathlib import Path
 from generator._internal.git.cat_file import BlobReader
 from generator._internal.git.run_git import git_lines, git_output, try_git
 from generator._internal.messages import N_, _
-from generator._internal.model.publication_log import CHINA, PURGE, ROLLBACK, SET_UP, SET_UP_PATHS, LogEntry
+from generator._internal.model.publication_log import CHINA, SET_UP, SET_UP_PATHS, LogEntry, LogKind
 from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.model.shown_records import VILLAGE, read_aspects
 from generator._internal.records.source_file import SEAL_SUFFIX
@@ -30,9 +30,9 @@ def outdated_parts(repository: Path, entries: Sequence[LogEntry], own: int) -> I
     commits = [*git_lines(repository, "rev-list", f"{base}..HEAD"), base]
     last: dict[str, LogEntry] = {}
     for entry in entries[own:]:
-        if entry.kind == PURGE:
+        if entry.kind == LogKind.PURGE:
             last.clear()  # it may have rewritten them
-        elif entry.kind != ROLLBACK:
+        elif entry.kind != LogKind.ROLLBACK:
             last |= dict.fromkeys(entry.changes, entry)
     with BlobReader(repository, most=None) as reader:
         for path, entry in sorted(last.items()):
@@ -68,7 +68,7 @@ def _last_aspects(entries: Sequence[LogEntry]) -> dict[str, tuple[str, LogEntry]
     last: dict[str, tuple[str, LogEntry]] = {}
     for entry in entries:
         text = next(filter(None, (records.get(VILLAGE) for records in entry.shown.values())), "")
-        for name, value in read_aspects(text).items() if entry.kind != ROLLBACK else ():
+        for name, value in read_aspects(text).items() if entry.kind != LogKind.ROLLBACK else ():
             if name in _ASPECTS and (name not in last or last[name][0] != value):
                 last[name] = value, entry
     return last

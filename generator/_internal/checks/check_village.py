@@ -10,7 +10,6 @@ from itertools import groupby
 from generator._internal.checks.arithmetic.derived_cells import complete_package
 from generator._internal.checks.calendar.dates import ageing_days
 from generator._internal.checks.calendar.obligations import (
-    NOTHING_TO_REPORT,
     Obligation,
     calendar_findings,
     nil_lines,
@@ -23,7 +22,7 @@ from generator._internal.checks.registry import check_resource, check_sequence
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.period import Period, read_stem
-from generator._internal.model.resource import Package, Publication, Resource
+from generator._internal.model.resource import Package, Publication, RegisterKind, Resource
 
 _ONE_DAY = timedelta(days=1)
 
@@ -102,7 +101,7 @@ def _endless_lists(package: Package, config: CountyConfig) -> Iterator[Finding]:
         if not item.is_private or item.names_during == item.names_after:
             continue
         own = (line for line in package.publications if (line.item, line.stem) == (item.name, resource.stem))
-        posted = (line for line in own if line.kind != NOTHING_TO_REPORT and line.posted_from)
+        posted = (line for line in own if line.kind != RegisterKind.NOTHING_TO_REPORT and line.posted_from)
         line = max(posted, key=lambda line: line.attempt, default=None)
         if line is None or line.posted_from is None or line.posted_to is not None:
             continue

@@ -11,7 +11,7 @@ from generator._internal.messages import _
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.item import TableSchema
 from generator._internal.model.receipt import ROLE, Receipt, Stored, read_receipts
-from generator._internal.model.resource import Package, Publication, Resource
+from generator._internal.model.resource import Package, Publication, RegisterKind, Resource
 from generator._internal.model.table import Table
 from generator._internal.model.village import Village
 from generator._internal.records.find_files import VillageFiles
@@ -19,7 +19,6 @@ from generator._internal.records.package_reader import PackageReader
 from generator._internal.records.receipt_store import look_up, store_of
 
 _SHORT = 8
-NIL = "本期无"
 
 
 def receipts_of(table: Table) -> dict[int, tuple[Receipt, ...]]:
@@ -64,7 +63,7 @@ def line_findings(package: Package, config: CountyConfig) -> Iterator[Finding]:
 def _refusal_reason(line: Publication, config: CountyConfig) -> str:
     if config.catalogue.versions[line.item][-1].is_private:
         return _("这一项列着个人的姓名，图上的遮不住")
-    return _("这一期登记为「本期无」") if line.kind == NIL else ""
+    return _("这一期登记为「本期无」") if line.kind == RegisterKind.NOTHING_TO_REPORT else ""
 
 
 def read_with_receipts(

@@ -8,7 +8,13 @@ from decimal import Decimal
 
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.diff.balance_changes import BalanceChange, effects_of, summarise_balances
-from generator._internal.diff.compare_snapshots import FileDiff, SnapshotDiff, is_within, redacted
+from generator._internal.diff.compare_snapshots import (
+    FileChangeKind,
+    FileDiff,
+    SnapshotDiff,
+    is_within,
+    redacted,
+)
 from generator._internal.diff.file_diff import FileChanges, TableChange, tables_by_part
 from generator._internal.diff.manual_changes import entered_of
 from generator._internal.diff.snapshots import Snapshot
@@ -51,7 +57,7 @@ def compare_periods(
         changes = _changes(snapshot.read(path), snapshot.read(later), subject, other)
         if changes:
             title = f"{names.get(subject.village, '')} {subject.title} → {other.title}".strip()
-            files.append(FileDiff(other, title, "changed", redacted(changes)))
+            files.append(FileDiff(other, title, FileChangeKind.CHANGED, redacted(changes)))
     return SnapshotDiff(periods[0], periods[1], tuple(files), looked_at=looked_at)
 
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, field, replace
 from decimal import Decimal
+from enum import StrEnum
 
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.diff.file_diff import (
@@ -25,17 +26,25 @@ from generator._internal.records.record_path import RecordPath, parse_record_pat
 _LARGEST = 5
 
 
+class FileChangeKind(StrEnum):
+    """What became of a file between two snapshots."""
+
+    ADDED = "added"
+    REMOVED = "removed"
+    CHANGED = "changed"
+
+
 @dataclass(frozen=True, slots=True)
 class FileDiff:
     """The diff of one file; ``former`` is its old path if it was renamed.
 
-    ``kind`` is added, removed or changed. ``followed_by`` counts the later periods whose only change is to
+    ``followed_by`` counts the later periods whose only change is to
     carry this one's new closing balance.
     """
 
     subject: RecordPath
     title: str
-    kind: str
+    kind: FileChangeKind
     changes: FileChanges
     former: str = ""
     followed_by: int = 0
@@ -166,11 +175,17 @@ def _compared(
 ) -> FileDiff | None:
     """Return a file's diff, or None if only its bytes differ; ``lost`` stands in for missing content."""
     kind = (
-        "changed" if lost is not None else "added" if old is None else "removed" if new is None else "changed"
+        FileChangeKind.CHANGED
+        if lost is not None
+        else FileChangeKind.ADDED
+        if old is None
+        else FileChangeKind.REMOVED
+        if new is None
+        else FileChangeKind.CHANGED
     )
     changes = lost or compare_versions(old, new, subject)
-    is_moved = former != subject.path and kind == "changed"
-    if not changes and kind == "changed" and not is_moved:
+    is_moved = former != subject.path and kind == FileChangeKind.CHANGED
+    if not changes and kind == FileChangeKind.CHANGED and not is_moved:
         return None
     title = f"{names.get(subject.village, '')} {subject.title}".strip()
     return FileDiff(subject, title, kind, redacted(changes), former if is_moved else "")

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from xml.etree.ElementTree import Element, SubElement
 
-from generator._internal.diff.compare_snapshots import FileDiff, SnapshotDiff
+from generator._internal.diff.compare_snapshots import FileChangeKind, FileDiff, SnapshotDiff
 from generator._internal.diff.diff_phrases import column_lines, refusal_text, row_label
 from generator._internal.diff.diff_text import file_status, summary_lines, table_summary
 from generator._internal.diff.file_diff import TableChange
@@ -60,7 +60,7 @@ def _file(body: Element, file: FileDiff) -> None:
             say(body, table.part, "h3")
         for line in (*table_summary(table, file.followed_by), *column_lines(table.difference.columns)):
             say(body, line)
-        if table.entered and file.kind == "changed":
+        if table.entered and file.kind == FileChangeKind.CHANGED:
             _rows(SubElement(body, "div", {"class": "wide"}), table)
 
 

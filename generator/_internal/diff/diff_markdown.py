@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from generator._internal.diff.compare_snapshots import FileDiff, SnapshotDiff
+from generator._internal.diff.compare_snapshots import FileChangeKind, FileDiff, SnapshotDiff
 from generator._internal.diff.diff_phrases import column_lines, filled_cells, refusal_text, row_label
 from generator._internal.diff.diff_text import file_status, summary_lines, table_summary
 from generator._internal.diff.file_diff import TableChange
@@ -47,7 +47,7 @@ def _file(file: FileDiff) -> Iterator[str]:
             yield f"**{quoted(table.part)}**  "
         for line in table_summary(table, file.followed_by):
             yield f"{quoted(line)}  "
-        if file.kind == "changed":
+        if file.kind == FileChangeKind.CHANGED:
             yield from _rows(table)
 
 

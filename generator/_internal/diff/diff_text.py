@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from generator._internal.diff.compare_snapshots import FileDiff, LargestChange, SnapshotDiff
+from generator._internal.diff.compare_snapshots import FileChangeKind, FileDiff, LargestChange, SnapshotDiff
 from generator._internal.diff.diff_phrases import (
     cell_text,
     column_lines,
@@ -38,7 +38,11 @@ def file_heading(file: FileDiff) -> str:
 
 def file_status(file: FileDiff) -> str:
     """Return the note that a file was added, removed or renamed; "" if it only changed."""
-    notes = {"added": _("新文件"), "removed": _("已删去的文件"), "changed": ""}
+    notes = {
+        FileChangeKind.ADDED: _("新文件"),
+        FileChangeKind.REMOVED: _("已删去的文件"),
+        FileChangeKind.CHANGED: "",
+    }
     return _("原来是 {former}").format(former=file.former) if file.former else notes[file.kind]
 
 
@@ -50,7 +54,7 @@ def file_lines(file: FileDiff) -> Iterator[str]:
         if table.part:
             yield _("〔{part}〕").format(part=table.part)
         yield from table_summary(table, file.followed_by)
-        if file.kind == "changed":
+        if file.kind == FileChangeKind.CHANGED:
             yield from diff_row_lines(table)
 
 

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from generator._internal.messages import _
-from generator._internal.model.publication_log import LISTS_PURGE, PURGE, RECEIPT_ERASURE, LogEntry
+from generator._internal.model.publication_log import LogEntry, LogKind
 from generator._internal.records.receipt_store import ERASED, erasure_reasons
 
 # At the top of the lists' repository: the digests of purges whose records are lost and that were done again.
@@ -19,15 +19,21 @@ _PURGES = "purges"
 class ErasureNote:
     """The ``kind`` and the ``digest`` of an erasure's line in the log, and the file that states it."""
 
-    kind: str
+    kind: LogKind
     digest: str
     path: Path
 
 
 def county_erasures(root: Path, private: Path | None) -> list[ErasureNote]:
     """Return the erasures of the county at ``root``, whose lists lie in ``private``."""
-    receipts = (ErasureNote(RECEIPT_ERASURE, digest, root / ERASED) for digest in erasure_reasons(root))
-    return [*_purges(PURGE, root), *_purges(LISTS_PURGE, purged_lists(root, private)), *receipts]
+    receipts = (
+        ErasureNote(LogKind.RECEIPT_ERASURE, digest, root / ERASED) for digest in erasure_reasons(root)
+    )
+    return [
+        *_purges(LogKind.PURGE, root),
+        *_purges(LogKind.LISTS_PURGE, purged_lists(root, private)),
+        *receipts,
+    ]
 
 
 def purged_lists(root: Path, private: Path | None) -> Path | None:
@@ -40,7 +46,7 @@ def purged_lists(root: Path, private: Path | None) -> Path | None:
     return None
 
 
-def _purges(kind: str, top: Path | None) -> Iterator[ErasureNote]:
+def _purges(kind: LogKind, top: Path | None) -> Iterator[ErasureNote]:
     if top is not None and (top / _PURGES).is_dir():
         # Most counties have no purge, and every push waits for this import.
         from generator._internal.git.purge.purge_record import record_digests
@@ -54,7 +60,11 @@ def stale_lists_problem(entries: Iterable[LogEntry], held: Container[str], redon
     ``held`` are the digests of their purge records, ``redone`` is the content of their file ``REDONE``.
     """
     for entry in entries:
-        if entry.kind == LISTS_PURGE and entry.record not in held and entry.record.encode() not in redone:
+        if (
+            entry.kind == LogKind.LISTS_PURGE
+            and entry.record not in held
+            and entry.record.encode() not in redone
+        ):
             return _(
                 "公开日志第 {number} 条清除过名单（{reason}），这里的名单是清除以前的。"
                 "请在清除以后的名单克隆里运行 git push --force。那样的克隆都没有了的："

@@ -16,8 +16,8 @@ from generator._internal.history.public_versions import (
     PublicVersion,
     public_versions,
 )
-from generator._internal.model.publication_log import ROLLBACK
-from generator._internal.model.shown_records import HELD, UNSEALED
+from generator._internal.model.publication_log import LogKind
+from generator._internal.model.shown_records import UNSEALED, ShownState
 
 
 @dataclass(frozen=True, slots=True)
@@ -48,7 +48,7 @@ def logged_lines(told: str) -> list[LoggedLine]:
             number, day, as_of, kind, _folder = line.removeprefix(HEAD_MARK).split(" ", 4)
             days = date.fromisoformat(day), date.fromisoformat(as_of)
             # A village that moved has two parts of one line: what left one folder arrives in the other.
-            current = found.setdefault(int(number), LoggedLine(int(number), *days, kind == ROLLBACK))
+            current = found.setdefault(int(number), LoggedLine(int(number), *days, kind == LogKind.ROLLBACK))
         elif line.startswith(SHOWN_MARK):
             aspects, record = line[1:].split(" ", 1)
             current.shown[record] = "" if aspects == GONE_MARK else aspects
@@ -93,7 +93,7 @@ def _is_irregular(aspects: str) -> bool:
 
 def is_held(aspects: str) -> bool:
     """Return whether the aspects of a record say that its content is held back."""
-    return f"state={HELD}" in aspects
+    return f"state={ShownState.HELD}" in aspects
 
 
 def first_day_of_log(told: str) -> date | None:

@@ -14,7 +14,7 @@ from dataclasses import dataclass
 from datetime import date
 
 from generator._internal.history.timeline import FileVersion
-from generator._internal.model.publication_log import ERASURES, ROLLBACK, SET_UP, START, LogEntry, days_of
+from generator._internal.model.publication_log import ERASURES, SET_UP, START, LogEntry, LogKind, days_of
 from generator._internal.records.find_files import TOWNSHIP
 
 # A record's file is called by its period; a village's own files and its register are no records.
@@ -174,7 +174,7 @@ def public_versions(told: str) -> dict[str, tuple[PublicVersion, ...]]:
     for line in told.split("\n")[:-1]:
         if line.startswith(HEAD_MARK):
             first, moment, judged, kind, folder = line.removeprefix(HEAD_MARK).split(" ", 4)
-            number, is_back = int(first), kind == ROLLBACK
+            number, is_back = int(first), kind == LogKind.ROLLBACK
             day, as_of = date.fromisoformat(moment), date.fromisoformat(judged)
             continue
         if line.startswith((SHOWN_MARK, BY_MARK, REGISTERED_MARK)):

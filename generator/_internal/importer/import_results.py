@@ -12,16 +12,14 @@ from generator._internal.importer.cell_findings import HIDDEN, CellFinding, Skip
 from generator._internal.importer.documents.fields.document_account import SourceLine
 from generator._internal.importer.prove.verdict import TableVerdict
 from generator._internal.importer.recognise.parsed_table import ParsedTable
-from generator._internal.importer.write.import_target import NEW, SAME, TargetFile
+from generator._internal.importer.write.import_target import ImportState, TargetFile
 from generator._internal.importer.write.register_entry import DraftRegisterLine, register_line_text
 from generator._internal.importer.write.table_csv import header_of
-
-HELD, REPLACED = "held", "replaced"
 
 
 @dataclass(slots=True)
 class ImportedTable:
-    """One draft and what became of it: ``state`` is new, same, different (not written), replaced or held.
+    """One draft and what became of it.
 
     ``hidden`` are the cells (record, column) that must not be shown. ``register`` is the line of
     publications.csv that goes with it (``entry`` its cells), ``is_registered`` whether that line is written.
@@ -30,7 +28,7 @@ class ImportedTable:
     file: str
     draft: ParsedTable
     target: TargetFile
-    state: str
+    state: ImportState
     findings: list[CellFinding] = field(default_factory=list)
     hidden: set[tuple[int, str]] = field(default_factory=set)
     register: str = ""
@@ -43,7 +41,7 @@ class ImportedTable:
         """Return whether the table is 已核对: its amounts are proved, and nothing holds it back."""
         errors = (finding.finding.code for finding in self.findings if finding.finding.is_error)
         is_doubted = any(not code.startswith(("seal-", "sheet-differs")) for code in errors)
-        return self.state != HELD and not is_doubted and self.verdict.is_proved
+        return self.state != ImportState.HELD and not is_doubted and self.verdict.is_proved
 
     @property
     def sheets(self) -> tuple[tuple[str, str], ...]:
@@ -53,7 +51,7 @@ class ImportedTable:
     @property
     def is_sound(self) -> bool:
         """Return whether this draft may be written."""
-        return self.state in (NEW, SAME, REPLACED)
+        return self.state in (ImportState.NEW, ImportState.SAME, ImportState.REPLACED)
 
     def rows(self) -> list[dict[str, str]]:
         """Return the records with the target file's columns; hidden cells hold a placeholder."""

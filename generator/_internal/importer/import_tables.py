@@ -14,13 +14,7 @@ from generator._internal.formats.cells.grid import Grid, Workbook
 from generator._internal.formats.cells.header_names import ColumnMapping
 from generator._internal.formats.ocr.reader import use_models
 from generator._internal.importer.cell_findings import CellFinding
-from generator._internal.importer.import_results import (
-    HELD,
-    REPLACED,
-    EmptyPeriod,
-    ImportedTable,
-    ImportReport,
-)
+from generator._internal.importer.import_results import EmptyPeriod, ImportedTable, ImportReport
 from generator._internal.importer.prove.check_tables import check_tables, sound_by_village
 from generator._internal.importer.prove.given_figures import compare_given
 from generator._internal.importer.prove.preview_checks import public_phone_numbers
@@ -49,7 +43,7 @@ from generator._internal.importer.recognise.rows.row_answers import answers_for
 from generator._internal.importer.recognise.rows.row_words import Role
 from generator._internal.importer.write.borrowed_openings import hold_borrowed_openings
 from generator._internal.importer.write.follow_corrections import follow_corrections
-from generator._internal.importer.write.import_target import DIFFERENT, NEW, is_outside, target_of
+from generator._internal.importer.write.import_target import ImportState, is_outside, target_of
 from generator._internal.importer.write.keep_numbers import with_kept_numbers
 from generator._internal.importer.write.masked_wording import with_masked_names
 from generator._internal.importer.write.register_entry import entry_for, open_finding, register_path
@@ -226,16 +220,18 @@ def _add_table(
     elif earlier is not None:
         facts = {"period": draft.period.title, "other": f"{earlier.file} {earlier.draft.sheet}".strip()}
         _hold(table, Finding.of("sheet-twice", Place(file), **facts))
-        earlier.state = HELD  # nothing says which is meant, nor that July and August are one payment
+        earlier.state = (
+            ImportState.HELD
+        )  # nothing says which is meant, nor that July and August are one payment
     elif base is not None and is_outside(target.path, base):
         _hold(table, Finding.of("file-link", Place(target.shown)))
     elif not draft.is_sound or any(cell_finding.finding.is_error for cell_finding in kept_findings):
-        table.state = HELD
+        table.state = ImportState.HELD
     elif clash := clash_with_records(table, config):
         _hold(table, clash)
-    elif target.state == DIFFERENT and options.replaces:
-        table.state = REPLACED
-    elif target.state == DIFFERENT:
+    elif target.state == ImportState.DIFFERENT and options.replaces:
+        table.state = ImportState.REPLACED
+    elif target.state == ImportState.DIFFERENT:
         changes = target.difference
         counts = {
             "added": len(changes.added),
@@ -254,7 +250,7 @@ def _add_empty_period(
     notice = Finding.of("sheet-nothing", Place(file), period=draft.period.title)
     report.findings.append((file, CellFinding(notice, draft.sheet)))
     target = target_of(draft, config)
-    if target is not None and target.state != NEW:
+    if target is not None and target.state != ImportState.NEW:
         finding = Finding.of("register-contradiction", Place(file), file=target.shown)
         report.findings.append((file, CellFinding(finding, draft.sheet)))
         return
@@ -274,12 +270,12 @@ def _hold_unfinished(report: ImportReport) -> None:
     broken = {(file, finding.sheet) for file, finding in report.findings if finding.finding.is_error}
     for table in report.placed:
         if any((file, name) in broken for file, sheet in table.sheets for name in (sheet, "")):
-            table.state = HELD
+            table.state = ImportState.HELD
 
 
 def _hold(table: ImportedTable, finding: Finding) -> None:
     table.findings.append(CellFinding(finding, table.draft.sheet))
-    table.state = HELD
+    table.state = ImportState.HELD
 
 
 def _confirmed_files(

@@ -7,6 +7,7 @@ import json
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import UTC, date, datetime, timedelta, timezone
+from enum import StrEnum
 from itertools import pairwise
 
 from generator._internal.model.log_signatures import NAME as SIGNATURES
@@ -19,15 +20,24 @@ START = "0" * 64
 # Stands in a line's authors for every file of the set-up: schemas, settings, look.
 SET_UP = "site_config"
 SET_UP_PATHS = (SET_UP, "schemas", "mkdocs.yml")
-PUBLICATION, PURGE, ROLLBACK = "publication", "purge", "rollback"
-LISTS_PURGE, RECEIPT_ERASURE = "lists-purge", "receipt-erasure"
-# No release from before such a line may be kept or served again.
-ERASURES = (PURGE, LISTS_PURGE, RECEIPT_ERASURE)
-_KINDS = (PUBLICATION, ROLLBACK, *ERASURES)
 # Days are counted in the villagers' time zone.
 CHINA = timezone(timedelta(hours=8))
 _FIRST_LOGS = datetime(2026, 1, 1, tzinfo=UTC)
 _HEX_DIGITS = b"0123456789abcdef"
+
+
+class LogKind(StrEnum):
+    """What a line of the log records."""
+
+    PUBLICATION = "publication"
+    ROLLBACK = "rollback"
+    PURGE = "purge"
+    LISTS_PURGE = "lists-purge"
+    RECEIPT_ERASURE = "receipt-erasure"
+
+
+# No release from before such a line may be kept or served again.
+ERASURES = (LogKind.PURGE, LogKind.LISTS_PURGE, LogKind.RECEIPT_ERASURE)
 
 
 @dataclass(frozen=True, slots=True)
@@ -48,7 +58,7 @@ class LogEntry:
 
     number: int
     before: str
-    kind: str
+    kind: LogKind
     moment: datetime
     as_of: date
     engine: str
@@ -131,7 +141,7 @@ def read_line(content: bytes, start: int, end: int) -> LogEntry | None:
         entry = LogEntry(
             number=fields["number"],
             before=fields["before"],
-            kind=fields["kind"],
+            kind=LogKind(fields["kind"]),
             moment=datetime.fromisoformat(fields["moment"]).replace(tzinfo=UTC),
             as_of=date.fromisoformat(fields["as_of"]),
             engine=fields["engine"],
@@ -143,7 +153,7 @@ def read_line(content: bytes, start: int, end: int) -> LogEntry | None:
             reason=str(fields.get("reason", "")),
         )
         # Serialising the entry must give the same bytes, so that a line can hide no extra content.
-        return entry if entry.kind in _KINDS and _is_sound(entry) and entry.line() == line else None
+        return entry if _is_sound(entry) and entry.line() == line else None
     except (ValueError, KeyError, TypeError, AttributeError):
         return None
 
@@ -203,7 +213,7 @@ def next_entry(
     as_of: date,
     engine: str,
     site: str,
-    kind: str = PUBLICATION,
+    kind: LogKind = LogKind.PUBLICATION,
     record: str = "",
 ) -> LogEntry:
     """Return the entry that follows a sound log; raises ValueError where the log is not sound."""

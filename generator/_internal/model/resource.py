@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from datetime import date
+from enum import StrEnum
 
 from generator._internal.messages import _, translate_term
 from generator._internal.messages.translate import cached_per_language
@@ -17,6 +18,14 @@ from generator._internal.model.village import Village
 
 # In the register, for who prepared or reviewed an old table whose sheet names nobody.
 UNSTATED = "原表未注明"
+
+
+class RegisterKind(StrEnum):
+    """What a line of a village's register declares, as its column 类型 spells it."""
+
+    PUBLISHED = "公开"
+    CORRECTED = "更正"
+    NOTHING_TO_REPORT = "本期无"
 
 
 @dataclass(frozen=True, slots=True)
@@ -76,7 +85,8 @@ def _titled(period: str, what: str) -> str:
 class Publication:
     """One line of the village's register of publications (publications.csv).
 
-    ``receipts`` is the cell that names the receipts of the whole period, as it is written.
+    ``kind`` is a RegisterKind, unless a county's schema allows further ones. ``receipts`` is the cell that
+    names the receipts of the whole period, as it is written.
     """
 
     item: str

@@ -11,13 +11,11 @@ import hashlib
 import json
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
+from enum import StrEnum
 
 NAME = "shown.json"
 # Stands for the village itself among its records: for what all of its pages have in common.
 VILLAGE = "."
-# A record that is shown whole has no state. The others: held back by an error, cut by a county's template,
-# a list outside its days of display, and a list on display that the machine lacks.
-HELD, CUT, CLOSED, MISSING = "held", "cut", "closed", "missing"
 # The aspect, and the suffix of the name, of a period that the register declares to have nothing (本期无).
 NIL = "nil"
 # The aspect of a list that is shown without a commitment.
@@ -28,6 +26,19 @@ _DIGEST_BYTES = 7
 
 # By village folder and record ("finance/2026-03.csv") the aspects; None where a record is no longer shown.
 ShownChanges = Mapping[str, Mapping[str, str | None]]
+
+
+class ShownState(StrEnum):
+    """Why a record is not shown whole; one that is has no state."""
+
+    # Held back by an error.
+    HELD = "held"
+    # Cut by a county's template.
+    CUT = "cut"
+    # A list outside its days of display.
+    CLOSED = "closed"
+    # A list on display that the machine lacks.
+    MISSING = "missing"
 
 
 @dataclass(frozen=True, slots=True)

@@ -20,12 +20,10 @@ from generator._internal.model.log_signatures import NAMESPACE, LogSignature, wi
 from generator._internal.model.manifest import Manifest
 from generator._internal.model.publication_log import (
     ERASURES,
-    LISTS_PURGE,
-    PUBLICATION,
-    RECEIPT_ERASURE,
     START,
     TIMESTAMPS,
     LogEntry,
+    LogKind,
     is_append_only,
     read_log,
     record_changes,
@@ -81,7 +79,7 @@ class LogFile:
         return LogEntry(
             number=len(self.entries) + 1,
             before=self.digest_of(len(self.entries)),
-            kind=PUBLICATION,
+            kind=LogKind.PUBLICATION,
             moment=moment,
             as_of=date.fromisoformat(manifest.facts["as_of"]),
             engine=manifest.facts["engine"],
@@ -174,7 +172,7 @@ def purge_lines(
     reasons = erasure_reasons(root)
     for note in notes:
         entry = replace(blank, kind=note.kind, record=note.digest)
-        if note.kind == RECEIPT_ERASURE:
+        if note.kind == LogKind.RECEIPT_ERASURE:
             entry = replace(entry, by=by, reason=reasons[note.digest])
         else:
             entry = _with_signer_and_reason(entry, root, note)
@@ -193,7 +191,7 @@ def _with_signer_and_reason(entry: LogEntry, root: Path, note: ErasureNote) -> L
     by = {f"{FOLDER}/{note.path.name}": f"{KEY}{logged_name(record.signer)}"} if verdict.holds else {}
     reason = f"{record.role}：{record.reason}"
     # No hook scans the lists' repository, and nothing can be taken out of the log.
-    is_personal = note.kind == LISTS_PURGE and any(leak.is_error for leak in scan_message(reason))
+    is_personal = note.kind == LogKind.LISTS_PURGE and any(leak.is_error for leak in scan_message(reason))
     return replace(entry, by=by, reason="" if is_personal else reason)
 
 

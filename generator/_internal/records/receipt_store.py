@@ -13,14 +13,14 @@ from typing import Protocol
 
 from generator._internal.config.settings import Settings
 from generator._internal.model.publication_log import NAME as LOG
-from generator._internal.model.publication_log import RECEIPT_ERASURE
+from generator._internal.model.publication_log import LogKind
 from generator._internal.model.receipt import KINDS, SHA256, Stored, stored_name
 from generator._internal.system.atomic_write import write_atomic
 
 # The digests of the receipts that no store may keep, one in each line, and after it why.
 ERASED = "site_config/erased_receipts.txt"
 _LOGGED = re.compile(
-    rf'{{"number":\d+,"before":"\w+","kind":"{RECEIPT_ERASURE}",.*?,"record":"([0-9a-f]{{64}})"'.encode()
+    rf'{{"number":\d+,"before":"\w+","kind":"{LogKind.RECEIPT_ERASURE}",.*?,"record":"([0-9a-f]{{64}})"'.encode()
 )
 # A line of the log may have megabytes; that of an erasure is short.
 _PIECE = 1 << 16

@@ -14,10 +14,8 @@ from generator._internal.config.county_config import CountyConfig
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.period import Period, read_stem
-from generator._internal.model.resource import Package, Publication, Resource
+from generator._internal.model.resource import Package, Publication, RegisterKind, Resource
 from generator._internal.model.village import Village
-
-PUBLISHED, CORRECTED, NOTHING_TO_REPORT = "公开", "更正", "本期无"
 
 
 class ObligationStatus(StrEnum):
@@ -107,7 +105,7 @@ def _declared_nil(package: Package, config: CountyConfig) -> dict[tuple[str, Per
     """Return the items and periods that the register declares 本期无, even if they are not yet due."""
     declared = {}
     for line in package.publications:
-        if line.kind == NOTHING_TO_REPORT:
+        if line.kind == RegisterKind.NOTHING_TO_REPORT:
             period = read_stem(line.stem)[0]
             item = config.catalogue.governing(line.item, period)
             if item is not None and item.period_kind == period.kind:
@@ -134,8 +132,8 @@ def _published(
     resource: Resource, lines: Sequence[Publication], config: CountyConfig, as_of: date
 ) -> Obligation:
     item, period = resource.item, resource.period
-    first = next((line for line in lines if line.kind == PUBLISHED), None)
-    corrections = tuple(line for line in lines if line.kind == CORRECTED)
+    first = next((line for line in lines if line.kind == RegisterKind.PUBLISHED), None)
+    corrections = tuple(line for line in lines if line.kind == RegisterKind.CORRECTED)
     due, basis = due_of(item, period, resource.village.kind, config)
     obligation = partial(
         Obligation,
@@ -152,7 +150,7 @@ def _published(
     posted = [
         line
         for line in lines
-        if line.kind != NOTHING_TO_REPORT and line.posted_from and line.posted_from <= as_of
+        if line.kind != RegisterKind.NOTHING_TO_REPORT and line.posted_from and line.posted_from <= as_of
     ]
     latest = max(posted, key=lambda line: line.attempt)
     display = _display(item, latest, resource.village.kind, config, as_of)
@@ -305,7 +303,11 @@ def _display_findings(obligation: Obligation, register: str) -> Iterator[Finding
 
 def nil_lines(package: Package, item: str) -> list[Publication]:
     """Return the lines of the register that declare a period of ``item`` 本期无."""
-    return [line for line in package.publications if line.item == item and line.kind == NOTHING_TO_REPORT]
+    return [
+        line
+        for line in package.publications
+        if line.item == item and line.kind == RegisterKind.NOTHING_TO_REPORT
+    ]
 
 
 def register_findings(package: Package, config: CountyConfig) -> Iterator[Finding]:
@@ -314,9 +316,9 @@ def register_findings(package: Package, config: CountyConfig) -> Iterator[Findin
     for line in package.publications:
         path = files.get((line.item, line.stem))
         place = Place(package.publications_path, line.line, "期间")
-        if line.kind == NOTHING_TO_REPORT and path is not None:
+        if line.kind == RegisterKind.NOTHING_TO_REPORT and path is not None:
             yield Finding.of("register-contradiction", place, file=path)
-        elif line.kind != NOTHING_TO_REPORT and path is None:
+        elif line.kind != RegisterKind.NOTHING_TO_REPORT and path is None:
             title = config.catalogue.versions[line.item][-1].title
             yield Finding.of("register-stray", place, item=title, period=line.stem)
 

@@ -11,7 +11,7 @@ from pathlib import Path
 import click
 
 from generator._internal.config.county_config import CountyConfig, load_config
-from generator._internal.diff.compare_snapshots import FileDiff, redacted
+from generator._internal.diff.compare_snapshots import FileChangeKind, FileDiff, redacted
 from generator._internal.diff.diff_text import file_heading, file_lines
 from generator._internal.diff.file_diff import compare_versions
 from generator._internal.diff.text_table import CompareProblem, parse_text_table
@@ -44,7 +44,13 @@ def print_table_diff(arguments: tuple[str, ...], root: Path) -> None:
     path = _shown(arguments[7] if len(arguments) > 7 else arguments[0], config)
     subject = parse_record_path(path, config)
     changes = compare_versions(old, new, subject)
-    kind = "added" if old is None else "removed" if new is None else "changed"
+    kind = (
+        FileChangeKind.ADDED
+        if old is None
+        else FileChangeKind.REMOVED
+        if new is None
+        else FileChangeKind.CHANGED
+    )
     villages = {village.folder: village.name for village in walk_county(config).villages}
     title = f"{villages.get(subject.village, '')} {subject.title}".strip()
     former = _shown(arguments[0], config) if len(arguments) > 7 else ""

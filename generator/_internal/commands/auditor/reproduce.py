@@ -9,6 +9,7 @@ import tempfile
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from datetime import date
+from enum import StrEnum
 from pathlib import Path
 
 import click
@@ -36,11 +37,20 @@ from generator._internal.records.source_file import SEAL_SUFFIX
 _SHOWN = 50
 _CAUSED_BY_LIST = N_("只因名单不同：那时在公示，现在已过期或不在手上")
 _DIGEST = re.compile("[0-9a-f]{64}")
-MISSING, EXTRA, DIFFERENT = "missing", "extra", "different"
+
+
+class MismatchKind(StrEnum):
+    """How a file of the rebuilt site differs from the published one."""
+
+    MISSING = "missing"
+    EXTRA = "extra"
+    DIFFERENT = "different"
+
+
 _KINDS = {
-    MISSING: N_("发布的网站里有，重做的没有"),
-    EXTRA: N_("重做的有，发布的网站里没有"),
-    DIFFERENT: N_("内容不同"),
+    MismatchKind.MISSING: N_("发布的网站里有，重做的没有"),
+    MismatchKind.EXTRA: N_("重做的有，发布的网站里没有"),
+    MismatchKind.DIFFERENT: N_("内容不同"),
 }
 
 
@@ -49,7 +59,7 @@ class SiteMismatch:
     """A file that is missing from the rebuilt site, exists only there, or differs."""
 
     path: str
-    kind: str
+    kind: MismatchKind
 
 
 @click.command()
@@ -125,9 +135,9 @@ def _is_caused_by_list(mismatch: SiteMismatch, lists: set[str], site: Path, rebu
     """Return whether a mismatch is caused by a list of persons, which expires after its display."""
     if is_list_file(mismatch.path, lists):
         return True
-    if mismatch.kind == DIFFERENT and mismatch.path.endswith(f"/{SHOWN}"):
+    if mismatch.kind == MismatchKind.DIFFERENT and mismatch.path.endswith(f"/{SHOWN}"):
         return _public_aspects(site / mismatch.path) == _public_aspects(rebuilt / mismatch.path)
-    return mismatch.kind == DIFFERENT and differs_by_lists(
+    return mismatch.kind == MismatchKind.DIFFERENT and differs_by_lists(
         mismatch.path,
         lists,
         lambda path: (site / path).read_bytes(),
@@ -187,8 +197,8 @@ def compare_sites(published: Mapping[str, str], anew: Mapping[str, str]) -> Iter
     """Yield where two sites differ, each given as the SHA-256 of its files by path, in order of path."""
     for path in sorted({*published, *anew}):
         if path not in anew:
-            yield SiteMismatch(path, MISSING)
+            yield SiteMismatch(path, MismatchKind.MISSING)
         elif path not in published:
-            yield SiteMismatch(path, EXTRA)
+            yield SiteMismatch(path, MismatchKind.EXTRA)
         elif published[path] != anew[path]:
-            yield SiteMismatch(path, DIFFERENT)
+            yield SiteMismatch(path, MismatchKind.DIFFERENT)

@@ -24,7 +24,7 @@ from generator._internal.model.finding import Finding
 from generator._internal.model.log_signatures import NAME as SIGNATURES
 from generator._internal.model.long_log_lines import read_long_line
 from generator._internal.model.publication_log import NAME as LOG
-from generator._internal.model.publication_log import ROLLBACK, LogEntry, read_log
+from generator._internal.model.publication_log import LogEntry, LogKind, read_log
 from generator._internal.publish.releases.release_folders import walk_files
 from generator._internal.publish.verify.verify_commitments import (
     commitment_paths,
@@ -236,7 +236,7 @@ def _check_commitments(
 
 def _rollback_notes(read: Callable[[str], bytes | None], entries: list[LogEntry]) -> Iterator[str]:
     """Yield, after a rollback, which release is served and which of its pages were changed since."""
-    if not entries or entries[-1].kind != ROLLBACK:
+    if not entries or entries[-1].kind != LogKind.ROLLBACK:
         return
     restored = next((entry.number for entry in entries if entry.digest == entries[-1].record), 0)
     yield _("日志第 {number} 条是退回：放回的是第 {back} 条公开的网站").format(

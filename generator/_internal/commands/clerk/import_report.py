@@ -11,8 +11,9 @@ from typing import Any
 from generator._internal.commands.clerk.document_report import document_facts, document_lines
 from generator._internal.importer.account.cell_fates import FATE_WORDS, CellSpan
 from generator._internal.importer.cell_findings import CellFinding
-from generator._internal.importer.import_results import HELD, EmptyPeriod, ImportedTable, ImportReport
+from generator._internal.importer.import_results import EmptyPeriod, ImportedTable, ImportReport
 from generator._internal.importer.prove.verdict import TableSums
+from generator._internal.importer.write.import_target import ImportState
 from generator._internal.importer.write.register_entry import proposed_line
 from generator._internal.importer.write.table_csv import Row
 from generator._internal.messages import N_, _
@@ -348,7 +349,7 @@ def account_lines(report: ImportReport, file: str) -> Iterator[str]:
 
 def read_back_lines(table: ImportedTable) -> Iterator[str]:
     """Yield a table's sums and whether they are proved; nothing for a document or a table held back."""
-    if table.state == HELD or table.draft.item.is_document:
+    if table.state == ImportState.HELD or table.draft.item.is_document:
         return
     if table.verdict.is_proved and not table.is_proved:
         return

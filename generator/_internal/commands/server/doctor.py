@@ -19,12 +19,12 @@ from generator._internal.messages import N_, _
 from generator._internal.model.publication_log import CHINA
 from generator._internal.programs.server_user import owner_of, run_as
 from generator._internal.publish.server.outcome_health import examine_outcomes
-from generator._internal.publish.server.server_health import BAD, DOUBTFUL, GOOD, ServerPlaces, examine
+from generator._internal.publish.server.server_health import Health, ServerPlaces, examine
 from generator._internal.publish.server.server_state import read_state, stored_setting
 from generator._internal.publish.server.store_health import examine_store
 from generator._internal.scaffold.template_files import PUBLISH_SCRIPT
 
-_SHOWN = {GOOD: N_("好"), DOUBTFUL: N_("留意"), BAD: N_("要改")}
+_SHOWN = {Health.GOOD: N_("好"), Health.DOUBTFUL: N_("留意"), Health.BAD: N_("要改")}
 
 
 @click.command()
@@ -56,7 +56,7 @@ def doctor(folder: Path, certificates: tuple[Path, ...], form: str) -> None:
         state = read_state(places.store)
         readings += examine_store(state, PUBLISH_SCRIPT)
         readings += (backup_reading(state, now), *former_readings(state))
-    is_good = all(reading.state != BAD for reading in readings)
+    is_good = all(reading.state != Health.BAD for reading in readings)
     if form == "json":
         report = {"good": is_good, "readings": [asdict(reading) for reading in readings]}
         click.echo(json.dumps(report, ensure_ascii=False, indent=1))

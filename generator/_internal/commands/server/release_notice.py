@@ -7,7 +7,7 @@ from pathlib import Path
 
 from generator._internal.messages import _
 from generator._internal.model.manifest import HELD, KEPT, Manifest
-from generator._internal.model.publication_log import ROLLBACK, LogEntry
+from generator._internal.model.publication_log import LogEntry, LogKind
 from generator._internal.publish.releases.kept_villages import KeepReason, KeptVillage
 from generator._internal.publish.releases.plan_release import ReleaseNotice
 
@@ -52,7 +52,7 @@ def kept_notes(manifest: Manifest | None, entries: Sequence[LogEntry] = ()) -> I
         yield _("因为有错误，这些还是以前的版本，不是仓库里现在的：{names}").format(names=_listed(names))
     if manifest is not None and (names := manifest.named(HELD)):
         yield _("这些村和县的门户停在退回以后的样子，不是仓库里现在的：{names}").format(names=_listed(names))
-    if (entries and entries[-1].kind == ROLLBACK) or (manifest is not None and manifest.named(HELD)):
+    if (entries and entries[-1].kind == LogKind.ROLLBACK) or (manifest is not None and manifest.named(HELD)):
         yield _("退回的网页是以前生成的，那以后的更正还没有逐条列在上面：请用 cunwu diff --corrections 查")
 
 

@@ -37,7 +37,7 @@ from generator._internal.config.county_config import load_config
 from generator._internal.git.hooks.hook_templates import NIGHT
 from generator._internal.messages import N_, _
 from generator._internal.model.finding import HaltError, SetupError
-from generator._internal.model.publication_log import CHINA, ROLLBACK, read_log
+from generator._internal.model.publication_log import CHINA, LogKind, read_log
 from generator._internal.programs.restic import Restic, ResticSnapshot, local_folder
 from generator._internal.programs.run_program import run_program
 from generator._internal.publish.lacking_files import lacking_files
@@ -211,7 +211,7 @@ def _listed(paths: Iterable[str]) -> str:
 def _publish(state: ServerState) -> None:
     """Publish as the night does, and name what the pages lack."""
     entries = read_log(stored_log(state.repository))[0]
-    if entries and entries[-1].kind == ROLLBACK:
+    if entries and entries[-1].kind == LogKind.ROLLBACK:
         click.echo(_("旧服务器停在退回以后的样子；退回用的网站不备份，现在发布的是最新的记录"), err=True)
     done = run_program(["sh", str(state.repository / "hooks" / NIGHT), "--no-backup"])
     click.echo((done.stdout + done.stderr).decode("utf-8", "replace"), nl=False)

@@ -32,8 +32,8 @@ from generator._internal.desk.submissions.submission_status import SubmissionRec
 from generator._internal.desk.submissions.submit import last_role
 from generator._internal.desk.sync.review_signatures import plain_role
 from generator._internal.git.repository import Blob, CommitAuthor, GitRefusedError, Repository
-from generator._internal.importer.write.register_entry import CORRECTION, FIRST
 from generator._internal.messages import _
+from generator._internal.model.resource import RegisterKind
 from generator._internal.programs.locked_keys import UnlockedKey
 from generator._internal.system.atomic_write import write_atomic
 
@@ -265,7 +265,9 @@ class Approval:
         }
         entries = record.message.sheets
         return format_message(
-            message_subject(CORRECTION if is_correction else FIRST, entries), entries, trailers
+            message_subject(RegisterKind.CORRECTED if is_correction else RegisterKind.PUBLISHED, entries),
+            entries,
+            trailers,
         )
 
     def _move_branches(self, plans: Sequence[MergePlan], number: str) -> bool:

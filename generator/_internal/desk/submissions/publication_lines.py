@@ -14,10 +14,11 @@ from generator._internal.desk.submissions.submission_contents import SubmittedVe
 from generator._internal.desk.submissions.submission_message import REASON, csv_cells, csv_line
 from generator._internal.desk.submissions.submission_status import SubmissionRecord
 from generator._internal.git.repository import GitRefusedError
-from generator._internal.importer.write.register_entry import CORRECTION, FIRST, with_line
+from generator._internal.importer.write.register_entry import with_line
 from generator._internal.messages import _
 from generator._internal.model.finding import Finding
 from generator._internal.model.list_commitment import commitment_of
+from generator._internal.model.resource import RegisterKind
 from generator._internal.records.commitment_file import commitment_text, read_salt
 from generator._internal.records.csv_file import read_csv
 from generator._internal.records.publications_file import kept_register
@@ -59,8 +60,8 @@ def with_publication_lines(
         ]
         kind = cells.get("类型", "")
         cells["次"] = str(max(attempts, default=0) + 1)
-        if kind in ("", FIRST, CORRECTION):
-            cells["类型"] = CORRECTION if attempts else FIRST
+        if kind in ("", RegisterKind.PUBLISHED, RegisterKind.CORRECTED):
+            cells["类型"] = RegisterKind.CORRECTED if attempts else RegisterKind.PUBLISHED
         cells["审核"], cells["审核日"] = reviewer, day.isoformat()
         if attempts and not cells.get("说明"):
             cells["说明"] = record.message.get(REASON)

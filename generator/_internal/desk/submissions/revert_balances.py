@@ -13,10 +13,10 @@ from generator._internal.git.repository import GitRefusedError
 from generator._internal.importer.prove.preview_checks import StagedTable
 from generator._internal.importer.write.follow_corrections import change_text, following_note
 from generator._internal.importer.write.later_tables import CarriedTable, Consequences, consequences_of
-from generator._internal.importer.write.register_entry import CORRECTION, with_line
+from generator._internal.importer.write.register_entry import with_line
 from generator._internal.messages import _
 from generator._internal.model.period import read_stem
-from generator._internal.model.resource import Package
+from generator._internal.model.resource import Package, RegisterKind
 from generator._internal.records.find_files import walk_county
 from generator._internal.records.package_reader import PackageReader
 from generator._internal.records.publications_file import kept_register
@@ -103,7 +103,7 @@ def _register_cells(
         "项目": item.title,
         "期间": stem,
         "次": str(max(attempts) + 1),
-        "类型": CORRECTION,
+        "类型": RegisterKind.CORRECTED,
         "编制": request.role,
         "审核": request.reviewer,
         "审核日": request.day.isoformat(),

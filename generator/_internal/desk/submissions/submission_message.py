@@ -7,7 +7,7 @@ import io
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 
-from generator._internal.importer.write.register_entry import NIL
+from generator._internal.model.resource import RegisterKind
 
 TABLE, LIST, TITLE, REGISTER = "表", "名单", "标题", "公开登记"
 NUMBER, PREPARED, REVIEWED, REASON, INSTEAD = "提交编号", "编制", "审核", "更正原因", "代替"
@@ -35,7 +35,7 @@ class SubmittedTableEntry:
     @property
     def is_nil(self) -> bool:
         """Return whether this is a nil report, which has a register line and no table."""
-        return bool(self.register) and NIL in csv_cells(self.register)
+        return bool(self.register) and RegisterKind.NOTHING_TO_REPORT in csv_cells(self.register)
 
 
 @dataclass(frozen=True, slots=True)

@@ -20,28 +20,28 @@ from generator._internal.desk.web.preview_site import DraftChange
 from generator._internal.desk.web.uploads import Upload
 from generator._internal.desk.web.views.proof_view import status_of
 from generator._internal.desk.web.views.row_choices import answer_titles, choices_made
-from generator._internal.importer.import_results import REPLACED, ImportedTable
+from generator._internal.importer.import_results import ImportedTable
 from generator._internal.importer.prove.preview_checks import StagedTable
 from generator._internal.importer.recognise.answers.mapping_file import confirmed_path
 from generator._internal.importer.recognise.answers.saved_answers import answers_path
 from generator._internal.importer.recognise.rows.row_words import ANSWERS, Role
-from generator._internal.importer.write.register_entry import CORRECTION, NIL
+from generator._internal.importer.write.import_target import ImportState
 from generator._internal.messages import _
-from generator._internal.model.resource import Publication
+from generator._internal.model.resource import Publication, RegisterKind
 from generator._internal.model.village import Village
 
 # The register columns that the reviewer fills in; _FORM has those that the clerk's form may fill.
 _REVIEWER = ("审核", "审核日")
 # The register cells of a period in which nothing happened.
-NOTHING = {"类型": NIL}
+NOTHING = {"类型": RegisterKind.NOTHING_TO_REPORT}
 _FORM = {"编制": "role", "张贴起": "posted_from", "张贴止": "posted_to", "地点": "place"}
 _LISTED_PLACES = 30
 
 
 def needs_reason(imported: ImportedTable) -> bool:
     """Return whether a table needs a reason, as it replaces a file or was published before."""
-    is_correction = imported.entry is not None and imported.entry.cells.get("类型") == CORRECTION
-    return imported.state == REPLACED or is_correction
+    is_correction = imported.entry is not None and imported.entry.cells.get("类型") == RegisterKind.CORRECTED
+    return imported.state == ImportState.REPLACED or is_correction
 
 
 def register_of(imported: ImportedTable, form: Mapping[str, str]) -> dict[str, str]:

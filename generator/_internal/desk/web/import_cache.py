@@ -21,7 +21,7 @@ from generator._internal.importer.prove.verdict import GivenFigure, Witness
 from generator._internal.importer.receipts.receipt_changes import ReceiptChange
 from generator._internal.importer.recognise.identity.table_identity import GivenIdentity
 from generator._internal.importer.recognise.rows.row_words import ANSWERS
-from generator._internal.importer.write.import_target import SAME
+from generator._internal.importer.write.import_target import ImportState
 from generator._internal.model.period import read_stem
 from generator._internal.model.village import Village
 from generator._internal.privacy.detectors.fact_words import NAMED_KINDS
@@ -84,7 +84,7 @@ class ImportedUpload:
         return [
             table
             for table in self.report.placed
-            if table.is_sound and table.state != SAME and table.target.shown not in given_up
+            if table.is_sound and table.state != ImportState.SAME and table.target.shown not in given_up
         ]
 
     @property
@@ -103,7 +103,7 @@ class ImportedUpload:
         """Return whether submitting the tables leaves nothing: no error, no table held or given up."""
         submitted = {id(table) for table in self.tables}
         rest = (table for table in self.report.placed if id(table) not in submitted)
-        return not self.errors and all(table.state == SAME for table in rest)
+        return not self.errors and all(table.state == ImportState.SAME for table in rest)
 
     @property
     def errors(self) -> int:

@@ -5,20 +5,13 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from decimal import Decimal
 
-from generator._internal.history.corrections.correction_kinds import (
-    CHANGED,
-    LOOK,
-    REGISTER,
-    REMOVED,
-    RESTORED,
-    RULES,
-)
-from generator._internal.model.shown_records import CLOSED, CUT, HELD, MISSING, UNSEALED
+from generator._internal.history.corrections.correction_kinds import CorrectionKind
+from generator._internal.model.shown_records import UNSEALED, ShownState
 from generator._internal.model.table import ZERO
 
 Aspects = Mapping[str, str]
 OF_REGISTER = frozenset(("register", "posted", "until", "declared"))
-_UNSEEN = (None, HELD, CUT, MISSING)
+_UNSEEN = (None, ShownState.HELD, ShownState.CUT, ShownState.MISSING)
 
 
 def has_other_rules(before: Aspects, after: Aspects) -> bool:
@@ -28,7 +21,7 @@ def has_other_rules(before: Aspects, after: Aspects) -> bool:
 
 def is_away(aspects: Aspects) -> bool:
     """Return whether a record is held back or gone; its aspects then say nothing of its content."""
-    return _state(aspects) in (None, HELD)
+    return _state(aspects) in (None, ShownState.HELD)
 
 
 def content_of(aspects: Aspects) -> Aspects:
@@ -40,10 +33,10 @@ def changed_aspects(before: Aspects, after: Aspects, *, has_new_rules: bool) -> 
     """Yield the aspects of a record whose change is a correction."""
     was, now = _state(before), _state(after)
     # A list opens and closes with the days of its display.
-    is_by_days = CLOSED in (was, now) and not {was, now} & {HELD, None}
-    if was != now and not is_by_days and {was, now} != {HELD, None}:
+    is_by_days = ShownState.CLOSED in (was, now) and not {was, now} & {ShownState.HELD, None}
+    if was != now and not is_by_days and {was, now} != {ShownState.HELD, None}:
         yield "state"
-    if not {was, now} & {HELD, None}:
+    if not {was, now} & {ShownState.HELD, None}:
         yield from (name for name in ("money", "receipts") if before.get(name) != after.get(name))
         # These also follow from the program and from other records; neither of them corrects this record.
         for name in ("rules", "look") if has_new_rules else ():
@@ -70,16 +63,20 @@ def _state(aspects: Aspects) -> str | None:
     return aspects.get("state", "") if aspects else None
 
 
-def kind_of(names: Sequence[str], before: Aspects, after: Aspects) -> str:
+def kind_of(names: Sequence[str], before: Aspects, after: Aspects) -> CorrectionKind:
     """Return the kind of the correction in which the aspects ``names`` changed."""
     was, now = _state(before), _state(after)
-    if "state" in names and CUT not in (was, now):
-        return REMOVED if now in (None, HELD, MISSING) else RESTORED
+    if "state" in names and ShownState.CUT not in (was, now):
+        return (
+            CorrectionKind.REMOVED
+            if now in (None, ShownState.HELD, ShownState.MISSING)
+            else CorrectionKind.RESTORED
+        )
     if "state" in names or "look" in names:
-        return REMOVED if now in (None, HELD) else LOOK
+        return CorrectionKind.REMOVED if now in (None, ShownState.HELD) else CorrectionKind.LOOK
     if "rules" in names or ("cells" in names and UNSEALED not in after):
-        return RULES
-    return REGISTER if OF_REGISTER.issuperset(names) else CHANGED
+        return CorrectionKind.RULES
+    return CorrectionKind.REGISTER if OF_REGISTER.issuperset(names) else CorrectionKind.CHANGED
 
 
 def moved_totals(before: Aspects, after: Aspects, names: Sequence[str]) -> Decimal:

@@ -6,6 +6,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from datetime import date
 from decimal import Decimal
+from enum import StrEnum
 
 from generator._internal.diff.file_diff import FileChanges
 from generator._internal.diff.text_table import ZERO, CompareProblem
@@ -13,25 +14,40 @@ from generator._internal.history.public_versions import PublicVersion
 from generator._internal.messages import N_, _
 from generator._internal.records.record_path import RecordPath
 
-CHANGED, REMOVED, RESTORED = "changed", "removed", "restored"
-MOVED, PUT_BACK, REGISTERED = "moved", "put back", "registered"
-REGISTER, RULES, LOOK = "register", "rules", "look"
-ERASED = "erased"
+
+class CorrectionKind(StrEnum):
+    """What happened to a published record."""
+
+    CHANGED = "changed"
+    REMOVED = "removed"
+    RESTORED = "restored"
+    # The file got another period or name.
+    MOVED = "moved"
+    # The whole site was rolled back.
+    PUT_BACK = "put back"
+    # Only a line of the village's register records it.
+    REGISTERED = "registered"
+    # These three changed the page without touching the record's file.
+    REGISTER = "register"
+    RULES = "rules"
+    LOOK = "look"
+    # Personal data was purged from it.
+    ERASED = "erased"
 
 
-def kind_titles() -> dict[str, str]:
+def kind_titles() -> dict[CorrectionKind, str]:
     """Return what each kind of correction is called."""
     return {
-        CHANGED: _("改动"),
-        REMOVED: _("整份撤下"),
-        RESTORED: _("重新放上"),
-        MOVED: _("换了期次或名称"),
-        PUT_BACK: _("退回到以前公开的"),
-        REGISTERED: _("更正"),
-        REGISTER: _("登记改了"),
-        RULES: _("规则改了"),
-        LOOK: _("外观改了"),
-        ERASED: _("清除了个人信息"),
+        CorrectionKind.CHANGED: _("改动"),
+        CorrectionKind.REMOVED: _("整份撤下"),
+        CorrectionKind.RESTORED: _("重新放上"),
+        CorrectionKind.MOVED: _("换了期次或名称"),
+        CorrectionKind.PUT_BACK: _("退回到以前公开的"),
+        CorrectionKind.REGISTERED: _("更正"),
+        CorrectionKind.REGISTER: _("登记改了"),
+        CorrectionKind.RULES: _("规则改了"),
+        CorrectionKind.LOOK: _("外观改了"),
+        CorrectionKind.ERASED: _("清除了个人信息"),
     }
 
 
@@ -53,9 +69,7 @@ class ShownChange:
 class Correction:
     """One change of a published file: when, by which role, why, and what became of its rows.
 
-    ``kind`` tells whether the file was changed, taken away, restored or given another name, whether the whole
-    site was put back, or whether the village's register alone tells of it. ``since`` is ``day``, but never
-    before an earlier one's.
+    ``since`` is ``day``, but never before an earlier one's.
     ``followed_by`` counts the later periods that only carry on its balance. ``before`` is the version that
     was public until then and ``after`` the one that took its place, where the publication log tells of them.
     Of a file that was taken away ``gone`` is what had stood in it.
@@ -73,7 +87,7 @@ class Correction:
     reason: str
     reviewed: str
     commit: str
-    kind: str
+    kind: CorrectionKind
     changes: FileChanges
     since: date
     followed_by: int = 0

@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from generator._internal.history.corrections.aspect_changes import is_taken_off, totals_in
-from generator._internal.history.corrections.correction_kinds import CHANGED, Correction, ShownChange
+from generator._internal.history.corrections.correction_kinds import Correction, CorrectionKind, ShownChange
 from generator._internal.messages import _
-from generator._internal.model.shown_records import CUT, HELD, MISSING, NIL, UNSEALED
+from generator._internal.model.shown_records import NIL, UNSEALED, ShownState
 
 
 def author_text(correction: Correction) -> str:
@@ -24,7 +24,9 @@ def no_reason_text(correction: Correction) -> str:
     """Return what stands in the place of a reason; commits are read only for the files of records."""
     if len(correction.commits) > 1:
         return _("几次提交一起发布，其中有的未说明原因")
-    if correction.kind == CHANGED and not (correction.commit or correction.shown or correction.is_waiting):
+    if correction.kind == CorrectionKind.CHANGED and not (
+        correction.commit or correction.shown or correction.is_waiting
+    ):
         return _("对不上是哪一次提交，原因请查版本历史")
     return _("未说明原因") if correction.shown is None else _("公开日志不记原因，请查版本历史")
 
@@ -82,12 +84,13 @@ def _plain_text(name: str, change: ShownChange) -> str:
 def _state_text(change: ShownChange) -> str:
     if not change.after:
         return _("原来登记的「本期无」撤下了") if NIL in change.before else _("网站上不再有这一份")
-    was_cut = change.before.get("state") == CUT
-    return {
-        HELD: _("这一份查出错误，内容不再显示"),
-        CUT: _("本县的模板没有照原样显示这一份的内容"),
-        MISSING: _("名单还在公示期，发布的机器上却没有，姓名不再显示"),
-    }.get(change.after.get("state", ""), _("内容又照原样显示了") if was_cut else _("内容又显示了"))
+    was_cut = change.before.get("state") == ShownState.CUT
+    texts: dict[str, str] = {
+        ShownState.HELD: _("这一份查出错误，内容不再显示"),
+        ShownState.CUT: _("本县的模板没有照原样显示这一份的内容"),
+        ShownState.MISSING: _("名单还在公示期，发布的机器上却没有，姓名不再显示"),
+    }
+    return texts.get(change.after.get("state", ""), _("内容又照原样显示了") if was_cut else _("内容又显示了"))
 
 
 def _money_lines(change: ShownChange) -> Iterator[str]:

@@ -8,7 +8,6 @@ from dataclasses import dataclass, replace
 from datetime import date
 from decimal import Decimal
 
-from generator._internal.checks.calendar.obligations import PUBLISHED
 from generator._internal.checks.check_village import CheckedVillage
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.diff.text_table import ZERO
@@ -22,7 +21,7 @@ from generator._internal.history.logged_lines import is_held, logged_lines, serv
 from generator._internal.history.public_versions import public_versions, record_of
 from generator._internal.history.timeline import Timeline, read_timeline
 from generator._internal.model.publication_log import SET_UP
-from generator._internal.model.resource import Package
+from generator._internal.model.resource import Package, RegisterKind
 from generator._internal.model.shown_records import NIL, read_aspects
 from generator._internal.model.village import Village
 from generator._internal.records.find_files import walk_county
@@ -188,7 +187,7 @@ def _first_days(
     registered: dict[str, date] = {}
     for line in package.publications:
         key, day = f"{line.item}/{line.stem}", line.posted_from
-        if line.kind == PUBLISHED and day is not None:
+        if line.kind == RegisterKind.PUBLISHED and day is not None:
             registered[key] = min(registered.get(key, day), day)
     for key, day in days:
         shown[key] = min(shown.get(key, day), day)

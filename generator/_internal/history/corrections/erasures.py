@@ -11,11 +11,11 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from generator._internal.diff.file_diff import FileChanges
-from generator._internal.history.corrections.correction_kinds import ERASED, GONE_UNREAD, REMOVED, Correction
+from generator._internal.history.corrections.correction_kinds import GONE_UNREAD, Correction, CorrectionKind
 from generator._internal.history.public_versions import PublicVersion
 from generator._internal.model.finding import SetupError
 from generator._internal.model.publication_log import NAME as LOG
-from generator._internal.model.publication_log import PURGE, days_of, read_log
+from generator._internal.model.publication_log import LogKind, days_of, read_log
 from generator._internal.records.record_path import RecordPath
 
 if TYPE_CHECKING:
@@ -54,7 +54,7 @@ def _erasures(root: Path, _stats: tuple[tuple[int, int], ...]) -> tuple[Erasure,
 
     entries = read_log((root / LOG).read_bytes())[0] if (root / LOG).is_file() else []
     dated = zip(entries, days_of(entries), strict=True)
-    lines = {entry.record: (entry.number, day) for entry, day in dated if entry.kind == PURGE}
+    lines = {entry.record: (entry.number, day) for entry, day in dated if entry.kind == LogKind.PURGE}
     erasures = []
     for digest, path in record_digests(root).items():
         try:
@@ -91,7 +91,18 @@ def erasure_corrections(
         ):
             day = erasure.day or max(as_of, public[-1].day)
             yield Correction(
-                *(path, subject, day, record.role, record.reason, "", "", ERASED, FileChanges(), day),
+                *(
+                    path,
+                    subject,
+                    day,
+                    record.role,
+                    record.reason,
+                    "",
+                    "",
+                    CorrectionKind.ERASED,
+                    FileChanges(),
+                    day,
+                ),
                 after=PublicVersion(erasure.line, day, day, "", path),
                 gone=GONE_UNREAD if any(one.path in record.removed for one in earlier) else FileChanges(),
                 author=erasure.author,
@@ -101,7 +112,7 @@ def erasure_corrections(
 def with_erasure(correction: Correction, erasures: Sequence[Erasure]) -> Correction:
     """Return the withdrawal of a file that a purge dropped with that purge's role, reason and signer."""
     before, after = correction.before, correction.after
-    if correction.kind != REMOVED or correction.commit or before is None or after is None:
+    if correction.kind != CorrectionKind.REMOVED or correction.commit or before is None or after is None:
         return correction
     for erasure in erasures:
         record = erasure.record

@@ -13,13 +13,7 @@ from generator._internal.diff.text_table import ZERO, cell_number, is_number
 from generator._internal.formats.cells.header_names import SERIAL
 from generator._internal.formats.cells.numerals import ANY_FIGURE
 from generator._internal.formats.cells.units import amounts_in_words, money_factor
-from generator._internal.history.corrections.correction_kinds import (
-    CHANGED,
-    LOOK,
-    REGISTERED,
-    RESTORED,
-    Correction,
-)
+from generator._internal.history.corrections.correction_kinds import Correction, CorrectionKind
 from generator._internal.model.item import DisclosureItem, Field
 
 # The aspects of a page whose change leaves every figure as it was.
@@ -45,16 +39,16 @@ def may_hide_money(correction: Correction) -> bool:
     item, shown = correction.subject.item, correction.shown
     if shown is not None:
         # Of a record that comes back the other aspects name all that differs from what was last shown.
-        names = set(shown.names) - ({"state"} if correction.kind == RESTORED else set())
-        return correction.kind == LOOK or not _WITHOUT_FIGURES.issuperset(names)
-    if item is None or correction.kind == REGISTERED or correction.gone.refusal is not None:
+        names = set(shown.names) - ({"state"} if correction.kind == CorrectionKind.RESTORED else set())
+        return correction.kind == CorrectionKind.LOOK or not _WITHOUT_FIGURES.issuperset(names)
+    if item is None or correction.kind == CorrectionKind.REGISTERED or correction.gone.refusal is not None:
         return True
     tables = (*correction.changes.tables, *correction.gone.tables)
     # Amounts may have moved between the rows of a list.
-    if item.is_private and (tables or correction.kind == CHANGED):
+    if item.is_private and (tables or correction.kind == CorrectionKind.CHANGED):
         return True
     money = _factors(item.all_fields)
-    if correction.kind == RESTORED:
+    if correction.kind == CorrectionKind.RESTORED:
         return bool(money)
     return has_uncounted(correction)
 

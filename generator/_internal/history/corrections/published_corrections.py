@@ -10,7 +10,6 @@ from datetime import date, timedelta
 from difflib import SequenceMatcher
 from functools import cache
 
-from generator._internal.checks.calendar.obligations import CORRECTED, PUBLISHED
 from generator._internal.checks.check_village import CheckedVillage
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.diff.file_diff import FileChanges
@@ -53,7 +52,7 @@ from generator._internal.history.public_versions import (
 from generator._internal.history.timeline import NO_TIMELINE, FileVersion, Timeline, VillageHistory
 from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.model.publication_log import read_log
-from generator._internal.model.resource import Resource
+from generator._internal.model.resource import RegisterKind, Resource
 from generator._internal.model.shown_records import ShownVillage
 from generator._internal.records.record_path import parse_record_path, shown_subject
 from generator._internal.records.source_file import SEAL_SUFFIX
@@ -179,7 +178,7 @@ def harmless_first_line(
         shown is None
         or timeline.logged
         or any(path.rpartition("/")[0] != folder for path in changed)
-        or any(line.kind == CORRECTED for line in package.publications)
+        or any(line.kind == RegisterKind.CORRECTED for line in package.publications)
         or read_erasures(config.root)
     ):
         return ""
@@ -325,7 +324,7 @@ def _posted(checked_village: CheckedVillage) -> dict[tuple[str, str], date]:
     posted: dict[tuple[str, str], date] = {}
     for line in checked_village.package.publications:
         day = line.posted_from
-        if line.kind == PUBLISHED and day is not None and day <= checked_village.as_of:
+        if line.kind == RegisterKind.PUBLISHED and day is not None and day <= checked_village.as_of:
             first = posted.get((line.item, line.stem), day)
             posted[line.item, line.stem] = min(first, day)
     return posted

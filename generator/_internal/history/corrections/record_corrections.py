@@ -23,18 +23,13 @@ from generator._internal.diff.manual_changes import with_typed_openings
 from generator._internal.diff.text_table import ZERO, CompareProblem
 from generator._internal.formats.cells.units import money_factor
 from generator._internal.history.corrections.correction_kinds import (
-    CHANGED,
     ERASED_CHANGE,
     GONE_UNREAD,
     LOST,
-    MOVED,
     NO_CORRECTIONS,
-    PUT_BACK,
-    REGISTERED,
-    REMOVED,
-    RESTORED,
     Correction,
     CorrectionHistory,
+    CorrectionKind,
     kind_titles,
 )
 from generator._internal.history.corrections.shown_amounts import ShownAmounts
@@ -45,14 +40,8 @@ from generator._internal.model.period import read_stem
 from generator._internal.records.record_path import RecordPath
 
 __all__ = [
-    "CHANGED",
     "LOST",
-    "MOVED",
     "NO_CORRECTIONS",
-    "PUT_BACK",
-    "REGISTERED",
-    "REMOVED",
-    "RESTORED",
     "Correction",
     "CorrectionHistory",
     "PublishedFile",
@@ -132,7 +121,9 @@ def _told(group: list[Correction]) -> Iterator[Correction]:
         is_carried = (
             position and effects and not correction.opened and all(e.opening == e.closing for e in effects)
         )
-        follows = position <= told_until or (is_carried and correction.kind in (CHANGED, PUT_BACK))
+        follows = position <= told_until or (
+            is_carried and correction.kind in (CorrectionKind.CHANGED, CorrectionKind.PUT_BACK)
+        )
         if is_entered(correction.changes) or not follows:
             yield replace(correction, followed_by=count)
         told_until = max(told_until, position + count)
@@ -192,14 +183,16 @@ def _by_days(file: PublishedFile, versions: Sequence[FileVersion], read: Read) -
     for version in later:
         if not version.blob:
             if was_there:
-                taken = _correction(file, version, REMOVED, FileChanges())
+                taken = _correction(file, version, CorrectionKind.REMOVED, FileChanges())
                 yield replace(taken, gone=_gone(before, file.subject))
             was_there = False
             continue
         after = _tables(version, file.subject, read, before)
         changes = MISSING if after is None or before is None else compare_read(before, after, file.subject)
         if changes or not was_there:
-            yield _correction(file, version, CHANGED if was_there else RESTORED, changes)
+            yield _correction(
+                file, version, CorrectionKind.CHANGED if was_there else CorrectionKind.RESTORED, changes
+            )
         was_there = True
         # A version that cannot be read is skipped: the next is compared with the last readable one.
         if after is not None and (before is None or changes.unread != "after"):
@@ -226,9 +219,13 @@ def _by_log(
             place = made
             continue
         found = _public_tables(after, file, contents, sound)
-        kind = CHANGED if record_of(before.path) == record_of(after.path) else MOVED
+        kind = (
+            CorrectionKind.CHANGED
+            if record_of(before.path) == record_of(after.path)
+            else CorrectionKind.MOVED
+        )
         if not after.digest:
-            kind, changes = REMOVED, FileChanges()
+            kind, changes = CorrectionKind.REMOVED, FileChanges()
         elif found is None or sound is None:
             unread = "before" if sound is None else "after"
             changes = MISSING if file.is_shallow else FileChanges(refusal=LOST, unread=unread)
@@ -240,19 +237,19 @@ def _by_log(
             if not changes and _is_erased_change(before, after, erased, purges):
                 changes = ERASED_CHANGE
         if not before.digest:
-            kind = RESTORED
-        if changes or kind != CHANGED:
+            kind = CorrectionKind.RESTORED
+        if changes or kind != CorrectionKind.CHANGED:
             versions: Sequence[FileVersion] = () if after.is_back else file.versions[place + 1 : made + 1]
-            if kind == MOVED and not versions:
+            if kind == CorrectionKind.MOVED and not versions:
                 name = record_of(after.path)
                 versions = [version for version in file.versions if record_of(version.path) == name][:1]
             day = max(after.day if after.line else after.as_of, before.day)
             bare = Correction(file.path, file.subject, day, "", "", "", "", kind, changes, max(day, since))
             correction = with_commits(replace(bare, before=before, after=after), versions, contents)
             since = correction.since
-            is_back = after.is_back and kind == CHANGED
-            gone = _gone(sound, file.subject) if kind == REMOVED else FileChanges()
-            yield replace(correction, kind=PUT_BACK if is_back else kind, gone=gone)
+            is_back = after.is_back and kind == CorrectionKind.CHANGED
+            gone = _gone(sound, file.subject) if kind == CorrectionKind.REMOVED else FileChanges()
+            yield replace(correction, kind=CorrectionKind.PUT_BACK if is_back else kind, gone=gone)
         place = made
         # A version that cannot be read is skipped; a lost one cannot be compared with the next.
         if after.digest and (found is None or changes.unread != "after"):
@@ -291,7 +288,9 @@ def _tables(version: FileVersion, subject: RecordPath, read: Read, near: _Seen =
     return None if content is None else tables_by_part(content, subject, near)
 
 
-def _correction(file: PublishedFile, version: FileVersion, kind: str, changes: FileChanges) -> Correction:
+def _correction(
+    file: PublishedFile, version: FileVersion, kind: CorrectionKind, changes: FileChanges
+) -> Correction:
     trailers = version.trailers
     return Correction(
         path=file.path,

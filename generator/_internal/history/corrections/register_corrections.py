@@ -6,21 +6,16 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
 
-from generator._internal.checks.calendar.obligations import CORRECTED
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.diff.file_diff import FileChanges
 from generator._internal.history.corrections.correction_kinds import (
-    CHANGED,
-    MOVED,
-    REGISTERED,
-    REMOVED,
-    RESTORED,
     Arrival,
     Correction,
     CorrectionHistory,
+    CorrectionKind,
 )
 from generator._internal.messages import _
-from generator._internal.model.resource import Package, Publication
+from generator._internal.model.resource import Package, Publication, RegisterKind
 from generator._internal.records.record_path import RecordPath, parse_record_path
 
 
@@ -47,7 +42,7 @@ class RegisterLine:
             reason=self.line.note,
             reviewed=self.line.reviewed_by,
             commit="",
-            kind=REGISTERED,
+            kind=CorrectionKind.REGISTERED,
             changes=FileChanges(),
             since=self.day,
         )
@@ -58,7 +53,7 @@ def corrected_lines(package: Package, config: CountyConfig) -> Iterator[Register
     paths = {(resource.item.name, resource.stem): resource.path for resource in package.resources}
     folder = f"{config.shown(config.settings.content)}/{package.village.folder}"
     for line in package.publications:
-        if line.kind == CORRECTED:
+        if line.kind == RegisterKind.CORRECTED:
             path = paths.get((line.item, line.stem), f"{folder}/{line.item}/{line.stem}.csv")
             yield RegisterLine(path, parse_record_path(path, config), line)
 
@@ -92,7 +87,8 @@ def _proved(entries: Sequence[Correction], path: str, arrival: Arrival) -> int |
         place
         for place, one in enumerate(entries)
         if one.path == path
-        and one.kind in (CHANGED, MOVED, REMOVED, RESTORED)
+        and one.kind
+        in (CorrectionKind.CHANGED, CorrectionKind.MOVED, CorrectionKind.REMOVED, CorrectionKind.RESTORED)
         and ((one.after is not None and one.after.line == line) or arrival.commit in one.commits)
     ]
     # What the page shows otherwise because its file changed is no second change.

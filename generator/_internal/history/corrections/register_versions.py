@@ -8,14 +8,13 @@ from functools import cached_property
 from hashlib import sha256
 from itertools import pairwise
 
-from generator._internal.checks.calendar.obligations import CORRECTED
 from generator._internal.diff.text_table import CompareProblem, parse_text_table
 from generator._internal.formats.cells.text_file import TextProblem, detect_and_decode
 from generator._internal.history.corrections.correction_kinds import Arrival
 from generator._internal.history.logged_lines import logged_lines
 from generator._internal.history.public_versions import PublicContents, PublicVersion
 from generator._internal.history.timeline import Timeline
-from generator._internal.model.resource import Publication
+from generator._internal.model.resource import Publication, RegisterKind
 from generator._internal.records.publications_file import IDENTITY, KIND, NOTE, PERIOD
 
 _Row = Mapping[str, str]
@@ -42,7 +41,11 @@ class RegisterVersions:
     def arrivals(self, lines: Sequence[Publication]) -> Iterator[tuple[int, Arrival]]:
         """Yield, by its line in the file, when each correction among ``lines`` entered the register."""
         for line in lines:
-            row = (self._rows(self._content) or {}).get(line.line) if line.kind == CORRECTED else None
+            row = (
+                (self._rows(self._content) or {}).get(line.line)
+                if line.kind == RegisterKind.CORRECTED
+                else None
+            )
             if row is None:
                 continue
             versions = self._timeline.of(self._path)
@@ -62,7 +65,9 @@ class RegisterVersions:
             if old is not None and new is not None:
                 lost = [row for row in old.values() if row not in new.values()]
                 added = [
-                    row for row in new.values() if row not in old.values() and row.get(KIND) != CORRECTED
+                    row
+                    for row in new.values()
+                    if row not in old.values() and row.get(KIND) != RegisterKind.CORRECTED
                 ]
                 yield after.line, frozenset(row.get(PERIOD, "") for row in (*lost, *added))
 

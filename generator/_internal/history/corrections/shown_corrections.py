@@ -23,15 +23,9 @@ from generator._internal.history.corrections.aspect_changes import (
     totals_difference,
 )
 from generator._internal.history.corrections.correction_kinds import (
-    CHANGED,
-    LOOK,
-    MOVED,
-    PUT_BACK,
-    REMOVED,
-    RESTORED,
-    RULES,
     Correction,
     CorrectionHistory,
+    CorrectionKind,
     ShownChange,
 )
 from generator._internal.history.logged_lines import LoggedLine, is_held, logged_lines
@@ -40,11 +34,10 @@ from generator._internal.model.item import TableSchema
 from generator._internal.model.publication_log import SET_UP
 from generator._internal.model.resource import Package, Resource
 from generator._internal.model.shown_records import (
-    CUT,
-    MISSING,
     NIL,
     UNSEALED,
     VILLAGE,
+    ShownState,
     ShownVillage,
     read_aspects,
 )
@@ -161,7 +154,14 @@ class _VillageCorrections:
                 subject = RecordPath(path, self._package.village.folder, "", "", None, TableSchema(()))
                 author = line.by.get(path.rpartition("/")[2], "")
                 change = ShownChange((name,), old, new, is_of_village=True)
-                self._add(path, subject, LOOK if name == "look" else RULES, change, line, author)
+                self._add(
+                    path,
+                    subject,
+                    CorrectionKind.LOOK if name == "look" else CorrectionKind.RULES,
+                    change,
+                    line,
+                    author,
+                )
 
     def _add_record(
         self, record: str, before: Aspects, after: Aspects, line: LoggedLine, village: tuple[Aspects, Aspects]
@@ -180,14 +180,19 @@ class _VillageCorrections:
         if stem not in self._purged.get(line.number, (stem,)):
             # A purge changed the digests of the register's lines, and nobody corrected them.
             names = [name for name in names if name not in OF_REGISTER]
-        if not line.number and after.get("state") == MISSING:
+        if not line.number and after.get("state") == ShownState.MISSING:
             # An auditor's clone has no lists: that one is missing is told once a publication has lacked it.
             names = [name for name in names if name != "state"]
         if place is not None:
             if record.endswith(SEAL_SUFFIX):
                 self._count_list(place, last, after, line)
             # The file's correction tells all that, but not that the rows are no longer to be seen.
-            told = ("money", "cells", "order", *(() if after.get("state") in (CUT, MISSING) else ("state",)))
+            told = (
+                "money",
+                "cells",
+                "order",
+                *(() if after.get("state") in (ShownState.CUT, ShownState.MISSING) else ("state",)),
+            )
             names = [name for name in names if after and name not in told]
             # The line that declared a correction goes back with it.
             names = [name for name in names if not (line.is_back and name == "declared")]
@@ -214,11 +219,11 @@ class _VillageCorrections:
     def _count_list(self, place: int, last: Aspects, after: Aspects, line: LoggedLine) -> None:
         """Give the correction of a commitment its amount: that file has no rows to count it by."""
         own = self.entries[place]
-        if own.kind == MOVED and own.after is not None:
+        if own.kind == CorrectionKind.MOVED and own.after is not None:
             after = read_aspects(line.shown.get(record_of(own.after.path), ""))
         money = totals_difference(last, after)
         self.entries[place] = replace(own, list_money=money)
-        if UNSEALED in last and own.kind in (CHANGED, PUT_BACK):
+        if UNSEALED in last and own.kind in (CorrectionKind.CHANGED, CorrectionKind.PUT_BACK):
             # What differs between the two commitments was told while the list had none.
             change = ShownChange((UNSEALED, "money"), last, after, money)
             self.entries[place] = replace(own, changes=FileChanges(), shown=change)
@@ -234,7 +239,9 @@ class _VillageCorrections:
             if nil in self.seen:
                 before, after = read_aspects(state[nil]), read_aspects(aspects)
                 change = ShownChange((NIL, "money"), before, after, totals_difference(before, after))
-                self._add(*self._subject(record), CHANGED, change, line, line.by.get(record, ""))
+                self._add(
+                    *self._subject(record), CorrectionKind.CHANGED, change, line, line.by.get(record, "")
+                )
                 replaced.add(nil)
         return replaced
 
@@ -247,9 +254,19 @@ class _VillageCorrections:
         return next(paths, subject.path), subject
 
     def _add(
-        self, path: str, subject: RecordPath, kind: str, change: ShownChange, line: LoggedLine, author: str
+        self,
+        path: str,
+        subject: RecordPath,
+        kind: CorrectionKind,
+        change: ShownChange,
+        line: LoggedLine,
+        author: str,
     ) -> None:
-        kind = PUT_BACK if line.is_back and kind not in (REMOVED, RESTORED) else kind
+        kind = (
+            CorrectionKind.PUT_BACK
+            if line.is_back and kind not in (CorrectionKind.REMOVED, CorrectionKind.RESTORED)
+            else kind
+        )
         after = PublicVersion(line.number, line.day, line.as_of, "", path, line.is_back)
         correction = Correction(path, subject, line.day, "", "", "", "", kind, FileChanges(), line.day)
         self.entries.append(replace(correction, after=after, author=author, shown=change))

@@ -11,7 +11,7 @@ from generator._internal.diff.diff_phrases import effect_text, refusal_text
 from generator._internal.diff.diff_text import diff_row_lines, table_summary
 from generator._internal.diff.file_diff import effects_in
 from generator._internal.diff.redaction import redact_text
-from generator._internal.history.corrections.correction_kinds import LOOK, RULES
+from generator._internal.history.corrections.correction_kinds import CorrectionKind
 from generator._internal.history.corrections.correction_phrases import (
     author_text,
     no_reason_text,
@@ -63,7 +63,9 @@ def joined_entries(found: CountyCorrections) -> Iterator[WordedCorrection]:
     for place, (one, entry) in enumerate(zip(found.corrections, worded_entries(found), strict=True)):
         made = one.correction
         is_shared = (
-            made.kind in (RULES, LOOK) and not one.money and (made.subject.name or made.path == SET_UP)
+            made.kind in (CorrectionKind.RULES, CorrectionKind.LOOK)
+            and not one.money
+            and (made.subject.name or made.path == SET_UP)
         )
         key = (made.subject.name, entry.day, entry.kind, entry.author, entry.reason, entry.rows)
         groups.setdefault(key if is_shared else place, []).append(entry)

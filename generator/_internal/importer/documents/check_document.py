@@ -13,7 +13,7 @@ from generator._internal.formats.cells.quoting import quoted
 from generator._internal.importer.cell_findings import HIDDEN, CellFinding
 from generator._internal.importer.documents.document_yaml import DocumentText, document_text, fields_of
 from generator._internal.importer.documents.fields.document_account import OPEN, SourceLine
-from generator._internal.importer.import_results import HELD, REPLACED, ImportedTable, ImportReport
+from generator._internal.importer.import_results import ImportedTable, ImportReport
 from generator._internal.importer.prove.preview_checks import (
     StagedTable,
     leak_finding,
@@ -21,7 +21,7 @@ from generator._internal.importer.prove.preview_checks import (
     public_phone_numbers,
 )
 from generator._internal.importer.recognise.parsed_table import ParsedTable
-from generator._internal.importer.write.import_target import DIFFERENT, NEW, SAME, TargetFile, is_outside
+from generator._internal.importer.write.import_target import ImportState, TargetFile, is_outside
 from generator._internal.importer.write.masked_wording import masked_fields
 from generator._internal.importer.write.register_entry import entry_for
 from generator._internal.messages import _
@@ -68,15 +68,15 @@ def check_document(draft: DocumentDraft, config: CountyConfig, as_of: date, coun
     imported = ImportedTable("", table, target, target.state, findings, {(0, leak.cell) for leak in leaks})
     if any(finding.finding.is_error for finding in findings):
         # The build would hold back a document with an error, so it must not be submitted.
-        imported.state = HELD
-    elif target.state == DIFFERENT:
-        imported.state = REPLACED
+        imported.state = ImportState.HELD
+    elif target.state == ImportState.DIFFERENT:
+        imported.state = ImportState.REPLACED
     if imported.is_sound:
         lines = PackageReader(config).read_publications(draft.village)
         imported.entry = entry_for(
             table,
             lines,
-            is_correction=imported.state == REPLACED,
+            is_correction=imported.state == ImportState.REPLACED,
             config=config,
             hides=lambda text: bool(detect(text, offices=offices)),
         )
@@ -114,9 +114,9 @@ def _line_findings(
 def _target(table: ParsedTable, document: DocumentText, config: CountyConfig) -> TargetFile:
     base, path = config.settings.content, _path(table, config)
     existing = path.read_bytes() if path.is_file() and not is_outside(path, base) else None
-    state = NEW if existing is None else DIFFERENT
+    state = ImportState.NEW if existing is None else ImportState.DIFFERENT
     if existing is not None and fields_of(table.item, existing) == fields_of(table.item, document.content):
-        state = SAME
+        state = ImportState.SAME
     return TargetFile(path, config.shown(path), document.content, state)
 
 

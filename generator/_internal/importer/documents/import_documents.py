@@ -31,16 +31,10 @@ from generator._internal.importer.documents.identify_document import (
     statement_sheets,
 )
 from generator._internal.importer.documents.reading.text_source import SourceError, read_source
-from generator._internal.importer.import_results import (
-    HELD,
-    REPLACED,
-    ImportedDocument,
-    ImportedTable,
-    ImportReport,
-)
+from generator._internal.importer.import_results import ImportedDocument, ImportedTable, ImportReport
 from generator._internal.importer.import_tables import ImportOptions, import_tables
 from generator._internal.importer.recognise.identity.table_identity import CountyIndex
-from generator._internal.importer.write.import_target import DIFFERENT, SAME, is_outside
+from generator._internal.importer.write.import_target import ImportState, is_outside
 from generator._internal.importer.write.masked_wording import masked_finding
 from generator._internal.importer.write.register_entry import open_finding, register_line_text, register_path
 from generator._internal.model.finding import Finding, Place
@@ -263,9 +257,9 @@ def _settle(table: ImportedTable, run: DocumentImport) -> None:
     if is_outside(target.path, run.config.settings.content):
         table.findings.append(CellFinding(Finding.of("file-link", place)))
     if any(finding.finding.is_error for finding in table.findings):
-        table.state = HELD
-    elif table.state == REPLACED and not run.options.replaces:
-        table.state = DIFFERENT
+        table.state = ImportState.HELD
+    elif table.state == ImportState.REPLACED and not run.options.replaces:
+        table.state = ImportState.DIFFERENT
         table.findings.append(CellFinding(Finding.of("document-differs", place, path=target.shown)))
     if not table.is_sound:
         return
@@ -273,5 +267,5 @@ def _settle(table: ImportedTable, run: DocumentImport) -> None:
         table.register = register_line_text(table.entry)
         shown = run.config.shown(register_path(table.draft, run.config))
         table.findings.append(CellFinding(open_finding(table.entry, shown)))
-    if run.options.writes and table.state != SAME:
+    if run.options.writes and table.state != ImportState.SAME:
         write_atomic(target.path, target.content)

@@ -8,14 +8,14 @@ from datetime import date
 
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.importer.cell_findings import CellFinding
-from generator._internal.importer.import_results import HELD, REPLACED, ImportedTable, ImportReport
+from generator._internal.importer.import_results import ImportedTable, ImportReport
 from generator._internal.importer.prove.given_figures import with_reasons
 from generator._internal.importer.prove.preview_checks import (
     check_drafts,
     private_remarks,
     public_phone_numbers,
 )
-from generator._internal.importer.write.import_target import SAME
+from generator._internal.importer.write.import_target import ImportState
 from generator._internal.importer.write.register_entry import (
     DraftRegisterLine,
     entry_for,
@@ -46,7 +46,7 @@ def check_tables(
             table.findings.append(finding)
             if finding.finding.is_error:
                 table.hidden.add((index, column))
-                table.state = HELD
+                table.state = ImportState.HELD
     for village, group in sound_by_village(report).items():
         pairs = [(table.draft, table.target) for table in group]
         package, findings, redundant = check_drafts(village, pairs, config, as_of, read_package(village))
@@ -56,10 +56,10 @@ def check_tables(
                 cells = redundant.get(table.target.shown, ())
                 content = shorten_table(table.target.content, table.draft.item.schema, cells)
                 table.target = replace(table.target, content=content)
-            if table.state != SAME and any(map(_stops, cell_findings)):
-                table.state = HELD
+            if table.state != ImportState.SAME and any(map(_stops, cell_findings)):
+                table.state = ImportState.HELD
                 continue
-            is_correction = table.state == REPLACED
+            is_correction = table.state == ImportState.REPLACED
             lines = package.publications
             entry = entry_for(table.draft, lines, is_correction=is_correction, config=config, hides=hides)
             if entry is not None:

@@ -6,8 +6,9 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from generator._internal.importer.cell_findings import CellFinding
-from generator._internal.importer.import_results import HELD, ImportedTable
+from generator._internal.importer.import_results import ImportedTable
 from generator._internal.importer.prove.verdict import GivenFigure, TableSums, Witness, money
+from generator._internal.importer.write.import_target import ImportState
 from generator._internal.importer.write.register_entry import DraftRegisterLine
 from generator._internal.messages import _
 from generator._internal.model.finding import Finding, Place
@@ -30,7 +31,7 @@ def compare_given(tables: Sequence[ImportedTable], figures: Sequence[GivenFigure
         ]
         if len(meant) == 1:
             _compare(*meant[0], figure)
-        elif not any(table.state == HELD for table in tables):
+        elif not any(table.state == ImportState.HELD for table in tables):
             choices = _("；").join(",".join(names_of(t, t.verdict.tallies[place])) for t, place in tallies)
             for table in tables:
                 _hold(table, "sheet-given-unplaced", given=money(figure.amount), choices=choices or _("没有"))
@@ -59,4 +60,4 @@ def _compare(table: ImportedTable, place: int, figure: GivenFigure) -> None:
 
 def _hold(table: ImportedTable, code: str, **facts: str) -> None:
     table.findings.append(CellFinding(Finding.of(code, Place(table.file), **facts), table.draft.sheet))
-    table.state = HELD
+    table.state = ImportState.HELD

@@ -8,7 +8,7 @@ from dataclasses import dataclass, replace
 from datetime import date
 from pathlib import Path
 
-from generator._internal.checks.receipt_checks import NIL, receipts_in
+from generator._internal.checks.receipt_checks import receipts_in
 from generator._internal.config.county_config import CountyConfig, mask_digits, printable
 from generator._internal.formats.cells.damaged_text import FORMULA, UNSEEN
 from generator._internal.formats.ocr.reader import use_models, why_not
@@ -26,6 +26,7 @@ from generator._internal.model.receipt import (
     receipts_text,
     stored_name,
 )
+from generator._internal.model.resource import RegisterKind
 from generator._internal.model.village import Village
 from generator._internal.privacy.allowlist import load_allowances
 from generator._internal.privacy.extractors.extract import read_file
@@ -232,7 +233,7 @@ def _find_cell(
         index = _register_row(rows, location, config)
         if index is None:
             return refused("attach-unregistered")
-        if rows.cell(index, "类型") == NIL:
+        if rows.cell(index, "类型") == RegisterKind.NOTHING_TO_REPORT:
             return refused("attach-refused", why=_("这一期登记为「本期无」"))
         return outcome, _Cell(rows, index)
     index = rows.index_of(dict(zip(schema.primary_key, location.key, strict=False)))

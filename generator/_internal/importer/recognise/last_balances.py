@@ -7,11 +7,10 @@ from datetime import timedelta
 from decimal import Decimal
 
 from generator._internal.checks.arithmetic.derived_amounts import closing_amounts
-from generator._internal.checks.calendar.obligations import NOTHING_TO_REPORT
 from generator._internal.importer.recognise.parsed_table import EarlierRows, ParsedTable
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.period import Period
-from generator._internal.model.resource import Package
+from generator._internal.model.resource import Package, RegisterKind
 from generator._internal.model.village import Village
 
 Series = tuple[str, ...]
@@ -81,7 +80,7 @@ def carried_over(finished: Sequence[ParsedTable], read: Callable[[Village], Pack
     def carried(village: Village, item: DisclosureItem, period: Period) -> Mapping[Series, Decimal]:
         own = [draft for draft in finished if (draft.village, draft.item.name) == (village, item.name)]
         lines = [line for line in read(village).publications if line.item in (item.name, item.title)]
-        empty = {line.stem for line in lines if line.kind == NOTHING_TO_REPORT}
+        empty = {line.stem for line in lines if line.kind == RegisterKind.NOTHING_TO_REPORT}
         empty |= {draft.stem for draft in own if draft.says_nothing}
         while not (found := closings_of(own, stored)(village, item, period)):
             period = period_before(period)

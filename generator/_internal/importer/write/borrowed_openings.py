@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 from generator._internal.importer.cell_findings import CellFinding
-from generator._internal.importer.import_results import HELD, ImportedTable, ImportReport
+from generator._internal.importer.import_results import ImportedTable, ImportReport
 from generator._internal.importer.recognise.last_balances import period_before, series_columns
 from generator._internal.importer.recognise.parsed_table import ParsedTable
 from generator._internal.importer.recognise.rows.row_words import Role
-from generator._internal.importer.write.import_target import SAME
+from generator._internal.importer.write.import_target import ImportState
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.period import Period
 
@@ -24,8 +24,8 @@ def hold_borrowed_openings(report: ImportReport) -> None:
         key = (draft.village.slug, draft.item.name)
         first, last = unsound.pop(key, (draft.period, draft.period))
         waits = last != draft.period and _borrows(draft) and _comes_next(table, last)
-        if waits and table.is_sound and table.state != SAME:
-            table.state, table.entry, table.register, table.is_registered = HELD, None, "", False
+        if waits and table.is_sound and table.state != ImportState.SAME:
+            table.state, table.entry, table.register, table.is_registered = ImportState.HELD, None, "", False
             table.findings[:] = [r for r in table.findings if r.finding.code != "sheet-register-open"]
             finding = Finding.of(WAITING, Place(table.file), period=first.title)
             table.findings.append(CellFinding(finding, draft.sheet))

@@ -10,27 +10,22 @@ from generator._internal.checks.arithmetic.balances import carried_flows, series
 from generator._internal.checks.arithmetic.ledger_arithmetic import money
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.importer.cell_findings import CellFinding
-from generator._internal.importer.import_results import HELD, REPLACED, ImportedTable, ImportReport
+from generator._internal.importer.import_results import ImportedTable, ImportReport
 from generator._internal.importer.prove.preview_checks import StagedTable
 from generator._internal.importer.recognise.footers import Footer
 from generator._internal.importer.recognise.parsed_table import ParsedTable
-from generator._internal.importer.write.import_target import DIFFERENT, NEW, TargetFile
+from generator._internal.importer.write.import_target import ImportState, TargetFile
 from generator._internal.importer.write.later_tables import (
     CarriedTable,
     Consequences,
     consequences_of,
     rests_on,
 )
-from generator._internal.importer.write.register_entry import (
-    CORRECTION,
-    DraftRegisterLine,
-    entry_for,
-    register_line_text,
-)
+from generator._internal.importer.write.register_entry import DraftRegisterLine, entry_for, register_line_text
 from generator._internal.importer.write.table_csv import difference, parse_table_rows
 from generator._internal.messages import _
 from generator._internal.model.finding import Finding, Place
-from generator._internal.model.resource import Package, Resource
+from generator._internal.model.resource import Package, RegisterKind, Resource
 from generator._internal.model.village import Village
 from generator._internal.records.csv_file import read_csv
 from generator._internal.records.table_reader import TableReader
@@ -49,11 +44,11 @@ def follow_corrections(
         tables = [table for table in report.placed if table.draft.village == village]
         package = read_package(village)
         while True:
-            changed = [table for table in tables if table.state in (NEW, REPLACED)]
+            changed = [table for table in tables if table.state in (ImportState.NEW, ImportState.REPLACED)]
             found = consequences_of(package, list(map(_staged, changed)), config, as_of)
             if not _hold_causes(found, changed, replaces=replaces):
                 break
-        refused = [table for table in tables if table.state == DIFFERENT]
+        refused = [table for table in tables if table.state == ImportState.DIFFERENT]
         if refused:
             # Nothing follows yet, but she must know it before she asks for the replacement.
             changed += refused
@@ -116,7 +111,7 @@ def _hold_causes(found: Consequences, changed: Sequence[ImportedTable], *, repla
 
 
 def _hold(table: ImportedTable) -> bool:
-    table.state, table.entry, table.register, table.is_registered = HELD, None, "", False
+    table.state, table.entry, table.register, table.is_registered = ImportState.HELD, None, "", False
     table.findings[:] = [
         finding for finding in table.findings if finding.finding.code != "sheet-register-open"
     ]
@@ -182,13 +177,15 @@ def _following(
     )
     path = config.settings.content / resource.village.folder / item.name / f"{draft.stem}.csv"
     target = TargetFile(
-        path, resource.path, carried.content, DIFFERENT, difference(item.schema, old, new, item)
+        path, resource.path, carried.content, ImportState.DIFFERENT, difference(item.schema, old, new, item)
     )
-    table = ImportedTable(cause.file, draft, target, REPLACED if is_written else DIFFERENT)
+    table = ImportedTable(
+        cause.file, draft, target, ImportState.REPLACED if is_written else ImportState.DIFFERENT
+    )
     entry = entry_for(
         draft, package.publications, is_correction=True, config=config, hides=lambda _text: False
     )
-    if is_written and entry is not None and entry.cells["类型"] == CORRECTION:
+    if is_written and entry is not None and entry.cells["类型"] == RegisterKind.CORRECTED:
         note = following_note(f"{cause.draft.period.title}{cause.draft.item.title}")
         missing = tuple(name for name in entry.missing if name != "说明")
         table.entry = DraftRegisterLine({**entry.cells, "说明": note}, missing)

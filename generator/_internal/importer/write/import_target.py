@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
+from enum import StrEnum
 from pathlib import Path
 
 from generator._internal.config.county_config import CountyConfig
@@ -16,20 +17,27 @@ from generator._internal.importer.write.table_csv import (
     parse_table_rows,
 )
 
-NEW, SAME, DIFFERENT = "new", "same", "different"
+
+class ImportState(StrEnum):
+    """What an import does to the file of a table."""
+
+    NEW = "new"
+    SAME = "same"
+    # The file has other rows, and is left alone.
+    DIFFERENT = "different"
+    REPLACED = "replaced"
+    # Not written because of an error.
+    HELD = "held"
 
 
 @dataclass(frozen=True, slots=True)
 class TargetFile:
-    """The file of a draft: absolute ``path``, ``shown`` as findings name it, its new ``content``.
-
-    ``state`` is new, same (nothing to write) or different (rows would be replaced).
-    """
+    """The file of a draft: absolute ``path``, ``shown`` as findings name it, its new ``content``."""
 
     path: Path
     shown: str
     content: bytes
-    state: str
+    state: ImportState
     difference: RowsDiff = NO_DIFFERENCE
 
 
@@ -50,12 +58,12 @@ def target_of(draft: ParsedTable, config: CountyConfig) -> TargetFile | None:
     content = csv_content(draft.item.schema, draft.rows, header)
     shown = config.shown(path)
     if existing is None:
-        return TargetFile(path, shown, content, NEW)
+        return TargetFile(path, shown, content, ImportState.NEW)
     before = parse_table_rows(existing, draft.item.schema)
     changes = difference(draft.item.schema, before or [], draft.rows, draft.item)
     if before is not None and not changes:
-        return TargetFile(path, shown, content, SAME)
-    return TargetFile(path, shown, content, DIFFERENT, changes)
+        return TargetFile(path, shown, content, ImportState.SAME)
+    return TargetFile(path, shown, content, ImportState.DIFFERENT, changes)
 
 
 def is_outside(path: Path, base: Path) -> bool:

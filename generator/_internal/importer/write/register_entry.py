@@ -15,9 +15,7 @@ from generator._internal.importer.recognise.parsed_table import ParsedTable
 from generator._internal.messages import _
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.item import TableSchema
-from generator._internal.model.resource import Publication
-
-FIRST, CORRECTION, NIL = "公开", "更正", "本期无"
+from generator._internal.model.resource import Publication, RegisterKind
 
 
 @dataclass(frozen=True, slots=True)
@@ -58,7 +56,11 @@ def entry_for(
         "项目": draft.item.title,
         "期间": draft.stem,
         "次": str(max((line.attempt for line in existing), default=0) + 1),
-        "类型": NIL if draft.says_nothing else CORRECTION if existing else FIRST,
+        "类型": RegisterKind.NOTHING_TO_REPORT
+        if draft.says_nothing
+        else RegisterKind.CORRECTED
+        if existing
+        else RegisterKind.PUBLISHED,
         "编制": footer.prepared_by,
         "审核": footer.reviewed_by,
         "审核日": _iso(footer.reviewed_on),

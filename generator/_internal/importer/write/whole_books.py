@@ -11,7 +11,7 @@ from generator._internal.config.county_config import CountyConfig
 from generator._internal.importer.import_results import ImportedTable
 from generator._internal.importer.recognise.last_balances import Series, series_columns
 from generator._internal.importer.recognise.parsed_table import ParsedTable
-from generator._internal.importer.write.import_target import DIFFERENT, NEW
+from generator._internal.importer.write.import_target import ImportState
 from generator._internal.importer.write.table_csv import parse_table_rows
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.item import DisclosureItem
@@ -42,7 +42,10 @@ def rival_book(table: ImportedTable, others: Iterable[ImportedTable]) -> Importe
     for other in others if _is_cash_book(draft.item) else ():
         if other.target.path.parent != table.target.path.parent or other.draft.period != draft.period:
             continue
-        if other.target.path != table.target.path and NEW not in (other.target.state, table.target.state):
+        if other.target.path != table.target.path and ImportState.NEW not in (
+            other.target.state,
+            table.target.state,
+        ):
             continue  # books that stand side by side already can still be corrected
         own, its = (_movements(draft.item, _cells(one)) for one in (draft, other.draft))
         is_version = other.target.path == table.target.path and bool(_recurring(its, own))
@@ -61,12 +64,12 @@ def clash_with_records(table: ImportedTable, config: CountyConfig) -> Finding | 
     draft, path = table.draft, table.target.path
     if not _is_cash_book(draft.item):
         return None
-    if table.target.state == NEW:
+    if table.target.state == ImportState.NEW:
         for other in sorted(path.parent.glob("*.csv")):
             is_of_period = other.stem.partition("--")[0] == draft.period.text
             if is_of_period and _shared(draft, rows := _stored(other, draft.item)):
                 return _twice(table, rows, config.shown(other))
-    elif table.target.state == DIFFERENT and (lost := _lost(draft, _stored(path, draft.item))):
+    elif table.target.state == ImportState.DIFFERENT and (lost := _lost(draft, _stored(path, draft.item))):
         part = "、".join(dict.fromkeys(" ".join((*move.series, move.side)) for move in lost))
         facts = {"period": draft.period.title, "part": part, "count": len(lost)}
         return Finding.of("sheet-part-lost", Place(table.file), **facts)

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.importer.import_results import EmptyPeriod, ImportedTable, ImportReport
-from generator._internal.importer.write.import_target import SAME
+from generator._internal.importer.write.import_target import ImportState
 from generator._internal.importer.write.register_entry import register_path, with_line
 from generator._internal.records.publications_file import kept_register
 from generator._internal.system.atomic_write import write_atomic
@@ -16,7 +16,7 @@ def write_tables(report: ImportReport, config: CountyConfig) -> None:
     """Write what ``report`` has found sound."""
     sound = [table for table in (*report.placed, *report.following) if table.is_sound]
     for table in sound:
-        if table.state != SAME:
+        if table.state != ImportState.SAME:
             write_atomic(table.target.path, table.target.content)
     write_register_lines([*sound, *report.nothing], config)
     for path, content in report.confirmed.items():

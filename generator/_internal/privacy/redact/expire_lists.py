@@ -7,11 +7,10 @@ from dataclasses import dataclass
 from datetime import date
 from pathlib import Path
 
-from generator._internal.checks.calendar.obligations import NOTHING_TO_REPORT
 from generator._internal.checks.check_village import check_village
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.model.list_commitment import commitment_of
-from generator._internal.model.resource import Package, Resource
+from generator._internal.model.resource import Package, RegisterKind, Resource
 from generator._internal.model.village import Village
 from generator._internal.records.commitment_file import commitment_text
 from generator._internal.records.find_files import County
@@ -122,7 +121,8 @@ def _shown_until(package: Package, resource: Resource, as_of: date) -> date | No
     lines = [
         line
         for line in package.publications
-        if (line.item, line.stem) == (resource.item.name, resource.stem) and line.kind != NOTHING_TO_REPORT
+        if (line.item, line.stem) == (resource.item.name, resource.stem)
+        and line.kind != RegisterKind.NOTHING_TO_REPORT
     ]
     ends = [line.posted_to for line in lines]
     if not ends or any(end is None or end >= as_of for end in ends):

@@ -12,8 +12,8 @@ from generator._internal.config.county_config import CountyConfig
 from generator._internal.model.manifest import NAME as MANIFEST
 from generator._internal.model.manifest import UNBUILT, Manifest
 from generator._internal.model.publication_log import record_changes
-from generator._internal.model.shown_records import HELD, ShownVillage, read_aspects, read_shown
 from generator._internal.model.shown_records import NAME as SHOWN
+from generator._internal.model.shown_records import ShownState, ShownVillage, read_aspects, read_shown
 from generator._internal.publish.releases.rollback_hold import folder_of
 from generator._internal.publish.releases.stage_release import manifest_in, names_in
 from generator._internal.records.find_files import County
@@ -207,7 +207,7 @@ def _shown_in(site: Path | None, slug: str) -> ShownVillage | None:
 
 
 def _is_held(aspects: str) -> bool:
-    return read_aspects(aspects).get("state") == HELD
+    return read_aspects(aspects).get("state") == ShownState.HELD
 
 
 def _page_of(path: str) -> str:

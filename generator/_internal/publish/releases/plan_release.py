@@ -11,7 +11,7 @@ from pathlib import Path
 from generator._internal.history.public_versions import is_record, record_of
 from generator._internal.model.manifest import HELD, KEPT, Manifest
 from generator._internal.model.manifest import NAME as MANIFEST
-from generator._internal.model.publication_log import ROLLBACK
+from generator._internal.model.publication_log import LogKind
 from generator._internal.publish.display_periods import PublicationRegisters
 from generator._internal.publish.log_file import LogFile
 from generator._internal.publish.releases.kept_villages import KeepReason, KeptVillage, SiteChange
@@ -76,7 +76,7 @@ def plan_release(
     Kept pages lose their expired lists. Nothing from before a purge is kept: it may hold the erased value.
     """
     line = log_line_number(change.served) if change.served is not None else 0
-    is_back = 0 < line <= len(log.entries) and log.entries[line - 1].kind == ROLLBACK
+    is_back = 0 < line <= len(log.entries) and log.entries[line - 1].kind == LogKind.ROLLBACK
     was_held = set(change.slugs if is_back else change.former.named(HELD))
     may_keep = line > log.last_purge
     held = still_held(change.config, target, was_held) if was_held and keeps_rollback and may_keep else set()

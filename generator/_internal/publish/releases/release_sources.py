@@ -14,7 +14,7 @@ from generator._internal.git.run_git import git_output
 from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
 from generator._internal.model.manifest import HISTORY, SHALLOW, Manifest
-from generator._internal.model.publication_log import PUBLICATION, LogEntry
+from generator._internal.model.publication_log import LogEntry, LogKind
 from generator._internal.publish.releases.release_folders import RELEASES
 from generator._internal.publish.releases.stage_release import manifest_in
 from generator._internal.system.atomic_write import write_atomic
@@ -65,7 +65,7 @@ def logged_manifest(config: CountyConfig, manifest: Manifest, logged: LogEntry) 
 
     The log names no commit, so the latest ones are tried: only the right one gives the logged root.
     """
-    if logged.kind != PUBLICATION:
+    if logged.kind != LogKind.PUBLICATION:
         return None
     commits = git_output(config.settings.content, "rev-list", f"--max-count={_COMMITS_TRIED}", "HEAD") or ""
     for commit in commits.split():

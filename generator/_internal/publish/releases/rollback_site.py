@@ -17,7 +17,7 @@ from generator._internal.messages import _, use_language
 from generator._internal.model.finding import SetupError
 from generator._internal.model.manifest import NAME as MANIFEST
 from generator._internal.model.manifest import Manifest
-from generator._internal.model.publication_log import CHINA, ROLLBACK, LogEntry, state_after
+from generator._internal.model.publication_log import CHINA, LogEntry, LogKind, state_after
 from generator._internal.model.shown_records import VILLAGE
 from generator._internal.publish.display_periods import PublicationRegisters
 from generator._internal.publish.log_file import LogFile, open_logbook
@@ -105,7 +105,7 @@ def stay_back(
         number = log_line_number(served)
         erased = {note.digest for note in county_erasures(config.root, config.settings.lists_folder)}
         is_purged = not erased <= {entry.record for entry in log.entries}
-        if log.entries[number - 1].kind != ROLLBACK or is_purged:
+        if log.entries[number - 1].kind != LogKind.ROLLBACK or is_purged:
             return None
         # Restore any served line that the repository's log lacks.
         log.write(config.root)
@@ -155,7 +155,7 @@ def _serve_again(
             if leaks:
                 return ReleaseProblems((), leaks)
             entry = log.entry_for(manifest, state_after(log.entries[: log_line_number(chosen)]), moment)
-            entry = replace(entry, kind=ROLLBACK, record=log.digest_of(log_line_number(chosen)))
+            entry = replace(entry, kind=LogKind.ROLLBACK, record=log.digest_of(log_line_number(chosen)))
             hold(config, target)
             if chosen != served:
                 note_rollback(config, target, manifest)
@@ -197,7 +197,7 @@ def _original_line(served: Path, log: LogFile) -> int:
     """Return the log line that first published the served release, following rollbacks back."""
     numbers = {log.digest_of(entry.number): entry.number for entry in log.entries}
     entry = log.entries[log_line_number(served) - 1]
-    while entry.kind == ROLLBACK:
+    while entry.kind == LogKind.ROLLBACK:
         entry = log.entries[numbers[entry.record] - 1]
     return entry.number
 

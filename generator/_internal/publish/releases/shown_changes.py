@@ -13,7 +13,7 @@ from generator._internal.git.cat_file import BlobReader
 from generator._internal.git.proved_authors import UNKNOWN, Push, authors_by_path, joint_authors
 from generator._internal.git.run_git import git_output
 from generator._internal.history.public_versions import record_of
-from generator._internal.model.publication_log import ROLLBACK, SET_UP, LogEntry, record_changes, state_after
+from generator._internal.model.publication_log import SET_UP, LogEntry, LogKind, record_changes, state_after
 from generator._internal.model.shown_records import (
     NAME,
     VILLAGE,
@@ -47,9 +47,9 @@ def with_shown_changes(
     shown = _changes(staged, served, entries)
     former = manifest_in(served)
     old, new = (manifest.facts.get("commit", "") for manifest in (former, staged.manifest))
-    authors = {} if entry.kind == ROLLBACK else authors_by_path(config.root, old, new, pushes)
+    authors = {} if entry.kind == LogKind.ROLLBACK else authors_by_path(config.root, old, new, pushes)
     by = {path: authors[path] for path in entry.changes if path in authors}
-    if entry.kind != ROLLBACK and old and entry.changes:
+    if entry.kind != LogKind.ROLLBACK and old and entry.changes:
         by = _with_earlier_parts(config.root, (old, new), by, entries, entry, pushes)
     if any(VILLAGE in records for records in shown.values()):
         of_set_up = (path for path in authors if path.startswith(_SET_UP_PATHS) and path not in _NOT_DRAWN)

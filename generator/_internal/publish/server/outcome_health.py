@@ -12,14 +12,12 @@ from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
 from generator._internal.model.manifest import HELD, KEPT
 from generator._internal.model.publication_log import NAME as LOG
-from generator._internal.model.publication_log import ROLLBACK, SET_UP_PATHS, read_log
+from generator._internal.model.publication_log import SET_UP_PATHS, LogKind, read_log
 from generator._internal.publish.lacking_files import lacking_files
 from generator._internal.publish.releases.release_folders import CURRENT, current_release, walk_files
 from generator._internal.publish.releases.stage_release import manifest_in
 from generator._internal.publish.server.server_health import (
-    BAD,
-    DOUBTFUL,
-    GOOD,
+    Health,
     HealthReading,
     ServerPlaces,
     is_publishing,
@@ -46,28 +44,28 @@ def examine_outcomes(places: ServerPlaces, today: date) -> Iterator[HealthReadin
         config = load_config(places.root, needs_private=False)
         lacking = lacking_files(config, config.settings.as_of or today)
     except SetupError as problem:
-        yield HealthReading("settings", BAD, _("设置有误：{problem}").format(problem=problem))
+        yield HealthReading("settings", Health.BAD, _("设置有误：{problem}").format(problem=problem))
         return
     # A clone need not hold what others handed in.
-    state = BAD if places.store is not None else DOUBTFUL
+    state = Health.BAD if places.store is not None else Health.DOUBTFUL
     advice = _("请交它们的人运行 cunwu sync")
     if lacking.lists:
         told = _("{count} 份正在公示的名单不在这里：{paths}").format(**_some(lacking.lists))
         yield HealthReading("lists", state, told, advice)
     elif not lacking.stale:
-        yield HealthReading("lists", GOOD, _("正在公示的名单一份不缺"))
+        yield HealthReading("lists", Health.GOOD, _("正在公示的名单一份不缺"))
     if lacking.stale:
         told = _("{count} 份名单和承诺不符，不显示：{paths}").format(**_some(lacking.stale))
         yield HealthReading(
-            "seals", BAD, told, _("请交它们的人核对，运行 cunwu privacy seal，提交，再运行 cunwu sync")
+            "seals", Health.BAD, told, _("请交它们的人核对，运行 cunwu privacy seal，提交，再运行 cunwu sync")
         )
     if lacking.receipts:
         told = _("{count} 份记录的票据不在这里，或被改动了：{paths}").format(**_some(lacking.receipts))
         yield HealthReading("receipts", state, told, advice)
     elif erased_receipts(places.root):
-        yield HealthReading("receipts", GOOD, _("记录里写的票据，除了清除了的，一张不缺"))
+        yield HealthReading("receipts", Health.GOOD, _("记录里写的票据，除了清除了的，一张不缺"))
     else:
-        yield HealthReading("receipts", GOOD, _("记录里写的票据一张不缺"))
+        yield HealthReading("receipts", Health.GOOD, _("记录里写的票据一张不缺"))
     yield holidays_reading(config, today)
 
 
@@ -83,24 +81,26 @@ def _served(places: ServerPlaces) -> HealthReading:
     )
     if release is None and places.target and (places.target / CURRENT).is_symlink():
         told = _("网站打不开：{link} 指向的文件夹不在了").format(link=places.target / CURRENT)
-        return HealthReading("served", BAD, told, advice)
+        return HealthReading("served", Health.BAD, told, advice)
     if release is None:
-        return HealthReading("served", BAD, _("推送过了，但还没有发布成"), advice)
+        return HealthReading("served", Health.BAD, _("推送过了，但还没有发布成"), advice)
     if damaged := _damaged_files(places, release):
         told = _("正在公开的网站有 {count} 个文件缺了、多了或被改动了：{paths}").format(**_some(damaged))
         again = _("在 {folder} 里用接收推送的用户运行 cunwu publish {target} --whole --push")
-        return HealthReading("served", BAD, told, again.format(folder=places.root, target=places.target))
+        return HealthReading(
+            "served", Health.BAD, told, again.format(folder=places.root, target=places.target)
+        )
     manifest = manifest_in(release)
     if manifest.named(KEPT):
-        return HealthReading("served", BAD, _("有的村没有生成，网页还是以前的样子"), advice)
+        return HealthReading("served", Health.BAD, _("有的村没有生成，网页还是以前的样子"), advice)
     if manifest.named(HELD) or _is_behind(places.store, places.root, manifest.facts.get("commit", "")):
         last = read_log((release / LOG).read_bytes())[0][-1:] if (release / LOG).is_file() else []
-        is_meant = manifest.named(HELD) or any(entry.kind == ROLLBACK for entry in last)
-        state = DOUBTFUL if is_meant or is_publishing(places.store) else BAD
+        is_meant = manifest.named(HELD) or any(entry.kind == LogKind.ROLLBACK for entry in last)
+        state = Health.DOUBTFUL if is_meant or is_publishing(places.store) else Health.BAD
         return HealthReading(
             "served", state, _("网站上的不是最新推送的记录或设置：没有发布成，或退回过"), advice
         )
-    return HealthReading("served", GOOD, _("正在公开 {release}").format(release=release.name))
+    return HealthReading("served", Health.GOOD, _("正在公开 {release}").format(release=release.name))
 
 
 def _damaged_files(places: ServerPlaces, release: Path) -> list[str]:
@@ -130,7 +130,11 @@ def _is_behind(store: Path, work: Path, served: str) -> bool:
 
 def holidays_reading(config: CountyConfig, today: date) -> HealthReading:
     """Return whether the table of holidays has this year, and in December the next."""
-    for ahead, state in ((timedelta(), BAD), (_YEAR_NEEDED, BAD), (_NOTICE_DUE, DOUBTFUL)):
+    for ahead, state in (
+        (timedelta(), Health.BAD),
+        (_YEAR_NEEDED, Health.BAD),
+        (_NOTICE_DUE, Health.DOUBTFUL),
+    ):
         if (year := (today + ahead).year) not in config.workdays.years:
             return HealthReading(
                 "holidays",
@@ -139,5 +143,5 @@ def holidays_reading(config: CountyConfig, today: date) -> HealthReading:
                 _("升级程序后运行 cunwu upgrade，或照国务院办公厅的通知补进 schemas/codes/holidays.yaml"),
             )
     return HealthReading(
-        "holidays", GOOD, _("放假安排写到 {year} 年").format(year=max(config.workdays.years))
+        "holidays", Health.GOOD, _("放假安排写到 {year} 年").format(year=max(config.workdays.years))
     )

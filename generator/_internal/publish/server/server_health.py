@@ -9,6 +9,7 @@ from collections.abc import Iterator
 from contextlib import suppress
 from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
+from enum import StrEnum
 from itertools import chain, islice
 from pathlib import Path
 
@@ -22,7 +23,6 @@ from generator._internal.programs.certificates import certificate_end
 from generator._internal.publish.server.server_state import lists_beside, own_key
 from generator._internal.system.file_lock import LockTimeoutError, file_lock
 
-GOOD, DOUBTFUL, BAD = "good", "doubtful", "bad"
 _PROGRAMS = ("git", "ssh-keygen", "openssl", "flock")
 _NIGHT = "cunwu-night.good"
 # The nightly job may start late and run long.
@@ -36,12 +36,20 @@ _MINUTES = timedelta(minutes=10)
 _CERTIFICATE = re.compile(r"^\s*ssl_certificate\s+\"?([^;\"]+)\"?\s*;", re.MULTILINE)
 
 
+class Health(StrEnum):
+    """The result of one of the doctor's checks."""
+
+    GOOD = "good"
+    DOUBTFUL = "doubtful"
+    BAD = "bad"
+
+
 @dataclass(frozen=True, slots=True)
 class HealthReading:
     """The result of one check: its state, a message, and advice where the state is not good."""
 
     name: str
-    state: str
+    state: Health
     told: str
     advice: str = ""
 
@@ -74,10 +82,10 @@ def examine(places: ServerPlaces, now: datetime, engine: str) -> Iterator[Health
 def _programs() -> HealthReading:
     missing = [name for name in _PROGRAMS if shutil.which(name) is None]
     if not missing:
-        return HealthReading("path", GOOD, _("要用的程序都找得到"))
+        return HealthReading("path", Health.GOOD, _("要用的程序都找得到"))
     return HealthReading(
         "path",
-        BAD if "git" in missing else DOUBTFUL,
+        Health.BAD if "git" in missing else Health.DOUBTFUL,
         _("找不到 {names}；PATH 是 {path}").format(names="、".join(missing), path=os.environ.get("PATH", "")),
         _("装上，或把它们的文件夹写进 PATH"),
     )
@@ -92,11 +100,11 @@ def _clock(places: ServerPlaces, now: datetime) -> HealthReading:
     if moments and max(moments) > now + _MINUTES:
         return HealthReading(
             "clock",
-            BAD,
+            Health.BAD,
             _("时钟是 {now}，比最近一次提交或公开还早").format(now=shown),
             _("校准时钟：timedatectl set-ntp true；时钟不对，名单会早下线或晚下线"),
         )
-    return HealthReading("clock", GOOD, _("时钟是 {now}").format(now=shown))
+    return HealthReading("clock", Health.GOOD, _("时钟是 {now}").format(now=shown))
 
 
 def _owner(places: ServerPlaces) -> HealthReading:
@@ -111,10 +119,10 @@ def _owner(places: ServerPlaces) -> HealthReading:
         tops = (places.store, lists_beside(places.store), own_key(places.store).parent, places.root / ".git")
         foreign = [folder for top in tops for folder in islice(_foreign_folders(top), 1)]
     if not foreign:
-        return HealthReading("owner", GOOD, _("文件夹都属于现在这个用户"))
+        return HealthReading("owner", Health.GOOD, _("文件夹都属于现在这个用户"))
     return HealthReading(
         "owner",
-        BAD,
+        Health.BAD,
         _("属于别的用户：{folders}").format(folders="、".join(map(str, foreign))),
         _("用 root 再运行一次 cunwu install-server，加 --user 和接收推送的用户"),
     )
@@ -139,7 +147,7 @@ def _disk(folder: Path) -> Iterator[HealthReading]:
     is_full = free < min(_LEAST_SPACE, total * _LEAST_SHARE * 4)
     message = _("{folder} 还有 {free:.1f} GB").format(folder=folder, free=free / 1024**3)
     advice = _("腾出空间，或用 cunwu publish --keep 少留几次")
-    state = BAD if free < _NO_SPACE else DOUBTFUL if is_full else GOOD
+    state = Health.BAD if free < _NO_SPACE else Health.DOUBTFUL if is_full else Health.GOOD
     yield HealthReading("disk", state, message, advice if is_full else "")
     stat = os.statvfs(folder)
     # Some file systems have no fixed number of inodes.
@@ -148,16 +156,18 @@ def _disk(folder: Path) -> Iterator[HealthReading]:
         _("还能放 {count} 个文件").format(count=stat.f_favail) if stat.f_files else _("文件个数没有限制")
     )
     advice = _("磁盘的 inode 快用完了：删去小文件多的旧文件夹，或换一个更大的文件系统")
-    yield HealthReading("inodes", DOUBTFUL if is_short else GOOD, message, advice if is_short else "")
+    yield HealthReading(
+        "inodes", Health.DOUBTFUL if is_short else Health.GOOD, message, advice if is_short else ""
+    )
 
 
 def _identity(places: ServerPlaces) -> HealthReading:
     mail = git_output(places.root, "config", "user.email") if places.root.is_dir() else None
     if mail:
-        return HealthReading("identity", GOOD, _("git 知道提交人是谁"))
+        return HealthReading("identity", Health.GOOD, _("git 知道提交人是谁"))
     return HealthReading(
         "identity",
-        DOUBTFUL,
+        Health.DOUBTFUL,
         _("git 没有提交人的名称"),
         _("在 {folder} 里运行 git config user.name 发布 和 git config user.email role@desk.invalid").format(
             folder=places.root
@@ -170,34 +180,34 @@ def _versions(places: ServerPlaces, engine: str) -> HealthReading:
     if is_older(engine, required):
         return HealthReading(
             "versions",
-            BAD,
+            Health.BAD,
             _("这里的程序是 {engine}，仓库是给 {made} 的").format(engine=engine, made=required),
             _("把这台机器上的程序升级到 {made}").format(made=required),
         )
     if is_older(required, engine):
         return HealthReading(
             "versions",
-            DOUBTFUL,
+            Health.DOUBTFUL,
             _("这里的程序是 {engine}，仓库还是给 {made} 的").format(engine=engine, made=required),
             _("在自己的克隆里运行 cunwu upgrade，看过再加 --apply，提交、推送"),
         )
-    return HealthReading("versions", GOOD, _("程序和仓库都是 {engine}").format(engine=engine))
+    return HealthReading("versions", Health.GOOD, _("程序和仓库都是 {engine}").format(engine=engine))
 
 
 def _private_root(places: ServerPlaces) -> HealthReading:
     if not (places.root / "site_config/county.yaml").is_file():
         return HealthReading(
-            "private", DOUBTFUL, _("还没有县的仓库"), _("从自己的电脑推送一次，再运行 cunwu doctor")
+            "private", Health.DOUBTFUL, _("还没有县的仓库"), _("从自己的电脑推送一次，再运行 cunwu doctor")
         )
     setting = load_section(places.root / "site_config/county.yaml", places.root).text("private_content", "")
     if not setting:
-        return HealthReading("private", GOOD, _("本县没有不公开的名单"))
+        return HealthReading("private", Health.GOOD, _("本县没有不公开的名单"))
     folder = places.root / setting
     if folder.is_dir() and any(folder.iterdir()):
-        return HealthReading("private", GOOD, _("名单在 {folder}").format(folder=folder.resolve()))
+        return HealthReading("private", Health.GOOD, _("名单在 {folder}").format(folder=folder.resolve()))
     return HealthReading(
         "private",
-        DOUBTFUL,
+        Health.DOUBTFUL,
         _("{folder} 里没有名单，网站上不显示").format(folder=folder.resolve()),
         _("在有名单的电脑上运行 cunwu sync；本县没有名单的不用管"),
     )
@@ -209,15 +219,18 @@ def _certificates(places: ServerPlaces, now: datetime) -> Iterator[HealthReading
         if end is None:
             yield HealthReading(
                 "certificate",
-                DOUBTFUL,
+                Health.DOUBTFUL,
                 _("{path} 不是读得到的证书").format(path=path),
                 _("核对网站服务器的配置里写的路径"),
             )
             continue
         message = _("{path} 用到 {day}").format(path=path, day=end.date().isoformat())
-        state = BAD if end < now else DOUBTFUL if end < now + _SOON else GOOD
+        state = Health.BAD if end < now else Health.DOUBTFUL if end < now + _SOON else Health.GOOD
         yield HealthReading(
-            "certificate", state, message, "" if state == GOOD else _("换新的证书，再重新载入网站服务器")
+            "certificate",
+            state,
+            message,
+            "" if state == Health.GOOD else _("换新的证书，再重新载入网站服务器"),
         )
 
 
@@ -258,16 +271,17 @@ def _last_night(store: Path, now: datetime) -> HealthReading:
     # A night that succeeds notes that after its last word.
     if last_run is not None and (last_success is None or last_run > last_success):
         if now - last_run < _LONGEST_STEP and is_publishing(store):
-            return HealthReading("night", DOUBTFUL, _("正在发布，还不知道这一夜的结果"), advice)
-        return HealthReading("night", BAD, _("最近一夜没有发布成"), advice)
+            return HealthReading("night", Health.DOUBTFUL, _("正在发布，还不知道这一夜的结果"), advice)
+        return HealthReading("night", Health.BAD, _("最近一夜没有发布成"), advice)
     if last_success is None:
         # The note is written at each push.
         pushed = _changed_at(store / "cunwu-pushes")
-        state = BAD if pushed is not None and now - pushed > ONE_NIGHT else DOUBTFUL
+        state = Health.BAD if pushed is not None and now - pushed > ONE_NIGHT else Health.DOUBTFUL
         return HealthReading("night", state, _("还没有一个夜里发布成功"), advice)
     message = _("最近一次夜里发布成功：{moment}").format(
         moment=last_success.astimezone().strftime("%Y-%m-%d %H:%M")
     )
     return HealthReading(
-        "night", *((GOOD, message) if now - last_success < ONE_NIGHT else (BAD, message, advice))
+        "night",
+        *((Health.GOOD, message) if now - last_success < ONE_NIGHT else (Health.BAD, message, advice)),
     )

@@ -15,7 +15,7 @@ from generator._internal.messages import _
 from generator._internal.model.log_signatures import NAME as SIGNATURES
 from generator._internal.programs.run_program import run_program
 from generator._internal.publish.releases.release_folders import CURRENT
-from generator._internal.publish.server.server_health import BAD, DOUBTFUL, GOOD, HealthReading
+from generator._internal.publish.server.server_health import Health, HealthReading
 from generator._internal.publish.server.server_state import ServerState, own_key, stored_setting
 
 
@@ -27,7 +27,7 @@ def examine_store(state: ServerState, publish: Path) -> Iterator[HealthReading]:
         yield from (_lists(state), _key(state))
     else:
         told = _("这是以前装的服务器，还没有名单的仓库和日志的密钥")
-        yield HealthReading("lists-repository", DOUBTFUL, told, _("再运行一次 cunwu install-server"))
+        yield HealthReading("lists-repository", Health.DOUBTFUL, told, _("再运行一次 cunwu install-server"))
     if job := stored_setting(state.repository, "schedule"):
         yield _schedule(Path(job))
 
@@ -46,12 +46,14 @@ def _records(state: ServerState) -> HealthReading:
     store = state.repository
     if not _is_whole(store) or ((state.target / CURRENT).is_symlink() and not _has_commits(store)):
         told = _("记录的仓库 {folder} 空了，或有损坏").format(folder=store)
-        return HealthReading("repository", BAD, told, _("照手册的「备份、恢复、体检」恢复"))
+        return HealthReading("repository", Health.BAD, told, _("照手册的「备份、恢复、体检」恢复"))
     if _has_commits(store) and not (state.work / "site_config/county.yaml").is_file():
         told = _("工作文件夹 {folder} 里没有县的仓库，名单和票据没法查").format(folder=state.work)
         advice = _("用接收推送的用户运行 sh {script}，看它说的原因")
-        return HealthReading("repository", BAD, told, advice.format(script=store / "hooks/cunwu-night"))
-    return HealthReading("repository", GOOD, _("记录的仓库读得到，历史不缺"))
+        return HealthReading(
+            "repository", Health.BAD, told, advice.format(script=store / "hooks/cunwu-night")
+        )
+    return HealthReading("repository", Health.GOOD, _("记录的仓库读得到，历史不缺"))
 
 
 def _lists(state: ServerState) -> HealthReading:
@@ -59,10 +61,10 @@ def _lists(state: ServerState) -> HealthReading:
     # A clone that was made by hand follows a remote of its own.
     was_filled = work and (work / ".git").is_dir() and _has_commits(work) and not git_output(work, "remote")
     if _is_whole(state.lists) and (not was_filled or _has_commits(state.lists)):
-        return HealthReading("lists-repository", GOOD, _("名单的仓库读得到，历史不缺"))
+        return HealthReading("lists-repository", Health.GOOD, _("名单的仓库读得到，历史不缺"))
     return HealthReading(
         "lists-repository",
-        BAD,
+        Health.BAD,
         _("名单的仓库 {folder} 不在、空了，或读不了").format(folder=state.lists),
         _("坏的先移开，再运行一次 cunwu install-server，然后请有名单、票据的人运行 cunwu sync"),
     )
@@ -82,30 +84,32 @@ def _hooks(state: ServerState, publish: Path) -> HealthReading:
     advice = _("再运行一次 cunwu install-server")
     if idle := [str(hook) for hook, text in found.items() if MARK.encode() not in text]:
         told = _("钩子不在，或不能运行，推送不会检查或发布：{files}").format(files="、".join(idle))
-        return HealthReading("hooks", BAD, told, advice)
+        return HealthReading("hooks", Health.BAD, told, advice)
     if other := [str(hook) for hook, text in found.items() if text != texts[hook]]:
         told = _("钩子改动过，或不是现在这个程序装的：{files}").format(files="、".join(other))
-        return HealthReading("hooks", DOUBTFUL, told, advice)
-    return HealthReading("hooks", GOOD, _("钩子都能运行"))
+        return HealthReading("hooks", Health.DOUBTFUL, told, advice)
+    return HealthReading("hooks", Health.GOOD, _("钩子都能运行"))
 
 
 def _key(state: ServerState) -> HealthReading:
     key = state.key
     if not shutil.which("ssh-keygen"):
-        return HealthReading("key", DOUBTFUL, _("找不到 ssh-keygen，没有查给日志签名的密钥"))
+        return HealthReading("key", Health.DOUBTFUL, _("找不到 ssh-keygen，没有查给日志签名的密钥"))
     public = run_program(["ssh-keygen", "-y", "-P", "", "-f", str(key)]).stdout.split()[1:2]
     # The hook finds the server's own key among the signers by this file.
     half = key.with_name(f"{key.name}.pub")
     is_own = key == own_key(state.repository)
     if not public or (is_own and not (os.access(half, os.R_OK) and public[0] in half.read_bytes())):
         told = _("给日志签名的密钥 {file} 不在、读不了，或和它的公钥不是一对").format(file=key)
-        return HealthReading("key", BAD, told, _("从备份放回去，或再运行一次 cunwu install-server 换一把"))
+        return HealthReading(
+            "key", Health.BAD, told, _("从备份放回去，或再运行一次 cunwu install-server 换一把")
+        )
     if public[0].decode() in (git_output(state.repository, "cat-file", "blob", f"HEAD:{ALLOWED}") or ""):
-        return HealthReading("key", GOOD, _("给日志签名的密钥能用，已经登记"))
+        return HealthReading("key", Health.GOOD, _("给日志签名的密钥能用，已经登记"))
     if not is_own or git_output(state.repository, "cat-file", "-e", f"HEAD:{SIGNATURES}") is not None:
         told = _("密钥 {file} 没有登记，新的日志没有核对得了的签名").format(file=key)
-        return HealthReading("key", DOUBTFUL, told, _("把它的公钥写进 {file}").format(file=ALLOWED))
-    return HealthReading("key", GOOD, _("给日志签名的密钥能用；还没有登记，日志不签名"))
+        return HealthReading("key", Health.DOUBTFUL, told, _("把它的公钥写进 {file}").format(file=ALLOWED))
+    return HealthReading("key", Health.GOOD, _("给日志签名的密钥能用；还没有登记，日志不签名"))
 
 
 def _schedule(job: Path) -> HealthReading:
@@ -114,6 +118,6 @@ def _schedule(job: Path) -> HealthReading:
         is_there = job.with_suffix(".service").is_file() and bool(shutil.which("systemctl"))
         is_there = is_there and run_program(["systemctl", "is-active", "--quiet", job.name]).returncode == 0
     if is_there:
-        return HealthReading("schedule", GOOD, _("每夜的定时任务在 {file}").format(file=job))
+        return HealthReading("schedule", Health.GOOD, _("每夜的定时任务在 {file}").format(file=job))
     told = _("每夜的定时任务 {file} 不在，或停了").format(file=job)
-    return HealthReading("schedule", BAD, told, _("再运行一次 cunwu install-server"))
+    return HealthReading("schedule", Health.BAD, told, _("再运行一次 cunwu install-server"))

@@ -13,14 +13,14 @@ from generator._internal.git.run_git import git_output, git_text, run_git, try_g
 from generator._internal.messages import _
 from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.model.publication_log import (
-    ROLLBACK,
     SET_UP_PATHS,
     LogEntry,
+    LogKind,
     read_log,
     record_changes,
     state_after,
 )
-from generator._internal.model.shown_records import HELD, MISSING, read_aspects, shown_after
+from generator._internal.model.shown_records import ShownState, read_aspects, shown_after
 from generator._internal.programs.restic import without_password
 from generator._internal.publish.releases.record_hashes import hashes_below
 from generator._internal.publish.server.server_state import stored_setting
@@ -112,7 +112,7 @@ def _is_rolled_back(entries: Sequence[LogEntry], unlogged: Sequence[str]) -> boo
     kinds = {
         next((entry.kind for entry in reversed(entries) if path in entry.changes), "") for path in unlogged
     }
-    return kinds == {ROLLBACK} or any(entry.kind == ROLLBACK for entry in entries[-1:])
+    return kinds == {LogKind.ROLLBACK} or any(entry.kind == LogKind.ROLLBACK for entry in entries[-1:])
 
 
 def _is_set_up_logged(root: Path) -> bool:
@@ -126,5 +126,5 @@ def _hidden(entries: Sequence[LogEntry]) -> list[str]:
         f"{folder}/{record}"
         for folder, records in shown_after(entry.shown for entry in entries).items()
         for record, text in records.items()
-        if read_aspects(text).get("state") in (HELD, MISSING)
+        if read_aspects(text).get("state") in (ShownState.HELD, ShownState.MISSING)
     )

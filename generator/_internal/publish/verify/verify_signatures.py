@@ -23,14 +23,8 @@ from generator._internal.messages import _
 from generator._internal.model.finding import Finding, Place, SetupError
 from generator._internal.model.log_signatures import NAME as SIGNATURES
 from generator._internal.model.log_signatures import NAMESPACE, LogSignature, read_signatures
-from generator._internal.model.publication_log import (
-    LISTS_PURGE,
-    PURGE,
-    RECEIPT_ERASURE,
-    LogEntry,
-    timestamp_path,
-)
 from generator._internal.model.publication_log import NAME as LOG
+from generator._internal.model.publication_log import LogEntry, LogKind, timestamp_path
 from generator._internal.programs.rfc3161 import read_timestamp, verify_timestamp
 
 # Clocks differ, and an authority is asked at once; a line that is a day older was not written then.
@@ -128,9 +122,9 @@ def report_purges(
     ``root`` is the county, and its lists lie in ``private``.
     """
     sentences = {
-        PURGE: _("日志第 {number} 条：清除了个人信息"),
-        LISTS_PURGE: _("日志第 {number} 条：清除了名单里的内容"),
-        RECEIPT_ERASURE: _("日志第 {number} 条：销毁了一张票据图像"),
+        LogKind.PURGE: _("日志第 {number} 条：清除了个人信息"),
+        LogKind.LISTS_PURGE: _("日志第 {number} 条：清除了名单里的内容"),
+        LogKind.RECEIPT_ERASURE: _("日志第 {number} 条：销毁了一张票据图像"),
     }
     for entry in entries:
         if entry.kind in sentences:
@@ -152,7 +146,7 @@ def verify_purges(
     Yield a warning for a record whose key has expired since, and for an unsigned record where the county
     lists no signers.
     """
-    numbers = {entry.record: entry.number for entry in entries if entry.kind == PURGE}
+    numbers = {entry.record: entry.number for entry in entries if entry.kind == LogKind.PURGE}
     for digest, path in record_digests(root).items():
         # A record that is not logged yet counts too: the history is verified before the next publication.
         number = numbers.get(digest, len(entries) + 1)

@@ -20,9 +20,8 @@ from generator._internal.model.manifest import HELD, Manifest, sound_manifest
 from generator._internal.model.manifest import NAME as MANIFEST
 from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.model.publication_log import (
-    PURGE,
-    ROLLBACK,
     LogEntry,
+    LogKind,
     is_append_only,
     read_log,
     record_changes,
@@ -227,7 +226,7 @@ def verify_versions(
     shown: str = LOG,
 ) -> Iterator[Finding]:
     """Yield what ``verify_history`` does; ``is_committed`` says whether a path ever had a SHA-256."""
-    lines = {entry.record: entry.number for entry in entries if entry.kind == PURGE}
+    lines = {entry.record: entry.number for entry in entries if entry.kind == LogKind.PURGE}
     for record, number in lines.items():
         if purged.get(record) is None:
             yield Finding.of("purge-unproved", Place(shown, number), number=number)
@@ -268,7 +267,11 @@ def verify_corrections(read: Read, entries: Sequence[LogEntry], shown: str = LOG
     # The pages of a village that a rollback holds were made before its later versions.
     held = tuple(f"/{folder}/" for folder in manifest.named(HELD))
     rolled_back = {
-        path: entry.kind == ROLLBACK for entry in public if held for path in entry.changes if path in current
+        path: entry.kind == LogKind.ROLLBACK
+        for entry in public
+        if held
+        for path in entry.changes
+        if path in current
     }
     for (path, digest), number in sorted(replaced.items()):
         if (path, digest) not in disclosed and not (rolled_back.get(path) and any(f in path for f in held)):
@@ -310,6 +313,6 @@ def verify_shown(read: Read, entries: Sequence[LogEntry]) -> Iterator[Finding]:
 def _entries_at_build(entries: Sequence[LogEntry]) -> Sequence[LogEntry]:
     """Return ``entries`` up to the site's first publication: a restored site knows no later ones."""
     numbers = {entry.digest: entry.number for entry in entries}
-    while entries and entries[-1].kind == ROLLBACK:
+    while entries and entries[-1].kind == LogKind.ROLLBACK:
         entries = entries[: numbers.get(entries[-1].record, 0)]
     return entries

@@ -8,7 +8,8 @@ from datetime import date
 from typing import Any
 
 from generator._internal.checks.calendar.obligations import Obligation
-from generator._internal.history.corrections.record_corrections import REMOVED, Correction
+from generator._internal.history.corrections.correction_kinds import CorrectionKind
+from generator._internal.history.corrections.record_corrections import Correction
 from generator._internal.messages import _
 from generator._internal.model.site import Page
 from generator._internal.site.audit.audit_boards import AuditScope
@@ -80,7 +81,7 @@ def _flags(
 ) -> Iterator[str]:
     if correction.shown is not None:
         yield "indirect"
-        yield from ("vanished",) if correction.kind == REMOVED else ()
+        yield from ("vanished",) if correction.kind == CorrectionKind.REMOVED else ()
         return
     line = obligation.publication if obligation is not None else None
     if line is not None and line.posted_to is not None and correction.day > line.posted_to:
@@ -91,7 +92,9 @@ def _flags(
         yield "closed"
     if times >= _REPEATED:
         yield "repeated"
-    if correction.kind == REMOVED or any(table.entered.removed for table in correction.changes.tables):
+    if correction.kind == CorrectionKind.REMOVED or any(
+        table.entered.removed for table in correction.changes.tables
+    ):
         yield "vanished"
     if not correction.reason:
         yield "unexplained"

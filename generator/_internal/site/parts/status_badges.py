@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 from datetime import date
+from enum import StrEnum
 
 from generator._internal.checks.calendar.obligations import Obligation, ObligationStatus
 from generator._internal.diff.redaction import redact_text
@@ -11,27 +12,37 @@ from generator._internal.messages import N_, _, ngettext
 from generator._internal.site.parts.number_text import day, month_day
 
 
+class Tone(StrEnum):
+    """The colour of a badge, by the name of its CSS class."""
+
+    OK = "ok"
+    LATE = "late"
+    DUE = "due"
+    NIL = "nil"
+    HELD = "held"
+
+
 @dataclass(frozen=True, slots=True)
 class Badge:
-    """A state on a coloured ground; ``tone`` is ok, late, due, nil or held.
+    """A state on a coloured ground.
 
     ``due`` is the day that a script may count to; the words do not change from one day to the next.
     """
 
     text: str
-    tone: str
+    tone: Tone
     due: date | None = None
 
 
 _TONES = {
-    ObligationStatus.ON_TIME: "ok",
-    ObligationStatus.LATE: "late",
-    ObligationStatus.POSTED: "ok",
-    ObligationStatus.UNPOSTED: "due",
-    ObligationStatus.NIL: "nil",
-    ObligationStatus.OVERDUE: "late",
-    ObligationStatus.DUE: "due",
-    ObligationStatus.SUGGESTED: "due",
+    ObligationStatus.ON_TIME: Tone.OK,
+    ObligationStatus.LATE: Tone.LATE,
+    ObligationStatus.POSTED: Tone.OK,
+    ObligationStatus.UNPOSTED: Tone.DUE,
+    ObligationStatus.NIL: Tone.NIL,
+    ObligationStatus.OVERDUE: Tone.LATE,
+    ObligationStatus.DUE: Tone.DUE,
+    ObligationStatus.SUGGESTED: Tone.DUE,
 }
 _TITLES = {
     ObligationStatus.ON_TIME: N_("按时公开"),
@@ -53,14 +64,14 @@ def state_titles() -> dict[str, str]:
 def chip_of(obligation: Obligation) -> Badge:
     """Return the badge of an obligation; a status that may change tomorrow carries its date."""
     if obligation.resource is not None and obligation.resource.is_held_back:
-        return Badge(_("待更正"), "held")
+        return Badge(_("待更正"), Tone.HELD)
     if obligation.display is not None and obligation.display.is_running and not obligation.days_late:
         end = obligation.display.end
-        return Badge(_("公示至 {day}").format(day=month_day(end)), "ok", end)
+        return Badge(_("公示至 {day}").format(day=month_day(end)), Tone.OK, end)
     if obligation.display is not None and obligation.display.is_short:
         return Badge(
             ngettext("公示不足 {days} 天", obligation.display.least).format(days=obligation.display.least),
-            "late",
+            Tone.LATE,
         )
     due = obligation.due.day if obligation.due is not None else None
     if obligation.state is ObligationStatus.DUE:

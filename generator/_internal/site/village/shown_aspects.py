@@ -9,26 +9,18 @@ from decimal import Decimal
 
 from markupsafe import escape
 
-from generator._internal.checks.calendar.obligations import (
-    CORRECTED,
-    NOTHING_TO_REPORT,
-    Obligation,
-    legal_basis_of,
-)
+from generator._internal.checks.calendar.obligations import Obligation, legal_basis_of
 from generator._internal.checks.receipt_checks import receipts_of
 from generator._internal.diff.manual_changes import MONEY_ROLES
 from generator._internal.formats.cells.units import money_factor
 from generator._internal.history.corrections.shown_corrections import record_name
 from generator._internal.messages.languages import SOURCE
 from generator._internal.model.item import DisclosureItem
-from generator._internal.model.resource import Publication, Resource
+from generator._internal.model.resource import Publication, RegisterKind, Resource
 from generator._internal.model.shown_records import (
-    CLOSED,
-    CUT,
-    HELD,
-    MISSING,
     NIL,
     VILLAGE,
+    ShownState,
     ShownVillage,
     aspect_digest,
     aspects_text,
@@ -80,7 +72,9 @@ class ShownAspects:
             for resource in village_data.checked_village.package.resources
         }
         for (item, stem), own in lines.items():
-            if nil := [_sign_off(line) + line.note for line in own if line.kind == NOTHING_TO_REPORT]:
+            if nil := [
+                _sign_off(line) + line.note for line in own if line.kind == RegisterKind.NOTHING_TO_REPORT
+            ]:
                 records[f"{item}/{stem}.{NIL}"] = aspects_text(nil="yes", register=aspect_digest(*nil))
         folder = (
             f"{village_data.config.shown(village_data.config.settings.content)}/{village_data.village.folder}"
@@ -110,20 +104,20 @@ class ShownAspects:
             posted=first.posted_from.isoformat() if first is not None and first.posted_from else "",
             until=first.posted_to.isoformat() if first is not None and first.posted_to else "",
             register=aspect_digest(
-                *(_sign_off(line) for line in lines if line.kind != CORRECTED),
-                *(line.receipts for line in lines if line.receipts and line.kind != CORRECTED),
+                *(_sign_off(line) for line in lines if line.kind != RegisterKind.CORRECTED),
+                *(line.receipts for line in lines if line.receipts and line.kind != RegisterKind.CORRECTED),
             ),
             declared="+".join(
                 aspect_digest(_sign_off(line), line.note, line.receipts)
                 for line in lines
-                if line.kind == CORRECTED
+                if line.kind == RegisterKind.CORRECTED
             ),
         )
         if resource.is_held_back:
-            return ",".join(filter(None, (aspects_text(state=HELD), register)))
+            return ",".join(filter(None, (aspects_text(state=ShownState.HELD), register)))
         look, is_cut = self._drawn(village_data, resource)
         own = aspects_text(
-            state=CUT if is_cut else _list_state(resource, obligation),
+            state=ShownState.CUT if is_cut else _list_state(resource, obligation),
             money=_money(village_data, resource),
             rules=self._rules_of(village_data, resource),
             cells=_cells(village_data, resource, obligation),
@@ -197,8 +191,8 @@ def _list_state(resource: Resource, obligation: Obligation | None) -> str:
     if not resource.item.is_private:
         return ""
     if not is_on_display(obligation):
-        return CLOSED
-    return MISSING if resource.is_forgotten and resource.item.names_during != "totals" else ""
+        return ShownState.CLOSED
+    return ShownState.MISSING if resource.is_forgotten and resource.item.names_during != "totals" else ""
 
 
 def _money(village_data: VillageData, resource: Resource) -> str:

@@ -22,7 +22,7 @@ from generator._internal.desk.web.views.receipt_views import tables_with
 from generator._internal.desk.web.views.submission_view import clash_view, submission_named, submission_slug
 from generator._internal.desk.web.views.upload_view import recognised_tables
 from generator._internal.importer.documents.document_yaml import fields_of
-from generator._internal.importer.write.import_target import SAME
+from generator._internal.importer.write.import_target import ImportState
 from generator._internal.messages import _
 
 submit = Blueprint("submit", __name__)
@@ -62,7 +62,7 @@ def _form(
         open_columns=open_columns(imported.tables),
         problem=problem,
         is_all_same=bool(imported.report.placed)
-        and all(entry.state == SAME for entry in imported.report.placed),
+        and all(entry.state == ImportState.SAME for entry in imported.report.placed),
     )
 
 

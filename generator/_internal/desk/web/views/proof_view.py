@@ -8,12 +8,12 @@ from dataclasses import dataclass, replace
 from generator._internal.desk.web.import_cache import FIGURE_DIFFERS, ImportedUpload
 from generator._internal.desk.web.uploads import Upload
 from generator._internal.formats.cells.grid import BLANK, Grid
-from generator._internal.importer.import_results import HELD, ImportedTable
+from generator._internal.importer.import_results import ImportedTable
 from generator._internal.importer.prove.given_figures import names_of
 from generator._internal.importer.prove.verdict import TableSums, Witness, money
 from generator._internal.importer.recognise.last_balances import series_columns
 from generator._internal.importer.recognise.rows.row_records import Record
-from generator._internal.importer.write.import_target import SAME
+from generator._internal.importer.write.import_target import ImportState
 from generator._internal.messages import N_, _
 
 _WITNESSES = {
@@ -61,7 +61,7 @@ class ProofView:
 def proof_of(table: ImportedTable, upload: Upload) -> ProofView:
     """Return what is proved of a table."""
     errors = {finding.finding.code for finding in table.findings if finding.finding.is_error}
-    if table.state == HELD and errors != {FIGURE_DIFFERS}:
+    if table.state == ImportState.HELD and errors != {FIGURE_DIFFERS}:
         return ProofView(False, _("未核对：先答问题、改错误"), ())
     accounts = tuple(
         SumsView(figure_key(names_of(table, sums)), sums, _is_asked(table, sums, upload))
@@ -89,7 +89,7 @@ def figure_key(names: Iterable[str]) -> str:
 
 
 def _is_asked(table: ImportedTable, sums: TableSums, upload: Upload) -> bool:
-    is_to_hand_in = table.target.state != SAME and table.target.shown not in upload.given_up
+    is_to_hand_in = table.target.state != ImportState.SAME and table.target.shown not in upload.given_up
     is_open = not sums.witnesses and names_of(table, sums) not in upload.figures
     return table.verdict.wants_figure and is_to_hand_in and is_open
 
@@ -125,7 +125,7 @@ def withheld_balances(imported: ImportedUpload, file: str, sheet: str) -> set[tu
         series = tuple(record.cells[name] for name in series_columns(table.draft.item))
         sums = next((sums for sums in table.verdict.tallies if sums.names == series), None)
         # A table with errors has no sums yet, and may be asked about once it is mended.
-        if _is_asked(table, sums, upload) if sums else table.state == HELD:
+        if _is_asked(table, sums, upload) if sums else table.state == ImportState.HELD:
             places.add(place)
     return places
 

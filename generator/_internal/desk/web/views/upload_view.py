@@ -20,18 +20,18 @@ from generator._internal.desk.web.views.sheet_view import allowed_words
 from generator._internal.formats.cells.grid import Grid, parse_cell_name
 from generator._internal.formats.cells.normalise_label import normalise_label
 from generator._internal.importer.cell_findings import HIDDEN, TO_CORRECT, CellFinding
-from generator._internal.importer.import_results import HELD, REPLACED, ImportedTable
+from generator._internal.importer.import_results import ImportedTable
 from generator._internal.importer.recognise.rows.row_words import Role, answer_word
-from generator._internal.importer.write.import_target import NEW, SAME
+from generator._internal.importer.write.import_target import ImportState
 from generator._internal.messages import N_, _
 
 PAGE_FINDINGS = 40
 UNSURE_CATEGORY = "sheet-category-unsure"
 _STATES = {
-    NEW: (N_("新的一期"), "new"),
-    SAME: (N_("与已公开的相同，不用再交"), "same"),
-    REPLACED: (N_("要换掉已有的内容"), "replaced"),
-    HELD: (N_("改好错误才能提交"), "held"),
+    ImportState.NEW: (N_("新的一期"), "new"),
+    ImportState.SAME: (N_("与已公开的相同，不用再交"), "same"),
+    ImportState.REPLACED: (N_("要换掉已有的内容"), "replaced"),
+    ImportState.HELD: (N_("改好错误才能提交"), "held"),
 }
 # Further findings that mean a sheet's identity must be asked for.
 _PLACING = frozenset({"period-kind", "item-not-applicable", "schema-not-valid", "sheet-twice"})
@@ -126,7 +126,7 @@ def _table(table: ImportedTable, upload: Upload) -> TableView:
     state = _(title)
     if table.target.shown in upload.given_up:
         state, kind = _("已经交了，或不交了"), "same"
-    detail = "，".join(change_counts(table.target.difference)) if table.state == REPLACED else ""
+    detail = "，".join(change_counts(table.target.difference)) if table.state == ImportState.REPLACED else ""
     title = " ".join(
         (draft.village.name, draft.period.title, draft.item.schemes.get(draft.slug, draft.item.title))
     )
