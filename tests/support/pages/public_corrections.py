@@ -7,7 +7,7 @@ from pathlib import Path
 
 from generator._internal.history.corrections.record_corrections import Correction
 from generator._internal.model.publication_log import NAME as LOG
-from generator._internal.model.publication_log import ROLLBACK, START, next_entry, read_log, state_after
+from generator._internal.model.publication_log import START, LogKind, next_entry, read_log, state_after
 from generator._internal.publish.releases.record_hashes import record_hashes
 from tests.support.pages.corrections import Corrections, words
 
@@ -46,7 +46,7 @@ class Public(Corrections):
             as_of=entries[line - 1].as_of,
             engine="1",
             site=START,
-            kind=ROLLBACK,
+            kind=LogKind.ROLLBACK,
             record=entries[line - 1].digest,
         )
         log.write_bytes(content + entry.line() + b"\n")
