@@ -154,13 +154,18 @@ def test_the_pages_claim_no_review_and_a_silent_village_shows_what_is_missing(pl
         ("清溪镇/王村/2025/3月.csv", ""),
         ("杂/3月.csv", "清溪镇王村2025年3月"),
         ("王村/2025/作废/3月.csv", ""),
+        ("王村/2025/3月（作废）.csv", ""),
+        ("王村/2025/上年12月.csv", ""),
     ],
 )
 def test_a_ledger_of_a_namesake_or_a_void_one_is_not_taken(
     place: Path, tmp_path: Path, name: str, title: str
 ):
     shutil.copytree(place, tmp_path, ignore=shutil.ignore_patterns("旧账"), dirs_exist_ok=True)
-    for file, text in {name: ledger(title, "3月3日", 700), "王村/2022/3月.csv": wang(2022, 3, 700)}.items():
+    for file, text in {
+        name: ledger(title, "12月3日" if "12" in name else "3月3日", 700),
+        "王村/2022/3月.csv": wang(2022, 3, 700),
+    }.items():
         (tmp_path / "旧账" / file).parent.mkdir(parents=True)
         (tmp_path / "旧账" / file).write_text(text, "utf-8")
 
@@ -168,3 +173,18 @@ def test_a_ledger_of_a_namesake_or_a_void_one_is_not_taken(
 
     assert set(months(tmp_path, WANG)) - set(months(place, WANG)) == {"2022-03"}, done.stdout + done.stderr
     assert name.rpartition("/")[0] in done.stdout
+
+
+def test_the_folders_below_a_village_tell_its_subsidies_apart(place: Path, tmp_path: Path):
+    shutil.copytree(place, tmp_path, ignore=shutil.ignore_patterns("旧账"), dirs_exist_ok=True)
+    persons = {"高龄津贴/三季度": "冉某戊", "耕地补贴/三季度": "牟某壬", "临时救助停发/三季度": "向某丙"}
+    for name, person in persons.items():
+        file = tmp_path / f"旧账/王村/2026/{name}.csv"
+        file.parent.mkdir(parents=True)
+        file.write_text(f"2026年第三季度补贴发放名单\n序号,姓名,组别,金额\n1,{person},一组,300\n", "utf-8")
+
+    done = imported(tmp_path)
+
+    lists = [path.read_text("utf-8") for path in tmp_path.glob("county-private/**/subsidy/*.csv")]
+    assert [text.count("某") for text in lists if "冉某戊" in text] == [1], done.stdout
+    assert "向某丙" not in "".join(lists) and "sheet-other-list" in done.stdout

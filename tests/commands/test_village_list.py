@@ -176,3 +176,14 @@ def test_villages_are_committed_as_they_are_made_and_a_list_adds_only_what_is_ne
         "township.yaml",
     ]
     assert git(root, "status", "--short") == "A  notes.txt\n"
+
+
+def test_a_sheet_of_abolished_villages_is_refused(tmp_path: Path):
+    workbook = Workbook()
+    workbook.active.title = "已撤销的村"
+    for row in PLAIN.splitlines():
+        workbook.active.append(row.split(","))
+    workbook.save(tmp_path / "名单.xlsx")
+
+    with pytest.raises(ListError, match="请删去这张工作表"):
+        planned(tmp_path / "名单.xlsx")

@@ -101,6 +101,9 @@ def _rows_of(grid: Grid, sheet: str, problems: list[str]) -> Iterator[ListRow]:
     first = next((index for index, row in enumerate(texts) if _is_entry(row)), None)
     if first is None:
         return
+    if _ENDED.search(grid.name) and not grid.is_text_file:
+        problems.append(_("{sheet}：名字里写着撤销或合并。没有了的村，请删去这张工作表").format(sheet=sheet))
+        return
     columns = _columns(texts, first, sheet, problems)
     if not columns:
         return

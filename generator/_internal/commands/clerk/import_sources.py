@@ -10,7 +10,8 @@ from pathlib import Path
 import click
 
 from generator._internal.config.county_config import mask_digits, printable
-from generator._internal.importer.folders.sort_files import VOID, FolderFile
+from generator._internal.importer.folders.sort_files import FolderFile
+from generator._internal.importer.recognise.identity.other_books import VOID
 from generator._internal.messages import _
 
 # Photographs and PDFs beside the books are mostly receipts, so they are read only when they are named.
@@ -96,9 +97,9 @@ def _walk(folder: Path) -> Iterator[tuple[Path, str]]:
 def _reason_to_pass(path: Path) -> str:
     if path.name.startswith("."):
         return _("名字以点开头，是隐藏的")
+    if VOID in path.name:
+        return _("名字里写着作废，要收请另外导入它")
     if path.is_dir():
-        if VOID in path.name:
-            return _("文件夹的名字里写着作废，要收请另外导入它")
         # A link may lead in a circle, or to far more than was meant.
         return _("是指向文件夹的链接，要收请另外导入它") if path.is_symlink() else ""
     return "" if path.is_file() else _("是断了的链接，或不是普通的文件")

@@ -30,9 +30,8 @@ from generator._internal.model.village import Village
 from generator._internal.records.source_file import read_bytes
 
 _YEAR = re.compile(r"(?<![0-9])(?:19|20)[0-9]{2}(?![0-9])")
+_OTHER_YEAR = re.compile("[上去前下次明]一?年度?[0-9一二三四五六七八九十第]")
 _TITLE_ROWS = 3
-# In the name of a folder whose files no longer count.
-VOID = "作废"
 # The findings of a sheet that does not say of which year it is.
 _UNDATED = frozenset({"sheet-period-absent", "sheet-date-year"})
 
@@ -71,6 +70,8 @@ def sort_file(file: FolderFile, given_identity: GivenIdentity, context: ImportCo
     content, index = file.content(), context.directory
     if isinstance(content, Finding):
         return SortedFile(file, given_identity, {})
+    places = [place for place, folder in enumerate(file.folders) if _names_a_place(folder, index)]
+    given_identity = replace(given_identity, folders=file.folders[max(places, default=0) + 1 :])
     filed = replace(given_identity, village=given_identity.village or _village_of_folders(file, index))
     if is_document_text(file.name, content, index, given_identity.item):
         return _sorted_document(file, content, given_identity, filed, index)
@@ -132,6 +133,11 @@ def _village_of_folders(file: FolderFile, index: CountyIndex) -> Village | None:
     return None
 
 
+def _names_a_place(folder: str, index: CountyIndex) -> bool:
+    is_address = any(folder in (village.slug, village.code) for village in index.villages)
+    return is_address or bool(index.villages_called(folder) or villages_in(index, folder))
+
+
 def _is_longer_name(folder: str, village: Village) -> bool:
     """Return whether a folder's name only ends in that of ``village``, as 石板王庄村 does in 王庄村."""
     return re.search(f"(?![县区市镇乡道年度月])[\u4e00-\u9fff]{re.escape(village.name)}", folder) is not None
@@ -145,6 +151,8 @@ def _period_of(file: FolderFile, grid: Grid) -> Period | None:
     rows = ([cell.text for cell in row if cell.text] for row in grid.rows[:_TITLE_ROWS])
     titles = [row[0] for row in rows if len(set(row)) == 1]
     texts = [*file.folders[dated[-1] :], file.path.stem, grid.name, *titles]
+    if any(map(_OTHER_YEAR.search, texts)):
+        return None
     year = int(years.pop())
     fitting = times_of([find_dates(text) for text in (f"{year}年", *texts)], None).fitting
     return fitting[0] if len(fitting) == 1 and fitting[0].start.year == year else None

@@ -22,7 +22,12 @@ from generator._internal.importer.recognise.filling.fill_gaps import Surrounding
 from generator._internal.importer.recognise.filling.group_names import group_as_entity
 from generator._internal.importer.recognise.filling.ledger_order import days_turning_back
 from generator._internal.importer.recognise.filling.short_days import with_whole_days
-from generator._internal.importer.recognise.identity.other_books import other_body, other_book, other_list
+from generator._internal.importer.recognise.identity.other_books import (
+    VOID,
+    other_body,
+    other_book,
+    other_list,
+)
 from generator._internal.importer.recognise.identity.sheet_units import settle_unit
 from generator._internal.importer.recognise.identity.table_identity import (
     TableTime,
@@ -102,18 +107,20 @@ def draft_table(
     if item is None:
         assert time.period is not None
         raise UnidentifiedTableError("schema-not-valid", item=latest.title, period=time.period.title)
+    if VOID in grid.name and not (given.sheet or grid.is_text_file):
+        raise UnidentifiedTableError("sheet-other-book", book=VOID)
     if book := other_book(item, titles, (grid.name, sheet.stem)):
         raise UnidentifiedTableError("sheet-other-book", book=book)
     if body := other_body(item, titles):
         raise UnidentifiedTableError("sheet-other-body", body=body)
-    if word := other_list(item, titles):
+    if word := other_list(item, titles, (grid.name, sheet.stem, *given.folders)):
         raise UnidentifiedTableError("sheet-other-list", word=word)
     require_kind(item, time)
     village, village_error = _village_of_table(sheet, table, first, grid)
     confirmed = sheet.context.confirmed(village, name)
     vocabulary = Vocabulary(item.schema, confirmed.columns, of_persons=item.is_private)
     reporter = FindingFactory(sheet.file, grid.name, sheet.context.hides, hides_all=item.is_private)
-    nearby_texts = (*titles, grid.name, sheet.stem)
+    nearby_texts = (*titles, grid.name, sheet.stem, *given.folders)
     said = sheet.context.rows.get((sheet.file, grid.name), {})
     setting = setting_of(sheet.context, item, village, time, titles, said)
     plan = plan_table(grid, table, vocabulary, confirmed, reporter, (grid.name, sheet.stem), setting)
@@ -138,7 +145,8 @@ def draft_table(
         suggested=suggested_words(item),
     )
     account = _account_in_titles(plan, item, nearby_texts, options.spellings)
-    account |= group_as_entity(plan, item, titles, grid.name)
+    for label in (grid.name, sheet.stem, *given.folders):
+        account |= group_as_entity(plan, item, titles, label)
     plan.findings += [
         reporter.finding(
             "sheet-column-filled", None, place, under=name, column=name, source=_("标题"), value=word

@@ -154,11 +154,22 @@ def _item(
         except UnidentifiedTableError:
             name, slug = given.item, ""
         title_slug = slug if name == given.item else ""
-        return given.item, given.slug or title_slug or sheet.name.slug
+        return given.item, given.slug or title_slug or sheet.name.slug or _scheme_of_folders(
+            sheet, given.item
+        )
     if sheet.name.item:
         return sheet.name.item, given.slug or sheet.name.slug
     name, slug = recognise_item(county_index, [*opening, grid.name, sheet.stem], grid, village)
-    return name, given.slug or slug
+    return name, given.slug or slug or _scheme_of_folders(sheet, name)
+
+
+def _scheme_of_folders(sheet: SheetContext, item: str) -> str:
+    """Return the slug of the scheme of ``item`` that the file's folders name, or ""."""
+    try:
+        name, slug = item_of(sheet.context.directory, reversed(sheet.asked.folders))
+    except UnidentifiedTableError:
+        return ""
+    return slug if name == item else ""
 
 
 def _opening_texts(grid: Grid) -> list[str]:

@@ -8,6 +8,8 @@ from generator._internal.formats.cells.normalise_label import normalise_label
 from generator._internal.model.item import DisclosureItem
 from generator._internal.system.lazy_regex import lazy_regex
 
+# In the name of a sheet, file or folder that no longer counts.
+VOID = "作废"
 _SUBJECTS = (
     "(?:管理|财务|销售)费用|(?:经营|其他|公益)支出|(?:经营|补助|其他|上交)收入|投资收益|[长短]期(?:投资|借款)"
     "|固定资产|无形资产|生物资产|累计折旧|在建工程|库存物资|公积公益金|资本|本年收益|收益分配|生产成本"
@@ -32,12 +34,12 @@ _OF_MONEY = lazy_regex("日记[账帐]|(?:现金|银行|存款)(?:收支|明细|
 _OF_PAYMENTS = lazy_regex("收支|流水|财务公[开示]|(?:收入|支出)明细")
 
 
-def other_list(item: DisclosureItem, titles: Sequence[str]) -> str:
-    """Return the word by which a list says that those on it are not paid, or ""."""
+def other_list(item: DisclosureItem, titles: Sequence[str], names: Sequence[str] = ()) -> str:
+    """Return the word by which a list's title or ``names`` say that those on it are not paid, or ""."""
     if item.schema.name_of("person") is None or item.schema.name_of("amount") is None:
         return ""
     # A note above the table may well say who has left the list.
-    found = (_NOT_PAID.search(normalise_label(title)) for title in titles[:1])
+    found = (_NOT_PAID.search(normalise_label(text)) for text in (*titles[:1], *names))
     return next((match[0] for match in found if match), "")
 
 

@@ -34,13 +34,17 @@ _POINT_IN_TIME_LAYOUTS = ("register", "project", "statement")
 
 @dataclass(frozen=True, slots=True)
 class GivenIdentity:
-    """The identity that the caller gives a sheet; empty values are read from the sheet."""
+    """The identity that the caller gives a sheet; empty values are read from the sheet.
+
+    ``folders`` are the names of those that the file lies in, below its village's: they may say what it holds.
+    """
 
     item: str = ""
     village: Village | None = None
     period: Period | None = None
     slug: str = ""
     sheet: str = ""
+    folders: tuple[str, ...] = ()
 
 
 @dataclass(frozen=True)
