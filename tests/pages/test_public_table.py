@@ -102,6 +102,17 @@ def test_a_county_can_keep_masked_names(county: SmallCounty, day: str, names: li
     assert shown_on(county, day) == names
 
 
+def test_a_column_of_persons_declared_public_is_masked_after_the_last_day(county: SmallCounty):
+    _with_names(county, "{after: mask}")
+    path = county.root / "schemas" / "subsidy.yaml"
+    assert "户主: surname" in path.read_text("utf-8")
+    path.write_text(path.read_text("utf-8").replace("户主: surname", "户主: public"), "utf-8")
+    county.put_private("subsidy/2026Q3--elderly.csv", LIST)
+    county.register(POSTED)
+
+    assert shown_on(county, "2026-10-30") == MASKED
+
+
 def test_a_county_can_mask_names_even_on_display(county: SmallCounty):
     _with_names(county, "{during: mask}")
     county.put_private("subsidy/2026Q3--elderly.csv", LIST)

@@ -11,6 +11,7 @@ import pytest
 from tests.support.git.repositories import left_alone
 from tests.support.publish.listed_county import RAISED, amounts, county_with_list
 from tests.support.publish.shown_county import AUGUST, HEAD, LINE, LIST, REGISTER, VILLAGE, ShownCounty
+from tests.support.sample import ROOT
 
 JULY, SEPTEMBER = f"{VILLAGE}/finance/2026-07.csv", f"{VILLAGE}/finance/2026-09.csv"
 # August closes with 49000.00.
@@ -230,3 +231,16 @@ def test_verify_says_that_an_expired_list_s_commitment_is_not_the_first(tmp_path
     county.publish()
 
     assert "不是最初公开的承诺" in county.run("verify", county.www / "current")
+
+
+@pytest.mark.soak
+def test_a_debt_that_becomes_a_claim_counts_with_its_amount(county: ShownCounty):
+    debts = f"{VILLAGE}/debts/2026Q2.csv"
+    shutil.copy(ROOT / "schemas/debts.yaml", county.root / "schemas")
+    head = "编号,主体,种类,对方,事由,期初余额,本期增加,本期减少,期末余额,约定日,备注\n"
+    county.write(debts, f"{head}Z01,村集体,借款,县农商行,修路,60000.00,0.00,0.00,60000.00,,\n")
+    county.publish()
+    county.edit(debts, "借款", "应收款")
+    county.publish()
+
+    assert [one["money"] for one in changes_of(county, debts)] == ["60000.00"]

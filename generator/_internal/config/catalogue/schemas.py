@@ -147,6 +147,11 @@ def _item(shown: str, text: str, file_stem: str, categories: tuple[str, ...]) ->
     names = disclosure.section("names")
     if "names" in disclosure and not disclosure.flag("private"):
         disclosure.fail(_("只有列个人的项目（private: true）才写"), "names")
+    person = schema.name_of("person")
+    is_masked_later = names.choice("after", NAMES_AFTER, NAMES_AFTER[0]) == "mask"
+    if person and is_masked_later and privacy.get(person, "public") == "public":
+        # No setting keeps whole names on a page after the list's last day.
+        schema = _table_schema(section, {**privacy, person: "surname"}, title="")
     is_document = disclosure.flag("document", default=bool(parts))
     if is_document and disclosure.flag("private"):
         # Masking, list commitments and expiry work on table rows only, not on documents.

@@ -117,26 +117,24 @@ def _entered(table: TableChange) -> Decimal:
 
 
 def _rebooked(row: RowChange, table: TableChange) -> Decimal:
-    """Return the amount of a ledger's row that went to another entity, account or category."""
-    roles = {field.name: field.role for field in table.schema.fields}
+    """Return the amount of a row that went to another entity, account or category."""
+    fields, names, effects = table.schema.fields, table.difference.columns.names, table.entered.effects
+    roles = {field.name: field.role for field in fields}
     moved = {roles.get(cell.column) for cell in row.cells} & {"entity", "account", "category"}
-    if not moved or "balance" not in roles.values():
+    if not moved:
         return ZERO
-    names, effects = table.difference.columns.names, table.entered.effects
     after = dict(zip(names, row.after.cells, strict=True))
     before = after | {cell.column: cell.before for cell in row.cells}
-    old, new = (
-        " ".join(one[n] for n in names if roles.get(n) in ("entity", "account")) for one in (before, after)
-    )
-    is_renamed = any(e.is_gone and e.series == old for e in effects) and any(
-        e.is_new and e.series == new for e in effects
-    )
-    if is_renamed and "category" not in moved:
+    keys = [name for name in names if roles.get(name) in ("entity", "account")]
+    old, new = (" ".join(cells[name] for name in keys) for cells in (before, after))
+    is_gone = any(effect.is_gone and effect.series == old for effect in effects)
+    is_new = any(effect.is_new and effect.series == new for effect in effects)
+    if is_gone and is_new and "category" not in moved:
+        # The whole account has another name: its opening counts, once.
         return ZERO
-    amounts = _factors(tuple(field for field in table.schema.fields if field.role in MONEY_ROLES))
-    return _largest(
-        [CellChange(name, "", text) for one in (before, after) for name, text in one.items()], amounts
-    )
+    amounts = _factors(tuple(field for field in fields if field.role in MONEY_ROLES)) or _factors(fields)
+    cells = [CellChange(name, "", text) for version in (before, after) for name, text in version.items()]
+    return _largest(cells, amounts)
 
 
 def _followed(table: TableChange) -> Decimal:
