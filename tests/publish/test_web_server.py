@@ -10,9 +10,9 @@ from click.testing import CliRunner
 
 from generator._internal.model.finding import SetupError
 from generator._internal.model.village import Village
-from generator._internal.publish.server.nginx_config import nginx_config
 from generator._internal.publish.server.web_server import (
     ServerOptions,
+    nginx_config,
     redirects_by_code,
     require_serving,
     served_folder,

@@ -17,7 +17,7 @@ from generator._internal.model.site import TOTALS_HEADER, file_name
 from generator._internal.model.village import Village
 from generator._internal.publish.private_pages import is_list_file
 from generator._internal.publish.releases.village_trees import DisplayedList, VillageTree
-from generator._internal.publish.server.web_server import PASSING_ROBOTS
+from generator._internal.publish.server.web_server import LIST_ROBOTS
 from generator._internal.records.find_files import County, list_files, walk_county
 
 # Most rollbacks read no table, so the table readers are imported where they are used.
@@ -123,7 +123,7 @@ def lists_on_display(
     for path in list_paths:
         names = path.split("/")
         is_list = names[-1] == _PAGE and names[-3] in items
-        if is_list and PASSING_ROBOTS.encode() in (tree.files / path).read_bytes():
+        if is_list and LIST_ROBOTS.encode() in (tree.files / path).read_bytes():
             pages.setdefault((names[-3], names[-2]), []).append(path)
     spans = registers.spans(tree.about.part.rpartition("/")[0], as_of) if pages else {}
     displayed = []

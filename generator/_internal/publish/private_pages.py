@@ -12,7 +12,7 @@ from typing import Any
 from generator._internal.model.site import file_name
 from generator._internal.publish.releases.precompress import original_of
 from generator._internal.publish.releases.release_folders import files_below
-from generator._internal.publish.server.web_server import PASSING_ROBOTS, temporary_pages_pattern
+from generator._internal.publish.server.web_server import LIST_ROBOTS, temporary_pages_pattern
 
 Read = Callable[[str], bytes]
 _PACKAGE, _HOME = "datapackage.json", "index.html"
@@ -43,7 +43,7 @@ def files_with_persons(site: Path, lists: Sequence[str]) -> Iterator[Path]:
     for path in paths:
         folders = path.split("/")
         is_page = folders[-1] == _HOME and folders[-3] in lists
-        if is_page and PASSING_ROBOTS.encode() in (site / path).read_bytes():
+        if is_page and LIST_ROBOTS.encode() in (site / path).read_bytes():
             on_display |= {path, f"{folders[-4]}/data/{file_name(folders[-3], folders[-2])}"}
     for path in paths:
         original = original_of(path, all_paths) or path

@@ -22,7 +22,6 @@ from generator._internal.model.log_signatures import NAMESPACE
 from generator._internal.programs.server_user import find_user, give_folders, make_user, run_as
 from generator._internal.programs.server_version import installed_version
 from generator._internal.publish.releases.release_folders import CURRENT, require_target
-from generator._internal.publish.server.nginx_config import nginx_config
 from generator._internal.publish.server.nightly_job import NightlyJob
 from generator._internal.publish.server.server_setup import (
     make_key,
@@ -34,6 +33,7 @@ from generator._internal.publish.server.server_state import lists_beside, own_ke
 from generator._internal.publish.server.web_server import (
     ServerOptions,
     languages_below,
+    nginx_config,
     passing_lists,
     redirects_by_code,
 )

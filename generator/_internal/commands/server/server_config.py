@@ -11,11 +11,11 @@ from generator._internal.commands.common_options import output_option, root_opti
 from generator._internal.config.county_config import load_config
 from generator._internal.messages import N_, _
 from generator._internal.programs.server_version import installed_version, version_in
-from generator._internal.publish.server.caddy_config import caddy_config
-from generator._internal.publish.server.nginx_config import nginx_config
 from generator._internal.publish.server.web_server import (
     ServerOptions,
+    caddy_config,
     languages_below,
+    nginx_config,
     passing_lists,
     redirects_by_code,
     served_folder,

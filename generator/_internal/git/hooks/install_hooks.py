@@ -9,12 +9,12 @@ from pathlib import Path
 
 from generator._internal.git.hooks.hook_templates import (
     CHAINED,
-    MARK,
+    MARKER,
+    list_scripts,
     nightly_script,
     publishing_script,
     scripts,
 )
-from generator._internal.git.hooks.list_hooks import list_scripts
 from generator._internal.git.run_git import git_output, outside_git, run_git
 from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
@@ -105,7 +105,7 @@ def _install(path: Path, script: str, *, force: bool) -> InstalledHook:
 
 
 def _is_ours(path: Path) -> bool:
-    return path.is_file() and MARK.encode() in path.read_bytes()[:400]
+    return path.is_file() and MARKER.encode() in path.read_bytes()[:400]
 
 
 def _write(path: Path, script: str) -> None:

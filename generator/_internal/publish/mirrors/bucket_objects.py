@@ -12,14 +12,20 @@ from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
 from generator._internal.publish.http_client import LARGEST
 from generator._internal.publish.releases.precompress import GZIP, gunzip, without_copies
-from generator._internal.publish.server.web_server import KINDS, NO_STORE, REVALIDATE, TEXTS, caching_rules
+from generator._internal.publish.server.web_server import (
+    MEDIA_TYPES,
+    NO_STORE,
+    REVALIDATE,
+    TEXT_TYPES,
+    caching_rules,
+)
 
 # The prefix of our bookkeeping objects, which are not part of the site.
 OWN = ".cunwu/"
 # Workers stage objects here; the publication copies them to their keys.
 STAGED = f"{OWN}staged/"
 
-_KIND_OF = {ending: kind for kind, endings in KINDS.items() for ending in endings}
+_KIND_OF = {ending: kind for kind, endings in MEDIA_TYPES.items() for ending in endings}
 # Files that only browsers load are uploaded compressed; downloads are uploaded as they are.
 _PACKED = frozenset({"html", "css", "js", "svg"})
 
@@ -80,12 +86,12 @@ class Headers:
     def told(self) -> str:
         """Return all the rules as text, so that a change of rules changes the villages' digests."""
         rules = [(pattern.pattern, rule) for pattern, rule in self.rules]
-        return repr((rules, sorted(_KIND_OF.items()), sorted(TEXTS), sorted(_PACKED), REVALIDATE))
+        return repr((rules, sorted(_KIND_OF.items()), sorted(TEXT_TYPES), sorted(_PACKED), REVALIDATE))
 
     def kind(self, path: str) -> str:
         """Return the type of the file at ``path``."""
         kind = _KIND_OF.get(path.rpartition(".")[2], "application/octet-stream")
-        return f"{kind}; charset=utf-8" if kind in TEXTS else kind
+        return f"{kind}; charset=utf-8" if kind in TEXT_TYPES else kind
 
     def caching(self, path: str) -> str:
         """Return the Cache-Control value for the file at ``path``."""

@@ -12,42 +12,13 @@ from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
 from generator._internal.programs.run_program import run_program
 from generator._internal.system.atomic_write import write_atomic
+from generator._internal.system.text_templates import render_template
 
 # A quarter past four in the morning in China, whatever the server's own clock is set to.
 _CHINA = timezone(timedelta(hours=8))
 _WHEN = time(4, 17)
 _PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
-
-_SERVICE = """\
-# Written by cunwu install-server, which also renews it.
-[Unit]
-Description=cunwu: publish {repository} when nobody pushes
-After=network-online.target
-Wants=network-online.target
-
-[Service]
-Type=oneshot
-User={user}
-Environment=PATH={path}
-ExecStart=/bin/sh {script}
-"""
-_TIMER = """\
-# Written by cunwu install-server, which also renews it.
-[Unit]
-Description=cunwu: every night
-
-[Timer]
-OnCalendar=*-*-* {when:%H:%M}:00 Asia/Shanghai
-Persistent=true
-
-[Install]
-WantedBy=timers.target
-"""
-_CRON = """\
-# Written by cunwu install-server, which also renews it: 4:17 in China, by this machine's clock.
-PATH={path}
-{line}
-"""
+_TEMPLATES = Path(__file__).with_name("templates")
 
 
 @dataclass(frozen=True, slots=True)
@@ -70,9 +41,17 @@ class NightlyJob:
         script = re.sub(r"[%$]", r"\g<0>\g<0>", str(self.script))
         if re.search(r"""[\s"'\\]""", script):
             script = '"{}"'.format(re.sub(r'["\\]', r"\\\g<0>", script))
-        repository = str(self.repository).replace("%", "%%")
-        service = _SERVICE.format(repository=repository, user=self.user, path=_PATH, script=script)
-        return {f"{self.name}.service": service, f"{self.name}.timer": _TIMER.format(when=_WHEN)}
+        values = {
+            "repository": self.repository,
+            "user": self.user,
+            "path": _PATH,
+            "script": script,
+            "when": _WHEN,
+        }
+        return {
+            f"{self.name}.{unit}": render_template(_TEMPLATES / f"nightly.{unit}.j2", **values)
+            for unit in ("service", "timer")
+        }
 
     def cron_line(self, now: datetime, *, with_user: bool) -> str:
         """Return the job's crontab line, converted to the time zone of ``now``: cron uses local time."""
@@ -100,7 +79,9 @@ class NightlyJob:
             raise SetupError(
                 _("这台机器上没有 systemd，也没有 cron，不能每天运行。请装上 cron，再运行一次 install-server")
             )
-        content = _CRON.format(path=_PATH, line=self.cron_line(now, with_user=True))
+        content = render_template(
+            _TEMPLATES / "nightly.cron.j2", path=_PATH, line=self.cron_line(now, with_user=True)
+        )
         # cron ignores files with a dot in their name.
         path = folder / self.name.replace(".", "-")
         write_atomic(path, content.encode(), mode=0o644)

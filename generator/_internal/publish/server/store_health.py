@@ -7,8 +7,13 @@ import shutil
 from collections.abc import Iterator
 from pathlib import Path
 
-from generator._internal.git.hooks.hook_templates import MARK, nightly_script, publishing_script, scripts
-from generator._internal.git.hooks.list_hooks import list_scripts
+from generator._internal.git.hooks.hook_templates import (
+    MARKER,
+    list_scripts,
+    nightly_script,
+    publishing_script,
+    scripts,
+)
 from generator._internal.git.purge.purge_record import ALLOWED
 from generator._internal.git.run_git import git_output, try_git
 from generator._internal.messages import _
@@ -82,7 +87,7 @@ def _hooks(state: ServerState, publish: Path) -> HealthReading:
     }
     found = {hook: hook.read_bytes() if os.access(hook, os.R_OK | os.X_OK) else b"" for hook in texts}
     advice = _("再运行一次 cunwu install-server")
-    if idle := [str(hook) for hook, text in found.items() if MARK.encode() not in text]:
+    if idle := [str(hook) for hook, text in found.items() if MARKER.encode() not in text]:
         told = _("钩子不在，或不能运行，推送不会检查或发布：{files}").format(files="、".join(idle))
         return HealthReading("hooks", Health.BAD, told, advice)
     if other := [str(hook) for hook, text in found.items() if text != texts[hook]]:

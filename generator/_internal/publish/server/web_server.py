@@ -1,4 +1,4 @@
-"""Headers, caching rules, redirects and options that the nginx and Caddy configurations share."""
+"""The configurations of nginx and Caddy: their options, and the headers and rules that both share."""
 
 from __future__ import annotations
 
@@ -6,18 +6,18 @@ import re
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
-from textwrap import indent
 
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.messages import N_, _
 from generator._internal.model.finding import SetupError
 from generator._internal.model.site import file_name
 from generator._internal.model.village import Village
-from generator._internal.publish.last_days import MARK, PATHS
+from generator._internal.publish.last_days import EVENING, MARK, PATHS
 from generator._internal.publish.releases.release_folders import CURRENT, LAST_DAYS
+from generator._internal.system.text_templates import render_template
 
 MADE_BY = N_("由 cunwu server-config 写成。村改名、合并，或公开项目有变动后，重新写一份再重新加载")
-# The style sheet draws some of its marks as data: pictures; nothing else comes from anywhere but here.
+# The style sheet draws some of its icons as data: pictures; nothing else comes from anywhere but here.
 POLICY = (
     "default-src 'self'; script-src 'self'; style-src 'self'; img-src 'self' data:; object-src 'none'; "
     "frame-src 'none'; base-uri 'none'; form-action 'self'; frame-ancestors 'none'"
@@ -39,10 +39,10 @@ IMMUTABLE = "public, max-age=31536000, immutable"
 FIVE_MINUTES = "public, max-age=300"
 REVALIDATE = "no-cache"
 NO_STORE = "no-store"
-PASSING_ROBOTS = "noindex, noarchive, nosnippet"
+LIST_ROBOTS = "noindex, noarchive, nosnippet"
 HASHED = r"^/assets/.*\.[0-9a-f]{8}\.[a-z0-9]+$"
 # Search indexes and manifests must be from the same release as the pages and service worker that read them.
-OF_ONE_MOMENT = r"(^|/)(search/[^/]+\.json|manifest\.json)$"
+SAME_RELEASE = r"(^|/)(search/[^/]+\.json|manifest\.json)$"
 DOWNLOADS = r"\.(csv|json|yaml|xml|ics|pdf|xlsx|zip|png|jpe?g|webp|svg|txt)$"
 # Prefix and suffix around a request's path, which name a folder with a file for each day on which the path
 # may be served. A path without such a folder shows no persons.
@@ -50,7 +50,7 @@ LAST_DAY = (f"/{LAST_DAYS}/{PATHS}", MARK)
 # The path after a division code: no character that could end a header or leave the site.
 REST = r"[A-Za-z0-9_./-]*"
 
-KINDS: Mapping[str, tuple[str, ...]] = {
+MEDIA_TYPES: Mapping[str, tuple[str, ...]] = {
     "text/html": ("html",),
     "text/css": ("css",),
     "text/javascript": ("js",),
@@ -72,10 +72,16 @@ KINDS: Mapping[str, tuple[str, ...]] = {
     "image/webp": ("webp",),
 }
 # The types that need a charset in their header.
-TEXTS = tuple(
-    kind for kind in KINDS if kind.startswith("text/") or kind.endswith(("json", "jsonl", "yaml", "xml"))
+TEXT_TYPES = tuple(
+    kind
+    for kind in MEDIA_TYPES
+    if kind.startswith("text/") or kind.endswith(("json", "jsonl", "yaml", "xml"))
 )
 
+NGINX_PASSWORDS = "/etc/nginx/cunwu-audit.htpasswd"
+CADDY_PASSWORDS = "/etc/caddy/cunwu-audit.users"
+
+_TEMPLATES = Path(__file__).with_name("templates")
 _HOST = re.compile(r"[A-Za-z0-9]([A-Za-z0-9.-]{0,251}[A-Za-z0-9])?")
 _LISTEN = re.compile(r"((?P<host>[0-9.]+|\[[0-9a-fA-F:]+\]):)?(?P<port>[1-9][0-9]{0,4})")
 _SLUG = re.compile(r"[a-z0-9][a-z0-9_-]*")
@@ -121,17 +127,53 @@ class ServerOptions:
         return f"audit.{self.name}"
 
     @property
-    def passing(self) -> str:
+    def list_pattern(self) -> str:
         """Return the pattern of the pages that show persons for some days only; matches none if none does."""
         return temporary_pages_pattern(self.lists, self.languages)
 
 
-def caching_rules(passing: str) -> tuple[tuple[str, str], ...]:
+def nginx_config(options: ServerOptions, is_whole: bool = True) -> str:
+    """Return nginx.conf, or without ``is_whole`` a file for conf.d beside other sites; raises SetupError."""
+    return _render("nginx.conf.j2", options, is_whole=is_whole, default_passwords=NGINX_PASSWORDS)
+
+
+def caddy_config(options: ServerOptions) -> str:
+    """Return a Caddyfile; raises SetupError."""
+    return _render("Caddyfile.j2", options, default_passwords=CADDY_PASSWORDS)
+
+
+def _render(template: str, options: ServerOptions, **values: object) -> str:
+    require_serving(options)
+    return render_template(
+        _TEMPLATES / template,
+        options=options,
+        made_by=MADE_BY,
+        headers=HEADERS,
+        hsts=HSTS,
+        media_types=MEDIA_TYPES,
+        text_types=TEXT_TYPES,
+        caching_rules=caching_rules(options.list_pattern),
+        revalidate=REVALIDATE,
+        no_store=NO_STORE,
+        list_robots=LIST_ROBOTS,
+        last_day=LAST_DAY,
+        evening=EVENING,
+        rest=REST,
+        **values,
+    )
+
+
+def caching_rules(list_pattern: str) -> tuple[tuple[str, str], ...]:
     """Return path patterns with their Cache-Control values; the first match applies.
 
-    ``passing`` matches the pages that must not be cached. A path that matches nothing gets ``REVALIDATE``.
+    ``list_pattern`` matches the pages that must not be cached. A path that matches nothing gets ``REVALIDATE``.
     """
-    return (passing, NO_STORE), (HASHED, IMMUTABLE), (OF_ONE_MOMENT, REVALIDATE), (DOWNLOADS, FIVE_MINUTES)
+    return (
+        (list_pattern, NO_STORE),
+        (HASHED, IMMUTABLE),
+        (SAME_RELEASE, REVALIDATE),
+        (DOWNLOADS, FIVE_MINUTES),
+    )
 
 
 def temporary_pages_pattern(lists: Sequence[str], languages: Sequence[str] = ()) -> str:
@@ -207,8 +249,3 @@ def redirects_by_code(villages: Iterable[Village]) -> dict[str, str]:
         if len(slugs) == 1 and len(code) == 12 and code.isascii() and code.isdigit():
             moved[code] = slugs[0]
     return moved
-
-
-def block(head: str, body: str) -> str:
-    """Return ``body`` in braces after ``head``, the block syntax of both servers."""
-    return f"{head} {{\n{indent(body.strip(), '    ')}\n}}\n".lstrip()
