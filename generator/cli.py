@@ -4,11 +4,9 @@ from __future__ import annotations
 
 import atexit
 import codecs
-import errno
 import gc
 import io
 import os
-import re
 import sys
 from collections.abc import Callable
 from functools import wraps
@@ -24,6 +22,8 @@ try:
 
     from generator._internal.messages import N_, _, use_language
     from generator._internal.messages.languages import SOURCE, Language
+    from generator._internal.model.finding import HaltError, SetupError
+    from generator._internal.system.disk_errors import disk_problem
 except Exception:
     exit_crashed()
 
@@ -93,9 +93,6 @@ _TRANSLATED_COMMANDS = frozenset({"check", "items", "verify", "words"})
 ASKED = "CUNWU_LANG"
 _GC_THRESHOLD = 50_000
 _HELP = N_("村务公开：检查记录，生成网站")
-_FULL = (errno.ENOSPC, errno.EDQUOT, errno.EFBIG)
-_DRAFT = re.compile(r"(?<=/)\.([^/]+)\.[0-9]+$")
-_FORBIDDEN = (errno.EACCES, errno.EPERM, errno.EROFS)
 # What a shell reports for a program that SIGINT or SIGPIPE ended.
 _INTERRUPTED, _PIPE_CLOSED = 130, 141
 
@@ -190,8 +187,6 @@ def main() -> None:
 
 
 def _run_verb() -> None:
-    from generator._internal.model.finding import HaltError, SetupError
-
     # Loaded modules live until the end, so frequent garbage collection would find nothing.
     gc.set_threshold(_GC_THRESHOLD)
     # Skip garbage collection at exit: the system frees all memory at once.
@@ -213,20 +208,6 @@ def _run_verb() -> None:
             raise
         click.echo(message, err=True)
         raise SystemExit(3) from None
-
-
-def disk_problem(error: OSError) -> str | None:
-    """Return what is wrong with the disk and what to do, None where ``error`` tells of anything else."""
-    # Name the file itself, not its temporary copy.
-    file = _DRAFT.sub(r"\1", str(error.filename2 or error.filename or ""))
-    if error.errno in _FULL:
-        keywords = _("（{file}）").format(file=file) if file else ""
-        return _("磁盘满了，没有写完{file}。请腾出空间，再运行一次").format(file=keywords)
-    if error.errno in _FORBIDDEN:
-        return _(
-            "不能读写 {file}：文件夹是只读的，或当前用户没有权限。请换一个文件夹，或用文件所属的用户运行"
-        ).format(file=file or error.strerror)
-    return None
 
 
 def _write_on_any_console() -> None:

@@ -12,9 +12,7 @@ from playwright.sync_api import Browser, Page
 from generator._internal.commands.common_options import china_date
 from generator._internal.publish.last_days import names_of_day, write_last_days
 from generator._internal.publish.releases.village_trees import DisplayedList, TreeMetadata, VillageTree
-from generator._internal.publish.server.caddy_config import caddy_config
-from generator._internal.publish.server.nginx_config import nginx_config
-from generator._internal.publish.server.web_server import ServerOptions
+from generator._internal.publish.server.web_server import ServerOptions, caddy_config, nginx_config
 from tests.support.browser.browsing import hosted
 from tests.support.browser.web_servers import NAME, Server, caddy, free_port, nginx
 

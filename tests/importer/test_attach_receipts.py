@@ -27,7 +27,7 @@ from generator._internal.importer.receipts.list_receipts import named_receipts, 
 from generator._internal.messages.findings.receipt_findings import ATTACHING
 from generator._internal.model.finding import SetupError
 from generator._internal.model.receipt import Receipt, read_receipts
-from generator._internal.privacy.scan.require_receipt_store import require_receipt_store
+from generator._internal.privacy.scan.private_folders import require_receipt_store
 from generator._internal.records.find_files import walk_county
 from generator._internal.records.receipt_store import look_up, store_of
 from tests.support.counties import AS_OF, changed, county_at, verdict_on, written

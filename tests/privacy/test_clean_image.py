@@ -11,7 +11,7 @@ from PIL.PngImagePlugin import PngInfo
 from generator._internal.formats.text_piece import UNSEEN, Limits, Notice
 from generator._internal.privacy.extractors.extract import read_file
 from generator._internal.privacy.redact.clean_image import LONGEST_SIDE, clean_image
-from generator._internal.privacy.redact.clean_receipt import ReceiptRejectedError
+from generator._internal.privacy.redact.receipt_format import ReceiptRejectedError
 from tests.support.privacy.bombs import bomb
 from tests.support.receipts import photograph, picture, saved
 

@@ -12,7 +12,7 @@ from pypdf import PdfReader
 from generator._internal.formats.text_piece import Limits
 from generator._internal.privacy.extractors.pdf_text import read_pdf
 from generator._internal.privacy.redact.clean_pdf import PAGE_LIMIT, clean_pdf
-from generator._internal.privacy.redact.clean_receipt import ReceiptRejectedError
+from generator._internal.privacy.redact.receipt_format import ReceiptRejectedError
 from tests.support.receipts import paper, photograph, scan
 
 

@@ -10,7 +10,7 @@ import pytest
 from generator._internal.config.county_config import CountyConfig, load_config
 from generator._internal.git.remote.remotes import host_of
 from generator._internal.model.finding import SetupError
-from generator._internal.privacy.scan.require_private_root import require_private_root
+from generator._internal.privacy.scan.private_folders import require_private_root
 from tests.support.counties import changed, county_at
 from tests.support.git.repositories import Repo
 

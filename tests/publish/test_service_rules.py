@@ -14,9 +14,7 @@ from generator._internal.programs.rfc3161 import query_for, verify_timestamp
 from generator._internal.programs.server_version import installed_version
 from generator._internal.publish.mirrors.bucket_client import Bucket
 from generator._internal.publish.mirrors.hosting_limits import passed_limits
-from generator._internal.publish.server.caddy_config import caddy_config
-from generator._internal.publish.server.nginx_config import nginx_config
-from generator._internal.publish.server.web_server import ServerOptions
+from generator._internal.publish.server.web_server import ServerOptions, caddy_config, nginx_config
 from tests.support.publish.authority import Authority
 from tests.support.publish.buckets import Store
 from tests.support.publish.line import Line

@@ -1,9 +1,9 @@
-"""Asks the public log which files and settings were last shown, which a restore may bring back too old."""
+"""Asks the public log which files, settings and lists were last shown: a backup may hold older ones."""
 
 from __future__ import annotations
 
 import hashlib
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
 
 from generator._internal.git.cat_file import BlobReader
@@ -11,7 +11,7 @@ from generator._internal.git.run_git import git_lines, git_output, try_git
 from generator._internal.messages import N_, _
 from generator._internal.model.publication_log import CHINA, SET_UP, SET_UP_PATHS, LogEntry, LogKind
 from generator._internal.model.publication_log import NAME as LOG
-from generator._internal.model.shown_records import VILLAGE, read_aspects
+from generator._internal.model.shown_records import VILLAGE, ShownState, read_aspects, shown_after
 from generator._internal.records.source_file import SEAL_SUFFIX
 
 # The aspects that all villages share: what they are made from, and how that is told.
@@ -78,3 +78,57 @@ def _told(what: str, entry: LogEntry, key: str) -> str:
     pushers = [name.partition(":")[2] for name in entry.by.get(key, "").split(",") if ":" in name]
     when = "，".join((f"{entry.moment.astimezone(CHINA):%Y-%m-%d %H:%M}", *pushers))
     return _("{what}：日志第 {number} 条（{when}）").format(what=what, number=entry.number, when=when)
+
+
+def unproved_lists(entries: Sequence[LogEntry], saved: int | None) -> list[str]:
+    """Return the lists whose restored rows may be older than those last shown, with no seal to tell.
+
+    With them come all records that were taken off the site after the backup, which still holds them.
+    ``saved`` is the number of lines that the log had at the backup, None where the lists are a clone's.
+    The log has no digest of the names in an unsealed list, so any later line may have corrected one.
+    """
+    if saved is not None and saved >= len(entries):
+        return []
+    before, last = _lists_after(entries[:saved]), _lists_after(entries)
+    shown = (*before.items(), *last.items())
+    unsealed = {name for name, aspects in shown if "unsealed" in aspects}
+    now = _records_after(entries)
+    withdrawn = {
+        name.removesuffix(SEAL_SUFFIX)
+        for name, aspects in _records_after(entries[:saved]).items()
+        if name not in now
+        or now[name].get("state") in {ShownState.HELD, ShownState.MISSING} - {aspects.get("state")}
+    }
+    return sorted(unsealed | withdrawn)
+
+
+def changed_lists(former: Sequence[LogEntry], entries: Sequence[LogEntry]) -> list[str]:
+    """Return the lists that ``entries`` leave absent, back again, or with other figures than ``former``."""
+    before, now = _lists_after(former), _lists_after(entries)
+    once = {name for entry in former for name in _lists_after([entry])}
+    gone = (
+        name
+        for name, aspects in before.items()
+        if name not in now and aspects.get("state") != ShownState.CLOSED
+    )
+    other = (name for name in now.keys() & once if _figures(before.get(name)) != _figures(now[name]))
+    return sorted({*gone, *other})
+
+
+def _figures(aspects: Mapping[str, str] | None) -> tuple[str | None, ...]:
+    return () if aspects is None else (aspects.get("money"), aspects.get("cells"))
+
+
+def _lists_after(entries: Sequence[LogEntry]) -> dict[str, dict[str, str]]:
+    records = _records_after(entries).items()
+    return {
+        name.removesuffix(SEAL_SUFFIX): aspects for name, aspects in records if name.endswith(SEAL_SUFFIX)
+    }
+
+
+def _records_after(entries: Sequence[LogEntry]) -> dict[str, dict[str, str]]:
+    return {
+        f"{folder}/{record}": read_aspects(text)
+        for folder, records in shown_after(entry.shown for entry in entries).items()
+        for record, text in records.items()
+    }

@@ -36,8 +36,7 @@ from generator._internal.git.repository_health import require_git
 from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
 from generator._internal.model.manifest import NAME as MANIFEST
-from generator._internal.privacy.scan.require_private_root import require_private_root
-from generator._internal.privacy.scan.require_receipt_store import require_receipt_store
+from generator._internal.privacy.scan.private_folders import require_private_root, require_receipt_store
 from generator._internal.reports.finding_json import finding_as_dict
 from generator._internal.site.templating.template_cache_guard import discard_foreign_cache
 from generator._internal.system.cache_database import (
@@ -46,7 +45,8 @@ from generator._internal.system.cache_database import (
     delete_database,
     open_database,
 )
-from generator._internal.system.cache_file import os_errors_as_messages, write_bytes_atomic
+from generator._internal.system.cache_file import write_bytes_atomic
+from generator._internal.system.disk_errors import build_disk_errors
 from generator._internal.system.file_stats import digest, racy_threshold
 from generator._internal.system.verbose import log_step
 
@@ -149,7 +149,7 @@ def run_build(
             return run_steps()
         except DamagedCacheError as error:
             # Even a new cache fails, so the fault is the folder's.
-            with os_errors_as_messages(str(paths.cache)):
+            with build_disk_errors(str(paths.cache)):
                 raise OSError(0, str(error)) from error
 
 

@@ -8,7 +8,8 @@ from pathlib import Path
 
 from generator._internal.messages import _
 from generator._internal.model.finding import HaltError
-from generator._internal.system.cache_file import make_folder, os_errors_as_messages
+from generator._internal.system.cache_file import make_folder
+from generator._internal.system.disk_errors import build_disk_errors
 from generator._internal.system.file_lock import LockTimeoutError, file_lock
 
 NAME = "lock"
@@ -30,7 +31,7 @@ def build_lock(
     make_folder(str(folder))
     with ExitStack() as held:
         try:
-            with os_errors_as_messages(str(folder / NAME)):
+            with build_disk_errors(str(folder / NAME)):
                 held.enter_context(file_lock(folder / NAME, waiting, seconds=patience))
         except LockTimeoutError as error:
             raise HaltError(

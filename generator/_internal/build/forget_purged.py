@@ -8,7 +8,8 @@ from pathlib import Path
 from generator._internal.build.build_lock import NAME as LOCK
 from generator._internal.build.build_paths import BuildPaths
 from generator._internal.history.county_erasures import county_erasures
-from generator._internal.system.cache_file import os_errors_as_messages, write_bytes_atomic
+from generator._internal.system.cache_file import write_bytes_atomic
+from generator._internal.system.disk_errors import build_disk_errors
 
 _STAMP = "purges"
 
@@ -36,7 +37,7 @@ def forget_purged(root: Path, paths: BuildPaths, private: Path | None = None) ->
     from generator._internal.build.posters.expired_posters import NOTE as POSTER_NOTE
 
     for folder in (paths.site, paths.audit, paths.posters, paths.states):
-        with os_errors_as_messages(str(folder)):
+        with build_disk_errors(str(folder)):
             for path in list(folder.iterdir()) if folder.is_dir() else ():
                 if path.is_dir() and not path.is_symlink():
                     shutil.rmtree(path)

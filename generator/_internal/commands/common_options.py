@@ -39,6 +39,14 @@ output_option = click.option(
 )
 
 
+def county_around(folder: Path) -> Path | None:
+    """Return the nearest county at or above ``folder``."""
+    for place in (folder, *folder.parents):
+        if (place / "site_config" / "county.yaml").is_file():
+            return place
+    return None
+
+
 def write_report(text: str, output: Path | None) -> None:
     """Write a report to the file that was asked for, or to the screen."""
     write_report_parts([text], output)

@@ -26,7 +26,7 @@ from generator._internal.model.finding import SetupError
 from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.model.publication_log import read_log
 from generator._internal.privacy.scan.privacy_gate import PrivacyGate
-from generator._internal.privacy.scan.require_private_root import require_private_root
+from generator._internal.privacy.scan.private_folders import require_private_root
 from generator._internal.records.find_files import walk_county
 from generator._internal.records.package_reader import PackageReader
 from generator._internal.site.village_data import load_village

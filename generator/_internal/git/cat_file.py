@@ -42,7 +42,7 @@ class BlobReader:
     """Reads blobs by their ids, or named as commit:path; git is started with the first that is asked for.
 
     A blob of more than ``most`` bytes is not given, whatever its size where that is None. ``in_hook`` is
-    what ``generator._internal.git.run_git.environment`` takes.
+    what ``run_program.environment`` takes.
     """
 
     def __init__(self, folder: Path, *, most: int | None = _MOST, in_hook: bool = False) -> None:
@@ -129,6 +129,6 @@ class BlobReader:
             # A file, because git would block on a full pipe.
             self._stderr = tempfile.TemporaryFile()  # noqa: SIM115 (closed with the process)
             self._process = start_git(
-                self._folder, "cat-file", "--batch", complaint=self._stderr, in_hook=self._in_hook
+                self._folder, "cat-file", "--batch", stderr=self._stderr, in_hook=self._in_hook
             )
         return self._process

@@ -10,7 +10,7 @@ from pathlib import Path
 from generator._internal.git.commit_text import unspoilt
 from generator._internal.git.parse_raw_log import FILES, MARK, RawChange, stream_log
 from generator._internal.git.repository_health import head_commit
-from generator._internal.git.run_git import git_output, stream_git
+from generator._internal.git.run_git import git_output, streaming_git
 from generator._internal.git.trailers import Trailers, presentable, read_trailers
 
 
@@ -74,22 +74,11 @@ def stream_commits(folder: Path, revision: str = "HEAD", *, since: str = "") -> 
     """Yield what ``list_commits`` returns one by one: each commit without its changes, and then those."""
     log_format = f"{MARK}%H%x00%P%x00%an%x00%cn%x00%cI%x00%e%x00%B%x00"
     wanted = [revision, f"^{since}"] if since else [revision]
-    log = stream_git(
-        folder,
-        *("log", "--topo-order", "--diff-merges=first-parent", "--root", "--raw", "--no-abbrev"),
-        *(
-            "-M",
-            "-z",
-            "--encoding=UTF-8",
-            "--no-notes",
-            "--no-color",
-            f"--format={log_format}",
-            *wanted,
-            "--",
-        ),
-    )
-    for entry in stream_log(log, parts=7):
-        yield _change(entry) if isinstance(entry, RawChange) else _commit(entry)
+    selection = ("--topo-order", "--diff-merges=first-parent", "--root", "-M")
+    output = ("--raw", "--no-abbrev", "-z", "--encoding=UTF-8", "--no-notes", "--no-color")
+    with streaming_git(folder, "log", *selection, *output, f"--format={log_format}", *wanted, "--") as log:
+        for entry in stream_log(log, parts=7):
+            yield _change(entry) if isinstance(entry, RawChange) else _commit(entry)
 
 
 def whole_commits(stream: Iterable[GitLogItem]) -> Iterator[Commit]:

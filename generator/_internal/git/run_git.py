@@ -1,4 +1,8 @@
-"""Runs git in a folder, independent of the user's settings, and puts its errors into words."""
+"""Runs git in a folder, independent of the user's settings, and puts its errors into words.
+
+``try_git`` runs git to its end. ``run_git`` and ``git_text`` raise where it fails; ``git_output`` and
+``git_lines`` take a failure for the answer no. ``start_git`` leaves git running, for ``streaming_git``.
+"""
 
 from __future__ import annotations
 
@@ -6,7 +10,7 @@ import os
 import re
 import shutil
 import subprocess
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
 from pathlib import Path
 from typing import IO
@@ -74,6 +78,23 @@ def outside_git(folder: Path) -> SetupError:
     return SetupError(_("{folder} 不在 git 仓库里").format(folder=folder))
 
 
+def try_git(
+    folder: Path,
+    *arguments: str,
+    content: bytes = b"",
+    extra: Mapping[str, str] | None = None,
+    seconds: float | None = None,
+    in_hook: bool = False,
+) -> subprocess.CompletedProcess[bytes]:
+    """Return how git ended in ``folder``, given ``content`` to read and ``extra`` variables.
+
+    Raises SetupError where git is missing, TimeoutError where it took longer than ``seconds``.
+    """
+    return run_program(
+        command(folder, *arguments), content=content, extra=extra, seconds=seconds, in_hook=in_hook
+    )
+
+
 def run_git(
     folder: Path,
     *arguments: str,
@@ -81,23 +102,49 @@ def run_git(
     extra: Mapping[str, str] | None = None,
     in_hook: bool = False,
 ) -> bytes:
-    """Return what git prints in ``folder``, given ``content``; raises SetupError with its complaint."""
-    done = run_program(command(folder, *arguments), content=content, extra=extra, in_hook=in_hook)
-    if done.returncode:
-        raise SetupError(git_error_message(done.stderr))
-    return done.stdout
+    """Return what git prints in ``folder``, given ``content``; raises SetupError where it fails."""
+    result = try_git(folder, *arguments, content=content, extra=extra, in_hook=in_hook)
+    if result.returncode:
+        raise SetupError(git_error_message(result.stderr))
+    return result.stdout
+
+
+def git_text(
+    folder: Path, *arguments: str, content: bytes = b"", extra: Mapping[str, str] | None = None
+) -> str:
+    """Return what ``run_git`` does as text, less the white space around it."""
+    return run_git(folder, *arguments, content=content, extra=extra).decode().strip()
+
+
+def git_output(folder: Path, *arguments: str, in_hook: bool = False) -> str | None:
+    """Return what git prints in ``folder``, less its last line break; None where git says no or is missing.
+
+    Raises SetupError where git cannot read its own files.
+    """
+    if not has_git():
+        return None
+    result = try_git(folder, *arguments, in_hook=in_hook)
+    if result.returncode:
+        require_readable(result.stderr)
+        return None
+    return result.stdout.decode("utf-8", "surrogateescape").removesuffix("\n")
+
+
+def git_lines(folder: Path, *arguments: str) -> tuple[str, ...]:
+    """Return the lines of ``git_output``, none where git says no."""
+    return tuple(line for line in (git_output(folder, *arguments) or "").split("\n") if line)
 
 
 def start_git(
-    folder: Path, *arguments: str, complaint: IO[bytes] | int | None = None, in_hook: bool = False
+    folder: Path, *arguments: str, stderr: IO[bytes] | int | None = None, in_hook: bool = False
 ) -> subprocess.Popen[bytes]:
-    """Start git in ``folder`` with pipes for input and output; its errors go to ``complaint``."""
+    """Start git in ``folder`` with pipes for input and output."""
     try:
         return subprocess.Popen(
             command(folder, *arguments),
             stdin=subprocess.PIPE,
             stdout=subprocess.PIPE,
-            stderr=complaint,
+            stderr=stderr,
             env=environment(in_hook=in_hook),
         )
     except FileNotFoundError:
@@ -105,34 +152,24 @@ def start_git(
 
 
 @contextmanager
-def git_in_background(folder: Path, *arguments: str) -> Iterator[Callable[[], bytes]]:
-    """Start a git that only reads, and yield a function that waits for its output or raises SetupError."""
-
-    def wait() -> bytes:
-        output, error = process.communicate()
-        if process.returncode:
-            raise SetupError(git_error_message(error))
-        return output
-
-    with start_git(folder, *arguments, complaint=subprocess.PIPE) as process:
-        try:
-            yield wait
-        finally:
-            process.kill()
-
-
-def stream_git(folder: Path, *arguments: str) -> Iterator[bytes]:
-    """Yield what git prints in ``folder`` piece by piece; raises SetupError where it fails."""
+def streaming_git(folder: Path, *arguments: str) -> Iterator[Iterator[bytes]]:
+    """Start a git that only reads, and yield its output in pieces; these raise SetupError where it fails."""
     import tempfile
 
-    with tempfile.TemporaryFile() as complaint:
-        with start_git(folder, *arguments, complaint=complaint) as process:
-            assert process.stdout is not None
-            while piece := process.stdout.read(_PIECE):
-                yield piece
-        if process.returncode:
-            complaint.seek(0)
-            raise SetupError(git_error_message(complaint.read()))
+    def pieces() -> Iterator[bytes]:
+        assert process.stdout is not None
+        while piece := process.stdout.read(_PIECE):
+            yield piece
+        if process.wait():
+            stderr.seek(0)
+            raise SetupError(git_error_message(stderr.read()))
+
+    # A file, because git would block on a full pipe.
+    with tempfile.TemporaryFile() as stderr, start_git(folder, *arguments, stderr=stderr) as process:
+        try:
+            yield pieces()
+        finally:
+            process.kill()
 
 
 def corruption_message(problem: str) -> str:
@@ -195,46 +232,3 @@ def require_readable(error: bytes) -> None:
     """Raise SetupError where git complained, in ``error``, that it cannot or will not read what is there."""
     if _CANNOT_READ.search(error.decode("utf-8", "replace")):
         raise SetupError(git_error_message(error))
-
-
-def git_output(folder: Path, *arguments: str, in_hook: bool = False) -> str | None:
-    """Return what git prints in ``folder``, less its last line break; None where git says no or is missing.
-
-    Raises SetupError where git cannot read its own files.
-    """
-    if not has_git():
-        return None
-    done = run_program(command(folder, *arguments), in_hook=in_hook)
-    if done.returncode:
-        require_readable(done.stderr)
-        return None
-    return done.stdout.decode("utf-8", "surrogateescape").removesuffix("\n")
-
-
-def git_lines(folder: Path, *arguments: str) -> tuple[str, ...]:
-    """Return the lines that git prints in ``folder``, none where it says no."""
-    return tuple(line for line in (git_output(folder, *arguments) or "").split("\n") if line)
-
-
-def try_git(
-    folder: Path,
-    *arguments: str,
-    content: bytes = b"",
-    extra: Mapping[str, str] | None = None,
-    seconds: float | None = None,
-) -> subprocess.CompletedProcess[bytes]:
-    """Return how git ended in ``folder``, given ``content`` to read and ``extra`` variables.
-
-    Raises SetupError where git is missing, TimeoutError where it took longer than ``seconds``.
-    """
-    return run_program(command(folder, *arguments), content=content, extra=extra, seconds=seconds)
-
-
-def git_text(
-    folder: Path, *arguments: str, content: bytes = b"", extra: Mapping[str, str] | None = None
-) -> str:
-    """Return what git prints in ``folder``, given ``content`` to read, less the white space around it.
-
-    Raises SetupError, with its complaint, where it fails.
-    """
-    return run_git(folder, *arguments, content=content, extra=extra).decode().strip()

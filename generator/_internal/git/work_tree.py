@@ -9,7 +9,7 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from pathlib import Path
 
-from generator._internal.git.run_git import git_in_background, stream_git
+from generator._internal.git.run_git import streaming_git
 
 _MODIFIED = ("status", "--porcelain", "-z", "--no-renames", "--untracked-files=no", "--", ".")
 # Unlike `git status` this also lists ignored files and empty folders, which a build sees too.
@@ -27,12 +27,12 @@ def uncommitted_in_background(folder: Path, prefix: str) -> Iterator[Callable[[]
     ``prefix`` is the folder's path in its repository. An untracked folder is one path that ends in "/".
     """
     with (
-        git_in_background(folder, *_MODIFIED) as modified,
-        git_in_background(folder, *_UNTRACKED) as untracked,
+        streaming_git(folder, *_MODIFIED) as modified,
+        streaming_git(folder, *_UNTRACKED) as untracked,
     ):
         yield lambda: [
-            *(entry[3:].removeprefix(prefix) for entry in _split(modified())),
-            *_split(untracked()),
+            *(entry[3:].removeprefix(prefix) for entry in _split(modified)),
+            *_split(untracked),
         ]
 
 
@@ -44,16 +44,17 @@ def index_digests(folder: Path) -> dict[str, str]:
     marked assume-unchanged or skip-worktree.
     """
     digests = {}
-    for name, entries in _entries_by_folder(folder):
-        is_watched = (b"\n" + entries).count(_REGULAR_FILE) == entries.count(b"\n  ctime")
-        digests[os.fsdecode(name)] = hashlib.sha256(entries).hexdigest()[:32] if is_watched else ""
+    with streaming_git(folder, *_INDEX) as index:
+        for name, entries in _entries_by_folder(index):
+            is_watched = (b"\n" + entries).count(_REGULAR_FILE) == entries.count(b"\n  ctime")
+            digests[os.fsdecode(name)] = hashlib.sha256(entries).hexdigest()[:32] if is_watched else ""
     return digests
 
 
-def _entries_by_folder(folder: Path) -> Iterator[tuple[bytes, bytes]]:
+def _entries_by_folder(index: Iterator[bytes]) -> Iterator[tuple[bytes, bytes]]:
     """Yield each folder's name and index entries; the listing of a city is too large to hold whole."""
     rest = b""
-    for piece in stream_git(folder, *_INDEX):
+    for piece in index:
         rest += piece
         start = 0
         # The last folder may continue in the next piece.
@@ -65,5 +66,5 @@ def _entries_by_folder(folder: Path) -> Iterator[tuple[bytes, bytes]]:
         yield match[1], match[0]
 
 
-def _split(output: bytes) -> list[str]:
-    return output.decode("utf-8", "surrogateescape").split("\0")[:-1]
+def _split(output: Iterator[bytes]) -> list[str]:
+    return b"".join(output).decode("utf-8", "surrogateescape").split("\0")[:-1]

@@ -25,8 +25,7 @@ from generator._internal.model.resource import Package
 from generator._internal.model.village import Township, Village
 from generator._internal.privacy.leaks import Leak
 from generator._internal.privacy.scan.privacy_gate import PrivacyGate, finding_of
-from generator._internal.privacy.scan.require_private_root import require_private_root
-from generator._internal.privacy.scan.require_receipt_store import require_receipt_store
+from generator._internal.privacy.scan.private_folders import require_private_root, require_receipt_store
 from generator._internal.records.find_files import County, list_files, walk_county
 from generator._internal.records.package_reader import PackageReader
 from generator._internal.reports.finding_json import finding_as_dict

@@ -12,7 +12,8 @@ from contextlib import closing, contextmanager
 from pathlib import Path
 from typing import Any
 
-from generator._internal.system.cache_file import os_errors_as_messages, remove_file
+from generator._internal.system.cache_file import remove_file
+from generator._internal.system.disk_errors import build_disk_errors
 
 _WRITER = (
     # A cache need not survive a power cut: checksums reveal the damage.
@@ -100,7 +101,7 @@ def open_database(path: Path, *, read_only: bool = False) -> Iterator[CacheDatab
             connection.commit()
     except sqlite3.Error as error:
         if getattr(error, "sqlite_errorname", "") in _DISK_FULL:
-            with os_errors_as_messages(str(path)):
+            with build_disk_errors(str(path)):
                 raise OSError(errno.ENOSPC, str(error)) from error
         raise DamagedCacheError(str(error)) from error
 

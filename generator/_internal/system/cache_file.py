@@ -2,22 +2,16 @@
 
 from __future__ import annotations
 
-import errno
 import hashlib
 import os
 import shutil
-from collections.abc import Iterator
-from contextlib import contextmanager
 from pathlib import Path
 
-from generator._internal.messages import _
-from generator._internal.model.finding import HaltError
 from generator._internal.system.atomic_write import replacing, write_all
+from generator._internal.system.disk_errors import build_disk_errors
 
 PARTIAL = ".part"
 _DIGITS = 32
-_FULL = (errno.ENOSPC, errno.EDQUOT, errno.EFBIG)
-_NO_FOLDER = (errno.EEXIST, errno.ENOTDIR)
 
 
 def read_cache(path: Path) -> bytes | None:
@@ -42,7 +36,7 @@ def write_cache(path: Path, content: bytes, writer: str = "") -> None:
 
 def remove_file(path: Path) -> None:
     """Remove a file, or a folder in its place; raises HaltError."""
-    with os_errors_as_messages(str(path)):
+    with build_disk_errors(str(path)):
         try:
             path.unlink(missing_ok=True)
         except (IsADirectoryError, PermissionError):
@@ -53,7 +47,7 @@ def remove_file(path: Path) -> None:
 
 def make_folder(folder: str) -> bool:
     """Make ``folder`` and those above it, and return whether it is new; raises HaltError if it cannot be."""
-    with os_errors_as_messages(folder):
+    with build_disk_errors(folder):
         try:
             os.mkdir(folder)  # noqa: PTH102 (paths stay text on the hot path)
         except (FileExistsError, FileNotFoundError) as found:
@@ -68,26 +62,10 @@ def write_bytes_atomic(path: str, content: bytes, writer: str = "") -> None:
     Raises HaltError; where writing fails nothing is left of the new one.
     """
     with (
-        os_errors_as_messages(path),
+        build_disk_errors(path),
         replacing(path, partial_name(path, writer), clears_folders=True) as file,
     ):
         write_all(file, content)
-
-
-@contextmanager
-def os_errors_as_messages(path: str) -> Iterator[None]:
-    """Say what a person can do about it where ``path`` cannot be written; raises HaltError."""
-    try:
-        yield
-    except OSError as error:
-        file = error.filename if isinstance(error.filename, str) else path
-        if error.errno in _FULL:
-            problem = _("磁盘满了，写不下 {file}。写好的网页都是完整的；腾出空间以后再运行一次，会接着做完")
-        elif error.errno in _NO_FOLDER:
-            problem = _("{file} 应当是文件夹，那里却有一个文件：请移走它，再运行一次")
-        else:
-            problem = _("写不了 {file}：请看看文件夹的权限，是不是只读的盘，再运行一次（{reason}）")
-        raise HaltError(problem.format(file=file, reason=error.strerror)) from error
 
 
 def partial_name(path: str, writer: str = "") -> str:

@@ -29,7 +29,7 @@ from generator._internal.messages import N_, _
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.receipt import SHA256
 from generator._internal.model.village import Village
-from generator._internal.privacy.scan.require_receipt_store import require_receipt_store
+from generator._internal.privacy.scan.private_folders import require_receipt_store
 from generator._internal.programs.server_user import require_owner
 from generator._internal.records.find_files import County, walk_county
 from generator._internal.records.receipt_store import (

@@ -11,7 +11,7 @@ from pathlib import Path
 
 import click
 
-from generator._internal.commands.common_options import china_date, show_pictures_read
+from generator._internal.commands.common_options import china_date, county_around, show_pictures_read
 from generator._internal.config.settings import load_settings
 from generator._internal.formats.ocr.reader import use_models, why_not
 from generator._internal.messages import N_, _
@@ -156,14 +156,6 @@ def _allowances_pushed(top: Path, pushed: str | None) -> Allowlist:
     from generator._internal.privacy.scan.scan_git import allowances_at
 
     return allowances_at(top, (pushed or "").rpartition("..")[2] or "HEAD")
-
-
-def county_around(folder: Path) -> Path | None:
-    """Return the nearest county at or above ``folder``."""
-    for place in (folder, *folder.parents):
-        if (place / "site_config" / "county.yaml").is_file():
-            return place
-    return None
 
 
 def report_lines(leaks: Sequence[Leak]) -> Iterator[str]:

@@ -17,7 +17,6 @@ from generator._internal.build.outdated_villages import outdated_folders
 from generator._internal.commands.common_options import root_option
 from generator._internal.commands.server.mirrors import copy_to_mirrors, mirror_options, mirror_targets
 from generator._internal.commands.server.publish_common import (
-    disk_errors_as_messages,
     keep_option,
     key_option,
     print_publication,
@@ -44,6 +43,7 @@ from generator._internal.publish.releases.release_folders import files_below
 from generator._internal.publish.releases.rollback_site import RollbackResult, stay_back
 from generator._internal.publish.releases.village_trees import trees_of
 from generator._internal.publish.server.web_server import passing_lists, temporary_pages_pattern
+from generator._internal.system.disk_errors import publish_disk_errors
 
 
 @click.command()
@@ -122,7 +122,7 @@ def publish(
         county=county,
     )
     options = replace(options, dropped=dropped, outdated=partial(outdated_folders, BuildPaths.below(root)))
-    with disk_errors_as_messages(target):
+    with publish_disk_errors(target):
         result = _publish_or_hold(config, target, options)
         note_target(root, target)
     if isinstance(result, ReleaseProblems):

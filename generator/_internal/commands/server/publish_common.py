@@ -2,10 +2,8 @@
 
 from __future__ import annotations
 
-import errno
 import os
-from collections.abc import Container, Iterator
-from contextlib import contextmanager
+from collections.abc import Container
 from dataclasses import dataclass
 from datetime import date
 from functools import lru_cache
@@ -19,7 +17,7 @@ from generator._internal.git.proved_authors import known_pushes
 from generator._internal.git.purge.purge_record import ALLOWED
 from generator._internal.git.ssh_signatures import Signer, find_signer
 from generator._internal.messages import N_, _
-from generator._internal.model.finding import Finding, SetupError
+from generator._internal.model.finding import Finding
 from generator._internal.model.log_signatures import NAMESPACE
 from generator._internal.privacy.allowed_in_pages import PageAllowances, page_allowances
 from generator._internal.privacy.allowlist import Allowlist, load_allowances, ruleset_hash
@@ -84,25 +82,6 @@ def publish_options(
         county=county,
         pushes=known_pushes(config.root, os.environ),
     )
-
-
-@contextmanager
-def disk_errors_as_messages(target: Path) -> Iterator[None]:
-    """Turn the OSError of a full or read-only disk into a SetupError that says what to do."""
-    try:
-        yield
-    except OSError as error:
-        reasons = {
-            errno.ENOSPC: _("磁盘满了：请腾出空间，或用 --keep 少留几次，再运行一次"),
-            errno.EDQUOT: _("空间配额用完了：请腾出空间，或用 --keep 少留几次，再运行一次"),
-            errno.EROFS: _("磁盘是只读的：请管理员检查磁盘，再运行一次"),
-            errno.EACCES: _("没有写的权限：请管理员改好权限，再运行一次"),
-            errno.EPERM: _("没有写的权限：请管理员改好权限，再运行一次"),
-        }
-        reason = reasons.get(error.errno or 0, os.strerror(error.errno or 0))
-        raise SetupError(
-            _("没有发布，网站保持原样。{path}：{reason}").format(path=error.filename or target, reason=reason)
-        ) from None
 
 
 def print_publication(done: PublishResult, authority: str = "") -> None:

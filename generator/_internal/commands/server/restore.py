@@ -23,8 +23,12 @@ from generator._internal.backups.continue_log import (
     settle_log,
     stale_lists,
 )
-from generator._internal.backups.logged_lists import changed_lists, unproved_lists
-from generator._internal.backups.logged_state import changed_set_up, outdated_parts
+from generator._internal.backups.logged_state import (
+    changed_lists,
+    changed_set_up,
+    outdated_parts,
+    unproved_lists,
+)
 from generator._internal.backups.restore_backup import choose_snapshot, restore_backup
 from generator._internal.commands.common_options import day_of_lists
 from generator._internal.commands.server.backup import (

@@ -12,7 +12,6 @@ from generator._internal.build.config_cache import load_county
 from generator._internal.commands.common_options import root_option
 from generator._internal.commands.server.mirrors import copy_to_mirrors, mirror_options, mirror_targets
 from generator._internal.commands.server.publish_common import (
-    disk_errors_as_messages,
     keep_option,
     key_option,
     print_publication,
@@ -27,6 +26,7 @@ from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.programs.server_user import require_owner
 from generator._internal.publish.releases.check_release import ReleaseProblems
 from generator._internal.publish.releases.rollback_site import roll_back
+from generator._internal.system.disk_errors import publish_disk_errors
 
 
 @click.command()
@@ -63,7 +63,7 @@ def rollback(
     mirrors = mirror_targets(address, endpoint, machine, ssh)
     config, county = load_county(root)
     options = publish_options(config, key=key, signs=signs, keep=keep, county=county)
-    with disk_errors_as_messages(target):
+    with publish_disk_errors(target):
         result = roll_back(config, target, wanted, datetime.now(UTC), options)
     if isinstance(result, ReleaseProblems):
         print_refusal(result)

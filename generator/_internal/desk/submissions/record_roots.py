@@ -15,7 +15,7 @@ from generator._internal.importer.recognise.answers.mapping_file import FOLDER a
 from generator._internal.importer.write.import_target import is_outside
 from generator._internal.messages import _
 from generator._internal.model.item import DisclosureItem
-from generator._internal.privacy.scan.require_private_root import require_private_root
+from generator._internal.privacy.scan.private_folders import require_private_root
 from generator._internal.records.find_files import ANSWERS
 from generator._internal.records.record_path import parse_record_path
 

@@ -23,7 +23,7 @@ from generator._internal.git.remote.remotes import host_of, repository_root
 from generator._internal.git.run_git import git_output, git_text, run_git
 from generator._internal.messages import _
 from generator._internal.model.finding import HaltError
-from generator._internal.privacy.scan.require_private_root import is_allowed_host, require_known_hosts
+from generator._internal.privacy.scan.private_folders import is_allowed_host, require_known_hosts
 from generator._internal.records.receipt_store import (
     ReceiptFolder,
     digest_of,

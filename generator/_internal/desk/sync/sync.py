@@ -30,12 +30,12 @@ from generator._internal.git.repository import GitRefusedError, Repository
 from generator._internal.git.run_git import git_lines, git_output
 from generator._internal.messages import N_, _
 from generator._internal.model.finding import HaltError
-from generator._internal.privacy.scan.require_private_root import require_private_root
+from generator._internal.privacy.scan.private_folders import require_private_root
 from generator._internal.system.atomic_write import write_atomic
 
 _HEADS = "refs/heads/"
 _CARRIED = "carried"
-# The server's hook prints this first when it does not publish; see git/hook_templates.py.
+# The server's hook prints this first when it does not publish; see git/hooks/templates/.
 _NOT_PUBLISHED = N_("没有发布")
 _UNPUBLISHED, _OUTPUT_LINES = "unpublished.txt", 8
 _SIZE_LIMIT = 512 * 1024 * 1024

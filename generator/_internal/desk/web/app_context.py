@@ -25,7 +25,7 @@ from generator._internal.desk.web.preview_site import Previewer
 from generator._internal.desk.web.uploads import Upload, UploadStore
 from generator._internal.desk.web.views.sheet_view import personal_text_filter
 from generator._internal.importer.prove.preview_checks import public_phone_numbers
-from generator._internal.privacy.scan.require_private_root import require_private_root
+from generator._internal.privacy.scan.private_folders import require_private_root
 
 NAME = "cunwu-desk"
 _PENDING = 50

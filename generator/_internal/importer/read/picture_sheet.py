@@ -7,7 +7,7 @@ from generator._internal.formats.ocr.reader import PictureUnreadableError, cut_o
 from generator._internal.formats.ocr.text_lines import PictureText
 from generator._internal.messages import _
 from generator._internal.model.finding import FindingError
-from generator._internal.privacy.redact.clean_receipt import ReceiptRejectedError, form_of
+from generator._internal.privacy.redact.receipt_format import ReceiptRejectedError, form_of
 
 FORM = "picture"
 PAGE_LIMIT = 40

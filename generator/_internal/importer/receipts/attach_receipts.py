@@ -31,9 +31,9 @@ from generator._internal.model.village import Village
 from generator._internal.privacy.allowlist import load_allowances
 from generator._internal.privacy.extractors.extract import read_file
 from generator._internal.privacy.redact.clean_image import KIND as PICTURE
-from generator._internal.privacy.redact.clean_image import Bar
-from generator._internal.privacy.redact.clean_receipt import ReceiptRejectedError, cleaned, wrong_suffix
+from generator._internal.privacy.redact.clean_receipt import cleaned
 from generator._internal.privacy.redact.cover_numbers import proposed_bars
+from generator._internal.privacy.redact.receipt_format import Bar, ReceiptRejectedError, wrong_suffix
 from generator._internal.privacy.scan.leak_scanner import LeakScanner
 from generator._internal.privacy.scan.privacy_gate import finding_of
 from generator._internal.privacy.scan.stored_names import always_new

@@ -8,10 +8,8 @@ from collections.abc import Sequence
 
 from PIL import Image, ImageCms, ImageDraw, ImageOps
 
-from generator._internal.privacy.redact.clean_receipt import ReceiptRejectedError
+from generator._internal.privacy.redact.receipt_format import Bar, ReceiptRejectedError
 
-# A black bar: its corners, as parts of the upright picture's width and height.
-Bar = tuple[tuple[float, float], ...]
 # Phones of ten years ago and every version of WeChat show JPEG; WebP would save a quarter and lose those.
 KIND = "jpg"
 LONGEST_SIDE = 1_600

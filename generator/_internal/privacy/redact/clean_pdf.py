@@ -4,16 +4,13 @@ from __future__ import annotations
 
 import io
 from collections.abc import Callable, Sequence
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from pypdf import PageObject, PdfReader, PdfWriter
 from pypdf.generic import ArrayObject, DictionaryObject, IndirectObject, StreamObject
 
 from generator._internal.formats.jpeg_metadata import bare_jpeg
-from generator._internal.privacy.redact.clean_receipt import ReceiptRejectedError
-
-if TYPE_CHECKING:
-    from generator._internal.privacy.redact.clean_image import Bar
+from generator._internal.privacy.redact.receipt_format import Bar, ReceiptRejectedError
 
 KIND = "pdf"
 PAGE_LIMIT = 20

@@ -1,29 +1,10 @@
-"""Recognises the format of an uploaded receipt by its bytes, and cleans the file accordingly."""
+"""Cleans an uploaded receipt according to its format."""
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
-from typing import TYPE_CHECKING
+from collections.abc import Sequence
 
-from generator._internal.model.finding import FindingError
-
-if TYPE_CHECKING:
-    from generator._internal.privacy.redact.clean_image import Bar
-
-_JPEG, _PNG, _GIF, _WEBP, _PDF = "JPEG", "PNG", "GIF", "WebP", "PDF"
-_SUFFIXES: Mapping[str, tuple[str, ...]] = {
-    _JPEG: ("jpg", "jpeg", "jpe", "jfif"),
-    _PNG: ("png",),
-    _GIF: ("gif",),
-    _WEBP: ("webp",),
-    _PDF: ("pdf",),
-}
-_HEIF_BRANDS = (b"heic", b"heix", b"heim", b"heis", b"hevc", b"hevx", b"mif1", b"msf1")
-_HEAD = 4_096
-
-
-class ReceiptRejectedError(FindingError):
-    """A file that cannot become a receipt."""
+from generator._internal.privacy.redact.receipt_format import PDF, Bar, form_of
 
 
 def cleaned(content: bytes, bars: Sequence[Bar] = ()) -> tuple[str, bytes]:
@@ -33,7 +14,7 @@ def cleaned(content: bytes, bars: Sequence[Bar] = ()) -> tuple[str, bytes]:
     format, and for a file that cannot be cleaned.
     """
     form = form_of(content)
-    if form == _PDF:
+    if form == PDF:
         from generator._internal.privacy.redact.clean_pdf import KIND, clean_pdf
 
         return KIND, clean_pdf(content)
@@ -41,32 +22,3 @@ def cleaned(content: bytes, bars: Sequence[Bar] = ()) -> tuple[str, bytes]:
     from generator._internal.privacy.redact.clean_image import clean_image
 
     return PICTURE, clean_image(content, bars)
-
-
-def form_of(content: bytes) -> str:
-    """Return JPEG, PNG, GIF, WebP or PDF; raises ReceiptRejectedError for anything else."""
-    head = content[:_HEAD]
-    if not content:
-        raise ReceiptRejectedError("attach-empty")
-    if head.startswith(b"\xff\xd8\xff"):
-        return _JPEG
-    if head.startswith(b"\x89PNG\r\n\x1a\n"):
-        return _PNG
-    if head.startswith((b"GIF87a", b"GIF89a")):
-        return _GIF
-    if head.startswith(b"RIFF") and head[8:12] == b"WEBP":
-        return _WEBP
-    if b"%PDF-" in head[:1_024]:
-        return _PDF
-    if head[4:8] == b"ftyp" and head[8:12] in _HEIF_BRANDS:
-        raise ReceiptRejectedError("attach-heic")
-    if b"<svg" in head.lower().replace(b"\0", b""):
-        raise ReceiptRejectedError("attach-svg")
-    raise ReceiptRejectedError("attach-type")
-
-
-def wrong_suffix(name: str, content: bytes) -> tuple[str, str] | None:
-    """Return a file's suffix and its real format when they disagree, else None."""
-    form = form_of(content)
-    suffix = name.rpartition(".")[2].lower() if "." in name else ""
-    return None if suffix in _SUFFIXES[form] or not suffix else (f".{suffix[:8]}", form)

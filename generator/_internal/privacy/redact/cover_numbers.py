@@ -10,7 +10,7 @@ from generator._internal.formats.text_piece import UNREAD_CODE
 from generator._internal.privacy.detectors.detect_personal_data import detect
 from generator._internal.privacy.extractors.picture_text import holds_doubtful_number
 from generator._internal.privacy.leaks import UNREADABLE
-from generator._internal.privacy.redact.clean_image import Bar
+from generator._internal.privacy.redact.receipt_format import Bar
 from generator._internal.privacy.scan.picture_numbers import ShownRow, shown_rows, text_in
 
 

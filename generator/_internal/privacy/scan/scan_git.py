@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field
 from functools import cache, partial
 from pathlib import Path
 from tempfile import TemporaryDirectory
-from types import MappingProxyType
 
 from generator._internal.config.county_config import printable
 from generator._internal.formats.text_piece import Limits, joined, lines_of, with_place
@@ -39,11 +39,21 @@ from generator._internal.privacy.scan.stored_names import IsNew, always_new, nev
 _SHORT = 7
 # With more files than this, scanning them twice would cost more than reading the context first.
 _FEW_FILES = 50
-_NONE_SEEN: Mapping[str, bytes] = MappingProxyType({})
 _MESSAGE, _REF = "commit-message", "ref-name"
 _EVERYTHING = ("--all",)
 # Whether a commit is coming in now; "" is the one about to be made.
 _IsComing = Callable[[str], bool]
+
+
+@dataclass(frozen=True, slots=True)
+class _Additions:
+    """The files and messages to scan; ``scanned_logs`` holds the part of each log that was scanned before."""
+
+    root: Path
+    changes: Sequence[AddedBlob]
+    messages: Sequence[MakerMessage] = ()
+    scanned_logs: Mapping[str, bytes] = field(default_factory=dict)
+    is_coming: _IsComing = never_new
 
 
 def scan_history(root: Path, *, tally: Tally | None = None) -> Iterator[Leak]:
@@ -63,7 +73,9 @@ def scan_history(root: Path, *, tally: Tally | None = None) -> Iterator[Leak]:
     scanner = LeakScanner(read_surroundings(versions).offices)
     head = resolve_commit(root, "HEAD")
     roots = _county_context(root, head).roots if head else ()
-    yield from _scan_files(root, changes, scanner, CountyContext(frozenset(), roots), tally or Tally())
+    yield from _scan_files(
+        _Additions(root, changes), scanner, CountyContext(frozenset(), roots), tally or Tally()
+    )
     yield from _scan_messages(list_messages(root, _EVERYTHING), scanner, "commit", _MESSAGE)
     yield from _scan_messages(list_refs(root), scanner, "ref", _REF)
 
@@ -95,25 +107,18 @@ def scan_range(
         return list_commits(root, [tip, *(f"^{commit}" for commit in known)]) if known else frozenset()
 
     messages = list(list_messages(root, revisions))
-    yield from _scan_additions(
-        root, tip, changes, messages, seen, tally or Tally(), lambda commit: is_push and commit in coming()
-    )
+    additions = _Additions(root, changes, messages, seen, lambda commit: is_push and commit in coming())
+    yield from _scan_additions(additions, tip, tally or Tally())
 
 
 def scan_staged(root: Path, *, tally: Tally | None = None) -> Iterator[Leak]:
     """Yield the leaks in the next commit, read from the staging area."""
-    yield from _scan_additions(root, "", list_staged(root), (), _NONE_SEEN, tally or Tally(), always_new)
+    yield from _scan_additions(
+        _Additions(root, list_staged(root), is_coming=always_new), "", tally or Tally()
+    )
 
 
-def _scan_additions(
-    root: Path,
-    commit: str,
-    changes: Sequence[AddedBlob],
-    messages: Sequence[MakerMessage],
-    seen: Mapping[str, bytes],
-    tally: Tally,
-    is_coming: _IsComing,
-) -> Iterator[Leak]:
+def _scan_additions(additions: _Additions, commit: str, tally: Tally) -> Iterator[Leak]:
     """Yield the leaks in new files and messages; read the county's context at ``commit`` only if needed.
 
     The context takes every village.yaml to gather. It excuses office telephones and sets the severity of
@@ -122,16 +127,16 @@ def _scan_additions(
 
     def scan(context: CountyContext, counts: Tally) -> Iterator[Leak]:
         scanner = LeakScanner(context.offices)
-        yield from _scan_files(root, changes, scanner, context, counts, seen, is_coming)
-        yield from _scan_messages(messages, scanner, "commit", _MESSAGE, is_coming)
+        yield from _scan_files(additions, scanner, context, counts)
+        yield from _scan_messages(additions.messages, scanner, "commit", _MESSAGE, additions.is_coming)
 
-    if len(changes) <= _FEW_FILES:
+    if len(additions.changes) <= _FEW_FILES:
         trial = Tally()
         if not list(scan(CountyContext(frozenset(), ()), trial)):
             tally.files += trial.files
             tally.unseen += trial.unseen
             return
-    yield from scan(_county_context(root, commit), tally)
+    yield from scan(_county_context(additions.root, commit), tally)
 
 
 def scan_message(text: str, *, tally: Tally | None = None) -> list[Leak]:
@@ -197,14 +202,9 @@ def _blank_scanned_lines(content: bytes, seen: bytes) -> bytes:
 
 
 def _scan_files(
-    root: Path,
-    changes: Sequence[AddedBlob],
-    scanner: LeakScanner,
-    context: CountyContext,
-    tally: Tally,
-    seen: Mapping[str, bytes] = _NONE_SEEN,
-    is_coming: _IsComing = never_new,
+    additions: _Additions, scanner: LeakScanner, context: CountyContext, tally: Tally
 ) -> Iterator[Leak]:
+    root, changes = additions.root, additions.changes
     names: dict[str, AddedBlob] = {}
     for change in changes:
         names.setdefault(printable(change.path), change)
@@ -213,12 +213,14 @@ def _scan_files(
     limits = Limits()
     for change, content in _contents(root, changes):
         name, place = printable(change.path), _place("commit", change.commit)
-        extracted = read_file(name, _blank_scanned_lines(content, seen.get(change.path, b"")), limits)
+        extracted = read_file(
+            name, _blank_scanned_lines(content, additions.scanned_logs.get(change.path, b"")), limits
+        )
         leaks = scanner.judge(
             name,
             with_place(place, extracted) if place else extracted,
             is_content=context.holds(name),
-            is_new=_new_in(root, change, is_coming),
+            is_new=_new_in(root, change, additions.is_coming),
         )
         tally.count(leaks)
         yield from leaks

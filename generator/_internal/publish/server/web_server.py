@@ -166,7 +166,7 @@ def _render(template: str, options: ServerOptions, **values: object) -> str:
 def caching_rules(list_pattern: str) -> tuple[tuple[str, str], ...]:
     """Return path patterns with their Cache-Control values; the first match applies.
 
-    ``list_pattern`` matches the pages that must not be cached. A path that matches nothing gets ``REVALIDATE``.
+    ``list_pattern`` matches the pages that must not be cached. Any other path gets ``REVALIDATE``.
     """
     return (
         (list_pattern, NO_STORE),

@@ -22,7 +22,7 @@ from generator._internal.desk.web.views.cover_view import cover_page, offers_of,
 from generator._internal.formats.cells.grid import parse_cell_name
 from generator._internal.importer.read.picture_sheet import piece_of
 from generator._internal.messages import _
-from generator._internal.privacy.redact.clean_receipt import form_of
+from generator._internal.privacy.redact.receipt_format import form_of
 
 covers = Blueprint("covers", __name__)
 pictures = Blueprint("pictures", __name__)

@@ -17,7 +17,7 @@ from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
 from generator._internal.model.item import TableSchema
 from generator._internal.model.receipt import ROLE, Receipt, Stored
-from generator._internal.privacy.scan.require_receipt_store import require_receipt_store
+from generator._internal.privacy.scan.private_folders import require_receipt_store
 from generator._internal.records.receipt_store import ReceiptStore, look_up, store_of
 
 PAGE_ROWS = 60

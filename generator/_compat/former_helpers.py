@@ -1,0 +1,28 @@
+"""Released helpers of git and the web servers that the package itself no longer needs."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from pathlib import Path
+from textwrap import indent
+
+from generator._internal.git.run_git import streaming_git
+
+
+def stream_git(folder: Path, *arguments: str) -> Iterator[bytes]:
+    """Yield what git prints in ``folder`` piece by piece; raises SetupError where it fails."""
+    with streaming_git(folder, *arguments) as pieces:
+        yield from pieces
+
+
+@contextmanager
+def git_in_background(folder: Path, *arguments: str) -> Iterator[Callable[[], bytes]]:
+    """Start a git that only reads, and yield a function that waits for its output or raises SetupError."""
+    with streaming_git(folder, *arguments) as pieces:
+        yield lambda: b"".join(pieces)
+
+
+def block(head: str, body: str) -> str:
+    """Return ``body`` in braces after ``head``, the block syntax of nginx and Caddy."""
+    return f"{head} {{\n{indent(body.strip(), '    ')}\n}}\n".lstrip()
