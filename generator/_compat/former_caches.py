@@ -7,17 +7,17 @@ from __future__ import annotations
 
 import io
 import json
+from collections import UserDict
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
-from contextlib import ExitStack, contextmanager, suppress
+from contextlib import ExitStack, contextmanager
 from dataclasses import dataclass, field, replace
 from datetime import date
 from pathlib import Path
 from typing import Any
 
-from generator._internal.build.build_paths import BuildPaths
-from generator._internal.build.built_sites import BuiltSite, BuiltSites
 from generator._internal.build.config_cache import LoadedConfig, read_config
 from generator._internal.build.find_changes import ContentRoot
+from generator._internal.build.jobs import manifest_path
 from generator._internal.build.scan_other_files import other_file_leaks
 from generator._internal.build.village_output import manifest_at, matches_manifest
 from generator._internal.build.write_output import FileStat, file_stat
@@ -31,26 +31,16 @@ from generator._internal.git.queries import (
     short_length,
 )
 from generator._internal.history.corrections.published_corrections import read_histories
+from generator._internal.history.history_cache import PackedHistory, history_from_json, history_to_json
 from generator._internal.history.history_index import HistoryIndex
-from generator._internal.history.timeline import VillageHistory
+from generator._internal.history.timeline import Timeline, VillageHistory
 from generator._internal.model.finding import Finding
+from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.model.village import Township, Village
-from generator._internal.records.find_files import County
+from generator._internal.records.find_files import County, walk_county
 from generator._internal.records.village_file import read_township, read_village
-from generator._internal.reports.village_summaries import unpack_text
-from generator._internal.system.cache_database import DamagedCacheError, open_database
 from generator._internal.system.cache_file import read_cache, write_cache
 from generator._internal.system.file_stats import digest
-
-Parts = Mapping[str, VillageHistory]
-
-
-class ReadyHand:
-    """A worker forked in advance; callers always had to do without one on some systems."""
-
-    @staticmethod
-    def begin() -> None:
-        return None
 
 
 @dataclass
@@ -98,40 +88,56 @@ class Sources:
         return digest(stats) if all(stats) else ""
 
 
+class Parts(UserDict[str, VillageHistory]):
+    """Each folder's part of a history: ``told`` without versions, which ``gathering`` has."""
+
+    def __init__(
+        self,
+        gathering: HistoryIndex | None,
+        told: Mapping[str, Timeline],
+        changed: Mapping[str, frozenset[str]],
+    ) -> None:
+        super().__init__({folder: (NO_VERSIONS, timeline) for folder, timeline in told.items()})
+        self.changed = changed
+        if gathering is not None:
+            for folder, timeline in told.items():
+                commits, chains = gathering.of(folder)
+                versions = replace(timeline, head=gathering.head, by_path=chains)
+                self[folder] = LastCommits(gathering.head, commits, changed[folder]), versions
+
+
 class Past:
-    """The history of a county's records."""
+    """The history of a county's records; ``mark`` changes with any commit or publication."""
 
     def __init__(self, promises: CountyConfig, memory: Path) -> None:
-        self._config, state = promises, read_head_state(promises.settings.content)
-        self.head, self.is_shallow = (state.head, state.is_shallow) if state else ("", False)
+        self._config, state, log = promises, read_head_state(promises.settings.content), promises.root / LOG
+        self.head, self.index = (state.head, state.index) if state else ("", "")
+        self.is_shallow = bool(state and state.is_shallow)
+        self.mark = digest((self.head, self.is_shallow, log.read_bytes() if log.is_file() else b""))
 
     def read(self, folders: Iterable[str]) -> Parts:
-        return read_histories(self._config, list(folders))
+        histories = read_histories(self._config, list(folders))
+        parts = Parts(
+            None, {}, {folder: history[0].changed for folder, history in histories.items()}
+        )
+        parts.update(histories)
+        return parts
 
     def changed(self, folders: Iterable[str]) -> dict[str, frozenset[str]]:
-        return {folder: commits.changed for folder, (commits, _timeline) in self.read(folders).items()}
+        return dict(self.read(folders).changed)
+
+    def part_of(self, state: Any, changed: frozenset[str]) -> VillageHistory:
+        """Return the history in a village's ``state``; today's records hold none, so it is read anew."""
+        if state.history:
+            return history_from_json(state.history, self.head, changed)
+        villages = walk_county(self._config).villages
+        folder = next(village.folder for village in villages if manifest_path(village.slug) in state.stamps)
+        commits, timeline = self.read([folder])[folder]
+        return replace(commits, changed=changed), timeline
 
 
-@dataclass
-class StateFolder:
-    """Reads the records of built sites, their summaries unpacked."""
-
-    folder: Path
-    writer: str = ""
-
-    def names(self) -> list[str]:
-        return sorted(self._sites())
-
-    def load(self, name: str) -> BuiltSite | None:
-        site = self._sites().get(name)
-        return site and replace(site, summary=json.loads(unpack_text(site.summary) if site.summary else "{}"))
-
-    def _sites(self) -> dict[str, BuiltSite]:
-        path = BuildPaths(self.folder, self.folder, self.folder).cache
-        with suppress(DamagedCacheError), open_database(path, read_only=True) as cache:
-            sites = BuiltSites(cache)
-            return {name: sites.get(name) for name in sites.names()}
-        return {}
+def told(self: PackedHistory) -> dict[str, Any]:
+    return history_to_json(*self.part())
 
 
 @dataclass(frozen=True)
@@ -141,7 +147,7 @@ class Overview:
     setup: str = ""
     history: str = ""
     index: str = ""
-    villages: Mapping[str, BuiltSite] = field(default_factory=dict)
+    villages: Mapping[str, Any] = field(default_factory=dict)
 
 
 def load_overview(path: Path, setup: str) -> Overview:
@@ -181,7 +187,7 @@ def mark_of_part(part: VillageHistory) -> str:
     return digest((sorted(part[0].by_path.items()), part[1].mark))
 
 
-def restored(output: Path, manifest: str, state: BuiltSite) -> dict[str, FileStat] | None:
+def restored(output: Path, manifest: str, state: Any) -> dict[str, FileStat] | None:
     names = {*manifest_at(output / manifest).files, manifest}
     is_intact = matches_manifest(output, manifest.partition("/")[0], names, state.root)
     return {name: file_stat(output / name) for name in names} if is_intact else None

@@ -48,3 +48,20 @@ def accepting(
 
     vars(call)["translation"] = translation
     return call
+
+
+class FormerConstructor(type):
+    """For a subclass that only has another ``__init__``: it makes and matches objects of its base.
+
+    So they equal the objects that the package makes. A program's subclass of it is an ordinary class.
+    """
+
+    def __call__(cls, *arguments: Any, **keywords: Any) -> Any:
+        base: Any = cls.__base__
+        instance = object.__new__(cls if isinstance(base, FormerConstructor) else base)
+        cls.__init__(instance, *arguments, **keywords)  # type: ignore[misc]
+        return instance
+
+    def __instancecheck__(cls, instance: object) -> bool:
+        base: Any = cls.__base__
+        return issubclass(type(instance), cls if isinstance(base, FormerConstructor) else base)

@@ -7,15 +7,15 @@ module is loaded, from the moment that a program uses the API or a former module
 from __future__ import annotations
 
 import sys
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from functools import cache
 from importlib.machinery import ModuleSpec, PathFinder
 from inspect import getattr_static
 from operator import attrgetter
-from types import ModuleType
+from types import FunctionType, ModuleType
 from typing import Any
 
-from generator._compat.former_calls import accepting
+from generator._compat.former_calls import FormerConstructor, accepting
 from generator._compat.table import ClassChanges, former_names, resolve
 
 
@@ -59,7 +59,8 @@ def add_former_members() -> None:
 
 def _complete_module(module: ModuleType) -> None:
     for name, changes in former_names().classes[module.__name__.removeprefix("generator.")].items():
-        _complete_class(getattr(module, name), changes)
+        owner: Any = getattr(module, name)
+        _complete_class(owner.__mro__[1] if isinstance(owner, FormerConstructor) else owner, changes)
 
 
 def _complete_class(owner: type, changes: ClassChanges) -> None:
@@ -74,6 +75,25 @@ def _complete_class(owner: type, changes: ClassChanges) -> None:
     for name, today in changes.members.items():
         member = _Adapter(today) if ":" in today else getattr_static(owner, today, None)
         setattr(owner, name, member if hasattr(member, "__get__") else _alias(today))
+    methods = {name: today for name, today in changes.members.items() if _is_method(owner, today)}
+    if methods:
+        _follow_overrides(owner, methods)
+
+
+def _is_method(owner: type, name: str) -> bool:
+    return isinstance(getattr_static(owner, name, None), FunctionType | property | classmethod | staticmethod)
+
+
+def _follow_overrides(owner: Any, methods: Mapping[str, str]) -> None:
+    """Let a subclass that overrides one of ``methods`` under its former name override today's too."""
+
+    def init_subclass(cls: type, /, **keywords: Any) -> None:
+        super(owner, cls).__init_subclass__(**keywords)
+        for name, today in methods.items():
+            if name in vars(cls) and today not in vars(cls):
+                setattr(cls, today, vars(cls)[name])
+
+    owner.__init_subclass__ = classmethod(init_subclass)
 
 
 def _alias(name: str) -> property:

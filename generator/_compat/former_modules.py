@@ -5,7 +5,7 @@ from __future__ import annotations
 from importlib import import_module
 from importlib.machinery import ModuleSpec
 from inspect import isroutine
-from types import ModuleType
+from types import CodeType, ModuleType
 from typing import Any
 
 from generator._compat.former_calls import accepting
@@ -39,25 +39,33 @@ class _Loader:
         """Run nothing of the successor: that is imported when a name is first looked up."""
         add_former_members()
 
+    @staticmethod
+    def get_code(name: str) -> CodeType:
+        """Return what ``python -m`` runs, which takes a former module for a package: its successor."""
+        successor = former_names().rows[name.removeprefix("generator.").removesuffix(".__main__")]
+        call = f"__import__('runpy').run_module('generator.{successor}', run_name='__main__', alter_sys=True)"
+        return compile(call, name, "exec")
+
 
 def find_module(name: str) -> ModuleSpec | None:
     """Return how to load the module once called ``name``; None where no version had one."""
-    if name.removeprefix("generator.") not in former_names().rows:
+    module = name.removeprefix("generator.")
+    if module.removesuffix(".__main__") not in former_names().rows:
         return None
-    return ModuleSpec(name, _Loader(), is_package=True)  # type: ignore[arg-type]
+    return ModuleSpec(name, _Loader(), is_package=not module.endswith(".__main__"))  # type: ignore[arg-type]
 
 
 def _successor(module: str, name: str) -> Any:
     table = former_names()
     found: Any = resolve(table.place_of(module, name))
+    if not isroutine(found):
+        return found
     order = table.rows.get(f"{module}:{name}()", "").split()
-    if isinstance(found, type) and order:
-        # A subclass: the package itself calls the constructor in today's order.
-        constructor = accepting(vars(found)["__init__"], {}, ("self", *order))
-        return type(
-            name, (found,), {"__init__": constructor, "__module__": f"generator.{module}", "__slots__": ()}
-        )
-    return accepting(found, table.keywords[f"{module}:{name}"], order) if isroutine(found) else found
+    function = accepting(found, table.keywords[f"{module}:{name}"], order)
+    if function is not found:
+        # Where pickle looks for it, on the way to another process.
+        function.__module__, function.__qualname__ = f"generator.{module}", name
+    return function
 
 
 def _public_names(module: str) -> list[str]:

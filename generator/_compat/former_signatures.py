@@ -2,34 +2,40 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import AbstractContextManager
+from dataclasses import dataclass
 from datetime import date
 from pathlib import Path
-from typing import Any
+from typing import Any, Protocol
 
 from generator._internal.build.village_builder import obligation_summary
+from generator._internal.checks.arithmetic.continuity import continuity as between_periods
 from generator._internal.checks.check_village import CheckedVillage
+from generator._internal.checks.registry import check_sequence
 from generator._internal.config.county_config import CountyConfig
-from generator._internal.formats.cells.grid import XML_LIMIT, Cell, Grid, Kind
-from generator._internal.formats.office.zip_reader import ZipMembers
-from generator._internal.formats.sheets import xlsx_details
-from generator._internal.formats.sheets.xlsx_package import read_workbook_parts
-from generator._internal.formats.text_piece import Limits
+from generator._internal.desk.submissions.reviewers import FailedAttempts, Reviewers
 from generator._internal.history.corrections import published_corrections
 from generator._internal.history.timeline import Timeline
+from generator._internal.importer.prove.preview_checks import check_drafts
 from generator._internal.model.finding import Finding
+from generator._internal.model.item import DisclosureItem
+from generator._internal.model.period import Period
 from generator._internal.model.publication_log import LogEntry, days_of
 from generator._internal.model.resource import Resource
+from generator._internal.model.village import Village
 from generator._internal.publish.http_client import LARGEST
 from generator._internal.publish.log_file import LogFile
 from generator._internal.publish.releases.precompress import gunzip
-from generator._internal.publish.releases.release_folders import LOCK
+from generator._internal.publish.releases.publish_site import PublishOptions, activate_release
+from generator._internal.publish.releases.release_folders import KEEP, LOCK
+from generator._internal.publish.releases.stage_release import StagedRelease
 from generator._internal.publish.verify import verify_commitments
 from generator._internal.records.find_files import County
 from generator._internal.records.package_reader import PackageReader
 from generator._internal.site.downloads.data_package import ResourceFiles
-from generator._internal.site.page_views import PeriodView
+from generator._internal.site.page_views import ListLink, PeriodView
+from generator._internal.site.village import item_page
 from generator._internal.site.village.period import period_page
 from generator._internal.site.village_data import VillageData
 from generator._internal.system.file_lock import file_lock
@@ -80,23 +86,60 @@ def period_view(book: VillageData, resource: Resource, *, digest: str, download:
     return period_page.period_view(book, resource, ResourceFiles((), (), download, digest))
 
 
-def percent_cell(cell: Cell) -> Cell:
-    return cell if cell.number is None else Cell(Kind.TEXT, f"{(cell.number * 100).normalize():f}%")
+def continuity(resources: Sequence[Resource], options: object, nil: Iterable[Period]) -> Iterator[Finding]:
+    return between_periods(resources, {(period, "") for period in nil})
 
 
-def column_index(letters: str) -> int:
-    return (column_index(letters[:-1]) + 1) * 26 + ord(letters[-1]) - ord("A") if letters else -1
+def judge_sequence(resources: Sequence[Resource], nil: Iterable[Period]) -> Iterator[Finding]:
+    return check_sequence(resources, {(period, "") for period in nil})
 
 
-def read_structure(content: bytes) -> xlsx_details.WorkbookStructure:
-    return xlsx_details.read_structure(_xlsx_parts(content))
+def category_lines(book: VillageData, category: str) -> Iterator[tuple[DisclosureItem, tuple[ListLink, ...]]]:
+    return ((item, lines) for item, lines, _has_more in item_page.category_lines(book, category))
 
 
-def read_grids(content: bytes, structure: xlsx_details.WorkbookStructure) -> tuple[Grid, ...]:
-    from generator._internal.formats.sheets import xlsx_file
-
-    return xlsx_file.read_grids(_xlsx_parts(content), structure)
+def checked(village: Village, drafts: Sequence[Any], promises: CountyConfig, as_of: date) -> tuple[Any, Any]:
+    return check_drafts(village, drafts, promises, as_of)[:2]
 
 
-def _xlsx_parts(content: bytes) -> Mapping[str, bytes]:
-    return read_workbook_parts(ZipMembers(content, Limits(unpacked_bytes=XML_LIMIT)))
+def put_out(
+    promises: CountyConfig, staged: StagedRelease, book: LogFile, entry: LogEntry, terms: PublishOptions
+) -> tuple[Path, str]:
+    result = activate_release(promises, staged, book, entry, terms)
+    return result.folder, result.unstamped
+
+
+@property  # type: ignore[misc]
+def locks(self: Reviewers) -> FailedAttempts:
+    return self._attempts
+
+
+class Each(Protocol):
+    """Does the same with many villages."""
+
+    def __call__(self, work: Callable[[Any], Any], tasks: Sequence[Any], /) -> Iterator[Any]: ...
+
+
+@dataclass(frozen=True, init=False)
+class Terms(PublishOptions):
+    """The options of a publication; ``each`` is not used, and ``waiting`` is called without arguments."""
+
+    each: object = None
+
+    def __init__(
+        self,
+        scan: Any,
+        each: object,
+        day: date,
+        rules: str = "",
+        signer: Any = None,
+        authority: str = "",
+        keep: int = KEEP,
+        is_whole: bool = False,
+        waiting: Callable[[], None] = lambda: None,
+        **newer: Any,
+    ) -> None:
+        super().__init__(
+            scan, day, rules, signer, authority, keep, is_whole, waiting=lambda *_process: waiting(), **newer
+        )
+        object.__setattr__(self, "each", each)

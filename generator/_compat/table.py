@@ -8,8 +8,10 @@ below ``generator``, today's too. A name that is in no line is unchanged in its 
 - ``checks.judgement:Judgement.duties``: a member of a class, then its name today, or the place of a function
   or property that does its work.
 - ``pages.book:open_book(promises)``: a parameter of a function, constructor or method, then its name today.
-- ``publish.staging:stage()``: a function or constructor whose parameters changed places, then its former ones
-  in order. An argument for one that it no longer has is accepted and ignored.
+- ``publish.staging:stage()``: a function whose parameters changed places, then its former ones in order.
+  An argument for one that it no longer has is accepted and ignored.
+
+A former module has the names that it defined or listed in ``__all__``, not those that it only imported.
 """
 
 from __future__ import annotations

@@ -22,8 +22,9 @@ _PROTOCOLS = ("__call__", "__iter__", "__len__", "__getitem__", "__contains__", 
 
 
 def parameters_of(function: Any) -> list[str]:
-    """Return the parameters in order: ``name=`` has a default, ``:name`` is taken by keyword only."""
+    """Return the parameters in order: ``name=`` has a default, ``:name`` is by keyword, ``/name`` never."""
     marks = {
+        inspect.Parameter.POSITIONAL_ONLY: "/",
         inspect.Parameter.KEYWORD_ONLY: ":",
         inspect.Parameter.VAR_POSITIONAL: "*",
         inspect.Parameter.VAR_KEYWORD: "**",

@@ -16,6 +16,7 @@ from importlib import import_module
 from pathlib import Path
 from typing import Any
 
+from generator._compat.former_calls import FormerConstructor
 from generator._compat.table import FILE, FormerNames, former_names, resolve
 from tests.released.surface import Released, defined_names, members_of, parameters_of, released
 
@@ -67,7 +68,9 @@ class TableWriter:
             return today
         if self._has(home, today):
             return f"{home}:{today}"
-        homes = self._homes[today]
+        # An adapter is often called like what it adapts, so a name stays on its side of ``_compat``.
+        homes, side = self._homes[today], home.partition(".")[0]
+        homes = [place for place in homes if place.partition(".")[0] == side] or homes
         near = [one for one in homes if one.rpartition(".")[0] == home.rpartition(".")[0]]
         found = homes if len(homes) == 1 else near
         return f"{found[0]}:{today}" if len(found) == 1 else ""
@@ -89,6 +92,8 @@ class TableWriter:
                 self.rows |= {key: today} if today else {}
                 self.lost += [] if today else [key]
             found = getattr(found, today, None)
+        elif isinstance(found, FormerConstructor):
+            return
         elif is_class:
             key = f"{key}.__init__"
         if one.parameters is not None and (inspect.isclass(found) or inspect.isroutine(found)):
@@ -107,7 +112,7 @@ class TableWriter:
     def _add_parameters(self, one: Released, key: str, today: Sequence[str]) -> None:
         if order := self._previous.rows.get(f"{one.place}()"):
             self.rows[f"{one.place}()"] = order
-        old, new = ([name.strip(":=*") for name in names] for names in (one.parameters or (), today))
+        old, new = ([name.strip(":=*/") for name in names] for names in (one.parameters or (), today))
         gone, unknown = [name for name in old if name not in new], [name for name in new if name not in old]
         pairs = {name: self._previous.rows.get(f"{key}({name})", "") for name in gone}
         pairs = {name: goal for name, goal in pairs.items() if goal in unknown}
@@ -129,7 +134,7 @@ def _module_of(path: Path) -> str:
 
 
 def main(arguments: Sequence[str]) -> int:
-    """Write the table, and print the released names that have no place today; return 1 if there are any."""
+    """Write the table, print its guesses and the names without a place today; return 1 for such names."""
     # Importing the API would give classes their former members, which must be found missing here.
     former_names().classes.clear()
     previous = FormerNames(FILE.read_text("utf-8").splitlines())
@@ -140,6 +145,9 @@ def main(arguments: Sequence[str]) -> int:
         module, _colon, own = name.partition(":")
         writer.rows[name] = previous.rows.get(name, own.partition(".")[2] or previous.place_of(module, own))
     FILE.write_text("".join(writer.lines()), "utf-8")
+    for former, today in writer.rows.items():
+        if former.endswith(")") and previous.rows.get(former) != today:
+            print(f"paired by position, see that they mean the same: {former} {today}")
     for name in dict.fromkeys(writer.lost):
         print(f"not found: {name} (last {writer.rows[name]})")
     return 1 if writer.lost else 0

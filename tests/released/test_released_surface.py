@@ -30,8 +30,8 @@ def bound(function: Any, arguments: Sequence[Any], keywords: dict[str, Any]) -> 
 
 def takes(function: Any, parameters: Sequence[str]) -> bool:
     """Return whether ``function`` takes the released ``parameters`` alike by position and by name."""
-    instance = ["self"] if "self" in parameters else []
-    plain = [name for name in parameters if not name.startswith("*") and name != "self"]
+    instance = [name for name in parameters if name == "self" or name.startswith("/")]
+    plain = [name for name in parameters if not name.startswith("*") and name not in instance]
     positional = [name.rstrip("=") for name in plain if not name.startswith(":")]
     keywords = {name.strip(":="): name for name in plain if name.startswith(":")}
     required = {name.lstrip(":"): name for name in plain if not name.endswith("=")}

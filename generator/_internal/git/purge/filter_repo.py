@@ -104,4 +104,4 @@ def _filter(patterns: ValuePatterns, files: tuple[str, ...], spared: frozenset[s
 
 if __name__ == "__main__":
     given = json.load(sys.stdin)
-    _filter(ValuePatterns(tuple(given["values"])), tuple(given["files"]), frozenset(given["spared"]))
+    _filter(ValuePatterns(tuple(given["values"])), tuple(given["files"]), frozenset(given.get("spared", ())))
