@@ -117,9 +117,7 @@ class Past:
 
     def read(self, folders: Iterable[str]) -> Parts:
         histories = read_histories(self._config, list(folders))
-        parts = Parts(
-            None, {}, {folder: history[0].changed for folder, history in histories.items()}
-        )
+        parts = Parts(None, {}, {folder: history[0].changed for folder, history in histories.items()})
         parts.update(histories)
         return parts
 

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import hashlib
 import subprocess
 import sys
 import time
@@ -43,7 +42,11 @@ def steps_of(root: Path) -> SimpleNamespace:
     promises = setup.promises
     county = walk_county(promises)
     order = Order(promises, setup.fingerprint, AS_OF, places.site, places.states, county.townships)
-    past, states, sources = Past(promises, places.memory), StateFolder(places.states), Sources(promises, before)
+    past, states, sources = (
+        Past(promises, places.memory),
+        StateFolder(places.states),
+        Sources(promises, before),
+    )
 
     def sort():
         return sort_out(county, order, past, states, Overview(), sources, lambda tasks: None)
@@ -71,7 +74,9 @@ def test_the_steps_of_a_build_make_a_site_and_notice_a_changed_page(root: Path):
     write_portal(steps.promises, steps.county, told, around, steps.states)
 
     assert all(outcome.pages for outcome in outcomes) and not found.tasks
-    assert "青石村" in (site / "qingxi" / "index.html").read_text("utf-8") + (site / "index.html").read_text("utf-8")
+    assert "青石村" in (site / "qingxi" / "index.html").read_text("utf-8") + (site / "index.html").read_text(
+        "utf-8"
+    )
     assert around.facts()["as_of"] == "2026-10-20"
     state = steps.states.load(SLUG)
     assert Known.of(state, "", "", "", ()).is_intact(str(site)) and state.summary["name"] == "青石村"
@@ -97,6 +102,7 @@ def test_a_program_s_crew_builds_a_site_that_can_be_put_out(root: Path, tmp_path
     report = run_build(root, Places.below(root), as_of=AS_OF, crew=Crew())
     manifest, moment = read_manifest((root / "site" / "manifest.json").read_bytes()), datetime.now(UTC)
     entry = next_entry(b"", {}, moment=moment, as_of=AS_OF, engine="0.1", site=manifest.root)
+    (tmp_path / "www" / "releases").mkdir(parents=True)
     staged = stage(root / "site", manifest, tmp_path / "www", "first", map)
     terms = Terms(lambda *arguments: [], map, AS_OF)
     folder, unstamped = put_out(steps_of(root).promises, staged, Logbook(), entry, terms)
@@ -114,7 +120,9 @@ def test_a_ready_hand_builds_in_a_process_of_its_own(root: Path):
         f"print(dict(hand.results())['{SLUG}'].pages > 0); hand.end(); print(hand.process)"
     )
 
-    run = subprocess.run([sys.executable, "-c", code, root], capture_output=True, text=True, cwd=ROOT, check=False)
+    run = subprocess.run(
+        [sys.executable, "-c", code, root], capture_output=True, text=True, cwd=ROOT, check=False
+    )
 
     assert run.stdout == "True\n0\n", run.stderr
 
