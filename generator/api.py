@@ -32,8 +32,9 @@ from generator._internal.records.find_files import walk_county
 from generator._internal.records.package_reader import PackageReader
 
 if TYPE_CHECKING:
-    from generator._internal.build.build_county import BuildReport
+    from generator._internal.build.build_report import BuildReportOfDicts
     from generator._internal.reports.county_check import CheckResult
+    from generator._internal.reports.finding_store import FindingDicts
 
 __all__ = ["CountyRecords", "RecordTable", "SetupError", "Village", "open_county"]
 
@@ -97,19 +98,22 @@ class CountyRecords:
             )
         return found[0]
 
-    def check(self, as_of: date, *, workers: int = 1) -> CheckResult:
+    def check(self, as_of: date, *, workers: int = 1) -> CheckResult[FindingDicts]:
         """Return all that ``cunwu check`` finds in the records as on ``as_of``."""
-        from generator._internal.reports.county_check import check_county
+        from generator._internal.reports.county_check import CheckResult, check_county
+        from generator._internal.reports.finding_store import FindingDicts
 
-        return check_county(self._config.root, as_of=as_of, workers=workers)
+        result = check_county(self._config.root, as_of=as_of, workers=workers)
+        return CheckResult(FindingDicts(result.findings), result.villages, result.rows)
 
-    def build(self, as_of: date, *, workers: int = 1) -> BuildReport:
+    def build(self, as_of: date, *, workers: int = 1) -> BuildReportOfDicts:
         """Write the sites into ``site/`` below the county's root, as ``cunwu build`` does."""
         from generator._internal.build.build_county import run_build
         from generator._internal.build.build_paths import BuildPaths
+        from generator._internal.build.build_report import BuildReportOfDicts
 
         root = self._config.root
-        return run_build(root, BuildPaths.below(root), as_of=as_of, workers=workers)
+        return BuildReportOfDicts.of(run_build(root, BuildPaths.below(root), as_of=as_of, workers=workers))
 
     def _package(self, slug: str) -> Package:
         if slug not in self._packages:
@@ -122,7 +126,7 @@ class RecordTable:
     """One table of one village: its rows are mappings from column to typed cell.
 
     Money is ``Decimal``, a day is ``date``, and an empty cell is None. A cell that cannot be read is None
-    too, and one of ``findings`` tells of it.
+    too, and one of ``findings`` reports it.
     """
 
     resource: Resource

@@ -89,4 +89,5 @@ def test_a_program_checks_and_builds_a_county(tmp_path: Path):
     assert (finding["file"], finding["line"]) == (LEDGER, 2)
     assert county.table("finance", village="qingshi", period="2026-09").findings
     assert report.built > 1
+    assert finding in report.errors
     assert (root / "site/qingshi/index.html").is_file()

@@ -76,7 +76,10 @@ CLOCK = {
     ("datetime", "today"),
     ("datetime", "utcnow"),
     ("time", "time"),
+    ("time", "time_ns"),
 }
+# It asks only which files are too young for their stats to be trusted.
+CLOCK_DOOR = "system.file_stats"
 
 MODULES = {
     ".".join(path.relative_to(ROOT).with_suffix("").parts).removesuffix(".__init__"): path
@@ -157,7 +160,7 @@ def test_time_comes_in_as_an_argument():
     wrong = [
         f"{name}, line {node.lineno}, looks at the clock"
         for name in MODULES
-        if FLOOR.get(folder_of(name), 0) < FLOOR["commands"]
+        if FLOOR.get(folder_of(name), 0) < FLOOR["commands"] and not name.endswith(CLOCK_DOOR)
         for node in ast.walk(tree_of(name))
         if isinstance(node, ast.Attribute)
         and isinstance(node.value, ast.Name)

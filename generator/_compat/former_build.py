@@ -1,6 +1,9 @@
 """The steps of a build as version 0.1 offered them, done by today's builder and kept in its cache."""
 
 from __future__ import annotations
+from generator._compat.former_dicts import finding_of_mapping
+from generator._internal.reports.finding_json import finding_as_dict
+from generator._internal.build.build_report import BuildReportOfDicts
 
 import json
 import os
@@ -44,7 +47,7 @@ from generator._internal.model.site import File
 from generator._internal.model.village import Village
 from generator._internal.records.find_files import County
 from generator._internal.records.receipt_store import receipt_stat, store_of
-from generator._internal.reports.village_summaries import pack_text, unpack_text
+from generator._internal.system.packed_text import pack_text, unpack_text
 from generator._internal.system.cache_database import CacheDatabase, DamagedCacheError, open_database
 from generator._internal.system.file_stats import digest, racy_threshold
 
@@ -73,12 +76,13 @@ class SiteState:
 def _state(site: BuiltSite, history: dict[str, Any]) -> SiteState:
     stamps = {name: (size, modified) for name, (size, modified) in site.stamps.items()}
     summary = json.loads(unpack_text(site.summary)) if site.summary else {}
-    rest = (list(site.errors), site.warnings, dict(site.receipts), site.root, history)
+    rest = (list(map(finding_as_dict, site.errors)), site.warnings, dict(site.receipts), site.root, history)
     return SiteState(site.fingerprint, site.as_of, site.valid_until, stamps, summary, *rest)
 
 
 def _site(state: SiteState) -> BuiltSite:
-    rest = (pack_text(json.dumps(state.summary)), state.errors, state.warnings, state.receipts, state.root)
+    errors = list(map(finding_of_mapping, state.errors))
+    rest = (pack_text(json.dumps(state.summary)), errors, state.warnings, state.receipts, state.root)
     return BuiltSite(state.fingerprint, state.as_of, state.valid_until, state.stamps, *rest)
 
 
@@ -255,7 +259,7 @@ def _save(sites: BuiltSites, job: VillageJob, result: Result, sources: Sources) 
 
 
 def _sources(order: BuildContext) -> Sources:
-    return Sources(order.config, racy_threshold(time.time_ns()))
+    return Sources(order.config, racy_threshold())
 
 
 class Workshop(VillageBuilder):
@@ -366,8 +370,8 @@ def run_build(
     progress: Callable[[int, int, str], None] = lambda done, total, name: None,
     patience: float = LOCK_TIMEOUT,
     tell: Callable[[str], None] = lambda text: None,
-) -> build_county.BuildReport:
-    return build_county.run_build(
+) -> BuildReportOfDicts:
+    report = build_county.run_build(
         root,
         places,
         as_of=as_of,
@@ -377,6 +381,7 @@ def run_build(
         patience=patience,
         tell=tell,
     )
+    return BuildReportOfDicts.of(report)
 
 
 @dataclass(frozen=True, slots=True)

@@ -18,7 +18,7 @@ from typing import Any
 from generator._internal.build.config_cache import LoadedConfig, read_config
 from generator._internal.build.find_changes import ContentRoot
 from generator._internal.build.jobs import manifest_path
-from generator._internal.build.scan_other_files import other_file_leaks
+from generator._compat.former_dicts import other_file_leaks
 from generator._internal.build.village_output import manifest_at, matches_manifest
 from generator._internal.build.write_output import FileStat, file_stat
 from generator._internal.config.county_config import CountyConfig
@@ -163,7 +163,7 @@ def load_setup(root: Path, memory: Path, before: int) -> LoadedConfig:
 def errors_around(
     setup: LoadedConfig, county: County, day: date, memory: Path, before: int
 ) -> list[dict[str, Any]]:
-    return other_file_leaks(setup.config, county, day)
+    return list(other_file_leaks(setup.config, county, day))
 
 
 def stream_remembered(folder: Path, memory: Path) -> Iterator[GitLogItem]:

@@ -9,7 +9,7 @@ from datetime import date
 from pathlib import Path
 from typing import Any, Protocol
 
-from generator._internal.build.village_builder import obligation_summary
+from generator._compat.former_dicts import obligation_summary
 from generator._internal.checks.arithmetic.continuity import continuity as between_periods
 from generator._internal.checks.check_village import CheckedVillage
 from generator._internal.checks.registry import check_sequence

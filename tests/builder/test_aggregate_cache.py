@@ -2,25 +2,19 @@
 
 from __future__ import annotations
 
-import json
 from collections.abc import Sequence
 from functools import partial
 from pathlib import Path
 from typing import Any
 
 from generator._internal.build.portal.build_portal import AggregateCache
-from generator._internal.reports.village_summaries import (
-    SummaryCache,
-    VillageSummary,
-    digest_of_villages,
-    pack_text,
-)
+from generator._internal.reports.village_summaries import VillageSummary, digest_of_villages
 from generator._internal.system.cache_database import open_database
+from tests.support.pages.summaries import packed
 
 
-def village(slug: str, **told: Any) -> VillageSummary:
-    facts = {"slug": slug, "name": slug, "kind": "village", "township": "dong", "closed": False}
-    return VillageSummary(pack_text(json.dumps(facts | {"households": None} | told)), SummaryCache())
+def village(slug: str, **fields: Any) -> VillageSummary:
+    return packed(slug=slug, name=slug, township="dong", **fields)
 
 
 def noted(path: Path, *asked: tuple[str, Sequence[VillageSummary]], is_all: bool = True) -> list[str]:
@@ -29,12 +23,12 @@ def noted(path: Path, *asked: tuple[str, Sequence[VillageSummary]], is_all: bool
 
     def summed(name: str, villages: Sequence[Any]) -> list[str]:
         made.append(name)
-        return [one["slug"] for one in villages]
+        return [one.slug for one in villages]
 
     with open_database(path) as cache:
         notes = AggregateCache(cache, partial(digest_of_villages, "setup"))
         for name, villages in asked:
-            assert notes.remember(name, villages, partial(summed, name)) == [one["slug"] for one in villages]
+            assert notes.remember(name, villages, partial(summed, name)) == [one.slug for one in villages]
         notes.save(is_all=is_all)
     return made
 
@@ -44,7 +38,7 @@ def test_a_note_is_made_anew_where_anything_else_is_told_of_its_villages(tmp_pat
 
     assert noted(path, ("sums dong", one), ("sums bei", other)) == ["sums dong", "sums bei"]
     assert noted(path, ("sums dong", one), ("sums bei", other)) == []
-    assert noted(path, ("sums dong", [village("a", late=[1]), village("b")]), ("sums bei", other)) == [
+    assert noted(path, ("sums dong", [village("a", held=1), village("b")]), ("sums bei", other)) == [
         "sums dong"
     ]
     assert noted(path, ("sums dong", one[::-1]), ("sums bei", one)) == ["sums dong", "sums bei"]

@@ -13,7 +13,8 @@ from typing import Any
 
 import pytest
 
-from generator._internal.build.build_county import BuildPaths, BuildReport, run_build
+from generator._internal.build.build_county import BuildPaths, run_build
+from generator._internal.build.build_report import BuildReport
 from generator._internal.build.digests import config_digest
 from generator._internal.build.jobs import BuildContext
 from generator._internal.build.workers.dask_executor import DaskExecutor, brief_of, run_batch

@@ -157,7 +157,7 @@ def test_a_village_cannot_take_the_folder_of_a_language(small: Path):
     file.write_text(file.read_text(encoding="utf-8").replace("slug: qingshi", "slug: en"), encoding="utf-8")
     report = build(small)
 
-    assert "slug-invalid" in {error["code"] for error in report.errors} or report.built < 2
+    assert "slug-invalid" in {error.code for error in report.errors} or report.built < 2
 
 
 def test_a_finding_is_told_in_the_language_of_the_page(small: Path):

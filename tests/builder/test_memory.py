@@ -20,11 +20,12 @@ from generator._internal.build.built_sites import BuiltSite
 from generator._internal.build.config_cache import read_config
 from generator._internal.build.jobs import BuildContext, BuildResult, Result, VillageJob
 from generator._internal.reports.county_check import check_county
-from generator._internal.reports.village_summaries import SummaryCache, VillageSummary, pack_text
+from generator._internal.reports.village_summaries import SummaryCache, VillageSummary
 from generator._internal.system import parallel_map
+from generator._internal.system.packed_text import pack_text
 from tests.support import counties
 from tests.support.build import furnished
-from tests.support.pages.summaries import summary_of
+from tests.support.pages.summaries import made_up_fields
 from tests.support.sample import AS_OF, copy_sample
 
 # A village of forty pages may cost a process so many bytes: a city has 4,338 of them.
@@ -45,7 +46,7 @@ class Weighing:
         for job in tasks:
             slug = job.village.slug
             stamps = {f"{slug}/manifest.json": (1, 1)}
-            summary = summary_of(int(slug[1:]), job.village.name, job.village.township)
+            summary = made_up_fields(int(slug[1:]), job.village.name, job.village.township)
             site = BuiltSite(
                 job.inputs, AS_OF, None, stamps, pack_text(json.dumps(summary)), root=slug.zfill(64)
             )
@@ -98,23 +99,25 @@ def test_a_village_that_is_built_costs_the_first_process_a_few_kilobytes(
 
 
 def test_a_summary_stays_packed_while_the_portal_asks_one_village_after_the_other():
-    told = [json.dumps(summary_of(number, f"第{number}村", "t001")) for number in range(300)]
+    told = [json.dumps(made_up_fields(number, f"第{number}村", "t001")) for number in range(300)]
     contents = [pack_text(text) for text in told]
     tracemalloc.start()
     reader = SummaryCache()
     # The summaries that stay unpacked are as many in a county as in a province.
     for content in contents:
-        reader.read(content)
+        reader.details(content)
     constant = tracemalloc.get_traced_memory()[0]
     summaries = [VillageSummary(content, reader) for content in contents]
-    asked = {tuple(summary["newest"]["item7"]) for summary in summaries for _again in range(2)}
+    asked = {tuple(summary.details.newest["item7"]) for summary in summaries for _again in range(2)}
     kept = tracemalloc.get_traced_memory()[0] - constant
     tracemalloc.stop()
 
     assert asked == {("2026年9月", "on-time")}
-    assert [dict(summary) for summary in summaries] == [json.loads(text) for text in told]
+    assert [[entry._asdict() for entry in summary.details.late] for summary in summaries] == [
+        json.loads(text)["late"] for text in told
+    ]
     assert kept / len(told) < MOST_SUMMED
-    assert reader._unpack.cache_info().currsize < len(told) / 4
+    assert reader.details.cache_info().currsize < len(told) / 4
 
 
 class Counted(Executor):

@@ -7,8 +7,8 @@ from pathlib import Path
 
 from generator._internal.build.posters.render_posters import open_posters
 from generator._internal.model.publication_log import NAME as LOG
-from generator._internal.model.publication_log import next_entry
 from tests.support.pages.drawing import SmallCounty
+from tests.support.publish.log_entries import next_entry
 
 DAY, NOON = date(2026, 10, 20), datetime(2026, 10, 20, 12, tzinfo=UTC)
 

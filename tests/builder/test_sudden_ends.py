@@ -17,7 +17,6 @@ from pathlib import Path
 
 import pytest
 
-from generator._internal.build import build_county as building
 from generator._internal.build.build_county import BuildPaths, run_build
 from tests.support.build.furnished import LEDGER, NOTE, WRITTEN, build, command, furnished, pages, started
 from tests.support.counties import AS_OF, ROOT, changed
@@ -166,7 +165,7 @@ def read_only(folder: Path) -> Iterator[None]:
 @pytest.mark.parametrize("days", [-400, 400])
 def test_files_of_another_day_and_a_clock_that_jumped_change_nothing(copied, noted, monkeypatch, days):
     now = time.time_ns() + days * _DAY_NS
-    monkeypatch.setattr(building.time, "time_ns", lambda: now)
+    monkeypatch.setattr(time, "time_ns", lambda: now)
     for path in sorted((copied / "content").rglob("*")):
         os.utime(path, ns=(now, now + _DAY_NS))
     build(copied)

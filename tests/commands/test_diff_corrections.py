@@ -13,11 +13,12 @@ import pytest
 
 from generator._internal.config.county_config import load_config
 from generator._internal.model.publication_log import NAME as LOG
-from generator._internal.model.publication_log import START, next_entry
+from generator._internal.model.publication_log import START
 from generator._internal.publish.releases.record_hashes import record_hashes
 from tests.support.cli import cunwu
 from tests.support.counties import changed, county_at
 from tests.support.git.recording import Records
+from tests.support.publish.log_entries import next_entry
 
 LEDGER = "content/dong/xi/finance/2026-02.csv"
 NOTICE = "content/dong/xi/notice/2026-02-20.yaml"

@@ -16,12 +16,12 @@ from generator._internal.git.repository_health import require_git
 from generator._internal.model.finding import SetupError
 from generator._internal.model.manifest import Manifest, manifest_of
 from generator._internal.model.publication_log import NAME as LOG
-from generator._internal.model.publication_log import next_entry
 from generator._internal.model.site import File
 from generator._internal.publish.releases.record_hashes import record_hashes
 from generator.cli import verbs
 from tests.support.counties import county_at, lean
 from tests.support.git.recording import Records
+from tests.support.publish.log_entries import next_entry
 from tests.support.sample import tree
 
 LEDGER = "content/dong/xi/finance/2026-01.csv"

@@ -7,7 +7,8 @@ from pathlib import Path
 
 import pytest
 
-from generator._internal.build.build_county import BuildPaths, BuildReport, run_build
+from generator._internal.build.build_county import BuildPaths, run_build
+from generator._internal.build.build_report import BuildReport
 from generator._internal.git.hooks.install_hooks import install_hooks
 from generator._internal.reports.county_check import check_county
 from tests.support.cli import cunwu
@@ -75,9 +76,9 @@ def test_a_leak_in_any_carrier_stops_check_commit_push_and_build_and_shows_nowhe
     assert pushed.returncode == 1
     assert tells_of_each(pushed.stdout)
 
-    errors = [error for error in build(repo.root).errors if error["code"].startswith("private-")]
-    assert sorted(error["file"] for error in errors) == files
-    assert {error["code"] for error in errors} == {"private-citizen-id"}
+    errors = [error for error in build(repo.root).errors if error.code.startswith("private-")]
+    assert sorted(error.place.file for error in errors) == files
+    assert {error.code for error in errors} == {"private-citizen-id"}
     assert pages(repo.root) == before
     assert tells_of_each("".join(files) + b"".join(before.values()).decode("utf-8", "replace"))
 

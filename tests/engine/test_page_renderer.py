@@ -9,6 +9,7 @@ from pathlib import Path
 
 import pytest
 
+from generator._compat.former_bodies import render_uncached
 from generator._internal.config.settings import Settings
 from generator._internal.model.finding import SetupError
 from generator._internal.model.site import NavEntry, Page, Site
@@ -26,7 +27,7 @@ def test_the_filled_chrome_equals_material_s_own_rendering(
 
     for site in sites:
         for page in site.pages:
-            assert page_renderer.render(site, page) == page_renderer.render_uncached(site, page), page.url
+            assert page_renderer.render(site, page) == render_uncached(page_renderer, site, page), page.url
 
 
 def test_the_address_of_a_page_is_told_when_the_county_has_one(root: Path, settings: Settings, village: Site):
@@ -154,6 +155,6 @@ def test_a_site_that_is_not_public_has_no_address_on_the_web(root: Path, setting
         if not page.is_passing:
             assert f"https://cunwu.example/{page.url}" in page_renderer.render(village, page)
         hidden = page_renderer.render(board, page)
-        assert hidden == page_renderer.render_uncached(board, page)
+        assert hidden == render_uncached(page_renderer, board, page)
         assert "cunwu.example" not in hidden
         assert "about-qr" not in hidden

@@ -10,6 +10,7 @@ from pathlib import Path
 
 import pytest
 
+from generator._compat.former_bodies import render_uncached
 from generator._internal.config.settings import Settings
 from generator._internal.model.site import File, Page, Site
 from generator._internal.site.mkdocs.assets import public_files, theme_files
@@ -40,7 +41,7 @@ def test_a_page_names_the_feed_of_its_village_and_that_of_its_item(shell: PageRe
 
 def test_the_quick_way_gives_the_same_as_the_long_one_with_feeds(shell: PageRenderer, fed: Site):
     for page in fed.pages:
-        assert shell.render(fed, page) == shell.render_uncached(fed, page), page.url
+        assert shell.render(fed, page) == render_uncached(shell, fed, page), page.url
 
 
 def test_a_site_without_feeds_is_kept_by_no_browser(shell: PageRenderer, fed: Site, village: Site):

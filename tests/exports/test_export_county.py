@@ -17,8 +17,8 @@ from generator._internal.exports.export_county import FORMATS, ExportResult, exp
 from generator._internal.exports.sqlite_export import NAME
 from generator._internal.model.finding import SetupError
 from generator._internal.model.publication_log import NAME as LOG
-from generator._internal.model.publication_log import next_entry
 from tests.support.git.repositories import Repo
+from tests.support.publish.log_entries import next_entry
 from tests.support.sample import AS_OF, ROOT, copy_sample, lean_sample
 
 NOON = datetime(2026, 10, 20, 12, tzinfo=UTC)

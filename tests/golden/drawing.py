@@ -6,13 +6,13 @@ import shutil
 from datetime import date
 from pathlib import Path
 
-from generator._internal.build.village_builder import summary_of
 from generator._internal.config.county_config import load_config
 from generator._internal.git.queries import LastCommit, LastCommits
 from generator._internal.records.find_files import walk_county
 from generator._internal.site.portal.portal_site import portal_site
 from generator._internal.site.renderer import Renderer
 from tests.support.pages.drawing import draw, draw_audit, open_village, page_at
+from tests.support.pages.summaries import summary_of
 from tests.support.sample import AS_OF, ROOT
 
 FOLDER = Path(__file__).parent

@@ -11,8 +11,8 @@ from generator._internal.history.corrections.published_corrections import with_l
 from generator._internal.history.log_cache import LogCache
 from generator._internal.history.timeline import NO_TIMELINE
 from generator._internal.model.publication_log import NAME, START, LogEntry, LogKind
-from generator._internal.reports.village_summaries import unpack_text
 from generator._internal.system.cache_database import open_database
+from generator._internal.system.packed_text import unpack_text
 from tests.support.counties import county_at, lean
 
 FOLDERS = ("dong/xi", "dong/_township")

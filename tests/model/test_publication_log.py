@@ -14,12 +14,12 @@ from generator._internal.model.publication_log import (
     START,
     days_of,
     is_append_only,
-    next_entry,
     read_log,
     record_changes,
     state_after,
     turned_back,
 )
+from tests.support.publish.log_entries import next_entry
 
 MOMENT = datetime(2026, 11, 22, 4, 0, tzinfo=UTC)
 PATHS = st.sampled_from([f"content/a/b/finance/2026-{month:02}.csv" for month in range(1, 7)])
@@ -192,13 +192,6 @@ def test_the_day_of_a_first_publication_is_never_after_a_later_one_nor_before_th
     entries, _wrong = read_log(log_at(MOMENT, MOMENT.replace(year=wrong), MOMENT))
 
     assert {day.isoformat() for day in days_of(entries)} == {first}
-
-
-def test_nothing_is_written_after_a_log_that_does_not_hold():
-    with pytest.raises(ValueError, match="log-chain"):
-        next_entry(
-            THREE[THREE.index(b"\n") + 1 :], {}, moment=MOMENT, as_of=date(2026, 1, 1), engine="1", site=START
-        )
 
 
 @given(STATES, st.data())

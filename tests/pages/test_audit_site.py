@@ -6,13 +6,13 @@ from datetime import date
 
 import pytest
 
-from generator._internal.build.village_builder import summary_of
 from generator._internal.checks.calendar.obligations import ObligationStatus
 from generator._internal.model.village import Township
 from generator._internal.privacy.allowlist import AllowlistEntry
 from generator._internal.site.renderer import Renderer
 from tests.support.pages.drawing import draw_audit, page_at
 from tests.support.pages.parsing import Parsed
+from tests.support.pages.summaries import packed, summary_of
 from tests.support.pages.villages import VILLAGES
 from tests.support.sample import AS_OF, ROOT
 
@@ -56,9 +56,9 @@ def test_the_counts_of_a_village_are_those_of_its_duties(summaries):
         "待更正": "0",
         "更正": "0",
     }
-    posted = next(s for s in summaries if s["name"] == "河心社区")["counts"]["posted"]
+    posted = next(s for s in summaries if s.name == "河心社区")["counts"]["posted"]
     assert (counts["河心社区"]["按时"], counts["河心社区"]["已公开（无期限）"]) == ("0", str(posted))
-    corrected = next(s for s in summaries if s["name"] == "青石村")["corrected"]
+    corrected = next(s for s in summaries if s.name == "青石村")["corrected"]
     assert counts["青石村"]["更正"] == str(corrected)
 
 
@@ -87,8 +87,7 @@ def test_what_is_late_is_listed_with_its_days_and_its_rule(summaries):
 
 def test_a_county_in_which_nothing_is_late_is_told_so():
     counts = {state.value: 0 for state in ObligationStatus}
-    clean = {"slug": "a", "name": "甲村", "kind": "village", "township": "qingxi", "counts": counts}
-    clean |= {"held": 0, "short": 0, "corrected": 0, "late": [], "newest": {}}
+    clean = packed(slug="a", name="甲村", township="qingxi", counts=counts)
 
     assert "没有逾期或迟公开的。" in board([clean]).text
 

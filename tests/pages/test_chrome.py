@@ -6,13 +6,14 @@ import re
 
 import pytest
 
-from generator._internal.build.village_builder import summary_of
+from generator._compat.former_bodies import render_uncached
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.model.site import Page, Site
 from generator._internal.site.mkdocs.page_renderer import PageRenderer
 from generator._internal.site.portal.portal_site import portal_site
 from generator._internal.site.renderer import Renderer
 from generator._internal.site.village_data import VillageData
+from tests.support.pages.summaries import summary_of
 from tests.support.sample import ROOT
 
 # With a dozen items in its menu; the sample's fullest village has over sixty.
@@ -23,7 +24,7 @@ MOST = {USUAL: 6_500, FULLEST: 10_000}
 
 @pytest.fixture(scope="module")
 def all_sites(config: CountyConfig, books: dict[str, VillageData], sites: dict[str, Site]) -> dict[str, Site]:
-    summaries = [summary_of(books[slug]) | {"flagged": []} for slug in MOST]
+    summaries = [summary_of(books[slug]) for slug in MOST]
     portal = portal_site(config, (), summaries, Renderer(ROOT / "site_config" / "theme"))
     return {"": portal} | {slug: sites[slug] for slug in MOST}
 
@@ -45,7 +46,7 @@ def test_every_kind_of_page_is_filled_as_material_prints_it_whole(
 ):
     site = all_sites[slug]
     for page in kinds(site):
-        assert shell.render(site, page) == shell.render_uncached(site, page), page.url
+        assert shell.render(site, page) == render_uncached(shell, site, page), page.url
 
 
 @pytest.mark.parametrize("slug", MOST)

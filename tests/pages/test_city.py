@@ -5,7 +5,6 @@ from __future__ import annotations
 import gzip
 import json
 from collections import Counter
-from collections.abc import Mapping
 from dataclasses import dataclass
 from itertools import islice, permutations
 from posixpath import join, normpath
@@ -15,6 +14,7 @@ import pytest
 
 from generator._internal.model.site import Site
 from generator._internal.model.village import Township
+from generator._internal.reports.village_summaries import VillageSummary
 from generator._internal.site.audit.audit_townships import FIRST
 from generator._internal.site.parts.pagination import MAX_VILLAGES_ON_ONE_PAGE, township_titles
 from generator._internal.site.parts.pinyin import spelling
@@ -22,7 +22,7 @@ from generator._internal.site.portal.portal_site import portal_site
 from generator._internal.site.renderer import Renderer
 from tests.support.pages.drawing import draw_audit, file_at, page_at
 from tests.support.pages.parsing import Parsed
-from tests.support.pages.summaries import summary_of
+from tests.support.pages.summaries import made_up_summary, packed
 from tests.support.sample import AS_OF, ROOT
 from tests.support.soak import with_soak
 
@@ -42,22 +42,22 @@ class City:
     """A made-up city: its townships, what the build knows of each village, and both sites."""
 
     townships: tuple[Township, ...]
-    summaries: list[dict[str, Any]]
+    summaries: list[VillageSummary]
     portal: Site
     board: Site
 
     @property
-    def villages(self) -> list[dict[str, Any]]:
-        return [summary for summary in self.summaries if summary["kind"] == "village"]
+    def villages(self) -> list[VillageSummary]:
+        return [summary for summary in self.summaries if summary.kind == "village"]
 
 
-def office(slug: str, name: str, kind: str, township: str) -> dict[str, Any]:
-    return {"slug": slug, "name": name, "kind": kind, "township": township, "closed": False}
+def office(slug: str, name: str, kind: str, township: str) -> VillageSummary:
+    return packed(slug=slug, name=name, kind=kind, township=township)
 
 
-def titles_of(summary: Mapping[str, Any]) -> dict[str, Any]:
+def titles_of(summary: VillageSummary) -> dict[str, Any]:
     pages = [[f"finance/2026-{n:02}/", f"2026年{n}月 财务收支", "2026-10-09", ""] for n in range(PAGES)]
-    return {"name": summary["name"], "pages": pages}
+    return {"name": summary.name, "pages": pages}
 
 
 def made(config: Any, villages: int, per_township: int = PER_TOWNSHIP) -> City:
@@ -73,8 +73,8 @@ def made(config: Any, villages: int, per_township: int = PER_TOWNSHIP) -> City:
     for place, township in enumerate(townships):
         summaries.append(office(township.folder, township.name, "township", township.folder))
         own = range(place * per_township, min(villages, (place + 1) * per_township))
-        summaries += [summary_of(number, names[number], township.folder) for number in own]
-    titles = {summary["slug"]: titles_of(summary) for summary in summaries}
+        summaries += [made_up_summary(number, names[number], township.folder) for number in own]
+    titles = {summary.slug: titles_of(summary) for summary in summaries}
     portal = portal_site(config, townships, summaries, RENDERER, titles)
     board = draw_audit(townships, summaries, AS_OF, RENDERER, {"finance": "财务收支"})
     return City(townships, summaries, portal, board)
@@ -111,7 +111,7 @@ def test_every_village_is_four_taps_away_without_scripts(city: City):
         edge = {target for url in edge if url in known for target in targets(city.portal, url)} - reached
         reached |= edge
 
-    assert {f"{summary['slug']}/" for summary in city.summaries} <= reached
+    assert {f"{summary.slug}/" for summary in city.summaries} <= reached
 
 
 def test_the_home_leads_to_each_township_below_its_letter_and_tells_two_of_one_name_apart(city: City):
@@ -126,9 +126,9 @@ def test_the_home_leads_to_each_township_below_its_letter_and_tells_two_of_one_n
 
 
 def test_a_township_without_a_page_of_its_own_has_its_villages_on_the_home(city: City, config: Any):
-    others = [s for s in city.summaries if s["slug"] != "t005"]
+    others = [s for s in city.summaries if s.slug != "t005"]
     portal = portal_site(config, city.townships, others, RENDERER)
-    own = {f"{s['slug']}/" for s in city.villages if s["township"] == "t005"}
+    own = {f"{s.slug}/" for s in city.villages if s.township == "t005"}
 
     assert own <= targets(portal, "")
     assert "t005/" not in targets(portal, "")
@@ -145,15 +145,15 @@ def test_a_name_stands_in_the_file_of_each_letter_that_its_characters_are_spelle
     assert index["readings"]["单"] == spelling("单") == "dan/chan/shan"
     assert index["townships"] == [[f, title] for f, title in township_titles(city.townships).items()]
     for summary in city.summaries:
-        for mark in set(summary["name"]) - set(index["common"]):
+        for mark in set(summary.name) - set(index["common"]):
             for reading in spelling(mark).split("/"):
-                assert summary["slug"] in listed[reading[0]]
+                assert summary.slug in listed[reading[0]]
 
 
 def test_names_that_are_nothing_but_common_characters_have_a_file_too(config: Any):
     townships = (Township("t1", "清溪镇", "999900100000"),)
     summaries = [
-        summary_of(n, "新村" if n % 2 else f"{MARKS[n % 16]}新村", "t1")
+        made_up_summary(n, "新村" if n % 2 else f"{MARKS[n % 16]}新村", "t1")
         for n in range(MAX_VILLAGES_ON_ONE_PAGE + 2)
     ]
     portal = portal_site(config, townships, summaries, RENDERER)
@@ -161,7 +161,7 @@ def test_names_that_are_nothing_but_common_characters_have_a_file_too(config: An
     others = {slug for slug, _name, _place in json.loads(file_at(portal, "search/names-other.json"))}
 
     assert set(index["common"]) == {"新", "村"}
-    assert others == {summary["slug"] for summary in summaries if summary["name"] == "新村"}
+    assert others == {summary.slug for summary in summaries if summary.name == "新村"}
 
 
 @pytest.mark.parametrize("villages", with_soak((340, VILLAGES), VILLAGES))
@@ -180,19 +180,19 @@ def test_each_village_and_each_late_record_stands_on_one_page_of_the_boards(conf
         for row in Parsed(page.content).rows()
     )
 
-    assert rows == {village["name"]: 1 + len(village["late"]) for village in city.villages}
-    assert items == {village["name"]: 1 for village in city.villages}
+    assert rows == {village.name: 1 + len(village.details.late) for village in city.villages}
+    assert items == {village.name: 1 for village in city.villages}
 
 
 def test_the_front_board_tells_what_is_overdue_longest_and_each_township_s_sums(city: City):
     found = Parsed(page_at(city.board, "").content).rows()
     late, sums = found[:FIRST], {row[0]: row[1:] for row in found[FIRST:]}
-    every = sorted(entry["due"] for village in city.villages for entry in village["late"])
+    every = sorted(entry.due for village in city.villages for entry in village.details.late)
 
     assert [row[4] for row in late] == every[:FIRST]
-    first = [village for village in city.villages if village["township"] == "t001"]
+    first = [village for village in city.villages if village.township == "t001"]
     assert sums["青清镇"][0] == str(len(first)) == "17"
-    assert sums["青清镇"][3] == str(sum(len(village["late"]) for village in first))
+    assert sums["青清镇"][3] == str(sum(len(village.details.late) for village in first))
     assert len(sums) == len(city.townships)
     assert {f"townships/{township.folder}/" for township in city.townships} <= targets(city.board, "")
 
@@ -217,14 +217,14 @@ def test_thousands_of_like_villages_are_columns_outside_and_all_named_on_the_boa
 
     assert "<circle" not in public
     assert "超过 60 个村的一组画成柱" in public
-    assert [village["name"] for village in city.villages if village["name"] in public] == []
-    assert named == {village["name"]: 1 for village in city.villages}
+    assert [village.name for village in city.villages if village.name in public] == []
+    assert named == {village.name: 1 for village in city.villages}
 
 
 def test_a_county_of_a_hundred_villages_has_them_all_on_one_page_and_one_more_is_split(config: Any):
     small, big = made(config, MAX_VILLAGES_ON_ONE_PAGE), made(config, MAX_VILLAGES_ON_ONE_PAGE + 1)
 
-    assert {f"{village['slug']}/" for village in small.villages} <= targets(small.portal, "")
-    assert not {f"{village['slug']}/" for village in big.villages} & targets(big.portal, "")
+    assert {f"{village.slug}/" for village in small.villages} <= targets(small.portal, "")
+    assert not {f"{village.slug}/" for village in big.villages} & targets(big.portal, "")
     assert "townships/t000/" in {page.url for page in big.board.pages}
     assert len(small.board.pages) == 5

@@ -20,6 +20,7 @@ from generator._internal.site.feeds.correction_feeds import (
 from tests.support.pages.corrections import RIGHT, Corrections
 from tests.support.pages.drawing import draw, page_at
 from tests.support.pages.feeds import ATOM, HOST, held_to_the_rules
+from tests.support.pages.summaries import packed
 
 PATH = "liuhe/corrections/feed.xml"
 
@@ -37,11 +38,11 @@ def corrected(corrections: Corrections) -> str:
 def county_feed(corrections: Corrections, times: int = 1) -> File:
     village_data = corrections.book()
     [news] = correction_news(village_data)
-    many = [news | {"commit": f"{news['commit']}{number or ''}"} for number in range(times)]
-    one = {"slug": "liuhe", "name": "六合村", "news": many}
+    many = [news._asdict() | {"commit": f"{news.commit}{number or ''}"} for number in range(times)]
+    one = packed(slug="liuhe", name="六合村", news=many)
     return county_correction_feed(
         village_data.config,
-        newest_corrections(village_data.config, [one, {"slug": "yuantou", "name": "源头村"}]),
+        newest_corrections(village_data.config, [one, packed(slug="yuantou", name="源头村")]),
     )
 
 

@@ -140,7 +140,7 @@ def test_of_a_list_of_persons_only_length_and_sums_are_told(tmp_path: Path):
 
 
 def flags(corrections: Corrections) -> set[str]:
-    return {flag for fact in correction_facts(corrections.book()) for flag in fact["flags"]}
+    return {flag for fact in correction_facts(corrections.book()) for flag in fact.flags}
 
 
 def test_a_correction_in_time_and_with_its_reason_asks_for_nothing(corrections: Corrections):

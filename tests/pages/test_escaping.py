@@ -9,7 +9,6 @@ import pytest
 from hypothesis import HealthCheck, example, given, settings
 from hypothesis import strategies as st
 
-from generator._internal.build.village_builder import summary_of
 from generator._internal.model.village import Township
 from generator._internal.site.mkdocs.page_renderer import PageRenderer
 from generator._internal.site.portal.portal_site import portal_site
@@ -18,6 +17,7 @@ from tests.support.counties import lean
 from tests.support.hypothesis_examples import scaled
 from tests.support.pages.drawing import LEDGER, SmallCounty, draw
 from tests.support.pages.parsing import Parsed, squeeze
+from tests.support.pages.summaries import summary_of
 
 HARMLESS = "甲乙丙丁"
 TOWNSHIPS = (Township("yunxi", "云溪镇", "1"),)

@@ -9,6 +9,7 @@ from typing import Any
 
 import pytest
 
+from generator._internal.reports.village_summaries import VillageSummary
 from generator._internal.site.household_comparison import (
     CLASSES,
     LEAST,
@@ -22,6 +23,7 @@ from generator._internal.site.households_page import households_board, household
 from generator._internal.site.renderer import Renderer
 from tests.support.pages.drawing import SmallCounty, draw, draw_audit, ledger, page_at
 from tests.support.pages.parsing import Parsed
+from tests.support.pages.summaries import packed
 from tests.support.sample import AS_OF, ROOT
 
 NAMES = ("甲村", "乙村", "丙村", "丁村", "戊村", "己村")
@@ -30,20 +32,13 @@ RENDERER = Renderer(ROOT / "site_config" / "theme")
 
 def summary(
     name: str, amount: str, *, households: int | None = 400, period: str = "2026年第三季度", **more: Any
-) -> dict[str, Any]:
+) -> VillageSummary:
     since = {"2026年第二季度": "2026-04-01", "2026年第三季度": "2026-07-01"}[period]
     fact = {"figure": "支出", "entity": "村集体", "since": since, "period": period, "amount": amount}
-    return {
-        "name": name,
-        "kind": "village",
-        "closed": False,
-        "households": households,
-        "per_household": [fact],
-        **more,
-    }
+    return packed(name=name, households=households, per_household=[fact], **more)
 
 
-def five(**more: Any) -> list[dict[str, Any]]:
+def five(**more: Any) -> list[VillageSummary]:
     amounts = ("40000", "8000", "20000", "4000", "12000")
     return [summary(name, amount, **more) for name, amount in zip(NAMES, amounts, strict=False)]
 
@@ -157,7 +152,7 @@ def test_the_board_says_of_too_few_villages_that_they_are_not_compared():
 
 
 def test_the_audit_site_has_the_board(books):
-    from generator._internal.build.village_builder import summary_of
+    from tests.support.pages.summaries import summary_of
 
     site = draw_audit((), [summary_of(books["qingshi"])], AS_OF, RENDERER, {})
 
@@ -181,7 +176,7 @@ def county(tmp_path: Path) -> SmallCounty:
 def test_a_quarter_is_told_when_each_of_its_months_is_published(county: SmallCounty):
     facts = household_facts(county.book())
 
-    assert [(f["figure"], f["entity"], f["amount"]) for f in facts] == [
+    assert [(f.figure, f.entity, f.amount) for f in facts] == [
         ("收入", "村集体", "2400.00"),
         ("支出", "村集体", "0"),
     ]

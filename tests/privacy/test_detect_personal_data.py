@@ -20,8 +20,9 @@ from generator._internal.privacy.detectors.check_digits import (
     is_foreign_permit,
     is_luhn,
 )
-from generator._internal.privacy.detectors.detect_personal_data import detect, detect_row, is_suspicious
+from generator._internal.privacy.detectors.detect_personal_data import detect, detect_row
 from generator._internal.privacy.detectors.normalise import _TABLE, normalise
+from generator._internal.privacy.detectors.prefilter import is_suspicious
 from tests.support.hypothesis_examples import scaled
 from tests.support.privacy.generators import MAKERS, check_mark, fill
 

@@ -6,12 +6,8 @@ import random
 
 import pytest
 
-from generator._internal.privacy.detectors.detect_personal_data import (
-    MaskStyles,
-    detect_row,
-    is_suspicious,
-    office_lines,
-)
+from generator._internal.privacy.detectors.detect_personal_data import MaskStyles, detect_row, office_lines
+from generator._internal.privacy.detectors.prefilter import is_suspicious
 from tests.support.privacy.generators import fill
 
 FILLINGS = 20

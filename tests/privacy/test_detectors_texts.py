@@ -6,7 +6,8 @@ import random
 
 import pytest
 
-from generator._internal.privacy.detectors.detect_personal_data import detect, is_suspicious
+from generator._internal.privacy.detectors.detect_personal_data import detect
+from generator._internal.privacy.detectors.prefilter import is_suspicious
 from tests.support.privacy.generators import fill
 
 FILLINGS = 12

@@ -10,7 +10,8 @@ from typing import Any
 import pytest
 from click.testing import CliRunner
 
-from generator._internal.build.build_county import BuildPaths, BuildReport, run_build
+from generator._internal.build.build_county import BuildPaths, run_build
+from generator._internal.build.build_report import BuildReport
 from generator._internal.build.workers.dask_executor import DaskExecutor
 from generator._internal.commands.county.build import build
 from generator._internal.commands.server.publish import publish

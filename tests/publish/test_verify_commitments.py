@@ -13,7 +13,7 @@ from generator._internal.config.county_config import load_config
 from generator._internal.config.translations import language_of_page, load_language
 from generator._internal.messages import use_language
 from generator._internal.model.list_commitment import ListCommitment
-from generator._internal.model.publication_log import LogEntry, next_entry
+from generator._internal.model.publication_log import LogEntry
 from generator._internal.publish.verify.verify_commitments import verify_commitments, verify_lists
 from generator._internal.records.commitment_file import commitment_text, read_commitment, seal_bytes
 from generator._internal.records.find_files import walk_county
@@ -21,6 +21,7 @@ from generator._internal.records.package_reader import PackageReader
 from generator._internal.site.public_table import totals_of_closed
 from generator._internal.site.village.period.expired_list import totals_sentence
 from tests.support.counties import ROOT, changed, county_at
+from tests.support.publish.log_entries import next_entry
 
 SEAL = ListCommitment(3, {"金额": Decimal("1650.00"), "人数": Decimal(1200)}, "a" * 64)
 PAGE, FILE = "xi/welfare_list/2025Q4--elderly/index.html", "xi/data/welfare-list-2025q4-elderly.sealed.yaml"

@@ -8,15 +8,9 @@ from datetime import UTC, date, datetime
 import pytest
 
 from generator._internal.model.manifest import Manifest
-from generator._internal.model.publication_log import (
-    START,
-    LogEntry,
-    LogKind,
-    next_entry,
-    read_log,
-    state_after,
-)
+from generator._internal.model.publication_log import START, LogEntry, LogKind, read_log, state_after
 from generator._internal.publish.verify.verify_site import verify_corrections
+from tests.support.publish.log_entries import next_entry
 
 RECORD, REGISTER = "content/qingxi/qingshi/finance/2026-11.csv", "content/qingxi/qingshi/publications.csv"
 OLD, NEW = "a" * 64, "b" * 64

@@ -15,14 +15,7 @@ from generator._internal.git.ssh_signatures import Signer
 from generator._internal.model.finding import Finding
 from generator._internal.model.log_signatures import NAME, NAMESPACE, LogSignature, read_signatures
 from generator._internal.model.publication_log import NAME as LOG
-from generator._internal.model.publication_log import (
-    START,
-    LogEntry,
-    LogKind,
-    next_entry,
-    read_log,
-    timestamp_path,
-)
+from generator._internal.model.publication_log import START, LogEntry, LogKind, read_log, timestamp_path
 from generator._internal.publish.log_file import StampError, open_logbook, request_timestamp
 from generator._internal.publish.verify.verify_signatures import (
     unsigned_newest,
@@ -32,6 +25,7 @@ from generator._internal.publish.verify.verify_signatures import (
 )
 from tests.support.git.repositories import allow, make_key
 from tests.support.publish.authority import Authority
+from tests.support.publish.log_entries import next_entry
 
 NOW = datetime.now(UTC).replace(microsecond=0)
 ROLE = "县农经科"

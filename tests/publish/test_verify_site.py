@@ -13,7 +13,7 @@ import pytest
 from generator._internal.messages.findings.verification_findings import VERIFICATION
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.manifest import Manifest, manifest_of
-from generator._internal.model.publication_log import START, LogEntry, LogKind, next_entry, read_log
+from generator._internal.model.publication_log import START, LogEntry, LogKind, read_log
 from generator._internal.model.site import File
 from generator._internal.publish.releases.release_folders import files_below
 from generator._internal.publish.verify.verify_folder import FolderLook, Memory, Watched, reader_of
@@ -26,6 +26,7 @@ from generator._internal.publish.verify.verify_site import (
     verify_site,
 )
 from generator._internal.system.file_stats import RACY_NS
+from tests.support.publish.log_entries import next_entry
 
 HOME, PAGE, SHEET = "index.html", "qingshi/finance/index.html", "qingshi/data/finance.csv"
 FILES = {HOME: b"<h1>", PAGE: b"<h2>", SHEET: b"a,b\n"}

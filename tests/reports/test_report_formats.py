@@ -11,6 +11,8 @@ from xml.etree import ElementTree
 
 import pytest
 
+from generator._internal.model.finding import Finding
+from generator._internal.reports.finding_json import finding_from_dict
 from generator._internal.reports.report_formats import (
     MARKER,
     REPORTS,
@@ -26,7 +28,7 @@ NASTY = 'A & B <script>alert("1")</script> @somebody | `x` **b** \x07 \ud800 [a]
 GITLAB_SEVERITIES = {"info", "minor", "major", "critical", "blocker"}
 
 
-def finding(**facts: Any) -> dict[str, Any]:
+def finding(**facts: Any) -> Finding:
     plain = {
         "file": "content/dong/xi/finance/2026-03.csv",
         "line": 3,
@@ -36,7 +38,7 @@ def finding(**facts: Any) -> dict[str, Any]:
         "message": "结余不对",
         "hint": "请核对",
     }
-    return plain | facts
+    return finding_from_dict(plain | facts)
 
 
 FOUND = [
@@ -49,7 +51,7 @@ FOUND = [
 
 @pytest.mark.parametrize("form", REPORTS)
 @pytest.mark.parametrize("findings", [[], FOUND], ids=["none", "some"])
-def test_every_report_can_be_written_as_utf_8(form: str, findings: list[dict[str, Any]]):
+def test_every_report_can_be_written_as_utf_8(form: str, findings: list[Finding]):
     text = REPORTS[form](findings, "村务公开检查", "查了 1 个村")
 
     assert text.endswith("\n")
@@ -64,7 +66,7 @@ def test_gitlab_is_given_a_place_a_severity_and_a_fingerprint_of_its_own_for_eac
     ] * 4
     assert all(issue["severity"] in GITLAB_SEVERITIES for issue in issues)
     assert len({issue["fingerprint"] for issue in issues}) == 4
-    assert issues[0]["location"] == {"path": FOUND[0]["file"], "lines": {"begin": 3}}
+    assert issues[0]["location"] == {"path": FOUND[0].place.file, "lines": {"begin": 3}}
     assert issues[2]["location"]["lines"] == {"begin": 1}
     assert json.loads(gitlab_report([], "", "")) == []
 

@@ -2,30 +2,27 @@
 
 from __future__ import annotations
 
-import time
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import ExitStack
-from dataclasses import dataclass, field, replace
+from dataclasses import replace
 from datetime import date
 from pathlib import Path
-from typing import Any
 
 from generator._internal.build.build_lock import LOCK_TIMEOUT, build_lock
 from generator._internal.build.build_paths import BuildPaths
+from generator._internal.build.build_report import BuildReport
 from generator._internal.build.built_sites import AUDIT, NEVER_BUILT, PORTAL, BuiltSites
 from generator._internal.build.config_cache import LoadedConfig, cached_config, cached_villages, layout_digest
 from generator._internal.build.digests import engine_version
 from generator._internal.build.find_changes import find_changed_villages, open_roots
 from generator._internal.build.forget_purged import PurgedListsError, forget_purged, predates_erasure
 from generator._internal.build.jobs import (
-    BlockedByPrivacy,
     BuildContext,
-    BuildFailure,
     BuildResult,
-    Result,
     VillageJob,
 )
-from generator._internal.build.portal.build_portal import PortalContext, PortalVillage, write_portal
+from generator._internal.build.portal.build_portal import PortalVillage, write_portal
+from generator._internal.build.portal.portal_context import PortalContext
 from generator._internal.build.scan_other_files import has_stray_folders, other_file_leaks
 from generator._internal.build.village_output import manifest_at, village_files
 from generator._internal.build.workers.executors import BuildExecutor, ProcessPool
@@ -37,7 +34,7 @@ from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
 from generator._internal.model.manifest import NAME as MANIFEST
 from generator._internal.privacy.scan.private_folders import require_private_root, require_receipt_store
-from generator._internal.reports.finding_json import finding_as_dict
+from generator._internal.reports.finding_json import masked
 from generator._internal.site.templating.template_cache_guard import discard_foreign_cache
 from generator._internal.system.cache_database import (
     CacheDatabase,
@@ -50,50 +47,7 @@ from generator._internal.system.disk_errors import build_disk_errors
 from generator._internal.system.file_stats import digest, racy_threshold
 from generator._internal.system.verbose import log_step
 
-__all__ = ["BuildPaths", "BuildReport", "run_build"]
-
-
-@dataclass(slots=True)
-class BuildReport:
-    """What a build did: villages built, left alone, failed, withheld; pages made; files changed and removed.
-
-    ``staged`` objects wait in a bucket for their publication.
-    ``errors`` are those of all villages and of the folders around them, as ``check`` prints them;
-    of warnings only the number is kept, so that a big county costs no more memory than a small one.
-    """
-
-    built: int = 0
-    unchanged: int = 0
-    pages: int = 0
-    changed: int = 0
-    removed: int = 0
-    failures: list[BuildFailure] = field(default_factory=list)
-    withheld: list[BlockedByPrivacy] = field(default_factory=list)
-    errors: list[dict[str, Any]] = field(default_factory=list)
-    warnings: int = 0
-    staged: int = 0
-    reminders: list[dict[str, Any]] = field(default_factory=list)
-
-    @property
-    def unbuilt(self) -> set[str]:
-        """Return the slugs of the villages whose pages are not those of their records."""
-        return {one.slug for one in self.failures} | {one.slug for one in self.withheld}
-
-    def add(self, result: Result) -> None:
-        """Count the result of one job."""
-        if isinstance(result, BuildFailure):
-            self.failures.append(result)
-            return
-        self.removed += result.removed
-        if isinstance(result, BlockedByPrivacy):
-            self.withheld.append(result)
-        elif not result.pages:
-            self.unchanged += 1
-        else:
-            self.built += 1
-            self.pages += result.pages
-            self.staged += result.staged
-            self.changed += result.changed
+__all__ = ["BuildPaths", "run_build"]
 
 
 def run_build(
@@ -168,7 +122,7 @@ class _Build:
     ) -> None:
         """Load the county's configuration and list its villages, while git compares the records."""
         self._paths, self._cache = paths, cache
-        before = racy_threshold(time.time_ns())
+        before = racy_threshold()
         self._loaded = _checked_config(root, cache, before, tell)
         self._config = config = self._loaded.config
         # Only the settings say where the lists lie, and they come from the cache that is to go.
@@ -241,7 +195,7 @@ class _Build:
     def collect_findings(self) -> None:
         """Report the findings of the county's folders and of every village, built now or earlier."""
         findings, report = self._county.findings, self.report
-        report.errors = [finding_as_dict(finding) for finding in findings if finding.is_error]
+        report.errors = [masked(finding) for finding in findings if finding.is_error]
         report.warnings = len(findings) - len(report.errors)
         report.errors += [error for withheld in report.withheld for error in withheld.errors]
         for village in self._county.villages:
@@ -275,12 +229,12 @@ class _Build:
         output, languages = self._paths.site, self._config.settings.languages
         stale = self.report.unbuilt
         for village in self._county.villages:
-            slug, site, doubt = village.slug, self._sites.get(village.slug), ""
+            slug, site, leftovers = village.slug, self._sites.get(village.slug), ""
             if slug in stale:
                 files = village_files(output, slug, languages)
-                doubt = digest(sorted(name for name in files if (output / name).is_file()))
+                leftovers = digest(sorted(name for name in files if (output / name).is_file()))
             if site.summary:
-                yield PortalVillage(slug, site.summary, site.root, doubt)
+                yield PortalVillage(slug, site.summary, site.root, leftovers)
 
 
 def _checked_config(

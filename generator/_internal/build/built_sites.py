@@ -4,11 +4,13 @@ from __future__ import annotations
 
 import json
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import date
 from typing import Any
 
 from generator._internal.build.write_output import FileStat
+from generator._internal.model.finding import Finding
+from generator._internal.reports.finding_json import finding_as_dict, finding_from_dict
 from generator._internal.system.cache_database import CacheDatabase
 
 PORTAL, AUDIT = "_portal", "_audit"
@@ -28,8 +30,7 @@ class BuiltSite:
     stamps: Mapping[str, FileStat] = field(default_factory=dict)
     # Packed JSON: of a village what the portal shows, of the other sites their page groups.
     summary: bytes = b""
-    # As `cunwu check` prints them.
-    errors: Sequence[dict[str, Any]] = ()
+    errors: Sequence[Finding] = ()
     warnings: int = 0
     # The stat of each receipt that the records name, by its SHA-256.
     receipts: Mapping[str, str] = field(default_factory=dict)
@@ -42,7 +43,7 @@ class BuiltSite:
     # The ``first_line_digest`` of a line of the log that leaves the pages as they are; "" if there is none.
     first_line: str = ""
     # The warnings that a build prints like errors, since a page lacks something because of them.
-    reminders: Sequence[dict[str, Any]] = ()
+    reminders: Sequence[Finding] = ()
 
     def foresaw(self, first_line: str) -> bool:
         """Return whether the site was made without a log, and is the same with only that line in it."""
@@ -92,8 +93,9 @@ def built_site(cache: CacheDatabase, name: str) -> BuiltSite:
 
 def _encode(site: BuiltSite) -> bytes:
     days = [day and day.toordinal() for day in (site.as_of, site.valid_until)]
-    rest = (site.errors, site.warnings, site.receipts, site.root, site.inputs, site.records, site.first_line)
-    fields = [site.fingerprint, *days, site.stamps, *rest, site.reminders]
+    errors, reminders = (list(map(finding_as_dict, found)) for found in (site.errors, site.reminders))
+    rest = (errors, site.warnings, site.receipts, site.root, site.inputs, site.records, site.first_line)
+    fields = [site.fingerprint, *days, site.stamps, *rest, reminders]
     return json.dumps(fields).encode("ascii") + b"\n" + site.summary
 
 
@@ -101,4 +103,11 @@ def _decode(value: bytes) -> BuiltSite:
     line, _newline, summary = value.partition(b"\n")
     fingerprint, since, until, stamps, *rest = json.loads(line.decode("ascii"))
     valid_until = until and date.fromordinal(until)
-    return BuiltSite(fingerprint, date.fromordinal(since), valid_until, stamps, summary, *rest)
+    site = BuiltSite(fingerprint, date.fromordinal(since), valid_until, stamps, summary, *rest)
+    if not site.errors and not site.reminders:
+        return site
+    return replace(site, errors=_findings(site.errors), reminders=_findings(site.reminders))
+
+
+def _findings(dicts: Sequence[Any]) -> list[Finding]:
+    return list(map(finding_from_dict, dicts))

@@ -6,7 +6,6 @@ import io
 import os
 import pickle
 import sys
-import time
 from collections.abc import Callable, Iterator
 from contextlib import suppress
 from dataclasses import dataclass, fields, is_dataclass
@@ -81,7 +80,7 @@ def cached_villages(loaded: LoadedConfig, cache: CacheDatabase, key: str) -> Cou
 
 def load_county(root: Path) -> tuple[CountyConfig, County]:
     """Return configuration and villages, from the last build's cache where it is valid; raises SetupError."""
-    path, before = BuildPaths.below(root).cache, racy_threshold(time.time_ns())
+    path, before = BuildPaths.below(root).cache, racy_threshold()
     loaded = county = None
     if path.is_file():
         with suppress(DamagedCacheError), open_database(path, read_only=True) as cache:

@@ -5,11 +5,11 @@ from __future__ import annotations
 from dataclasses import dataclass
 from datetime import date
 from pathlib import Path
-from typing import Any
 
 from generator._internal.build.built_sites import NEVER_BUILT, BuiltSite
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.history.history_cache import PackedHistory
+from generator._internal.model.finding import Finding
 from generator._internal.model.manifest import NAME as MANIFEST
 from generator._internal.model.village import Township, Village
 from generator._internal.site.village.related_villages import VillageLink
@@ -78,7 +78,7 @@ class BlockedByPrivacy:
 
     slug: str
     name: str
-    errors: list[dict[str, Any]]
+    errors: list[Finding]
     removed: int
 
 

@@ -3,20 +3,20 @@
 from __future__ import annotations
 
 from datetime import date
-from typing import Any
 
 from generator._internal.config.county_config import CountyConfig
+from generator._internal.model.finding import Finding
 from generator._internal.records.find_files import County, sorted_entries
-from generator._internal.reports.finding_json import finding_as_dict
+from generator._internal.reports.finding_json import masked
 
 
-def other_file_leaks(config: CountyConfig, county: County, day: date) -> list[dict[str, Any]]:
-    """Return the leaks outside the villages' folders, as ``check`` prints them; any one stops the build."""
+def other_file_leaks(config: CountyConfig, county: County, day: date) -> list[Finding]:
+    """Return the leaks outside the villages' folders; any one stops the build."""
     from generator._internal.privacy.scan.privacy_gate import PrivacyGate, finding_of
 
     gate = PrivacyGate(config, county.townships, day)
     leaks = [*gate.leaks_beside(county), *gate.leaks_of_setup()]
-    return [finding_as_dict(finding_of(leak)) for leak in leaks if leak.is_error]
+    return [masked(finding_of(leak)) for leak in leaks if leak.is_error]
 
 
 def has_stray_folders(config: CountyConfig, county: County) -> bool:

@@ -2,19 +2,15 @@
 
 from __future__ import annotations
 
-import hashlib
-import json
-import re
 import traceback
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import nullcontext
 from dataclasses import replace
 from datetime import date, timedelta
 from itertools import chain
-from pathlib import Path
-from typing import Any
 
 from generator._internal.build.built_sites import BuiltSite
+from generator._internal.build.county_look import read_county_look
 from generator._internal.build.digests import VillageDigest, village_digest
 from generator._internal.build.jobs import (
     BlockedByPrivacy,
@@ -25,14 +21,11 @@ from generator._internal.build.jobs import (
     VillageJob,
     manifest_path,
 )
+from generator._internal.build.summarise_village import summary_details
 from generator._internal.build.village_output import matches_manifest, village_files
 from generator._internal.build.write_output import file_stat, write_files
 from generator._internal.checks.arithmetic.balances import clear_balance_cache
-from generator._internal.checks.calendar.obligations import ObligationStatus
-from generator._internal.checks.check_village import CheckedVillage
 from generator._internal.checks.receipt_checks import read_with_receipts
-from generator._internal.config.config_reader import load_section
-from generator._internal.config.translations import COUNTY as WORDS
 from generator._internal.formats.jpeg_metadata import is_bare_jpeg
 from generator._internal.history.corrections.published_corrections import harmless_first_line
 from generator._internal.history.first_line import first_line_digest
@@ -44,7 +37,6 @@ from generator._internal.model.finding import SetupError
 from generator._internal.model.manifest import Manifest, manifest_of
 from generator._internal.model.receipt import Stored
 from generator._internal.model.shown_records import NAME as SHOWN
-from generator._internal.model.shown_records import aspect_digest
 from generator._internal.model.site import File, Site
 from generator._internal.model.village import Village
 from generator._internal.privacy.leaks import Leak
@@ -52,33 +44,18 @@ from generator._internal.privacy.scan.privacy_gate import PrivacyGate, finding_o
 from generator._internal.records.find_files import list_files
 from generator._internal.records.package_reader import PackageReader
 from generator._internal.records.receipt_store import store_of
-from generator._internal.reports.finding_json import finding_as_dict
-from generator._internal.reports.village_summaries import digest_of, pack_text, village_facts
-from generator._internal.site.audit.correction_flags import correction_facts
+from generator._internal.reports.finding_json import masked
+from generator._internal.reports.village_summaries import pack_summary
 from generator._internal.site.downloads.data_zip import NAME as ZIP
-from generator._internal.site.feeds.correction_feeds import correction_news
-from generator._internal.site.household_comparison import household_facts
 from generator._internal.site.mkdocs.page_renderer import PageRenderer
 from generator._internal.site.mkdocs.public_receipts import receipt_file
-from generator._internal.site.mkdocs.theme_folder import PACKAGE_THEME
 from generator._internal.site.renderer import TEMPLATES, Renderer
-from generator._internal.site.search.village_search import TITLES, search_url
 from generator._internal.site.village.period.receipt_list import receipt_paths
-from generator._internal.site.village.shown_aspects import CountyLook, ShownAspects
+from generator._internal.site.village.shown_aspects import ShownAspects
 from generator._internal.site.village.village_site import village_sites
 from generator._internal.site.village_data import VillageData, load_village
 from generator._internal.system.gc_pause import gc_paused
-
-THEME = "site_config/theme"
-_RULES = ("schemas", "site_config/profiles", "site_config/privacy_allow.yaml")
-# Keys of mkdocs.yml that the build overrules, or that only stock MkDocs reads.
-_UNUSED = ("site_name", "site_dir", "docs_dir", "hooks", "plugins", "validation", "markdown_extensions")
-_COMMENTS = {
-    ".j2": re.compile(rb"\{#.*?#\}", re.DOTALL),
-    ".html": re.compile(rb"\{#.*?#\}", re.DOTALL),
-    ".yaml": re.compile(rb"^ *#.*$", re.MULTILINE),
-    ".po": re.compile(rb"^#(?!,).*$", re.MULTILINE),
-}
+from generator._internal.system.packed_text import digest_of
 
 
 class VillageBuilder:
@@ -176,7 +153,7 @@ class VillageBuilder:
         output = self._context.output
         leaking = self._gate.leaking_files(village, output, sorted(on_disk))
         removed = write_files(output, [], leaking).removed
-        errors = [finding_as_dict(finding_of(leak)) for leak in leaks if leak.is_error]
+        errors = [masked(finding_of(leak)) for leak in leaks if leak.is_error]
         return BlockedByPrivacy(village.slug, village.name, errors, removed)
 
 
@@ -196,20 +173,14 @@ def _built_site(
 ) -> BuiltSite:
     """Return the record of a rendered village; ``leaks`` counts the privacy scan's warnings."""
     findings = village_data.checked_village.findings
-    summary = summary_of(village_data) | {
-        "titles": titles_digest(site),
-        "flagged": correction_facts(village_data),
-        "news": correction_news(village_data),
-        "per_household": household_facts(village_data),
-    }
     return BuiltSite(
         fingerprint=_fingerprint(digest, timeline),
         as_of=village_data.checked_village.as_of,
         valid_until=_valid_until(village_data),
-        summary=pack_text(json.dumps(summary, ensure_ascii=False, sort_keys=True)),
-        errors=[finding_as_dict(finding) for finding in findings if finding.is_error],
+        summary=pack_summary(village_data.village, summary_details(village_data, site)),
+        errors=[masked(finding) for finding in findings if finding.is_error],
         warnings=leaks + sum(not finding.is_error for finding in findings),
-        reminders=[finding_as_dict(finding) for finding in findings if finding.code == "display-endless"],
+        reminders=[masked(finding) for finding in findings if finding.code == "display-endless"],
         receipts=digest.receipts,
         root=root,
         records=digest.records,
@@ -245,118 +216,3 @@ def print_sites(page_renderer: PageRenderer, sites: Iterable[tuple[Language | No
             files += print_site(page_renderer, site)
         files += site.files
     return files
-
-
-def titles_digest(site: Site) -> str:
-    """Return a digest of the titles of a village's pages, which the portal's search shows.
-
-    The file of titles also describes each page's download; the portal does not depend on that.
-    """
-    path = f"{search_url(site.url)}{TITLES}"
-    index = json.loads(next(file.content for file in site.files if file.path == path))
-    titles = [index["name"], [page[:3] for page in index["pages"]]]
-    return hashlib.sha256(json.dumps(titles).encode()).hexdigest()[:16]
-
-
-def summary_of(village_data: VillageData) -> dict[str, Any]:
-    """Return what the portal and the audit board say about a village."""
-    return obligation_summary(village_data.checked_village, len(village_data.corrections.entries))
-
-
-def obligation_summary(checked_village: CheckedVillage, corrections: int) -> dict[str, Any]:
-    """Return a village's facts and how it met its obligations."""
-    village = checked_village.package.village
-    counts = {state.value: 0 for state in ObligationStatus}
-    for obligation in checked_village.obligations:
-        counts[obligation.state.value] += 1
-    return {
-        **village_facts(village),
-        "counts": counts,
-        "held": sum(1 for resource in checked_village.package.resources if resource.is_held_back),
-        "short": sum(
-            1
-            for obligation in checked_village.obligations
-            if obligation.display is not None and obligation.display.is_short
-        ),
-        "corrected": corrections,
-        "late": [
-            _late_facts(obligation) for obligation in checked_village.obligations if obligation.days_late
-        ],
-        "newest": _newest(checked_village),
-    }
-
-
-def _newest(checked_village: CheckedVillage) -> dict[str, list[str]]:
-    """Return for each item that is owed period by period the newest period and how it stands."""
-    newest: dict[str, list[str]] = {}
-    for obligation in checked_village.obligations:
-        if obligation.item.period_kind is not None:
-            newest.setdefault(obligation.item.name, [obligation.period.title, obligation.state.value])
-    return newest
-
-
-def _late_facts(obligation: Any) -> Mapping[str, str]:
-    posted = obligation.publication.posted_from if obligation.publication is not None else None
-    return {
-        "item": obligation.item.title,
-        "period": obligation.period.title,
-        "due": obligation.due.day.isoformat(),
-        "posted": posted.isoformat() if posted else "",
-        "days": str(obligation.days_late) if posted else "",
-        "basis": obligation.basis,
-    }
-
-
-def read_county_look(root: Path) -> CountyLook:
-    """Return the digests of the county at ``root``; raises SetupError."""
-    section = load_section(root / "mkdocs.yml", root)
-    values = {name: section.plain(name) for name in sorted(section.names()) if name not in _UNUSED}
-    theme = values.get("theme")
-    custom = root / str(theme.get("custom_dir", THEME) if isinstance(theme, dict) else THEME)
-    folders = dict.fromkeys(
-        one for one in (root / THEME, custom) if one.resolve().is_relative_to(root.resolve())
-    )
-    # mkdocs.yml may name any file of the theme, and a template may include any.
-    sources = [path for folder in folders for path in _files(folder) if path.suffix in (".j2", ".html")]
-    named = " ".join([*_texts(values), *(path.read_text("utf-8", "replace") for path in sources)])
-    files = [(path.relative_to(folder).as_posix(), path) for folder in folders for path in _files(folder)]
-    own = [(name, _digest(path)) for name, path in files if _reaches_pages(name, path, named)]
-    words = [(path.name, _digest(path)) for path in _files(root / WORDS) if path.suffix == ".po"]
-    of_pages = [one for one in own if not one[0].startswith(("items/", "layouts/"))]
-    frame = aspect_digest(values, of_pages, words)
-    rules = [
-        (path.relative_to(root).as_posix(), _digest(path)) for top in _RULES for path in _files(root / top)
-    ]
-    # Unlike ``own``, this stays the same when a new program makes the copy of an old template differ.
-    theme_files = [(name, _digest(path)) for name, path in files]
-    templates = tuple(one for one in own if one[0].endswith(".j2"))
-    return CountyLook(aspect_digest(values, words, rules, theme_files), frame, templates)
-
-
-def _reaches_pages(name: str, path: Path, named: str) -> bool:
-    """Return whether a file of the county's theme can change a page; a copy of one of ours cannot."""
-    ours = next((top / name for top in (TEMPLATES, PACKAGE_THEME) if (top / name).is_file()), None)
-    if ours is not None:
-        return _digest(ours) != _digest(path)
-    return path.suffix in (".j2", ".html") or name in named
-
-
-def _texts(value: Any) -> Iterator[str]:
-    if isinstance(value, dict | list):
-        for inner in value.values() if isinstance(value, dict) else value:
-            yield from _texts(inner)
-    else:
-        yield str(value)
-
-
-def _files(top: Path) -> list[Path]:
-    paths = sorted(top.rglob("*"), key=Path.as_posix) if top.is_dir() else [top]
-    return [path for path in paths if path.is_file() and not path.is_symlink()]
-
-
-def _digest(path: Path) -> str:
-    """Return the digest of a file without its line ends, and of our formats without their comments."""
-    content = path.read_bytes().replace(b"\r\n", b"\n")
-    if path.suffix in _COMMENTS:
-        content = b" ".join(_COMMENTS[path.suffix].sub(b"", content).split())
-    return hashlib.sha256(content).hexdigest()

@@ -2,103 +2,75 @@
 
 from __future__ import annotations
 
-from xml.etree.ElementTree import Element, SubElement
+from collections.abc import Sequence
+from typing import NamedTuple
 
 from generator._internal.diff.compare_snapshots import FileChangeKind, FileDiff, SnapshotDiff
 from generator._internal.diff.diff_phrases import column_lines, refusal_text, row_label
 from generator._internal.diff.diff_text import file_status, summary_lines, table_summary
 from generator._internal.diff.file_diff import TableChange
-from generator._internal.diff.table_diff import RowAt, RowChange
+from generator._internal.diff.table_diff import CellChange, RowAt
 from generator._internal.messages import _
-from generator._internal.reports.report_html import begin_page, page_text, printable_text, say
+from generator._internal.reports.report_html import render_report
 
-_STYLE = """
-:root { color-scheme: light; }
-* { box-sizing: border-box; }
-body { margin: 0 auto; padding: 1rem; max-width: 64rem; color: #1c1c1c; background: #fff;
-  font: 17px/1.7 "Microsoft YaHei", "PingFang SC", "Noto Sans CJK SC", sans-serif; overflow-wrap: anywhere; }
-h1 { font-size: 1.5rem; line-height: 1.35; margin: 0 0 .4rem; }
-h2 { font-size: 1.15rem; margin: 1.8rem 0 .2rem; padding-top: .6rem; border-top: 2px solid #999; }
-h3 { font-size: 1rem; margin: .8rem 0 .2rem; }
-p { margin: 0; }
-small { color: #555; }
-.held { border-left: .4rem solid #a4161a; padding: .3rem .8rem; margin: .4rem 0; }
-.wide { overflow-x: auto; }
-table { border-collapse: collapse; margin: .6rem 0; }
-th, td { border: 1px solid #bbb; padding: .25rem .5rem; text-align: left; vertical-align: top;
-  overflow-wrap: break-word; }
-th { background: #f2f2f2; }
-tr.new td { background: #e8f5e9; }
-tr.gone td { background: #fbe9e7; }
-del { color: #a4161a; }
-ins { color: #14532d; text-decoration: none; font-weight: bold; }
-@media print {
-  @page { size: A4 landscape; margin: 12mm; }
-  body { font-size: 10pt; max-width: none; padding: 0; }
-  tr { break-inside: avoid; }
-  h2 { break-after: avoid; }
-}
-"""
+
+class _RowView(NamedTuple):
+    """A row that differs; each cell is its old text (None where it is unchanged) and its text."""
+
+    style: str
+    label: str
+    cells: list[tuple[str | None, str]]
+
+
+class _TableView(NamedTuple):
+    """The sentences on a table; ``columns`` is None where its rows are not listed."""
+
+    part: str
+    lines: tuple[str, ...]
+    columns: list[str] | None = None
+    rows: Sequence[_RowView] = ()
+
+
+class _FileView(NamedTuple):
+    title: str
+    status: str
+    refusal: str
+    tables: list[_TableView]
 
 
 def html_comparison(comparison: SnapshotDiff) -> str:
     """Return a page that shows every row and cell that differs, the old value struck out before the new."""
-    page, body = begin_page(_("记录的变动"), summary_lines(comparison), _STYLE)
-    for file in comparison.files:
-        _file(body, file)
-    return page_text(page)
+    files = map(_file_view, comparison.files)
+    return render_report("diff.html.j2", _("记录的变动"), summary_lines(comparison), files=files)
 
 
-def _file(body: Element, file: FileDiff) -> None:
-    say(body, file.title, "h2")
-    say(SubElement(body, "p"), " · ".join(filter(None, (file.subject.path, file_status(file)))), "small")
-    if file.changes.refusal is not None:
-        reason = refusal_text(file.changes.refusal, file.changes.unread)
-        say(body, _("没有比较：{reason}").format(reason=reason)).set("class", "held")
-    for table in file.changes.tables:
-        if table.part:
-            say(body, table.part, "h3")
-        for line in (*table_summary(table, file.followed_by), *column_lines(table.difference.columns)):
-            say(body, line)
-        if table.entered and file.kind == FileChangeKind.CHANGED:
-            _rows(SubElement(body, "div", {"class": "wide"}), table)
+def _file_view(file: FileDiff) -> _FileView:
+    changes, refusal = file.changes, ""
+    if changes.refusal is not None:
+        refusal = _("没有比较：{reason}").format(reason=refusal_text(changes.refusal, changes.unread))
+    status = " · ".join(filter(None, (file.subject.path, file_status(file))))
+    return _FileView(file.title, status, refusal, [_table_view(file, table) for table in changes.tables])
 
 
-def _rows(parent: Element, table: TableChange) -> None:
-    """Add a table of the manually changed rows, leaving out columns that are empty in all of them."""
+def _table_view(file: FileDiff, table: TableChange) -> _TableView:
+    """Return the manually changed rows, leaving out columns that are empty in all of them."""
     entered, names = table.entered, table.difference.columns.names
-    rows: list[tuple[int, int, RowAt | RowChange]] = [(row.line, 0, row) for row in entered.removed]
-    rows += [(change.after.line, 1, change) for change in entered.changed]
-    rows += [(row.line, 2, row) for row in entered.added]
-    rows.sort(key=lambda entry: entry[:2])
-    used = [place for place in range(len(names)) if any(_has_text(row, place, names) for _l, _o, row in rows)]
-    grid = SubElement(parent, "table")
-    line = SubElement(SubElement(grid, "thead"), "tr")
-    for title in (_("哪一行"), *(names[place] for place in used)):
-        say(line, title, "th").set("scope", "col")
-    body = SubElement(grid, "tbody")
-    for _line, order, row in rows:
-        table_row = SubElement(body, "tr", {"class": ("gone", "changed", "new")[order]})
-        place_of = row.after if isinstance(row, RowChange) else row
-        say(table_row, row_label(place_of, table.difference, table.schema), "td")
-        for place in used:
-            _cell(SubElement(table_row, "td"), row, place, names)
+    lines = (*table_summary(table, file.followed_by), *column_lines(table.difference.columns))
+    if not entered or file.kind != FileChangeKind.CHANGED:
+        return _TableView(table.part, lines)
+    rows: list[tuple[RowAt, str, Sequence[CellChange]]] = [(row, "gone", ()) for row in entered.removed]
+    rows += [(change.after, "changed", change.cells) for change in entered.changed]
+    rows += [(row, "new", ()) for row in entered.added]
+    rows.sort(key=lambda entry: entry[0].line)
+    grid = [_cells(row, changed, names) for row, _style, changed in rows]
+    used = [place for place in range(len(names)) if any(cells[place] != (None, "") for cells in grid)]
+    views = [
+        _RowView(style, row_label(row, table.difference, table.schema), [cells[place] for place in used])
+        for (row, style, _changed), cells in zip(rows, grid, strict=True)
+    ]
+    return _TableView(table.part, lines, [names[place] for place in used], views)
 
 
-def _has_text(row: RowAt | RowChange, place: int, names: tuple[str, ...]) -> bool:
-    if isinstance(row, RowAt):
-        return bool(row.cells[place])
-    return bool(row.after.cells[place]) or any(cell.column == names[place] for cell in row.cells)
-
-
-def _cell(parent: Element, row: RowAt | RowChange, place: int, names: tuple[str, ...]) -> None:
-    if isinstance(row, RowAt):
-        parent.text = printable_text(row.cells[place])
-        return
-    changed = next((cell for cell in row.cells if cell.column == names[place]), None)
-    if changed is None:
-        parent.text = printable_text(row.after.cells[place])
-        return
-    old = say(parent, changed.before or _("（空）"), "del")
-    old.tail = " → "
-    say(parent, changed.after or _("（空）"), "ins")
+def _cells(row: RowAt, changed: Sequence[CellChange], names: Sequence[str]) -> list[tuple[str | None, str]]:
+    changes = {cell.column: (cell.before, cell.after) for cell in changed}
+    return [changes.get(name, (None, row.cells[place])) for place, name in enumerate(names)]

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 
 from generator._internal.history.public_versions import BY_MARK, HEAD_MARK, REGISTERED_MARK, SHOWN_MARK
-from generator._internal.reports.village_summaries import digest_of
+from generator._internal.system.packed_text import digest_of
 
 
 def expected_first_line(folder: str, records: Mapping[str, str], shown: Mapping[str, str]) -> str:

@@ -13,8 +13,8 @@ from generator._internal.git.queries import HeadState, LastCommit, LastCommits, 
 from generator._internal.git.trailers import Trailers
 from generator._internal.history.timeline import FileVersion, Timeline, VillageHistory
 from generator._internal.records.find_files import COUNTY
-from generator._internal.reports.village_summaries import digest_of, pack_text, unpack_text
 from generator._internal.system.cache_database import CacheDatabase
+from generator._internal.system.packed_text import digest_of, pack_text, unpack_text
 
 if TYPE_CHECKING:
     from generator._internal.history.history_index import Gathered, HistoryIndex

@@ -19,8 +19,8 @@ from generator._internal.history.public_versions import (
 )
 from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.model.publication_log import LogEntry, days_of, read_log
-from generator._internal.reports.village_summaries import digest_of, pack_text, unpack_text
 from generator._internal.system.cache_database import CacheDatabase
+from generator._internal.system.packed_text import digest_of, pack_text, unpack_text
 
 _SUMMARY, _FOLDERS = "log", "log of folder"
 _PIECE = 1 << 20

@@ -18,11 +18,15 @@ class Severity(StrEnum):
 
 @dataclass(frozen=True, slots=True)
 class Place:
-    """A spot in a content file: path below the root, line as a spreadsheet counts it, Chinese column."""
+    """A spot in a content file: path below the root, line as a spreadsheet counts it, Chinese column.
+
+    ``label`` is printed instead of the line where a reader finds the spot otherwise: by sheet and cell.
+    """
 
     file: str
     line: int | None = None
     column: str | None = None
+    label: str = field(default="", repr=False)
 
     @property
     def sort_key(self) -> tuple[str, int, str]:

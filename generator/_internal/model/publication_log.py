@@ -205,34 +205,6 @@ def record_changes(before: Mapping[str, str], after: Mapping[str, str]) -> dict[
     return gone | {path: digest for path, digest in after.items() if before.get(path) != digest}
 
 
-def next_entry(
-    content: bytes,
-    records: Mapping[str, str],
-    *,
-    moment: datetime,
-    as_of: date,
-    engine: str,
-    site: str,
-    kind: LogKind = LogKind.PUBLICATION,
-    record: str = "",
-) -> LogEntry:
-    """Return the entry that follows a sound log; raises ValueError where the log is not sound."""
-    entries, faults = read_log(content)
-    if faults:
-        raise ValueError(faults[0].code)
-    return LogEntry(
-        number=len(entries) + 1,
-        before=entries[-1].digest if entries else START,
-        kind=kind,
-        moment=moment,
-        as_of=as_of,
-        engine=engine,
-        site=site,
-        changes=record_changes(state_after(entries), records),
-        record=record,
-    )
-
-
 def is_append_only(older: bytes, newer: bytes) -> bool:
     """Return whether ``newer`` is ``older`` with nothing but whole lines added."""
     whole = older.endswith(b"\n") or not older

@@ -2,21 +2,19 @@
 
 from __future__ import annotations
 
-import json
-from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import date
 from functools import partial
-from itertools import chain
 from pathlib import Path
-from typing import Any, TypeAlias
+from typing import Generic, TypeVar
 
 from generator._internal.checks.arithmetic.balances import clear_balance_cache
 from generator._internal.checks.check_village import check_village
 from generator._internal.checks.receipt_checks import read_with_receipts
 from generator._internal.checks.registry import require_valid_checks
 from generator._internal.checks.succession import succession_findings, successions
-from generator._internal.config.county_config import CountyConfig, load_config
+from generator._internal.config.county_config import CountyConfig, load_config, mask_digits
 from generator._internal.messages import use_language
 from generator._internal.messages.languages import Language
 from generator._internal.messages.translate import spoken_language
@@ -28,46 +26,10 @@ from generator._internal.privacy.scan.privacy_gate import PrivacyGate, finding_o
 from generator._internal.privacy.scan.private_folders import require_private_root, require_receipt_store
 from generator._internal.records.find_files import County, list_files, walk_county
 from generator._internal.records.package_reader import PackageReader
-from generator._internal.reports.finding_json import finding_as_dict
-from generator._internal.reports.village_summaries import pack_text, unpack_text
+from generator._internal.reports.finding_store import FindingDicts, FindingStore
 from generator._internal.system.parallel_map import parallel_map
 
-# A finding as ``finding_as_dict`` returns it.
-FindingDict: TypeAlias = Mapping[str, Any]
-
-
-class FindingStore(Collection[FindingDict]):
-    """Findings sorted by file, line, column and code; ties keep the order in which they were added.
-
-    A city has a hundred thousand similar findings, so each file's findings are compressed together.
-    """
-
-    def __init__(self) -> None:
-        self._packed: dict[str, list[bytes]] = {}
-        self._count = self.errors = 0
-
-    def add(self, findings: Iterable[FindingDict]) -> None:
-        """Add the findings of one village, or of the files outside all villages."""
-        for file, found in by_file(findings):
-            self._packed.setdefault(file, []).append(pack_text(json.dumps(found)))
-            self._count += len(found)
-            self.errors += sum(finding["severity"] == "error" for finding in found)
-
-    def by_file(self) -> Iterator[tuple[str, list[FindingDict]]]:
-        """Yield each file with its findings."""
-        for file in sorted(self._packed):
-            found = [finding for part in self._packed[file] for finding in json.loads(unpack_text(part))]
-            yield file, sorted(found, key=_place)
-
-    def __iter__(self) -> Iterator[FindingDict]:
-        for _file, found in self.by_file():
-            yield from found
-
-    def __len__(self) -> int:
-        return self._count
-
-    def __contains__(self, finding: object) -> bool:
-        return any(other == finding for other in self)
+_Findings = TypeVar("_Findings", FindingStore, FindingDicts)
 
 
 @dataclass(frozen=True, slots=True)
@@ -78,6 +40,8 @@ class CheckJob:
     townships: tuple[Township, ...]
     as_of: date
     language: Language | None = None
+    # Only findings in files below these paths are wanted; () means all.
+    below: Sequence[str] = ()
 
 
 class CheckWorker:
@@ -85,15 +49,16 @@ class CheckWorker:
 
     def __init__(self, job: CheckJob) -> None:
         self.config, self.as_of, self.language = job.config, job.as_of, job.language
+        self.below = job.below
         self.package_reader = PackageReader(job.config)
-        self.guard = PrivacyGate(job.config, job.townships, job.as_of)
+        self.gate = PrivacyGate(job.config, job.townships, job.as_of)
 
 
 @dataclass(frozen=True, slots=True)
-class CheckResult:
+class CheckResult(Generic[_Findings]):
     """The findings in order of file and line, and the numbers of villages and rows checked."""
 
-    findings: FindingStore
+    findings: _Findings
     villages: int
     rows: int
 
@@ -106,7 +71,7 @@ def check_county(
     below: Sequence[str] = (),
     progress: Callable[[int, int], None] = lambda done, total: None,
     loaded: tuple[CountyConfig, County] | None = None,
-) -> CheckResult:
+) -> CheckResult[FindingStore]:
     """Return the findings of the county at ``root``; with ``below``, only those below these paths.
 
     ``progress(done, total)`` reports on the stored receipts that have not been scanned before.
@@ -121,14 +86,13 @@ def check_county(
         county = walk_county(config)
     roots = _content_roots(config)
     villages = [village for village in county.villages if not below or _touches(village, roots, below)]
-    job = CheckJob(config, county.townships, as_of, spoken_language())
+    job = CheckJob(config, county.townships, as_of, spoken_language(), below)
     leaks = map(finding_of, _leaks_outside_villages(county, job, below, progress))
     handed_on = _succession_findings(county, villages, job)
-    outside_villages = ([finding_as_dict(finding) for finding in (*county.findings, *leaks, *handed_on)], 0)
-    findings, rows = FindingStore(), 0
+    findings, rows = _store((*county.findings, *leaks, *handed_on), below), 0
     results = parallel_map(_village_findings, villages, workers=workers, make_tool=partial(CheckWorker, job))
-    for found, village_rows in chain([outside_villages], results):
-        findings.add(finding for finding in found if not below or _is_below(finding["file"], below))
+    for found, village_rows in results:
+        findings.merge(found)
         rows += village_rows
     return CheckResult(findings, len(villages), rows)
 
@@ -165,7 +129,7 @@ def _package(village: Village, worker: CheckWorker) -> Package:
     return check_village(package, worker.config, worker.as_of).package
 
 
-def _village_findings(worker: CheckWorker, village: Village) -> tuple[list[dict[str, Any]], int]:
+def _village_findings(worker: CheckWorker, village: Village) -> tuple[FindingStore, int]:
     with use_language(worker.language):
         listing = list_files(village, worker.config)
         package, _stored = read_with_receipts(worker.package_reader, village, worker.config, listing)
@@ -175,8 +139,16 @@ def _village_findings(worker: CheckWorker, village: Village) -> tuple[list[dict[
             for resource in checked_village.package.resources
         )
         clear_balance_cache()
-        leaks = map(finding_of, worker.guard.leaks_of_records(village, listing))
-        return [finding_as_dict(finding) for finding in (*checked_village.findings, *leaks)], rows
+        leaks = map(finding_of, worker.gate.leaks_of_records(village, listing))
+        return _store((*checked_village.findings, *leaks), worker.below), rows
+
+
+def _store(findings: Iterable[Finding], below: Sequence[str]) -> FindingStore:
+    store = FindingStore()
+    store.add(
+        finding for finding in findings if not below or _is_below(mask_digits(finding.place.file), below)
+    )
+    return store
 
 
 def _content_roots(config: CountyConfig) -> list[str]:
@@ -194,15 +166,3 @@ def _touches(village: Village, roots: Sequence[str], below: Sequence[str]) -> bo
 
 def _is_below(file: str, paths: Sequence[str]) -> bool:
     return any(file == path or file.startswith(path + "/") for path in paths)
-
-
-def by_file(findings: Iterable[FindingDict]) -> Iterator[tuple[str, list[FindingDict]]]:
-    """Yield each file with its findings, the files in the order in which they are first named."""
-    found: dict[str, list[FindingDict]] = {}
-    for finding in findings:
-        found.setdefault(finding["file"], []).append(finding)
-    yield from found.items()
-
-
-def _place(finding: FindingDict) -> tuple[int, str, str]:
-    return finding["line"] or 0, finding["column"] or "", finding["code"]

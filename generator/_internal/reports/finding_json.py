@@ -1,14 +1,32 @@
-"""A finding as a JSON object, the form that every report takes."""
+"""A finding as it leaves the program: with its file name masked, and as a JSON object."""
 
 from __future__ import annotations
 
-from typing import Any
+from typing import TypedDict
 
 from generator._internal.config.county_config import mask_digits
-from generator._internal.model.finding import Finding
+from generator._internal.model.finding import Finding, Place, Severity
 
 
-def finding_as_dict(finding: Finding) -> dict[str, Any]:
+class FindingDict(TypedDict):
+    """A finding in JSON output, in caches and in what ``generator.api`` returns."""
+
+    file: str
+    line: int | None
+    column: str | None
+    code: str
+    severity: str
+    message: str
+    hint: str
+
+
+def masked(finding: Finding) -> Finding:
+    """Return a finding for a report: long numbers in its file name are masked, and its facts are dropped."""
+    place = Place(mask_digits(finding.place.file), finding.place.line, finding.place.column)
+    return Finding(finding.code, place, finding.message, finding.hint, finding.severity)
+
+
+def finding_as_dict(finding: Finding) -> FindingDict:
     """Return a finding as ``check --format json`` prints it."""
     return {
         "file": mask_digits(finding.place.file),
@@ -19,3 +37,9 @@ def finding_as_dict(finding: Finding) -> dict[str, Any]:
         "message": finding.message,
         "hint": finding.hint,
     }
+
+
+def finding_from_dict(fields: FindingDict) -> Finding:
+    """Return the finding that ``finding_as_dict`` was given, without its facts."""
+    place = Place(fields["file"], fields["line"], fields["column"])
+    return Finding(fields["code"], place, fields["message"], fields["hint"], Severity(fields["severity"]))

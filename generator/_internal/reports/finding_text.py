@@ -3,49 +3,56 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterable, Iterator, Mapping
-from typing import Any
+from collections.abc import Iterable, Iterator
 
 from generator._internal.messages import _
 from generator._internal.model.finding import Finding
-from generator._internal.reports.finding_json import finding_as_dict
 
 SHOWN_ALIKE = 20
 
 
-def severity_word(finding: Mapping[str, Any]) -> str:
+def severity_word(finding: Finding) -> str:
     """Return the word for a finding's severity."""
-    return _("错误") if finding["severity"] == "error" else _("提醒")
+    return _("错误") if finding.is_error else _("提醒")
 
 
-def where_of(finding: Mapping[str, Any]) -> str:
+def where_of(finding: Finding) -> str:
     """Return where in its file a finding is: the sheet and cell of a clerk, else line and column."""
-    column = _("「{column}」").format(column=finding["column"]) if finding["column"] else ""
-    if finding.get("sheet") or finding.get("cell"):
-        return f"{finding['sheet']} {finding['cell']}{column}".strip()
-    line = _("第 {line} 行").format(line=finding["line"]) if finding["line"] else ""
+    place = finding.place
+    column = _("「{column}」").format(column=place.column) if place.column else ""
+    if place.label:
+        return f"{place.label}{column}".strip()
+    line = _("第 {line} 行").format(line=place.line) if place.line else ""
     return f"{line}{column}"
 
 
-def finding_line(finding: Mapping[str, Any]) -> str:
+def finding_line(finding: Finding) -> str:
     """Return where in its file a finding is, what is wrong, what to write instead, and its code."""
-    text = f"{severity_word(finding)}：{finding['message']}。{finding['hint']} [{finding['code']}]"
+    text = f"{severity_word(finding)}：{finding.message}。{finding.hint} [{finding.code}]"
     where = where_of(finding)
     return f"{where} {text}" if where else text
 
 
 def line_with_file(finding: Finding) -> str:
     """Return the line of a finding that stands alone, with the name of its file."""
-    return f"{finding.place.file} {finding_line(finding_as_dict(finding))}"
+    return f"{finding.place.file} {finding_line(finding)}"
 
 
-def finding_lines(findings: Iterable[Mapping[str, Any]], rest: str, limit: int | None) -> Iterator[str]:
+def finding_lines(findings: Iterable[Finding], rest: str, limit: int | None) -> Iterator[str]:
     """Yield the lines for one file; findings of one code beyond ``limit`` are counted in a ``rest`` line."""
     alike: Counter[str] = Counter()
     for finding in findings:
-        alike[finding["code"]] += 1
-        if limit is None or alike[finding["code"]] <= limit:
+        alike[finding.code] += 1
+        if limit is None or alike[finding.code] <= limit:
             yield f"  {finding_line(finding)}"
     for code, count in alike.items():
         if limit is not None and count > limit:
             yield "  " + rest.format(count=count - limit, code=code)
+
+
+def by_file(findings: Iterable[Finding]) -> Iterator[tuple[str, list[Finding]]]:
+    """Yield each file with its findings, the files in the order in which they are first named."""
+    grouped: dict[str, list[Finding]] = {}
+    for finding in findings:
+        grouped.setdefault(finding.place.file, []).append(finding)
+    yield from grouped.items()

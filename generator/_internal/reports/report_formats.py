@@ -7,14 +7,14 @@ import json
 import re
 from collections import Counter
 from collections.abc import Callable, Collection, Mapping
-from typing import Any
 from xml.etree import ElementTree
 
 from generator._internal.messages import _
-from generator._internal.reports.finding_text import severity_word, where_of
+from generator._internal.model.finding import Finding
+from generator._internal.reports.finding_text import by_file, severity_word, where_of
 from generator._internal.reports.report_html import html_report, printable_text
 
-Findings = Collection[Mapping[str, Any]]
+Findings = Collection[Finding]
 # A bot finds its earlier comment by this line, and updates it instead of adding another.
 MARKER = "<!-- cunwu-check -->"
 # Code hosts cut comments at 65,536 letters.
@@ -25,20 +25,20 @@ _MARKDOWN = re.compile(r"[\\`*_{}\[\]<>()#+!|~@&]")
 
 def markdown_report(findings: Findings, title: str, summary: str) -> str:
     """Return the comment for a merge request; without findings it reports success."""
-    errors = sum(1 for finding in findings if finding["severity"] == "error")
+    errors = sum(finding.is_error for finding in findings)
     sign = "❌" if errors else "⚠️" if findings else "✅"
     lines = [MARKER, f"## {sign} {quoted(title)}", "", quoted(summary), ""]
     length = sum(map(len, lines))
     file = None
     for shown, finding in enumerate(findings):
         entry = []
-        if finding["file"] != file:
-            file = finding["file"]
+        if finding.place.file != file:
+            file = finding.place.file
             entry += ["", f"### {quoted(file)}", ""]
         where = quoted(where_of(finding))
         word = f"**{severity_word(finding)}**"
-        text = quoted(f"{finding['message']}。{finding['hint']}")
-        entry.append(f"- {word} {where} {text} `{finding['code']}`")
+        text = quoted(f"{finding.message}。{finding.hint}")
+        entry.append(f"- {word} {where} {text} `{finding.code}`")
         length += sum(len(line) + 1 for line in entry)
         if length > _MOST_IN_MARKDOWN:
             rest = len(findings) - shown
@@ -60,19 +60,19 @@ def gitlab_report(findings: Findings, title: str, summary: str) -> str:
     issues = []
     for finding in findings:
         # The line number is left out, so that inserting a row does not make a finding new.
-        identity = tuple(str(finding[key] or "") for key in ("file", "column", "code", "message"))
+        identity = (finding.place.file, finding.place.column or "", finding.code, finding.message)
         key = "\x1f".join((*identity, str(seen[identity])))
-        fingerprint = hashlib.sha256(key.encode("utf-8", "replace")).hexdigest()
+        digest = hashlib.sha256(key.encode("utf-8", "replace")).hexdigest()
         seen[identity] += 1
         issues.append(
             {
-                "description": printable_text(f"{finding['message']}。{finding['hint']}"),
-                "check_name": finding["code"],
-                "fingerprint": fingerprint,
-                "severity": _GITLAB_SEVERITIES[finding["severity"]],
+                "description": printable_text(f"{finding.message}。{finding.hint}"),
+                "check_name": finding.code,
+                "fingerprint": digest,
+                "severity": _GITLAB_SEVERITIES[finding.severity],
                 "location": {
-                    "path": printable_text(finding["file"]),
-                    "lines": {"begin": finding["line"] or 1},
+                    "path": printable_text(finding.place.file),
+                    "lines": {"begin": finding.place.line or 1},
                 },
             }
         )
@@ -81,16 +81,13 @@ def gitlab_report(findings: Findings, title: str, summary: str) -> str:
 
 def junit_report(findings: Findings, title: str, summary: str) -> str:
     """Return JUnit XML: one suite for each file, a case for each finding; a warning is no failure."""
-    by_file: dict[str, list[Mapping[str, Any]]] = {}
-    for finding in findings:
-        by_file.setdefault(finding["file"], []).append(finding)
-    errors = sum(1 for finding in findings if finding["severity"] == "error")
+    errors = sum(finding.is_error for finding in findings)
     count = len(findings) or 1
     root = ElementTree.Element(
         "testsuites", name=printable_text(title), tests=str(count), failures=str(errors), errors="0"
     )
-    for file, found in by_file.items():
-        failures = sum(1 for finding in found if finding["severity"] == "error")
+    for file, found in by_file(findings):
+        failures = sum(finding.is_error for finding in found)
         suite = _suite(root, file, len(found), failures)
         for finding in found:
             _case(suite, finding)
@@ -106,19 +103,19 @@ def _suite(root: ElementTree.Element, name: str, count: int, failures: int) -> E
     return ElementTree.SubElement(root, "testsuite", {"name": printable_text(name), **counts})
 
 
-def _case(suite: ElementTree.Element, finding: Mapping[str, Any]) -> None:
-    name = " ".join(part for part in (where_of(finding), finding["code"]) if part)
+def _case(suite: ElementTree.Element, finding: Finding) -> None:
+    name = " ".join(part for part in (where_of(finding), finding.code) if part)
     case = ElementTree.SubElement(
         suite,
         "testcase",
         name=printable_text(name),
-        classname=printable_text(finding["file"]),
+        classname=printable_text(finding.place.file),
         time="0",
     )
-    message = printable_text(finding["message"])
-    hint = printable_text(finding["hint"])
-    if finding["severity"] == "error":
-        failure = ElementTree.SubElement(case, "failure", message=message, type=finding["code"])
+    message = printable_text(finding.message)
+    hint = printable_text(finding.hint)
+    if finding.is_error:
+        failure = ElementTree.SubElement(case, "failure", message=message, type=finding.code)
         failure.text = hint
     else:
         output = ElementTree.SubElement(case, "system-out")

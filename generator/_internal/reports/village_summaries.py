@@ -1,96 +1,153 @@
-"""The villages' summaries for the portal, kept compressed until a value is needed."""
+"""What the portal and the audit site know of each village, kept compressed until it is needed."""
 
 from __future__ import annotations
 
 import hashlib
 import json
 import sys
-import zlib
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from functools import lru_cache
-from typing import Any
+from operator import itemgetter
+from types import MappingProxyType
+from typing import NamedTuple, cast
 
 from generator._internal.model.village import Village
+from generator._internal.system.packed_text import digest_of, pack_text, unpack_text
 
-# These small values are needed often and stay in memory; the others are unpacked on each use.
-_RESIDENT = {"slug": 0, "name": 1, "kind": 2, "township": 3, "closed": 4, "households": 5}
-_SHARED = ("kind", "township")
+# The keys of the packed JSON that come from village.yaml.
+_FACTS = ("slug", "name", "kind", "township", "closed", "households")
+_Facts = tuple[str, str, str, str, bool, int | None]
 _LARGE_TOWNSHIP = 64
 
 
-def village_facts(village: Village) -> dict[str, Any]:
-    """Return the part of a summary that comes from village.yaml."""
+class LateRecord(NamedTuple):
+    """A period that was not published in time; ``posted`` and ``days`` are "" while it is overdue."""
+
+    item: str
+    period: str
+    due: str
+    posted: str
+    days: str
+    basis: str
+
+
+class FlaggedCorrection(NamedTuple):
+    """A correction that needs an explanation, in words; ``flags`` name the rules that ask for it."""
+
+    title: str
+    heading: str
+    reason: str
+    sums: Sequence[str]
+    commit: str
+    flags: Sequence[str]
+    source: str = ""
+
+
+class CorrectionNews(NamedTuple):
+    """A correction for the feeds; ``url`` is relative to the village's home, "" if the page is gone.
+
+    ``record`` and ``commit`` identify it, because one commit corrects a record only once.
+    """
+
+    url: str
+    record: str
+    title: str
+    day: str
+    commit: str
+    text: str
+
+
+class HouseholdFigure(NamedTuple):
+    """A village's total that can be divided by its households; ``period`` starts on the day ``since``."""
+
+    figure: str
+    entity: str
+    amount: str
+    since: str
+    period: str
+
+
+class SummaryDetails(NamedTuple):
+    """How a village met its obligations, and what it corrected and paid."""
+
+    # The number of obligations in each ObligationStatus.
+    counts: Mapping[str, int] = MappingProxyType({})
+    # The numbers of tables held back, of postings that were too short, and of corrections.
+    held: int = 0
+    short: int = 0
+    corrected: int = 0
+    late: Sequence[LateRecord] = ()
+    # The title and the ObligationStatus of the newest period, by item.
+    newest: Mapping[str, Sequence[str]] = MappingProxyType({})
+    # A digest of the titles of the village's pages, which the portal's search shows.
+    titles: str = ""
+    flagged: Sequence[FlaggedCorrection] = ()
+    news: Sequence[CorrectionNews] = ()
+    per_household: Sequence[HouseholdFigure] = ()
+
+
+_LISTS = {
+    "late": LateRecord,
+    "flagged": FlaggedCorrection,
+    "news": CorrectionNews,
+    "per_household": HouseholdFigure,
+}
+
+
+def pack_summary(village: Village, details: SummaryDetails) -> bytes:
+    """Return a village's summary as compressed JSON, the form in which the cache keeps it."""
+    fields = details._asdict()
+    fields.update(zip(_FACTS, _facts_of(village), strict=True))
+    fields |= {key: [entry._asdict() for entry in getattr(details, key)] for key in _LISTS}
+    return pack_text(json.dumps(fields, ensure_ascii=False, sort_keys=True, default=dict))
+
+
+def _unpack_details(content: bytes) -> SummaryDetails:
+    fields = json.loads(unpack_text(content))
+    fields |= {key: [kind(**entry) for entry in fields.get(key, ())] for key, kind in _LISTS.items()}
+    return SummaryDetails(**{key: fields[key] for key in SummaryDetails._fields if key in fields})
+
+
+def _unpack_facts(content: bytes) -> _Facts:
+    return cast("_Facts", itemgetter(*_FACTS)(json.loads(unpack_text(content))))
+
+
+def _facts_of(village: Village) -> _Facts:
     is_closed = village.valid_to is not None
-    values = (village.slug, village.name, village.kind, village.township, is_closed, village.households)
-    return dict(zip(_RESIDENT, values, strict=True))
-
-
-def pack_text(text: str) -> bytes:
-    """Return ``text`` compressed; file names in it need not be UTF-8."""
-    return zlib.compress(text.encode("utf-8", "surrogatepass"), 1)
-
-
-def unpack_text(content: bytes) -> str:
-    """Return the text that ``pack_text`` compressed."""
-    return zlib.decompress(content).decode("utf-8", "surrogatepass")
+    return village.slug, village.name, village.kind, village.township, is_closed, village.households
 
 
 class SummaryCache:
     """Unpacks summaries and keeps the latest, since the portal goes through a township several times."""
 
     def __init__(self) -> None:
-        self._unpack = lru_cache(_LARGE_TOWNSHIP)(lambda content: json.loads(unpack_text(content)))
-
-    def read(self, content: bytes) -> dict[str, Any]:
-        """Return the summary that was packed as JSON into ``content``; it must not be changed."""
-        summary: dict[str, Any] = self._unpack(content)
-        return summary
+        self.details = lru_cache(_LARGE_TOWNSHIP)(_unpack_details)
 
 
-class VillageSummary(Mapping[str, Any]):
-    """One village's summary: a JSON object, most of it compressed.
+class VillageSummary:
+    """One village's summary: the small facts stay in memory, the ``details`` are unpacked on each use.
 
-    ``mark`` is a digest of the summary and of ``doubt`` (see PortalVillage). Passing the ``village`` that
-    the summary was made from spares unpacking it.
+    ``digest`` covers the summary and ``leftovers`` (see PortalVillage). Passing the ``village`` that the
+    summary was made from spares unpacking it.
     """
 
-    __slots__ = ("_content", "_reader", "_resident", "mark")
+    __slots__ = ("_cache", "content", "digest", "households", "is_closed", "kind", "name", "slug", "township")
 
     def __init__(
-        self, content: bytes, reader: SummaryCache, doubt: str = "", village: Village | None = None
+        self, content: bytes, cache: SummaryCache, leftovers: str = "", village: Village | None = None
     ) -> None:
-        self._content, self._reader = content, reader
-        self.mark = hashlib.blake2b(content, digest_size=16).digest() + doubt.encode()
-        facts = reader.read(content) if village is None else village_facts(village)
-        self._resident = tuple(sys.intern(facts[key]) if key in _SHARED else facts[key] for key in _RESIDENT)
+        self.content, self._cache = content, cache
+        self.digest = hashlib.blake2b(content, digest_size=16).digest() + leftovers.encode()
+        facts = _unpack_facts(content) if village is None else _facts_of(village)
+        self.slug, self.name, kind, township, self.is_closed, self.households = facts
+        self.kind, self.township = sys.intern(kind), sys.intern(township)
 
-    def __getitem__(self, key: str) -> Any:
-        place = _RESIDENT.get(key)
-        return self._reader.read(self._content)[key] if place is None else self._resident[place]
-
-    def __iter__(self) -> Iterator[str]:
-        return iter(self._reader.read(self._content))
-
-    def __len__(self) -> int:
-        return len(self._reader.read(self._content))
+    @property
+    def details(self) -> SummaryDetails:
+        """Return the rest of the summary."""
+        return self._cache.details(self.content)
 
 
-def digest_of(*told: str | bytes) -> str:
-    """Return a digest of texts and bytes; file names in them need not be UTF-8."""
-    digest = hashlib.blake2b(digest_size=16)
-    for part in told:
-        content = part if isinstance(part, bytes) else part.encode("utf-8", "surrogatepass")
-        # A part may hold any byte, so its length marks its end.
-        digest.update(f"{len(content)}\0".encode() + content)
-    return digest.hexdigest()
-
-
-def digest_of_villages(setup: str, told: str, villages: Iterable[Mapping[str, Any]]) -> str:
-    """Return a digest of the configuration's digest, a text, and the summaries of ``villages``."""
-    return digest_of(setup, told, *map(_mark, villages))
-
-
-def _mark(village: Mapping[str, Any]) -> bytes:
-    # A summary without a digest would pass for unchanged.
-    assert isinstance(village, VillageSummary), village
-    return village.mark
+def digest_of_villages(setup: str, inputs: str, villages: Iterable[VillageSummary]) -> str:
+    """Return a digest of the configuration's digest, other ``inputs``, and the summaries of ``villages``."""
+    return digest_of(setup, inputs, *(village.digest for village in villages))

@@ -2,19 +2,23 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from functools import partial
 from typing import Any, TypeAlias
 
 from generator._internal.model.site import File, Page
+from generator._internal.reports.village_summaries import (
+    VillageSummary,
+)
 
-Summary: TypeAlias = Mapping[str, Any]
 # A page that is not rendered yet: its address, and the function that renders it.
 LazyPage: TypeAlias = tuple[str, Callable[[], Page]]
 # Takes a name, villages and a function, and returns the function's result for these villages. The result must
 # be JSON; it may come from a cache under that name while the villages' summaries are unchanged.
-Remember: TypeAlias = Callable[[str, Sequence[Summary], Callable[[Sequence[Summary]], Any]], Any]
+Remember: TypeAlias = Callable[
+    [str, Sequence[VillageSummary], Callable[[Sequence[VillageSummary]], Any]], Any
+]
 
 
 @dataclass(frozen=True, slots=True)
@@ -28,10 +32,12 @@ class CachedPart:
     name: str
     told: object
     make: Callable[[], Iterable[LazyPage | File]]
-    villages: Sequence[Summary] = ()
+    villages: Sequence[VillageSummary] = ()
 
 
-def without_cache(_name: str, villages: Sequence[Summary], make: Callable[[Sequence[Summary]], Any]) -> Any:
+def without_cache(
+    _name: str, villages: Sequence[VillageSummary], make: Callable[[Sequence[VillageSummary]], Any]
+) -> Any:
     """Return ``make(villages)``: a ``Remember`` that caches nothing."""
     return make(villages)
 
@@ -46,9 +52,9 @@ def _itself(page: Page) -> Page:
     return page
 
 
-def by_township(summaries: Iterable[Summary]) -> dict[str, list[Summary]]:
+def by_township(summaries: Iterable[VillageSummary]) -> dict[str, list[VillageSummary]]:
     """Return villages and offices by the folder of their township, in their order; "" is the county's."""
-    grouped: dict[str, list[Summary]] = {}
+    grouped: dict[str, list[VillageSummary]] = {}
     for summary in summaries:
-        grouped.setdefault(summary["township"], []).append(summary)
+        grouped.setdefault(summary.township, []).append(summary)
     return grouped

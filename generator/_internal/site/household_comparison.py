@@ -2,16 +2,19 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from decimal import ROUND_HALF_UP, Decimal
 from itertools import groupby
-from typing import Any
 
 from generator._internal.messages import _
 from generator._internal.model.list_commitment import totals_of
 from generator._internal.model.period import Period
 from generator._internal.model.resource import Resource
+from generator._internal.reports.village_summaries import (
+    HouseholdFigure,
+    VillageSummary,
+)
 from generator._internal.site.ledger_summary import LedgerSummary, sum_periods
 from generator._internal.site.village.home_page import main_ledger_item
 from generator._internal.site.village_data import VillageData
@@ -23,8 +26,6 @@ LEAST = 5
 _MAX_PERIODS = 4
 _QUARTER, _MONTHS = "quarter", 3
 _CENT = Decimal("0.01")
-
-Fact = dict[str, str]
 
 
 @dataclass(frozen=True, slots=True)
@@ -75,7 +76,7 @@ def per_household(amount: Decimal, households: int) -> Decimal:
     return (amount / households).quantize(_CENT, ROUND_HALF_UP)
 
 
-def household_facts(village_data: VillageData) -> list[Fact]:
+def household_facts(village_data: VillageData) -> list[HouseholdFigure]:
     """Return the sums of a village that can be compared: money by quarter, payments list by list.
 
     A quarter counts only when every month of it is published; each list gives its total, never a row.
@@ -83,16 +84,18 @@ def household_facts(village_data: VillageData) -> list[Fact]:
     return [*_money(village_data), *_payments(village_data)]
 
 
-def _money(village_data: VillageData) -> Iterator[Fact]:
+def _money(village_data: VillageData) -> Iterator[HouseholdFigure]:
     name = main_ledger_item(village_data)
     summaries = [
-        village_data.summaries[r.path]
-        for r in village_data.items.get(name or "", ())
-        if r.path in village_data.summaries
+        village_data.summaries[resource.path]
+        for resource in village_data.items.get(name or "", ())
+        if resource.path in village_data.summaries
     ]
     quarters = [
         (quarter, list(group))
-        for quarter, group in groupby(summaries, lambda s: Period.holding(s.resource.period.start, _QUARTER))
+        for quarter, group in groupby(
+            summaries, lambda summary: Period.holding(summary.resource.period.start, _QUARTER)
+        )
     ]
     complete = [(quarter, group) for quarter, group in quarters if _is_complete(quarter, group)]
     for quarter, group in complete[-_MAX_PERIODS:]:
@@ -108,9 +111,11 @@ def _is_complete(quarter: Period, group: Sequence[LedgerSummary]) -> bool:
     return is_quarterly or (len(months) == len(periods) == _MONTHS)
 
 
-def _payments(village_data: VillageData) -> Iterator[Fact]:
+def _payments(village_data: VillageData) -> Iterator[HouseholdFigure]:
     lists = [
-        r for r in village_data.checked_village.package.resources if r.item.is_private and not r.is_held_back
+        resource
+        for resource in village_data.checked_village.package.resources
+        if resource.item.is_private and not resource.is_held_back
     ]
     by_scheme: dict[tuple[str, str], list[Resource]] = {}
     for resource in lists:
@@ -124,42 +129,41 @@ def _payments(village_data: VillageData) -> Iterator[Fact]:
                 yield _fact(resource.scheme or resource.item.title, "", resource.period, sums[column])
 
 
-def _fact(figure: str, entity: str, period: Period, amount: Decimal) -> Fact:
-    fact = {"figure": figure, "entity": entity, "amount": str(amount)}
-    return fact | {"since": period.start.isoformat(), "period": period.title}
+def _fact(figure: str, entity: str, period: Period, amount: Decimal) -> HouseholdFigure:
+    return HouseholdFigure(figure, entity, str(amount), period.start.isoformat(), period.title)
 
 
-def households_digest(summaries: Sequence[Mapping[str, Any]]) -> str:
+def households_digest(summaries: Sequence[VillageSummary]) -> str:
     """Return a digest of the compared figures and of the villages without a number of households.
 
     It is "" if no village states its households.
     """
-    if not any(s.get("households") for s in summaries):
+    if not any(summary.households for summary in summaries):
         return ""
     inputs = [
-        (s["name"], s["kind"], s["closed"], s["households"], s.get("per_household", ()))
-        if s.get("households")
-        else s["name"]
-        for s in summaries
+        (summary.name, summary.kind, summary.is_closed, summary.households, summary.details.per_household)
+        if summary.households
+        else summary.name
+        for summary in summaries
     ]
     return digest(inputs)
 
 
-def comparison_groups(summaries: Sequence[Mapping[str, Any]]) -> list[ComparisonGroup]:
+def comparison_groups(summaries: Sequence[VillageSummary]) -> list[ComparisonGroup]:
     """Return what can be compared in the county: of each figure the newest period that enough villages have.
 
     Where no period has enough of them, the one that most have, the newest of these.
     """
     amounts_by_group: dict[tuple[str, int, str, str], dict[tuple[str, str], list[tuple[str, Decimal]]]] = {}
     for summary in summaries:
-        if not summary.get("households") or summary["closed"]:
+        if not summary.households or summary.is_closed:
             continue
-        households = summary["households"]
-        for fact in summary.get("per_household", ()):
-            key = (summary["kind"], size_class(households), fact["figure"], fact["entity"])
-            amount = per_household(Decimal(fact["amount"]), households)
+        households = summary.households
+        for fact in summary.details.per_household:
+            key = (summary.kind, size_class(households), fact.figure, fact.entity)
+            amount = per_household(Decimal(fact.amount), households)
             periods = amounts_by_group.setdefault(key, {})
-            periods.setdefault((fact["since"], fact["period"]), []).append((summary["name"], amount))
+            periods.setdefault((fact.since, fact.period), []).append((summary.name, amount))
     groups = []
     for (kind, size, figure, entity), periods in sorted(amounts_by_group.items()):
         enough = [period for period in sorted(periods) if len(periods[period]) >= LEAST]

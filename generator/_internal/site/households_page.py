@@ -6,12 +6,15 @@ from collections import Counter
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from decimal import Decimal
 from functools import partial
-from typing import Any
 
 from markupsafe import Markup
 
 from generator._internal.messages import N_, _
 from generator._internal.model.site import Page
+from generator._internal.reports.village_summaries import (
+    HouseholdFigure,
+    VillageSummary,
+)
 from generator._internal.site.household_comparison import (
     LEAST,
     ComparisonGroup,
@@ -39,20 +42,20 @@ def own_lines(village_data: VillageData) -> tuple[str, ...]:
     households = village_data.village.households
     if not households:
         return ()
-    newest: dict[tuple[str, str], dict[str, str]] = {}
+    newest: dict[tuple[str, str], HouseholdFigure] = {}
     for fact in household_facts(village_data):
-        newest[fact["figure"], fact["entity"]] = fact
+        newest[fact.figure, fact.entity] = fact
     return tuple(
         _("{period} {what}每户 {amount} 元").format(
-            period=fact["period"],
-            what=f"{fact['entity']}{fact['figure']}",
-            amount=amount(per_household(Decimal(fact["amount"]), households)),
+            period=fact.period,
+            what=f"{fact.entity}{fact.figure}",
+            amount=amount(per_household(Decimal(fact.amount), households)),
         )
         for fact in newest.values()
     )
 
 
-def households_page(summaries: Sequence[Mapping[str, Any]], renderer: Renderer) -> Page:
+def households_page(summaries: Sequence[VillageSummary], renderer: Renderer) -> Page:
     """Return the portal's page: for each class and figure a strip of unnamed dots, and the same in words.
 
     The comparison is on the portal, so that a change in one village rebuilds no other village.
@@ -75,7 +78,7 @@ def households_page(summaries: Sequence[Mapping[str, Any]], renderer: Renderer) 
     return Page(HOUSEHOLDS, title, _("户数相近的村，每户收入、支出、补贴各是多少"), content, section="")
 
 
-def households_board(summaries: Sequence[Mapping[str, Any]], renderer: Renderer) -> Page:
+def households_board(summaries: Sequence[VillageSummary], renderer: Renderer) -> Page:
     """Return the audit board's page, with names; villages stand in order of folder, never of merit."""
     groups = comparison_groups(summaries)
     shown = [
@@ -84,7 +87,7 @@ def households_board(summaries: Sequence[Mapping[str, Any]], renderer: Renderer)
         if len(group.values) >= LEAST
     ]
     few = [(_title(group), len(group.values)) for group in groups if len(group.values) < LEAST]
-    unknown = [summary["name"] for summary in summaries if not summary.get("households")]
+    unknown = [summary.name for summary in summaries if not summary.households]
     content = renderer.content(
         "audit_households.html.j2", HOUSEHOLDS, shown=shown, few=few, unknown=unknown, least=LEAST
     )
@@ -92,13 +95,13 @@ def households_board(summaries: Sequence[Mapping[str, Any]], renderer: Renderer)
 
 
 def household_pages(
-    summaries: Sequence[Mapping[str, Any]], renderer: Renderer
+    summaries: Sequence[VillageSummary], renderer: Renderer
 ) -> Iterator[tuple[str, Callable[[], Page]]]:
     """Yield the board's pages of many villages, by address: the groups, then each with its villages."""
     all_groups = comparison_groups(summaries)
     groups = [group for group in all_groups if len(group.values) >= LEAST]
     few = [(_title(group), len(group.values)) for group in all_groups if len(group.values) < LEAST]
-    unknown = [summary["name"] for summary in summaries if not summary.get("households")]
+    unknown = [summary.name for summary in summaries if not summary.households]
     paged = [
         (group, list(parts_of(((value, 1) for value in group.values), _ROWS_PER_PAGE))) for group in groups
     ]

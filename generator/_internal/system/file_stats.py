@@ -5,6 +5,7 @@ from __future__ import annotations
 import hashlib
 import os
 import stat
+import time
 from collections.abc import Callable, Sequence
 
 # Two changes this close together may get the same timestamp, so the stat of so young a file proves nothing.
@@ -15,9 +16,12 @@ class StatUnreliableError(Exception):
     """Stats prove nothing here: there is a link, a pipe, too young a file or an unreadable folder."""
 
 
-def racy_threshold(now: int) -> int:
-    """Return the time after which a change is too recent at ``now`` (both ns) for stats to be trusted."""
-    return now - RACY_NS
+def racy_threshold() -> int:
+    """Return the time (ns) after which a change is too recent for stats to be trusted.
+
+    This is the only look at the clock below the verbs: it decides what is read again, never what is written.
+    """
+    return time.time_ns() - RACY_NS
 
 
 def file_stat_digest(path: str, before: int) -> tuple[int, int, int, int]:

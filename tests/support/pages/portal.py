@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 from generator._internal.model.village import Township
+from generator._internal.reports.village_summaries import VillageSummary
+from tests.support.pages.summaries import packed
 
 TOWNSHIPS = (Township("baiyun", "白云镇", "1"), Township("qingxi", "清溪镇", "2"))
 
 
-def summary(slug: str, name: str, kind: str, township: str, *, closed: bool = False) -> dict[str, object]:
-    return {"slug": slug, "name": name, "kind": kind, "township": township, "closed": closed}
+def summary(slug: str, name: str, kind: str, township: str, *, closed: bool = False) -> VillageSummary:
+    return packed(slug=slug, name=name, kind=kind, township=township, closed=closed)
 
 
 SUMMARIES = [

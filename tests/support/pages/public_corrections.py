@@ -7,9 +7,10 @@ from pathlib import Path
 
 from generator._internal.history.corrections.record_corrections import Correction
 from generator._internal.model.publication_log import NAME as LOG
-from generator._internal.model.publication_log import START, LogKind, next_entry, read_log, state_after
+from generator._internal.model.publication_log import START, LogKind, read_log, state_after
 from generator._internal.publish.releases.record_hashes import record_hashes
 from tests.support.pages.corrections import Corrections, words
+from tests.support.publish.log_entries import next_entry
 
 VILLAGE = "content/yunxi/liuhe"
 SEPTEMBER = f"{VILLAGE}/finance/2026-09.csv"

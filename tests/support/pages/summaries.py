@@ -1,14 +1,35 @@
-"""Made-up summaries of villages, for tests of the portal."""
+"""Summaries of villages, for tests of the portal."""
 
 from __future__ import annotations
 
+import json
 from datetime import date, timedelta
 from typing import Any
 
+from generator._internal.build.summarise_village import obligation_details
 from generator._internal.checks.calendar.obligations import ObligationStatus
+from generator._internal.reports.village_summaries import SummaryCache, VillageSummary, pack_summary
+from generator._internal.site.village_data import VillageData
+from generator._internal.system.packed_text import pack_text
 
 
-def summary_of(number: int, name: str, township: str) -> dict[str, Any]:
+def packed(**fields: Any) -> VillageSummary:
+    """Return a summary with these ``fields`` of its JSON."""
+    facts = {"slug": "", "name": "", "kind": "village", "township": "", "closed": False, "households": None}
+    return VillageSummary(pack_text(json.dumps(facts | fields)), SummaryCache())
+
+
+def summary_of(village_data: VillageData) -> VillageSummary:
+    """Return the summary of a village's obligations."""
+    details = obligation_details(village_data.checked_village, len(village_data.corrections.entries))
+    return VillageSummary(pack_summary(village_data.village, details), SummaryCache())
+
+
+def made_up_summary(number: int, name: str, township: str) -> VillageSummary:
+    return packed(**made_up_fields(number, name, township))
+
+
+def made_up_fields(number: int, name: str, township: str) -> dict[str, Any]:
     """Return what the build knows of a village, every tenth of which is behind with a year of its books."""
     late = [late_entry(number, month) for month in range(1, 13)] if number % 10 == 0 else []
     counts = dict.fromkeys((state.value for state in ObligationStatus), 0)

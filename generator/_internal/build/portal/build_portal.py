@@ -5,29 +5,22 @@ from __future__ import annotations
 import json
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
-from datetime import date
 from functools import partial
-from pathlib import Path
 from typing import Any
 
 from generator._internal.build.built_sites import AUDIT, PORTAL, BuiltSite, BuiltSites
 from generator._internal.build.jobs import manifest_path
 from generator._internal.build.portal.page_groups import SiteTarget, recorded_groups, write_changed_groups
+from generator._internal.build.portal.portal_context import PortalContext
 from generator._internal.build.write_output import WriteResult, is_unchanged, write_files
 from generator._internal.config.county_config import CountyConfig
-from generator._internal.model.manifest import HISTORY, SHALLOW, UNBUILT, Manifest
 from generator._internal.model.manifest import NAME as MANIFEST
+from generator._internal.model.manifest import Manifest
 from generator._internal.model.site import File
 from generator._internal.records.find_files import County
-from generator._internal.reports.village_summaries import (
-    SummaryCache,
-    VillageSummary,
-    digest_of,
-    digest_of_villages,
-    pack_text,
-)
-from generator._internal.site.cached_parts import Summary
+from generator._internal.reports.village_summaries import SummaryCache, VillageSummary, digest_of_villages
 from generator._internal.system.cache_database import CacheDatabase
+from generator._internal.system.packed_text import digest_of, pack_text
 
 _AGGREGATES = "aggregate"
 
@@ -36,40 +29,13 @@ _AGGREGATES = "aggregate"
 class PortalVillage:
     """The portal's view of one village: its summary as packed JSON, and the root of its manifest.
 
-    Of a village that could not be built now, ``doubt`` is a digest of the files that are left.
+    Of a village that could not be built now, ``leftovers`` is a digest of the files that are left.
     """
 
     slug: str
     summary: bytes
     root: str
-    doubt: str = ""
-
-
-@dataclass(frozen=True, slots=True)
-class PortalContext:
-    """Where portal and audit site are written, and for which day and commit.
-
-    ``head`` is the commit of the public records, "" where there is none. ``work`` is a scratch folder for
-    large files, ``cache`` the folder of compiled templates. ``unbuilt`` are the slugs of the villages that
-    could not be built.
-    """
-
-    site: Path
-    audit: Path
-    work: Path
-    cache: Path
-    as_of: date
-    setup: str
-    engine: str
-    head: str
-    is_shallow: bool = False
-    unbuilt: tuple[str, ...] = ()
-
-    def facts(self) -> dict[str, str]:
-        """Return what the manifest says of the build."""
-        told = {"as_of": self.as_of.isoformat(), "engine": self.engine, "commit": self.head}
-        told |= {UNBUILT: "\n".join(self.unbuilt)} if self.unbuilt else {}
-        return told | ({HISTORY: SHALLOW} if self.is_shallow else {})
+    leftovers: str = ""
 
 
 def write_portal(
@@ -84,8 +50,10 @@ def write_portal(
 
     The villages' sites must be written already: the portal's search reads their titles from there.
     """
-    doubts = (f"{village.slug} {village.doubt}" for village in villages if village.doubt)
-    summaries = digest_of(context.setup, repr(county.townships), *(one.summary for one in villages), *doubts)
+    unbuilt = (f"{village.slug} {village.leftovers}" for village in villages if village.leftovers)
+    summaries = digest_of(
+        context.setup, repr(county.townships), *(village.summary for village in villages), *unbuilt
+    )
     roots, day = digest_of("".join(village.root for village in villages)), context.as_of.isoformat()
     # Downloads hold the records themselves.
     pages = digest_of(summaries, roots, day) if config.settings.has_downloads else summaries
@@ -105,11 +73,16 @@ def write_portal(
         return written
     from generator._internal.build.portal.portal_renderer import PortalRenderer
 
-    reader = SummaryCache()
+    summary_cache = SummaryCache()
     by_slug = {village.slug: village for village in county.villages}
     unpacked = [
-        VillageSummary(one.summary, reader, one.doubt, None if one.doubt else by_slug[one.slug])
-        for one in villages
+        VillageSummary(
+            village.summary,
+            summary_cache,
+            village.leftovers,
+            None if village.leftovers else by_slug[village.slug],
+        )
+        for village in villages
     ]
     aggregates = AggregateCache(cache, partial(digest_of_villages, context.setup))
     renderer = PortalRenderer(config, county.townships, unpacked, context, aggregates.remember)
@@ -123,7 +96,9 @@ def write_portal(
         )
     renderer.keep()
     aggregates.save(is_all=len(stale) == len(folders))
-    return WriteResult({}, sum(one.changed for one in results), sum(one.removed for one in results))
+    return WriteResult(
+        {}, sum(result.changed for result in results), sum(result.removed for result in results)
+    )
 
 
 def _manifest(villages: Iterable[PortalVillage], context: PortalContext, files: Mapping[str, str]) -> File:
@@ -135,13 +110,13 @@ def _manifest(villages: Iterable[PortalVillage], context: PortalContext, files: 
 class AggregateCache:
     """Sums over a township's villages, cached under the ``digest`` of their name and those villages."""
 
-    def __init__(self, cache: CacheDatabase, digest: Callable[[str, Sequence[Summary]], str]) -> None:
+    def __init__(self, cache: CacheDatabase, digest: Callable[[str, Sequence[VillageSummary]], str]) -> None:
         self._cache, self._digest = cache, digest
         self._values = dict(cache.items(_AGGREGATES))
         self._unused = set(self._values)
 
     def remember(
-        self, name: str, villages: Sequence[Summary], make: Callable[[Sequence[Summary]], Any]
+        self, name: str, villages: Sequence[VillageSummary], make: Callable[[Sequence[VillageSummary]], Any]
     ) -> Any:
         """Return ``make(villages)``, as JSON gives it back."""
         key = self._digest(name, villages)

@@ -21,7 +21,7 @@ from generator._internal.build.write_output import (
 )
 from generator._internal.model.manifest import NAME as MANIFEST
 from generator._internal.model.site import File
-from generator._internal.reports.village_summaries import pack_text, unpack_text
+from generator._internal.system.packed_text import pack_text, unpack_text
 
 # A file before it is made: its path, and what makes it.
 LazyFile: TypeAlias = tuple[str, Callable[[], bytes]]

@@ -6,9 +6,10 @@ import json
 from collections.abc import Callable, Mapping, Sequence
 from functools import cached_property, partial
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from generator._internal.build.portal.page_groups import LazyFile, PageGroup
+from generator._internal.build.portal.portal_context import PortalContext
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.messages import use_language
 from generator._internal.messages.languages import Language
@@ -27,9 +28,6 @@ from generator._internal.site.renderer import Renderer
 from generator._internal.site.search.county_search import TitlesOf
 from generator._internal.site.search.village_search import TITLES, search_url
 
-if TYPE_CHECKING:
-    from generator._internal.build.portal.build_portal import PortalContext
-
 
 class PortalRenderer:
     """Makes the lazy page groups of the portal and the audit site."""
@@ -39,14 +37,14 @@ class PortalRenderer:
         config: CountyConfig,
         townships: Sequence[Township],
         summaries: Sequence[VillageSummary],
-        around: PortalContext,
+        context: PortalContext,
         remember: Remember,
     ) -> None:
         root = config.root
         self._config, self._townships, self._summaries = config, townships, summaries
-        self._context, self._remember = around, remember
-        self._page_renderer = PageRenderer(root, config.settings, around.cache, around.setup)
-        self._renderer = Renderer(root / "site_config" / "theme", around.cache)
+        self._context, self._remember = context, remember
+        self._page_renderer = PageRenderer(root, config.settings, context.cache, context.setup)
+        self._renderer = Renderer(root / "site_config" / "theme", context.cache)
 
     def portal(self) -> tuple[list[PageGroup], dict[str, str]]:
         """Return the portal's page groups, and the SHA-256 of the downloads, which are on disk already."""

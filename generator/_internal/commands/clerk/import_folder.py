@@ -9,7 +9,7 @@ from typing import Any
 
 import click
 
-from generator._internal.commands.clerk.import_report import finding_lines_of, report_facts
+from generator._internal.commands.clerk.import_report import finding_lines_of, report_facts, report_findings
 from generator._internal.importer.documents.import_documents import DocumentImport
 from generator._internal.importer.folders.import_batches import import_batch, sorting_context
 from generator._internal.importer.folders.sort_files import (
@@ -22,6 +22,7 @@ from generator._internal.importer.import_results import ImportedTable, ImportRep
 from generator._internal.importer.write.borrowed_openings import WAITING
 from generator._internal.importer.write.register_entry import proposed_line
 from generator._internal.messages import N_, _
+from generator._internal.model.finding import Finding
 from generator._internal.model.period import Period
 from generator._internal.model.resource import UNSTATED
 
@@ -44,17 +45,19 @@ _SECTIONS = {
 class FolderReport:
     """What is kept of the villages' reports: a county's five years would not fit in memory.
 
-    ``facts`` are those of ``--format json``, and are gathered only if there is a key to begin with.
+    ``facts`` are those of ``--format json``; they and ``findings`` are gathered only if it starts with a key.
     """
 
     facts: dict[str, Any]
     sections: dict[str, list[str]] = field(default_factory=lambda: {name: [] for name in _SECTIONS})
     counts: Counter[str] = field(default_factory=Counter)
+    findings: list[Finding] = field(default_factory=list)
 
     def add(self, report: ImportReport) -> None:
         """Take in the report of one village."""
         for key, entries in report_facts(report).items() if self.facts else ():
             self.facts[key] += entries
+        self.findings += report_findings(report) if self.facts else ()
         findings = [entry for entry in report.all_remarks() if entry[1].finding.code != "sheet-register-open"]
         broken = {file for file, finding in findings if finding.finding.is_error}
         self.sections["waiting"] += _period_lines(

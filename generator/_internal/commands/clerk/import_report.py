@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 from decimal import Decimal
 from string import ascii_uppercase
 from typing import Any
@@ -17,6 +18,7 @@ from generator._internal.importer.write.import_target import ImportState
 from generator._internal.importer.write.register_entry import proposed_line
 from generator._internal.importer.write.table_csv import Row
 from generator._internal.messages import N_, _
+from generator._internal.model.finding import Finding
 from generator._internal.reports.finding_json import finding_as_dict
 from generator._internal.reports.finding_text import SHOWN_ALIKE, finding_lines
 
@@ -186,10 +188,20 @@ def _filled_lines(report: ImportReport, file: str) -> Iterator[str]:
         yield "  " + _("照规则 {where}：{message}").format(where=f"{sheet} {where}".strip(), message=message)
 
 
-def _with_cell(finding: CellFinding) -> dict[str, Any]:
+def _with_cell(finding: CellFinding) -> Finding:
     """Return a finding with its cell in the clerk's sheet, or its line in a text file."""
     cell = _("第 {line} 行").format(line=finding.cell) if finding.cell.isdigit() else finding.cell
-    return finding_as_dict(finding.finding) | {"line": None, "sheet": finding.sheet, "cell": cell}
+    return _placed(finding, cell, line=None)
+
+
+def report_findings(report: ImportReport) -> list[Finding]:
+    """Return the findings of an import, each in the clerk's file, for the formats of ``check``."""
+    return [_placed(finding, finding.cell, file=file) for file, finding in report.all_remarks()]
+
+
+def _placed(finding: CellFinding, cell: str, **changes: Any) -> Finding:
+    label = f"{finding.sheet} {cell}" if finding.sheet or cell else ""
+    return replace(finding.finding, place=replace(finding.finding.place, label=label, **changes))
 
 
 def _skipped_lines(report: ImportReport, file: str) -> Iterator[str]:

@@ -14,7 +14,7 @@ import click
 from generator._internal.build.config_cache import load_county
 from generator._internal.commands.arguments import resolve_item, resolve_stem, resolve_village
 from generator._internal.commands.clerk.import_folder import FolderReport, import_folder
-from generator._internal.commands.clerk.import_report import report_facts, report_lines
+from generator._internal.commands.clerk.import_report import report_facts, report_findings, report_lines
 from generator._internal.commands.clerk.import_sources import (
     distinct_names,
     files_in,
@@ -253,25 +253,26 @@ def _import_folders(
         for written in _annotated({file.path: file.name for file in batch}, report, mark) if mark else ():
             click.echo(_("要改的地方标在 {path}").format(path=written), err=True)
     lines = list(summary.lines(is_dry=not run.options.writes))
-    write_report(_rendered(summary.facts, lines, form), output)
+    write_report(_rendered(summary.facts, summary.findings, lines, form), output)
     if summary.counts["errors"]:
         raise SystemExit(1)
 
 
 def _render_report(report: ImportReport, form: str, *, is_dry: bool) -> str:
     """Return the report in the requested format."""
-    facts = {} if form == "text" else report_facts(report)
-    return _rendered(facts, [] if form == "json" else list(report_lines(report, is_dry=is_dry)), form)
+    facts = report_facts(report) if form == "json" else {}
+    lines = [] if form == "json" else list(report_lines(report, is_dry=is_dry))
+    return _rendered(facts, report_findings(report), lines, form)
 
 
-def _rendered(facts: Mapping[str, Any], lines: Sequence[str], form: str) -> str:
+def _rendered(facts: Mapping[str, Any], findings: Sequence[Finding], lines: Sequence[str], form: str) -> str:
     if form == "json":
         return json.dumps(facts, ensure_ascii=False, indent=1) + "\n"
     if form == "text":
         return "".join(f"{line}\n" for line in lines)
     from generator._internal.reports.report_formats import REPORTS
 
-    return REPORTS[form](facts["findings"], _("导入表格"), lines[-1])
+    return REPORTS[form](findings, _("导入表格"), lines[-1])
 
 
 def _given_identity(

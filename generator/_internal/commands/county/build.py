@@ -24,7 +24,7 @@ from generator._internal.commands.common_options import (
 from generator._internal.messages import N_, _
 
 if TYPE_CHECKING:
-    from generator._internal.build.build_county import BuildReport
+    from generator._internal.build.build_report import BuildReport
     from generator._internal.build.workers.executors import BuildExecutor
     from generator._internal.config.settings import Settings
     from generator._internal.publish.mirrors.upload_staging import StagingUploader
@@ -174,7 +174,7 @@ def print_report(report: BuildReport, seconds: float) -> None:
             ),
             err=True,
         )
-    from generator._internal.reports.finding_text import finding_line
+    from generator._internal.reports.finding_text import line_with_file
 
     if not report.errors and not report.warnings:
         click.echo(_("没有发现问题"))
@@ -185,4 +185,4 @@ def print_report(report: BuildReport, seconds: float) -> None:
         )
     )
     for finding in (*report.errors, *report.reminders):
-        click.echo(f"  {finding['file']} {finding_line(finding)}", err=True)
+        click.echo(f"  {line_with_file(finding)}", err=True)

@@ -7,7 +7,6 @@ import os
 from collections.abc import Collection, Iterable, Iterator
 from datetime import date
 from pathlib import Path
-from typing import Any
 
 import click
 
@@ -24,9 +23,11 @@ from generator._internal.commands.common_options import (
 )
 from generator._internal.git.repository_health import require_readable_head
 from generator._internal.messages import N_, _
-from generator._internal.reports.county_check import FindingDict, FindingStore, by_file, check_county
-from generator._internal.reports.finding_json import finding_as_dict
-from generator._internal.reports.finding_text import SHOWN_ALIKE, finding_lines
+from generator._internal.model.finding import Finding
+from generator._internal.reports.county_check import check_county
+from generator._internal.reports.finding_json import finding_as_dict, masked
+from generator._internal.reports.finding_store import FindingStore
+from generator._internal.reports.finding_text import SHOWN_ALIKE, by_file, finding_lines
 from generator._internal.reports.report_formats import REPORTS
 
 
@@ -91,7 +92,7 @@ def check(
 
 
 def _report_parts(
-    form: str, findings: Collection[FindingDict], summary: str, *, shows_all: bool
+    form: str, findings: Collection[Finding], summary: str, *, shows_all: bool
 ) -> Iterator[str]:
     """Yield the report in the format that is asked for."""
     if form in REPORTS:
@@ -108,11 +109,11 @@ def _report_parts(
         yield f"{summary}\n"
 
 
-def _json_parts(findings: Iterable[FindingDict]) -> Iterator[str]:
+def _json_parts(findings: Iterable[Finding]) -> Iterator[str]:
     """Yield the findings as JSON, one after the other."""
     before = "["
     for finding in findings:
-        text = json.dumps(finding, ensure_ascii=False, indent=1).replace("\n", "\n ")
+        text = json.dumps(finding_as_dict(finding), ensure_ascii=False, indent=1).replace("\n", "\n ")
         yield f"{before}\n {text}"
         before = ","
     yield "[]\n" if before == "[" else "\n]\n"
@@ -142,14 +143,14 @@ def summary_line(findings: FindingStore, villages: int, rows: int) -> str:
     )
 
 
-def annotation(finding: FindingDict) -> str:
+def annotation(finding: Finding) -> str:
     """Return a finding as a workflow command that code hosts show beside the line."""
-    place = f"file={_escaped(finding['file'], ':,')}"
-    if finding["line"]:
-        place += f",line={finding['line']}"
-    title = _escaped(f"{finding['column'] or ''} {finding['code']}".strip(), ":,")
-    text = _escaped(f"{finding['message']}。{finding['hint']}")
-    return f"::{finding['severity']} {place},title={title}::{text}"
+    place = f"file={_escaped(finding.place.file, ':,')}"
+    if finding.place.line:
+        place += f",line={finding.place.line}"
+    title = _escaped(f"{finding.place.column or ''} {finding.code}".strip(), ":,")
+    text = _escaped(f"{finding.message}。{finding.hint}")
+    return f"::{finding.severity} {place},title={title}::{text}"
 
 
 def _escaped(text: str, extra: str = "") -> str:
@@ -158,7 +159,7 @@ def _escaped(text: str, extra: str = "") -> str:
     return text
 
 
-def permission_findings(root: Path, user: str, span: str, *, is_proposed: bool) -> list[dict[str, Any]]:
+def permission_findings(root: Path, user: str, span: str, *, is_proposed: bool) -> list[Finding]:
     """Return the findings on the commits in ``span``, written A..B, as ``user`` wants to add them."""
     # Only --range needs these, and they load most of git/.
     from generator._internal.desk.sync.push_rules import check_push, require_sound_setup
@@ -170,10 +171,10 @@ def permission_findings(root: Path, user: str, span: str, *, is_proposed: bool) 
     if not is_proposed and new.strip("0"):
         require_sound_setup(top, old, new or "HEAD", prefix=prefix)
     found = check_push(top, old, new or "HEAD", user, prefix=prefix, is_proposed=is_proposed)
-    return [finding_as_dict(finding) for finding in found]
+    return list(map(masked, found))
 
 
-def permission_summary(root: Path, span: str, findings: list[dict[str, Any]]) -> str:
+def permission_summary(root: Path, span: str, findings: list[Finding]) -> str:
     """Return the last line of the report."""
     from generator._internal.desk.sync.push_rules import has_rules
 

@@ -22,7 +22,7 @@ from generator._internal.messages.findings.privacy_findings import (
     is_in_picture,
     place_words,
 )
-from generator._internal.model.finding import SetupError
+from generator._internal.model.finding import Finding, Place, SetupError
 from generator._internal.privacy.allowlist import Allowlist, load_allowances
 from generator._internal.privacy.leaks import UNREADABLE, Leak, has_errors
 from generator._internal.privacy.scan.scan_folder import Tally, scan_path
@@ -175,15 +175,11 @@ def report_lines(leaks: Sequence[Leak]) -> Iterator[str]:
     yield from _unread_lines([leak for leak in leaks if leak.kind == UNREADABLE])
 
 
-def _as_finding(leak: Leak) -> dict[str, str]:
+def _as_finding(leak: Leak) -> Finding:
     wording = KINDS[leak.kind]
-    place = {"sheet": "", "cell": place_of(leak).strip(), "column": "", "line": ""}
-    return place | {
-        "severity": leak.severity.value,
-        "message": wording.message,
-        "hint": IN_PICTURE if leak.is_error and is_in_picture(leak.where) else wording.hint,
-        "code": leak.kind,
-    }
+    hint = IN_PICTURE if leak.is_error and is_in_picture(leak.where) else wording.hint
+    place = Place(leak.file, label=place_of(leak).strip())
+    return Finding(leak.kind, place, wording.message, hint, leak.severity)
 
 
 def _unread_lines(leaks: Sequence[Leak]) -> Iterator[str]:

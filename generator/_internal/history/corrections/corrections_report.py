@@ -5,8 +5,7 @@ from __future__ import annotations
 import csv
 import io
 import json
-from collections.abc import Iterator, Sequence
-from xml.etree.ElementTree import Element, SubElement
+from collections.abc import Iterator
 
 from generator._internal.formats.cells.damaged_text import spreadsheet_text
 from generator._internal.history.corrections.county_corrections import CountyCorrections
@@ -17,31 +16,7 @@ from generator._internal.history.corrections.worded_corrections import (
     worded_entries,
 )
 from generator._internal.messages import _
-from generator._internal.reports.report_html import begin_page, page_text, say
-
-_STYLE = """
-:root { color-scheme: light; }
-* { box-sizing: border-box; }
-body { margin: 0 auto; padding: 1rem; max-width: 72rem; color: #1c1c1c; background: #fff;
-  font: 16px/1.6 "Microsoft YaHei", "PingFang SC", "Noto Sans CJK SC", sans-serif; overflow-wrap: anywhere; }
-h1 { font-size: 1.4rem; line-height: 1.35; margin: 0 0 .4rem; }
-h2 { font-size: 1.1rem; margin: 1.6rem 0 .3rem; }
-p { margin: .2rem 0; }
-.wide { overflow-x: auto; }
-table { border-collapse: collapse; width: 100%; margin: .6rem 0; }
-th, td { border: 1px solid #999; padding: .3rem .5rem; text-align: left; vertical-align: top; }
-th { background: #f2f2f2; white-space: nowrap; }
-td.money { text-align: right; white-space: nowrap; }
-td.told { min-width: 16rem; }
-.signed { display: flex; flex-wrap: wrap; gap: 1rem 3rem; margin-top: 2.5rem; }
-.signed span { min-width: 12rem; border-bottom: 1px solid #1c1c1c; padding-bottom: .2rem; }
-@media print {
-  @page { size: A4 landscape; margin: 12mm; }
-  body { font-size: 10pt; max-width: none; padding: 0; }
-  thead { display: table-header-group; }
-  tr, .signed { break-inside: avoid; }
-}
-"""
+from generator._internal.reports.report_html import render_report
 
 
 def corrections_text(found: CountyCorrections) -> str:
@@ -137,44 +112,14 @@ def corrections_json(found: CountyCorrections) -> str:
 
 def corrections_html(found: CountyCorrections) -> str:
     """Return the report for paper, with room for signatures; it loads nothing."""
-    page, body = begin_page(_title(found), _summary(found), _STYLE)
-    entries = list(joined_entries(found))
-    if entries:
-        titles = (_("序号"), _("金额"), _("村和内容"), _("改了什么"), _("何时、谁、提交"), _("原因"))
-        rows = _table(body, titles)
-        for number, entry in enumerate(entries, start=1):
-            row = SubElement(rows, "tr")
-            say(row, str(number), "td")
-            SubElement(row, "td", {"class": "money"}).text = _amount(entry)
-            _cell(row, (f"{entry.village} {entry.title}", entry.kind, *_new(entry)))
-            _cell(row, entry.rows, "told")
-            _cell(row, (_made(entry),))
-            _cell(row, (entry.reason or entry.no_reason,))
-    if found.new:
-        say(body, _new_heading(found), "h2")
-        rows = _table(body, (_("公布日"), _("村"), _("内容")))
-        for one in found.new:
-            row = SubElement(rows, "tr")
-            for text in (one.day.isoformat(), one.village.name, one.title):
-                _cell(row, (text,))
-    signed = SubElement(body, "div", {"class": "signed"})
-    for who in (_("编制："), _("审核："), _("日期：")):
-        say(signed, who, "span")
-    return page_text(page)
-
-
-def _table(body: Element, titles: Sequence[str]) -> Element:
-    table = SubElement(SubElement(body, "div", {"class": "wide"}), "table")
-    row = SubElement(SubElement(table, "thead"), "tr")
-    for title in titles:
-        say(row, title, "th")
-    return SubElement(table, "tbody")
-
-
-def _cell(row: Element, lines: Sequence[str], kind: str = "") -> None:
-    cell = SubElement(row, "td", {"class": kind} if kind else {})
-    for line in lines:
-        say(cell, line)
+    return render_report(
+        "corrections.html.j2",
+        _title(found),
+        _summary(found),
+        entries=[(entry, _amount(entry), _new(entry), _made(entry)) for entry in joined_entries(found)],
+        new=found.new,
+        new_heading=_new_heading(found),
+    )
 
 
 def _title(found: CountyCorrections) -> str:

@@ -26,11 +26,11 @@ from generator._internal.privacy.detectors.normalise import normalise
 from generator._internal.privacy.detectors.number_labels import FREE_HEADING, NumberLabel, label_of_heading
 from generator._internal.privacy.detectors.person_names import is_person, is_person_heading
 from generator._internal.privacy.detectors.personal_facts import people_hits
-from generator._internal.privacy.detectors.prefilter import is_suspicious, may_match
+from generator._internal.privacy.detectors.prefilter import may_match
 from generator._internal.privacy.detectors.telephones import claim_landline, claim_mobile
 from generator._internal.privacy.leaks import Match, error
 
-__all__ = ["MaskStyles", "Match", "detect", "detect_row", "is_suspicious", "office_lines"]
+__all__ = ["MaskStyles", "Match", "detect", "detect_row", "office_lines"]
 
 _CLAIMS: tuple[Callable[[Numbers, int], bool], ...] = (
     claim_identity,

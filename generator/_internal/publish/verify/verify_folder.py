@@ -6,7 +6,6 @@ import json
 import os
 import re
 import sys
-import time
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field
@@ -103,7 +102,7 @@ def memory_of(root: Path, site: str, reads_all: bool) -> Memory:
     may_cache = (root / "site_config" / "county.yaml").is_file() and not would_leave_root_files(root)
     path = root / "build" / "state" / "verified" / ("site" if site else "lists") if may_cache else None
     place = str(Path(site).absolute()) if site else ""
-    return Memory(path, place, racy_threshold(time.time_ns()), forgets=reads_all)
+    return Memory(path, place, racy_threshold(), forgets=reads_all)
 
 
 @dataclass(frozen=True, slots=True)

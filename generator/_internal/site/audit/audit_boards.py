@@ -5,11 +5,13 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
-from typing import Any
 
 from generator._internal.messages import _
 from generator._internal.model.site import Page
-from generator._internal.site.cached_parts import Summary
+from generator._internal.reports.village_summaries import (
+    LateRecord,
+    VillageSummary,
+)
 from generator._internal.site.parts.status_badges import state_titles
 from generator._internal.site.renderer import Renderer
 
@@ -30,7 +32,11 @@ class AuditScope:
 
 
 def timeliness_board(
-    villages: Sequence[Summary], names: Mapping[str, str], as_of: date, renderer: Renderer, place: AuditScope
+    villages: Sequence[VillageSummary],
+    names: Mapping[str, str],
+    as_of: date,
+    renderer: Renderer,
+    place: AuditScope,
 ) -> Page:
     """Return who was on time and what was late; ``names`` are those of the townships, by folder."""
     content = renderer.content(
@@ -39,36 +45,37 @@ def timeliness_board(
         place=place,
         as_of=as_of,
         rows=[_row(summary, names) for summary in villages],
-        late=[_late(summary, entry) for summary in villages for entry in summary["late"]],
+        late=[_late(summary, entry) for summary in villages for entry in summary.details.late],
     )
     title = _("公开时效（内部）")
     return Page(place.url, f"{place.title}{title}", title, content, section=place.section)
 
 
 def items_board(
-    villages: Sequence[Summary], titles: Mapping[str, str], renderer: Renderer, place: AuditScope
+    villages: Sequence[VillageSummary], titles: Mapping[str, str], renderer: Renderer, place: AuditScope
 ) -> Page:
     """Return villages by items: the newest period of each, and how it stands; ``titles`` by item's name."""
     states = state_titles()
-    items = sorted({item for summary in villages for item in summary["newest"]})
+    items = sorted({item for summary in villages for item in summary.details.newest})
     rows = []
     for summary in villages:
-        cells = []
+        cells, newest = [], summary.details.newest
         for item in items:
-            period, state = summary["newest"].get(item, ("", ""))
+            period, state = newest.get(item, ("", ""))
             cells.append((titles.get(item, item), f"{period} {states[state]}" if state else ""))
-        rows.append((summary["name"], cells))
+        rows.append((summary.name, cells))
     heads = [titles.get(item, item) for item in items]
     content = renderer.content("audit_board.html.j2", place.url, place=place, items=heads, rows=rows)
     title = _("各项公开情况")
     return Page(place.url, f"{place.title}{title}", title, content, section=place.section)
 
 
-def _row(summary: Summary, names: Mapping[str, str]) -> dict[str, Any]:
-    counts = summary["counts"]
+def _row(summary: VillageSummary, names: Mapping[str, str]) -> dict[str, object]:
+    details = summary.details
+    counts = details.counts
     return {
-        "name": summary["name"],
-        "township": names.get(summary["township"], ""),
+        "name": summary.name,
+        "township": names.get(summary.township, ""),
         "on_time": counts["on-time"],
         "posted": counts["posted"],
         "late": counts["late"],
@@ -76,12 +83,12 @@ def _row(summary: Summary, names: Mapping[str, str]) -> dict[str, Any]:
         "suggested": counts["suggested"],
         "unposted": counts["unposted"],
         "nil": counts["nil"],
-        "short": summary["short"],
-        "held": summary["held"],
-        "corrected": summary["corrected"],
+        "short": details.short,
+        "held": details.held,
+        "corrected": details.corrected,
     }
 
 
-def _late(summary: Summary, entry: Mapping[str, str]) -> dict[str, str]:
-    state = _("迟 {days} 天").format(days=entry["days"]) if entry["posted"] else _("逾期未公开")
-    return {"name": summary["name"], "state": state, **entry}
+def _late(summary: VillageSummary, entry: LateRecord) -> dict[str, str]:
+    state = _("迟 {days} 天").format(days=entry.days) if entry.posted else _("逾期未公开")
+    return {"name": summary.name, "state": state, **entry._asdict()}

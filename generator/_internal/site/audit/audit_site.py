@@ -12,10 +12,11 @@ from generator._internal.messages.findings.privacy_findings import KINDS
 from generator._internal.model.site import NavEntry, Page, Site
 from generator._internal.model.village import Township
 from generator._internal.privacy.allowlist import AllowlistEntry
+from generator._internal.reports.village_summaries import VillageSummary
 from generator._internal.site.audit.audit_boards import BOARD, AuditScope, items_board, timeliness_board
 from generator._internal.site.audit.audit_townships import township_boards
 from generator._internal.site.audit.correction_flags import CORRECTIONS, corrections_board
-from generator._internal.site.cached_parts import CachedPart, LazyPage, Remember, Summary, without_cache
+from generator._internal.site.cached_parts import CachedPart, LazyPage, Remember, without_cache
 from generator._internal.site.households_page import HOUSEHOLDS, households_board
 from generator._internal.site.parts.pagination import is_paged, villages_of
 from generator._internal.site.renderer import Renderer
@@ -36,7 +37,7 @@ class AuditPlan:
 
 def audit_plan(
     townships: Sequence[Township],
-    summaries: Sequence[Summary],
+    summaries: Sequence[VillageSummary],
     as_of: date,
     renderer: Renderer,
     titles: Mapping[str, str],
@@ -67,7 +68,7 @@ def audit_plan(
 
 def _boards(
     townships: Sequence[Township],
-    villages: Sequence[Summary],
+    villages: Sequence[VillageSummary],
     as_of: date,
     renderer: Renderer,
     titles: Mapping[str, str],

@@ -7,11 +7,14 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from datetime import date
 from functools import partial
 from heapq import nsmallest
-from typing import Any
+from typing import TypedDict
 
 from generator._internal.messages import _
 from generator._internal.model.site import Page
 from generator._internal.model.village import Township
+from generator._internal.reports.village_summaries import (
+    VillageSummary,
+)
 from generator._internal.site.audit.audit_boards import BOARD, AuditScope, items_board, timeliness_board
 from generator._internal.site.audit.correction_flags import (
     CORRECTIONS,
@@ -19,7 +22,7 @@ from generator._internal.site.audit.correction_flags import (
     count_flags,
     flag_lines,
 )
-from generator._internal.site.cached_parts import CachedPart, LazyPage, Remember, Summary, by_township
+from generator._internal.site.cached_parts import CachedPart, LazyPage, Remember, by_township
 from generator._internal.site.household_comparison import households_digest
 from generator._internal.site.households_page import HOUSEHOLDS, household_pages
 from generator._internal.site.parts.pagination import part_url, parts_of, township_titles
@@ -34,15 +37,30 @@ FIRST = 50
 # repeats its heading.
 _MAX_PAGE_BYTES = 120_000
 _ROW, _LATE, _CELL, _CORRECTION, _SUMS = 1_000, 450, 90, 900, 450
-# The counts of a village that are summed besides the statuses of its records.
-_SUMMED = ("short", "held", "corrected")
-# A township's folder, and its ``township_sums``.
-Sums = tuple[str, Mapping[str, Any]]
+
+
+class TownshipSums(TypedDict):
+    """The sums of the SummaryDetails of ``count`` villages; a dict, because it is cached as JSON."""
+
+    short: int
+    held: int
+    corrected: int
+    count: int
+    counts: Mapping[str, int]
+    newest: Mapping[str, Mapping[str, int]]
+    # The due date of each record, the index of its village, and its index among the village's late ones.
+    overdue: Sequence[tuple[str, int, int]]
+    flags: Mapping[str, int]
+    flagged: int
+
+
+# A township's folder, and its sums.
+Sums = tuple[str, TownshipSums]
 
 
 def township_boards(
     townships: Sequence[Township],
-    villages: Sequence[Summary],
+    villages: Sequence[VillageSummary],
     as_of: date,
     renderer: Renderer,
     titles: Mapping[str, str],
@@ -69,59 +87,62 @@ def township_boards(
     yield CachedPart(HOUSEHOLDS, digests, partial(household_pages, villages, renderer))
 
 
-def township_sums(villages: Sequence[Summary]) -> dict[str, Any]:
+def township_sums(villages: Sequence[VillageSummary]) -> TownshipSums:
     """Return a township's totals for the county's boards, and the indexes of its longest overdue records."""
     counts: Counter[str] = Counter()
     newest: dict[str, Counter[str]] = {}
-    totals = dict.fromkeys(_SUMMED, 0)
+    all_details = [village.details for village in villages]
     overdue = []
-    for position, village in enumerate(villages):
-        counts.update(village["counts"])
-        for key in _SUMMED:
-            totals[key] += village[key]
-        for item, (_period, state) in village["newest"].items():
+    for position, details in enumerate(all_details):
+        counts.update(details.counts)
+        for item, (_period, state) in details.newest.items():
             newest.setdefault(item, Counter())[state] += 1
-        late = enumerate(village["late"])
-        overdue += [[entry["due"], position, number] for number, entry in late if not entry["posted"]]
-    return totals | {
+        late = enumerate(details.late)
+        overdue += [(entry.due, position, number) for number, entry in late if not entry.posted]
+    return {
+        "short": sum(details.short for details in all_details),
+        "held": sum(details.held for details in all_details),
+        "corrected": sum(details.corrected for details in all_details),
         "count": len(villages),
         "counts": counts,
         "newest": newest,
         "overdue": nsmallest(FIRST, overdue),
         "flags": count_flags(villages),
-        "flagged": sum(len(village.get("flagged", ())) for village in villages),
+        "flagged": sum(len(details.flagged) for details in all_details),
     }
 
 
 def _longest_overdue(
-    sums: Sequence[Mapping[str, Any]], villages: Sequence[Sequence[Summary]], names: Mapping[str, str]
+    sums: Sequence[TownshipSums], villages: Sequence[Sequence[VillageSummary]], names: Mapping[str, str]
 ) -> list[dict[str, str]]:
     """Return the records that are overdue longest in the whole county; ``villages`` are by township."""
     overdue = (
-        (day, township, *indexes)
+        (day, township, position, number)
         for township, totals in enumerate(sums)
-        for day, *indexes in totals["overdue"]
+        for day, position, number in totals["overdue"]
     )
     records = []
     for _day, township, position, number in nsmallest(FIRST, overdue):
         village = villages[township][position]
-        entry = village["late"][number]
-        records.append({"name": village["name"], "township": names[village["township"]], **entry})
+        entry = village.details.late[number]
+        records.append({"name": village.name, "township": names[village.township], **entry._asdict()})
     return records
 
 
 def _boards_of(
     folder: str,
-    villages: Sequence[Summary],
+    villages: Sequence[VillageSummary],
     names: Mapping[str, str],
     as_of: date,
     renderer: Renderer,
     titles: Mapping[str, str],
 ) -> Iterator[LazyPage]:
-    items = len({item for village in villages for item in village["newest"]})
+    items = len({item for village in villages for item in village.details.newest})
     township_name = {folder: names[folder]}
 
-    def boards(base: str, weight: Callable[[Summary], int]) -> Iterator[tuple[list[Summary], AuditScope]]:
+    def boards(
+        base: str, weight: Callable[[VillageSummary], int]
+    ) -> Iterator[tuple[list[VillageSummary], AuditScope]]:
         parts = list(parts_of(((village, weight(village)) for village in villages), _MAX_PAGE_BYTES))
         urls = [part_url(f"{base}{folder}/", number) for number in range(1, len(parts) + 1)]
         for part, url in zip(parts, urls, strict=True):
@@ -133,11 +154,11 @@ def _boards_of(
                 AuditScope(url, section, _("{township}：").format(township=names[folder]), tuple(links)),
             )
 
-    for part, scope in boards(TIMELINESS, lambda village: _ROW + _LATE * len(village["late"])):
+    for part, scope in boards(TIMELINESS, lambda village: _ROW + _LATE * len(village.details.late)):
         yield scope.url, partial(timeliness_board, part, township_name, as_of, renderer, scope)
     for part, scope in boards(BOARD, lambda village: _CELL * (items + 1)):
         yield scope.url, partial(items_board, part, titles, renderer, scope)
-    for part, scope in boards(CORRECTIONS, lambda village: _CORRECTION * len(village.get("flagged", ()))):
+    for part, scope in boards(CORRECTIONS, lambda village: _CORRECTION * len(village.details.flagged)):
         yield scope.url, partial(corrections_board, part, township_name, renderer, scope)
 
 
@@ -175,15 +196,19 @@ def _range_title(part: Sequence[Sums], names: Mapping[str, str]) -> str:
     return _("{first}到{last}").format(first=names[part[0][0]], last=names[part[-1][0]])
 
 
-def _front(url: str, facts: Mapping[str, Any], renderer: Renderer) -> Page:
+def _front(url: str, facts: Mapping[str, object], renderer: Renderer) -> Page:
     content = renderer.content("audit_townships.html.j2", url, **facts)
     title = _("公开时效（内部）")
     return Page(url, title, title, content, section="")
 
 
-def _row(folder: str, totals: Mapping[str, Any], names: Mapping[str, str]) -> dict[str, Any]:
+def _row(folder: str, totals: TownshipSums, names: Mapping[str, str]) -> dict[str, object]:
     counts = totals["counts"]
-    return {key: totals[key] for key in (*_SUMMED, "count")} | {
+    return {
+        "short": totals["short"],
+        "held": totals["held"],
+        "corrected": totals["corrected"],
+        "count": totals["count"],
         "title": names[folder],
         "typed": typed(names[folder]),
         "url": f"{TIMELINESS}{folder}/",

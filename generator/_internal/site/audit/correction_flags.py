@@ -3,15 +3,18 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from datetime import date
-from typing import Any
 
 from generator._internal.checks.calendar.obligations import Obligation
 from generator._internal.history.corrections.correction_kinds import CorrectionKind
 from generator._internal.history.corrections.record_corrections import Correction
 from generator._internal.messages import _
 from generator._internal.model.site import Page
+from generator._internal.reports.village_summaries import (
+    FlaggedCorrection,
+    VillageSummary,
+)
 from generator._internal.site.audit.audit_boards import AuditScope
 from generator._internal.site.renderer import Renderer
 from generator._internal.site.village.correction_pages import correction_view
@@ -46,7 +49,7 @@ def flag_rules() -> dict[str, tuple[str, str]]:
     }
 
 
-def correction_facts(village_data: VillageData) -> list[dict[str, Any]]:
+def correction_facts(village_data: VillageData) -> list[FlaggedCorrection]:
     """Return the corrections of a village that ask for an explanation, as the audit board shows them."""
     times = Counter(
         correction.path for correction in village_data.corrections.entries if correction.shown is None
@@ -57,16 +60,11 @@ def correction_facts(village_data: VillageData) -> list[dict[str, Any]]:
         flags = list(_flags(village_data, correction, obligation, times[correction.path]))
         if flags:
             view = correction_view(village_data, correction)
+            source = _("；").join(filter(None, (view.source, _unpublished(correction))))
             facts.append(
-                {
-                    "title": view.title,
-                    "heading": view.heading,
-                    "reason": view.reason,
-                    "sums": list(view.sums),
-                    "commit": view.commit,
-                    "source": _("；").join(filter(None, (view.source, _unpublished(correction)))),
-                    "flags": flags,
-                }
+                FlaggedCorrection(
+                    view.title, view.heading, view.reason, view.sums, view.commit, flags, source
+                )
             )
     return facts
 
@@ -125,7 +123,7 @@ def _is_closed(village_data: VillageData, obligation: Obligation, day: date) -> 
 
 
 def corrections_board(
-    villages: Sequence[Mapping[str, Any]], names: Mapping[str, str], renderer: Renderer, place: AuditScope
+    villages: Sequence[VillageSummary], names: Mapping[str, str], renderer: Renderer, place: AuditScope
 ) -> Page:
     """Return the board of corrections; villages stand in order of folder, never of merit.
 
@@ -134,14 +132,13 @@ def corrections_board(
     rules = flag_rules()
     rows = [
         {
-            "village": village["name"],
-            "township": names.get(village["township"], ""),
-            "source": "",
-            **fact,
-            "flags": [rules[flag][0] for flag in fact["flags"]],
+            "village": village.name,
+            "township": names.get(village.township, ""),
+            **fact._asdict(),
+            "flags": [rules[flag][0] for flag in fact.flags],
         }
         for village in villages
-        for fact in _facts(village)
+        for fact in village.details.flagged
     ]
     counts = flag_counts(villages)
     content = renderer.content("audit_corrections.html.j2", place.url, place=place, rules=counts, rows=rows)
@@ -149,21 +146,16 @@ def corrections_board(
     return Page(place.url, f"{place.title}{title}", title, content, section=place.section)
 
 
-def flag_counts(villages: Sequence[Mapping[str, Any]]) -> list[tuple[str, str, int]]:
+def flag_counts(villages: Sequence[VillageSummary]) -> list[tuple[str, str, int]]:
     """Return each flag's title, its rule, and how many corrections have it."""
     return flag_lines(count_flags(villages))
 
 
-def count_flags(villages: Sequence[Mapping[str, Any]]) -> Counter[str]:
+def count_flags(villages: Sequence[VillageSummary]) -> Counter[str]:
     """Return how many corrections have each flag."""
-    return Counter(flag for village in villages for fact in _facts(village) for flag in fact["flags"])
+    return Counter(flag for village in villages for fact in village.details.flagged for flag in fact.flags)
 
 
 def flag_lines(counts: Mapping[str, int]) -> list[tuple[str, str, int]]:
     """Return each flag's title, its rule, and its count."""
     return [(title, rule, counts.get(flag, 0)) for flag, (title, rule) in flag_rules().items()]
-
-
-def _facts(village: Mapping[str, Any]) -> Iterable[Mapping[str, Any]]:
-    facts: Iterable[Mapping[str, Any]] = village.get("flagged", ())
-    return facts

@@ -2,15 +2,19 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator
 from heapq import nlargest
-from typing import Any, TypeAlias
+from typing import TypeAlias
 
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.history.corrections.correction_kinds import Correction
 from generator._internal.messages import _
 from generator._internal.model.shown_records import aspect_digest
 from generator._internal.model.site import File
+from generator._internal.reports.village_summaries import (
+    CorrectionNews,
+    VillageSummary,
+)
 from generator._internal.site.feeds.atom_feeds import (
     NEWEST,
     NEWEST_OF_COUNTY,
@@ -30,12 +34,8 @@ Corrected: TypeAlias = tuple[str, str, str]
 CORRECTIONS = "corrections/"
 
 
-def correction_news(village_data: VillageData) -> list[dict[str, str]]:
-    """Return the feed data of a village's newest corrections, leaving out lists of persons.
-
-    ``url`` is relative to the village's home, "" if the record no longer has a page. Record and commit
-    identify a correction, because one commit corrects a record only once.
-    """
+def correction_news(village_data: VillageData) -> list[CorrectionNews]:
+    """Return the feed data of a village's newest corrections, leaving out lists of persons."""
     news = []
     for correction in village_data.corrections.entries:
         item = correction.subject.item
@@ -44,22 +44,22 @@ def correction_news(village_data: VillageData) -> list[dict[str, str]]:
         view = correction_view(village_data, correction)
         sentences = [view.heading, _("原因：{reason}").format(reason=view.reason), *view.sums]
         news.append(
-            {
-                "url": view.url.removeprefix(village_data.url),
-                "record": f"{correction.subject.name}/{correction.subject.stem}",
-                "title": view.title,
-                "day": correction.since.isoformat(),
-                "commit": correction.commit or _mark(correction),
-                "text": _("；").join(sentences),
-            }
+            CorrectionNews(
+                url=view.url.removeprefix(village_data.url),
+                record=f"{correction.subject.name}/{correction.subject.stem}",
+                title=view.title,
+                day=correction.since.isoformat(),
+                commit=correction.commit or _identity(correction),
+                text=_("；").join(sentences),
+            )
         )
         if len(news) == NEWEST:
             break
     return news
 
 
-def _mark(correction: Correction) -> str:
-    """Return what tells apart the corrections of a record that have no commit."""
+def _identity(correction: Correction) -> str:
+    """Return what distinguishes the corrections of a record that have no commit."""
     change = correction.shown
     if change is not None:
         return aspect_digest(change.names, change.before, change.after)
@@ -84,12 +84,12 @@ def correction_feed(village_data: VillageData) -> Iterator[File]:
     yield feed_file(feed_url(url), head, entries, since, subtitle=_subtitle(NEWEST))
 
 
-def newest_corrections(config: CountyConfig, summaries: Iterable[Mapping[str, Any]]) -> list[Corrected]:
-    """Return the entries of what was corrected last; ``summaries`` hold the ``news`` of each village."""
+def newest_corrections(config: CountyConfig, summaries: Iterable[VillageSummary]) -> list[Corrected]:
+    """Return the entries of what was corrected last."""
     entries = (
-        _entry(config, f"{summary['slug']}/", f"{summary['name']} ", news, "")
+        _entry(config, f"{summary.slug}/", f"{summary.name} ", news, "")
         for summary in summaries
-        for news in summary.get("news", ())
+        for news in summary.details.news
     )
     return nlargest(NEWEST_OF_COUNTY, entries)
 
@@ -110,12 +110,10 @@ def _subtitle(most: int) -> str:
     return _("公开以后改过的，最多 {count} 条；名单不在里面").format(count=most)
 
 
-def _entry(
-    config: CountyConfig, home: str, owner: str, news: Mapping[str, str], fallback_url: str
-) -> Corrected:
+def _entry(config: CountyConfig, home: str, owner: str, news: CorrectionNews, fallback_url: str) -> Corrected:
     """Return one correction's day, id and XML; it links to ``fallback_url`` if the record's page is gone."""
-    entry_id = feed_id(config.settings, f"{home}{news['record']}/{news['commit']}")
-    below = news["url"] or (CORRECTIONS if owner else fallback_url)
+    entry_id = feed_id(config.settings, f"{home}{news.record}/{news.commit}")
+    below = news.url or (CORRECTIONS if owner else fallback_url)
     address = f"{home}{below}" if owner else below
-    title = _("{title} 更正").format(title=f"{owner}{news['title']}")
-    return news["day"], entry_id, feed_entry(entry_id, title, address, news["day"], news["day"], news["text"])
+    title = _("{title} 更正").format(title=f"{owner}{news.title}")
+    return news.day, entry_id, feed_entry(entry_id, title, address, news.day, news.day, news.text)

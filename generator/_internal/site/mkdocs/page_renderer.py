@@ -22,7 +22,6 @@ from generator._internal.site.mkdocs.site_menu import (
     PLACEHOLDER,
     FrameKey,
     Menu,
-    feeds_of,
     frame_key,
     placeholder,
 )
@@ -173,30 +172,6 @@ class PageRenderer:
                 "address": escape_html(self._site_url + page.url),
                 "content": page.content,
             }
-        )
-
-    def render_uncached(self, site: Site, page: Page) -> str:
-        """Return the same as ``render`` without page frames: slow, and the reference for tests."""
-        key = frame_key(page, site, addresses=Menu.of(site).addresses(), heading=site.name)
-        return self._template.drawn(
-            context_of(
-                page,
-                section=None if key.section is None else page.section,
-                nav=site.nav,
-                base=base_of(page.url, self._site_url),
-                own=home_of(page, site, self._site_url),
-                address=self._site_url + page.url if self._site_url and site.is_public else None,
-                feeds=feeds_of(page, site, feed_addresses(site)),
-                config=with_names(
-                    self.config,
-                    site.name,
-                    name=short_name(site),
-                    home=site.url,
-                    more=self._language_variables(
-                        site.edition, site.editions, main_language_url(page, site.edition)
-                    ),
-                ),
-            )
         )
 
     def _language_variables(

@@ -2,10 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
-from typing import Any, TypeVar
+from collections.abc import Iterable, Iterator, Sequence
+from typing import TypeVar
 
 from generator._internal.model.village import Township
+from generator._internal.reports.village_summaries import (
+    VillageSummary,
+)
 
 # A longer list is too long to scroll through on a phone.
 MAX_VILLAGES_ON_ONE_PAGE = 100
@@ -15,12 +18,12 @@ _COUNTY_DIGITS = 6
 T = TypeVar("T")
 
 
-def villages_of(summaries: Sequence[Mapping[str, Any]]) -> list[Mapping[str, Any]]:
+def villages_of(summaries: Sequence[VillageSummary]) -> list[VillageSummary]:
     """Return the summaries of villages and communities, without offices."""
-    return [summary for summary in summaries if summary["kind"] in _VILLAGES]
+    return [summary for summary in summaries if summary.kind in _VILLAGES]
 
 
-def is_paged(summaries: Sequence[Mapping[str, Any]]) -> bool:
+def is_paged(summaries: Sequence[VillageSummary]) -> bool:
     """Return whether there are too many villages for one page."""
     return len(villages_of(summaries)) > MAX_VILLAGES_ON_ONE_PAGE
 

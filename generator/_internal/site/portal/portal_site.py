@@ -18,11 +18,13 @@ from generator._internal.messages.languages import SOURCE, Language
 from generator._internal.messages.translate import spoken_language
 from generator._internal.model.site import File, NavEntry, Page, Site
 from generator._internal.model.village import Township
+from generator._internal.reports.village_summaries import (
+    VillageSummary,
+)
 from generator._internal.site.cached_parts import (
     CachedPart,
     LazyPage,
     Remember,
-    Summary,
     by_township,
     made_of,
     without_cache,
@@ -65,19 +67,19 @@ ABOUT_CODE = "about-qr/"
 OFFLINE = "offline/"
 
 
-def village_lines(summaries: Sequence[Summary]) -> dict[str, list[ListLink]]:
+def village_lines(summaries: Sequence[VillageSummary]) -> dict[str, list[ListLink]]:
     """Return the villages of each township, by its folder, as lines of a list."""
     lines: dict[str, list[ListLink]] = {}
-    for s in villages_of(summaries):
-        line = ListLink(s["name"], _("已撤销") if s["closed"] else "", None, f"{s['slug']}/")
-        lines.setdefault(s["township"], []).append(line)
+    for summary in villages_of(summaries):
+        line = ListLink(summary.name, _("已撤销") if summary.is_closed else "", None, f"{summary.slug}/")
+        lines.setdefault(summary.township, []).append(line)
     return lines
 
 
 def portal_site(
     config: CountyConfig,
     townships: Sequence[Township],
-    summaries: Sequence[Summary],
+    summaries: Sequence[VillageSummary],
     renderer: Renderer,
     titles: Mapping[str, Mapping[str, Any]] = MappingProxyType({}),
     downloads: Downloads = NO_DOWNLOADS,
@@ -93,7 +95,7 @@ def portal_site(
 def portal_plan(
     config: CountyConfig,
     townships: Sequence[Township],
-    summaries: Sequence[Summary],
+    summaries: Sequence[VillageSummary],
     renderer: Renderer,
     titles: TitlesOf,
     downloads: Downloads,
@@ -140,7 +142,7 @@ def portal_plan(
 def portal_plans(
     config: CountyConfig,
     townships: Sequence[Township],
-    summaries: Sequence[Summary],
+    summaries: Sequence[VillageSummary],
     renderer: Renderer,
     titles: Callable[[str], TitlesOf],
     downloads: Downloads,
@@ -154,7 +156,7 @@ def portal_plans(
     parts: list[tuple[CachedPart, ...]] = []
 
     def plan(prefix: str) -> Site:
-        def remembered(name: str, villages: Sequence[Summary], make: Callable[..., Any]) -> Any:
+        def remembered(name: str, villages: Sequence[VillageSummary], make: Callable[..., Any]) -> Any:
             return remember(f"{prefix}{name}", villages, make)
 
         main = titles("") if prefix else None
@@ -215,7 +217,7 @@ def _static_pages(
 def _name_pages(
     config: CountyConfig,
     townships: Sequence[Township],
-    summaries: Sequence[Summary],
+    summaries: Sequence[VillageSummary],
     renderer: Renderer,
     entries: Callable[[], Sequence[MenuEntry]],
 ) -> Iterator[LazyPage]:
@@ -229,7 +231,7 @@ def _name_pages(
     return made_of(pages)
 
 
-def _households(summaries: Sequence[Summary], renderer: Renderer) -> Iterator[LazyPage]:
+def _households(summaries: Sequence[VillageSummary], renderer: Renderer) -> Iterator[LazyPage]:
     return made_of([households_page(villages_of(summaries), renderer)])
 
 
@@ -242,13 +244,18 @@ def _static_files(config: CountyConfig) -> tuple[File, ...]:
 
 
 def _feed_parts(
-    config: CountyConfig, grouped: Mapping[str, Sequence[Summary]], titles: TitlesOf, remember: Remember
+    config: CountyConfig,
+    grouped: Mapping[str, Sequence[VillageSummary]],
+    titles: TitlesOf,
+    remember: Remember,
 ) -> tuple[CachedPart, CachedPart]:
-    def posted_of(villages: Sequence[Summary]) -> list[Posted]:
-        entries = ((s["slug"], listing) for s in villages if (listing := titles(s["slug"])) is not None)
+    def posted_of(villages: Sequence[VillageSummary]) -> list[Posted]:
+        entries = (
+            (summary.slug, listing) for summary in villages if (listing := titles(summary.slug)) is not None
+        )
         return newest_posted(entries)
 
-    def newest(what: str, make: Callable[[Sequence[Summary]], Any]) -> list[Any]:
+    def newest(what: str, make: Callable[[Sequence[VillageSummary]], Any]) -> list[Any]:
         entries = (remember(f"{what} {folder}", villages, make) for folder, villages in grouped.items())
         return nlargest(NEWEST_OF_COUNTY, chain.from_iterable(entries))
 
@@ -260,11 +267,11 @@ def _feed_parts(
     )
 
 
-def _nav(townships: Sequence[Township], summaries: Sequence[Summary]) -> tuple[NavEntry, ...]:
+def _nav(townships: Sequence[Township], summaries: Sequence[VillageSummary]) -> tuple[NavEntry, ...]:
     entries = [NavEntry(_("首页"), "")]
     if not is_paged(summaries):
         entries += [NavEntry(township.name, f"{township.folder}/") for township in townships]
-    if any(summary["kind"] == "county" for summary in summaries):
+    if any(summary.kind == "county" for summary in summaries):
         entries.append(NavEntry(_("县里公开的"), "county/"))
     entries.append(NavEntry(_("数据字典"), DICTIONARY))
     entries.append(search_entry(""))
@@ -273,7 +280,7 @@ def _nav(townships: Sequence[Township], summaries: Sequence[Summary]) -> tuple[N
 
 def _home_entries(
     config: CountyConfig,
-    summaries: Sequence[Summary],
+    summaries: Sequence[VillageSummary],
     readings: Mapping[str, Page],
     downloads: Downloads,
     *,
@@ -290,7 +297,7 @@ def _home_entries(
         entries.append(MenuEntry(_("每户多少钱"), _("和户数相近的村比，不排名次"), HOUSEHOLDS))
     if downloads.files:
         entries.append(MenuEntry(_("下载数据"), _("全县各村公开的数据，供统计和分析"), DOWNLOADS))
-    if any(summary["kind"] == "county" for summary in summaries):
+    if any(summary.kind == "county" for summary in summaries):
         entries.insert(
             0, MenuEntry(translate_term(config.settings.county_name), _("补贴标准、通知"), "county/")
         )
@@ -300,7 +307,7 @@ def _home_entries(
 def _home(
     config: CountyConfig,
     townships: Sequence[Township],
-    summaries: Sequence[Summary],
+    summaries: Sequence[VillageSummary],
     renderer: Renderer,
     entries: Sequence[MenuEntry],
 ) -> Page:
@@ -362,15 +369,15 @@ class TownshipLink:
 
 def township_doors(
     townships: Sequence[Township],
-    summaries: Sequence[Mapping[str, Any]],
+    summaries: Sequence[VillageSummary],
     lines_of: Mapping[str, Sequence[ListLink]],
 ) -> tuple[tuple[str, tuple[TownshipLink, ...]], ...]:
     """Return the townships below the letters that their names begin with.
 
     ``lines_of`` are the villages of each township, by folder, as lines of a list.
     """
-    slugs = {summary["slug"] for summary in summaries}
-    counts = Counter(summary["township"] for summary in villages_of(summaries))
+    slugs = {summary.slug for summary in summaries}
+    counts = Counter(summary.township for summary in villages_of(summaries))
     titles = township_titles(townships)
     links = []
     for township in sorted(townships, key=lambda entry: order_of(entry.name)):

@@ -11,7 +11,10 @@ from generator._internal.config.county_config import CountyConfig
 from generator._internal.messages import _
 from generator._internal.model.site import File, Page
 from generator._internal.model.village import Township
-from generator._internal.site.cached_parts import CachedPart, Remember, Summary, by_township, without_cache
+from generator._internal.reports.village_summaries import (
+    VillageSummary,
+)
+from generator._internal.site.cached_parts import CachedPart, Remember, by_township, without_cache
 from generator._internal.site.page_views import ListLink
 from generator._internal.site.parts.pagination import is_paged, township_titles
 from generator._internal.site.parts.pinyin import order_of, spelling
@@ -32,7 +35,7 @@ VILLAGES = "villages.json"
 def county_search_page(
     config: CountyConfig,
     townships: Sequence[Township],
-    summaries: Sequence[Summary],
+    summaries: Sequence[VillageSummary],
     renderer: Renderer,
     names: Sequence[NamesPart] = (),
 ) -> Page:
@@ -44,9 +47,12 @@ def county_search_page(
     titles = (
         township_titles(townships) if names else {township.folder: township.name for township in townships}
     )
-    by_name = [] if names else sorted(summaries, key=lambda summary: order_of(summary["name"]))
-    lines = (ListLink(s["name"], titles.get(s["township"], ""), None, f"{s['slug']}/") for s in by_name)
-    with_villages = {summary["township"] for summary in summaries}
+    by_name = [] if names else sorted(summaries, key=lambda summary: order_of(summary.name))
+    lines = (
+        ListLink(summary.name, titles.get(summary.township, ""), None, f"{summary.slug}/")
+        for summary in by_name
+    )
+    with_villages = {summary.township for summary in summaries}
     description = _("在{village}公开的内容里找").format(village=config.settings.county_name)
     content = renderer.content(
         "search.html.j2",
@@ -78,7 +84,7 @@ def _more_words() -> dict[str, str]:
 
 def search_parts(
     townships: Sequence[Township],
-    summaries: Sequence[Summary],
+    summaries: Sequence[VillageSummary],
     titles: TitlesOf,
     main: TitlesOf | None = None,
     remember: Remember = without_cache,
@@ -115,9 +121,12 @@ def search_parts(
     )
 
 
-def _rows(townships: Sequence[Township], summaries: Sequence[Summary]) -> dict[str, Any]:
+def _rows(townships: Sequence[Township], summaries: Sequence[VillageSummary]) -> dict[str, Any]:
     named = {township.folder: township.name for township in townships}
-    rows = [[s["slug"], s["name"], spelling(s["name"]), named.get(s["township"], "")] for s in summaries]
+    rows = [
+        [summary.slug, summary.name, spelling(summary.name), named.get(summary.township, "")]
+        for summary in summaries
+    ]
     return {"villages": rows}
 
 
@@ -125,21 +134,21 @@ def _villages_file(villages: Mapping[str, Any], shards: Sequence[tuple[str, str,
     return File(f"{search_url('')}{VILLAGES}", compact({**villages, "shards": shards}))
 
 
-def _shard_size(titles: TitlesOf, main: TitlesOf | None, villages: Sequence[Summary]) -> int:
+def _shard_size(titles: TitlesOf, main: TitlesOf | None, villages: Sequence[VillageSummary]) -> int:
     """Return the compressed size in kB of the file of the villages' titles; 0 if it would be empty."""
     content = _shard(villages, titles, main)
     return -(-len(gzip.compress(content, 1, mtime=0)) // 1000) if content else 0
 
 
 def _shard_file(
-    township: str, villages: Sequence[Summary], titles: TitlesOf, main: TitlesOf | None
+    township: str, villages: Sequence[VillageSummary], titles: TitlesOf, main: TitlesOf | None
 ) -> Iterator[File]:
     yield File(f"{search_url('')}{_shard_name(township)}", _shard(villages, titles, main))
 
 
-def _shard(villages: Sequence[Summary], titles: TitlesOf, main: TitlesOf | None) -> bytes:
+def _shard(villages: Sequence[VillageSummary], titles: TitlesOf, main: TitlesOf | None) -> bytes:
     """Return the titles of ``villages``, b"" where there are none."""
-    per_village = (_titles_of(village["slug"], titles, main) for village in villages)
+    per_village = (_titles_of(village.slug, titles, main) for village in villages)
     entries = [entry for entry in per_village if entry is not None]
     return compact(entries) if entries else b""
 

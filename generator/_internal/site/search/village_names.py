@@ -11,7 +11,9 @@ from typing import Any
 from generator._internal.messages import _
 from generator._internal.model.site import File, Page
 from generator._internal.model.village import Township
-from generator._internal.site.cached_parts import Summary
+from generator._internal.reports.village_summaries import (
+    VillageSummary,
+)
 from generator._internal.site.page_views import ListLink
 from generator._internal.site.parts.pagination import part_url, parts_of, township_titles
 from generator._internal.site.parts.pinyin import letter_of, order_of, spelling
@@ -19,8 +21,6 @@ from generator._internal.site.renderer import Renderer
 from generator._internal.site.search.village_search import compact, search_url
 from generator._internal.system.file_stats import digest
 
-# The keys of a summary that the lists of names depend on.
-_NAME_KEYS = ("slug", "name", "kind", "township", "closed")
 # Lines of one page of names.
 MOST = 200
 # A character is too common to search by if more than one name in this many contains it.
@@ -38,23 +38,29 @@ class NamesPart:
     lines: tuple[ListLink, ...]
 
 
-def names_fingerprint(summaries: Sequence[Summary]) -> str:
+def names_fingerprint(summaries: Sequence[VillageSummary]) -> str:
     """Return a digest of the names, kinds and townships of all villages and offices."""
-    return digest([tuple(summary[key] for key in _NAME_KEYS) for summary in summaries])
+    return digest(
+        [
+            (summary.slug, summary.name, summary.kind, summary.township, summary.is_closed)
+            for summary in summaries
+        ]
+    )
 
 
-def names_parts(townships: Sequence[Township], summaries: Sequence[Summary]) -> tuple[NamesPart, ...]:
+def names_parts(townships: Sequence[Township], summaries: Sequence[VillageSummary]) -> tuple[NamesPart, ...]:
     """Return all villages and offices in order of their spelling, in parts that a phone can scroll."""
     titles = township_titles(townships)
-    by_name = sorted(summaries, key=lambda summary: order_of(summary["name"]))
+    by_name = sorted(summaries, key=lambda summary: order_of(summary.name))
     parts = []
-    for letter, group in groupby(by_name, key=lambda summary: letter_of(summary["name"])):
+    for letter, group in groupby(by_name, key=lambda summary: letter_of(summary.name)):
         pages = list(parts_of(((summary, 1) for summary in group), MOST))
         base = f"{search_url('')}{_folder(letter)}/"
         for number, villages in enumerate(pages, start=1):
             title = letter if len(pages) == 1 else f"{letter} {number}"
             lines = tuple(
-                ListLink(s["name"], titles.get(s["township"], ""), None, f"{s['slug']}/") for s in villages
+                ListLink(summary.name, titles.get(summary.township, ""), None, f"{summary.slug}/")
+                for summary in villages
             )
             parts.append(NamesPart(title, part_url(base, number), lines))
     return tuple(parts)
@@ -71,7 +77,7 @@ def names_pages(parts: Sequence[NamesPart], renderer: Renderer) -> Iterator[Page
         yield Page(part.url, title, title, content, section=search_url(""))
 
 
-def names_files(townships: Sequence[Township], summaries: Sequence[Summary]) -> tuple[File, ...]:
+def names_files(townships: Sequence[Township], summaries: Sequence[VillageSummary]) -> tuple[File, ...]:
     """Return one file per letter, with the names that have a distinctive character under that letter.
 
     A phone loads the one file whose letter begins what was typed, or the spelling of its first character
@@ -81,8 +87,8 @@ def names_files(townships: Sequence[Township], summaries: Sequence[Summary]) -> 
     common = frozenset(common_marks(summaries))
     entries: dict[str, list[tuple[str, str, int]]] = {}
     for summary in summaries:
-        entry = (summary["slug"], summary["name"], positions.get(summary["township"], -1))
-        for letter in _letters(summary["name"], common):
+        entry = (summary.slug, summary.name, positions.get(summary.township, -1))
+        for letter in _letters(summary.name, common):
             entries.setdefault(letter, []).append(entry)
     return tuple(
         File(f"{search_url('')}names-{letter}.json", compact(names))
@@ -90,24 +96,22 @@ def names_files(townships: Sequence[Township], summaries: Sequence[Summary]) -> 
     )
 
 
-def names_index(townships: Sequence[Township], summaries: Sequence[Summary]) -> dict[str, Any]:
+def names_index(townships: Sequence[Township], summaries: Sequence[VillageSummary]) -> dict[str, Any]:
     """Return what the script must know beforehand: letters, how characters are spelled, the common ones."""
     titles = township_titles(townships)
     common = frozenset(common_marks(summaries))
-    characters = {
-        character for summary in summaries for character in summary["name"] if not character.isspace()
-    }
+    characters = {character for summary in summaries for character in summary.name if not character.isspace()}
     return {
-        "letters": sorted({letter for s in summaries for letter in _letters(s["name"], common)}),
+        "letters": sorted({letter for summary in summaries for letter in _letters(summary.name, common)}),
         "readings": {character: spelling(character) for character in sorted(characters)},
         "common": "".join(sorted(common)),
         "townships": [[township.folder, titles[township.folder]] for township in townships],
     }
 
 
-def common_marks(summaries: Sequence[Summary]) -> list[str]:
+def common_marks(summaries: Sequence[VillageSummary]) -> list[str]:
     """Return the characters that so many names have that a file of them would be nearly all names."""
-    counts = Counter(character for summary in summaries for character in set(summary["name"]))
+    counts = Counter(character for summary in summaries for character in set(summary.name))
     return sorted(character for character, count in counts.items() if count * _COMMON > len(summaries))
 
 

@@ -1,0 +1,81 @@
+"""Digests of a county's theme, words and rules, by which a change of its pages' look is noticed."""
+
+from __future__ import annotations
+
+import hashlib
+import re
+from collections.abc import Iterator
+from pathlib import Path
+
+from generator._internal.config.config_reader import load_section
+from generator._internal.config.translations import COUNTY as WORDS
+from generator._internal.model.shown_records import aspect_digest
+from generator._internal.site.mkdocs.theme_folder import PACKAGE_THEME
+from generator._internal.site.renderer import TEMPLATES
+from generator._internal.site.village.shown_aspects import CountyLook
+
+THEME = "site_config/theme"
+_RULES = ("schemas", "site_config/profiles", "site_config/privacy_allow.yaml")
+# Keys of mkdocs.yml that the build overrules, or that only stock MkDocs reads.
+_UNUSED = ("site_name", "site_dir", "docs_dir", "hooks", "plugins", "validation", "markdown_extensions")
+_COMMENTS = {
+    ".j2": re.compile(rb"\{#.*?#\}", re.DOTALL),
+    ".html": re.compile(rb"\{#.*?#\}", re.DOTALL),
+    ".yaml": re.compile(rb"^ *#.*$", re.MULTILINE),
+    ".po": re.compile(rb"^#(?!,).*$", re.MULTILINE),
+}
+
+
+def read_county_look(root: Path) -> CountyLook:
+    """Return the digests of the county at ``root``; raises SetupError."""
+    section = load_section(root / "mkdocs.yml", root)
+    values = {name: section.plain(name) for name in sorted(section.names()) if name not in _UNUSED}
+    theme = values.get("theme")
+    custom = root / str(theme.get("custom_dir", THEME) if isinstance(theme, dict) else THEME)
+    folders = dict.fromkeys(
+        folder for folder in (root / THEME, custom) if folder.resolve().is_relative_to(root.resolve())
+    )
+    # mkdocs.yml may name any file of the theme, and a template may include any.
+    sources = [path for folder in folders for path in _files(folder) if path.suffix in (".j2", ".html")]
+    named = " ".join([*_texts(values), *(path.read_text("utf-8", "replace") for path in sources)])
+    files = [(path.relative_to(folder).as_posix(), path) for folder in folders for path in _files(folder)]
+    overrides = [(name, _digest(path)) for name, path in files if _reaches_pages(name, path, named)]
+    words = [(path.name, _digest(path)) for path in _files(root / WORDS) if path.suffix == ".po"]
+    of_pages = [entry for entry in overrides if not entry[0].startswith(("items/", "layouts/"))]
+    frame = aspect_digest(values, of_pages, words)
+    rules = [
+        (path.relative_to(root).as_posix(), _digest(path)) for top in _RULES for path in _files(root / top)
+    ]
+    # Unlike ``overrides``, this stays the same when a new program makes the copy of an old template differ.
+    theme_files = [(name, _digest(path)) for name, path in files]
+    templates = tuple(entry for entry in overrides if entry[0].endswith(".j2"))
+    return CountyLook(aspect_digest(values, words, rules, theme_files), frame, templates)
+
+
+def _reaches_pages(name: str, path: Path, named: str) -> bool:
+    """Return whether a file of the county's theme can change a page; a copy of one of ours cannot."""
+    ours = next((top / name for top in (TEMPLATES, PACKAGE_THEME) if (top / name).is_file()), None)
+    if ours is not None:
+        return _digest(ours) != _digest(path)
+    return path.suffix in (".j2", ".html") or name in named
+
+
+def _texts(value: object) -> Iterator[str]:
+    if isinstance(value, dict | list):
+        for inner in value.values() if isinstance(value, dict) else value:
+            yield from _texts(inner)
+    else:
+        yield str(value)
+
+
+def _files(top: Path) -> list[Path]:
+    paths = sorted(top.rglob("*"), key=Path.as_posix) if top.is_dir() else [top]
+    return [path for path in paths if path.is_file() and not path.is_symlink()]
+
+
+def _digest(path: Path) -> str:
+    """Return the digest of a file without its line ends, and of our formats without their comments."""
+    content = path.read_bytes().replace(b"\r\n", b"\n")
+    if path.suffix in _COMMENTS:
+        content = b" ".join(_COMMENTS[path.suffix].sub(b"", content).split())
+    return hashlib.sha256(content).hexdigest()

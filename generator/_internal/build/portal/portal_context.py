@@ -1,0 +1,36 @@
+"""What one writing of the portal and the audit site depends on, besides the villages."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from datetime import date
+from pathlib import Path
+
+from generator._internal.model.manifest import HISTORY, SHALLOW, UNBUILT
+
+
+@dataclass(frozen=True, slots=True)
+class PortalContext:
+    """Where portal and audit site are written, and for which day and commit.
+
+    ``head`` is the commit of the public records, "" where there is none. ``work`` is a scratch folder for
+    large files, ``cache`` the folder of compiled templates. ``unbuilt`` are the slugs of the villages that
+    could not be built.
+    """
+
+    site: Path
+    audit: Path
+    work: Path
+    cache: Path
+    as_of: date
+    setup: str
+    engine: str
+    head: str
+    is_shallow: bool = False
+    unbuilt: tuple[str, ...] = ()
+
+    def facts(self) -> dict[str, str]:
+        """Return what the manifest says of the build."""
+        facts = {"as_of": self.as_of.isoformat(), "engine": self.engine, "commit": self.head}
+        facts |= {UNBUILT: "\n".join(self.unbuilt)} if self.unbuilt else {}
+        return facts | ({HISTORY: SHALLOW} if self.is_shallow else {})

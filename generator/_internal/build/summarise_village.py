@@ -1,0 +1,74 @@
+"""Sums up a rendered village for the portal and the audit site."""
+
+from __future__ import annotations
+
+import hashlib
+import json
+
+from generator._internal.checks.calendar.obligations import Obligation, ObligationStatus
+from generator._internal.checks.check_village import CheckedVillage
+from generator._internal.model.site import Site
+from generator._internal.reports.village_summaries import LateRecord, SummaryDetails
+from generator._internal.site.audit.correction_flags import correction_facts
+from generator._internal.site.feeds.correction_feeds import correction_news
+from generator._internal.site.household_comparison import household_facts
+from generator._internal.site.search.village_search import TITLES, search_url
+from generator._internal.site.village_data import VillageData
+
+
+def summary_details(village_data: VillageData, site: Site) -> SummaryDetails:
+    """Return what the portal and the audit site show of the village whose site is ``site``."""
+    return obligation_details(village_data.checked_village, len(village_data.corrections.entries))._replace(
+        titles=titles_digest(site),
+        flagged=correction_facts(village_data),
+        news=correction_news(village_data),
+        per_household=household_facts(village_data),
+    )
+
+
+def obligation_details(checked_village: CheckedVillage, corrections: int) -> SummaryDetails:
+    """Return how a village met its obligations."""
+    obligations = checked_village.obligations
+    counts = {state.value: 0 for state in ObligationStatus}
+    for obligation in obligations:
+        counts[obligation.state.value] += 1
+    return SummaryDetails(
+        counts=counts,
+        held=sum(resource.is_held_back for resource in checked_village.package.resources),
+        short=sum(bool(obligation.display and obligation.display.is_short) for obligation in obligations),
+        corrected=corrections,
+        late=[_late_record(obligation) for obligation in obligations if obligation.days_late],
+        newest=_newest(checked_village),
+    )
+
+
+def _newest(checked_village: CheckedVillage) -> dict[str, list[str]]:
+    """Return for each item that is owed period by period the newest period and how it stands."""
+    newest: dict[str, list[str]] = {}
+    for obligation in checked_village.obligations:
+        if obligation.item.period_kind is not None:
+            newest.setdefault(obligation.item.name, [obligation.period.title, obligation.state.value])
+    return newest
+
+
+def _late_record(obligation: Obligation) -> LateRecord:
+    posted = obligation.publication.posted_from if obligation.publication is not None else None
+    return LateRecord(
+        item=obligation.item.title,
+        period=obligation.period.title,
+        due=obligation.due.day.isoformat() if obligation.due is not None else "",
+        posted=posted.isoformat() if posted else "",
+        days=str(obligation.days_late) if posted else "",
+        basis=obligation.basis,
+    )
+
+
+def titles_digest(site: Site) -> str:
+    """Return a digest of the titles of a village's pages, which the portal's search shows.
+
+    The file of titles also describes each page's download; the portal does not depend on that.
+    """
+    path = f"{search_url(site.url)}{TITLES}"
+    index = json.loads(next(file.content for file in site.files if file.path == path))
+    titles = [index["name"], [page[:3] for page in index["pages"]]]
+    return hashlib.sha256(json.dumps(titles).encode()).hexdigest()[:16]
