@@ -1,9 +1,6 @@
 """The steps of a build as version 0.1 offered them, done by today's builder and kept in its cache."""
 
 from __future__ import annotations
-from generator._compat.former_dicts import finding_of_mapping
-from generator._internal.reports.finding_json import finding_as_dict
-from generator._internal.build.build_report import BuildReportOfDicts
 
 import json
 import os
@@ -11,7 +8,6 @@ import pickle
 import signal
 import sys
 import threading
-import time
 import zlib
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import ExitStack, contextmanager, suppress
@@ -21,9 +17,11 @@ from pathlib import Path
 from typing import Any, BinaryIO
 
 from generator._compat.former_caches import Overview, Past, Sources, mark_of_part, restored
+from generator._compat.former_dicts import finding_of_mapping
 from generator._internal.build import build_county
 from generator._internal.build.build_lock import LOCK_TIMEOUT
 from generator._internal.build.build_paths import BuildPaths
+from generator._internal.build.build_report import BuildReportOfDicts
 from generator._internal.build.built_sites import NEVER_BUILT, BuiltSite, BuiltSites, built_site
 from generator._internal.build.digests import VillageDigest
 from generator._internal.build.find_changes import find_changed_villages, open_roots
@@ -37,6 +35,7 @@ from generator._internal.build.jobs import (
 )
 from generator._internal.build.portal import build_portal
 from generator._internal.build.portal.page_groups import PageGroup, SiteTarget, write_changed_groups
+from generator._internal.build.portal.portal_context import PortalContext
 from generator._internal.build.village_builder import VillageBuilder
 from generator._internal.build.workers.executors import BuildExecutor, ProcessPool
 from generator._internal.build.write_output import FileStat, WriteResult, partial_files
@@ -47,9 +46,10 @@ from generator._internal.model.site import File
 from generator._internal.model.village import Village
 from generator._internal.records.find_files import County
 from generator._internal.records.receipt_store import receipt_stat, store_of
-from generator._internal.system.packed_text import pack_text, unpack_text
+from generator._internal.reports.finding_json import finding_as_dict
 from generator._internal.system.cache_database import CacheDatabase, DamagedCacheError, open_database
 from generator._internal.system.file_stats import digest, racy_threshold
+from generator._internal.system.packed_text import pack_text, unpack_text
 
 _HISTORY = "history of site"
 
@@ -402,9 +402,9 @@ class Around:
         return _portal_context(self).facts()
 
 
-def _portal_context(around: Around) -> build_portal.PortalContext:
+def _portal_context(around: Around) -> PortalContext:
     folders = (around.site, around.audit, around.work, around.cache)
-    return build_portal.PortalContext(*folders, around.as_of, around.setup, around.engine, around.head)
+    return PortalContext(*folders, around.as_of, around.setup, around.engine, around.head)
 
 
 def write_portal(

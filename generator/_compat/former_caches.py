@@ -15,10 +15,10 @@ from datetime import date
 from pathlib import Path
 from typing import Any
 
+from generator._compat.former_dicts import other_file_leaks
 from generator._internal.build.config_cache import LoadedConfig, read_config
 from generator._internal.build.find_changes import ContentRoot
 from generator._internal.build.jobs import manifest_path
-from generator._compat.former_dicts import other_file_leaks
 from generator._internal.build.village_output import manifest_at, matches_manifest
 from generator._internal.build.write_output import FileStat, file_stat
 from generator._internal.config.county_config import CountyConfig

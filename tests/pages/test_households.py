@@ -9,7 +9,7 @@ from typing import Any
 
 import pytest
 
-from generator._internal.reports.village_summaries import VillageSummary
+from generator._internal.reports.village_summaries import HouseholdFigure, VillageSummary
 from generator._internal.site.household_comparison import (
     CLASSES,
     LEAST,
@@ -36,6 +36,14 @@ def summary(
     since = {"2026年第二季度": "2026-04-01", "2026年第三季度": "2026-07-01"}[period]
     fact = {"figure": "支出", "entity": "村集体", "since": since, "period": period, "amount": amount}
     return packed(name=name, households=households, per_household=[fact], **more)
+
+
+def with_figures(village: VillageSummary, *figures: HouseholdFigure) -> VillageSummary:
+    return packed(
+        name=village.name,
+        households=village.households,
+        per_household=[figure._asdict() for figure in figures],
+    )
 
 
 def five(**more: Any) -> list[VillageSummary]:
@@ -95,22 +103,25 @@ def test_what_is_not_alike_is_not_compared(other: dict[str, Any]):
 
 def test_money_of_two_accounting_entities_is_never_put_together():
     villages = five()
-    villages[0]["per_household"][0]["entity"] = "经济合作社"
+    villages[0] = with_figures(
+        villages[0], villages[0].details.per_household[0]._replace(entity="经济合作社")
+    )
 
     assert sorted(len(group.values) for group in comparison_groups(villages)) == [1, 4]
 
 
 def test_the_newest_period_that_enough_villages_have_is_compared():
-    late = [one | {"per_household": list(one["per_household"])} for one in five(period="2026年第二季度")]
-    for one, newer in zip(late[:4], five(), strict=False):
-        one["per_household"].append(newer["per_household"][0])
+    late = five(period="2026年第二季度")
+    both = [
+        with_figures(older, *older.details.per_household, *newer.details.per_household)
+        for older, newer in zip(late, five(), strict=True)
+    ]
 
-    [group] = comparison_groups(late)
+    [group] = comparison_groups([*both[:4], late[4]])
 
     assert (group.period, len(group.values)) == ("2026年第二季度", 5)
 
-    late[4]["per_household"].append(five()[4]["per_household"][0])
-    [group] = comparison_groups(late)
+    [group] = comparison_groups(both)
     assert (group.period, len(group.values)) == ("2026年第三季度", 5)
 
 
