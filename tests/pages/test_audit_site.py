@@ -58,7 +58,7 @@ def test_the_counts_of_a_village_are_those_of_its_duties(summaries):
     }
     posted = next(s for s in summaries if s.name == "河心社区").details.counts["posted"]
     assert (counts["河心社区"]["按时"], counts["河心社区"]["已公开（无期限）"]) == ("0", str(posted))
-    corrected = next(s for s in summaries if s.name == "青石村")["corrected"]
+    corrected = next(s for s in summaries if s.name == "青石村").details.corrected
     assert counts["青石村"]["更正"] == str(corrected)
 
 
