@@ -73,7 +73,7 @@ def _messages() -> Catalog:
 @cache
 def _terms() -> Catalog:
     from generator._internal.config.county_config import load_config
-    from generator._internal.config.po_export import terms_of
+    from generator._internal.exports.po_export import terms_of
 
     catalogue = _empty()
     for text, file in terms_of(load_config(ROOT)).items():

@@ -52,7 +52,7 @@ DOORS = {
     "onnxruntime": ("formats.ocr.read_text",),
     "zxingcpp": ("formats.ocr.read_codes",),
     "pypdf": ("privacy.extractors.pdf_text", "privacy.redact.clean_pdf"),
-    "babel": ("config.translations", "config.po_export"),
+    "babel": ("config.translations", "exports.po_export"),
     "brotli": ("publish.releases.precompress",),
     "click": ("cli", "commands"),
     "jinja2": ("site", "system.text_templates"),

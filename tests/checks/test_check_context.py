@@ -6,12 +6,14 @@ from datetime import date
 
 import pytest
 
-from generator._internal.checks.check_context import CheckContext, cited, rule_rows
+from generator._internal.checks.check import Rule
+from generator._internal.checks.check_context import CheckContext, Rows, cited
 from generator._internal.config.county_config import load_config
 from tests.support.checks.small import LAW, article, context_of, read, resource_of
 from tests.support.counties import ROOT
 
 TABLE = read("类型 状态", "诉求,办结", "诉求,", "出租,办结", ",办结")
+ROWS = Rows(resource_of(TABLE), context_of(article()), TABLE, range(len(TABLE)), {})
 
 
 @pytest.mark.parametrize(
@@ -27,7 +29,7 @@ TABLE = read("类型 状态", "诉求,办结", "诉求,", "出租,办结", ",办
 def test_a_rule_speaks_of_the_rows_that_hold_one_word_in_each_column(
     where: dict[str, list[str]], rows: list[int]
 ):
-    table, found = rule_rows(resource_of(TABLE), {"where": where})
+    table, found = Rule(where=where).select(resource_of(TABLE))
 
     assert (table, list(found)) == (TABLE, rows)
 
@@ -35,20 +37,20 @@ def test_a_rule_speaks_of_the_rows_that_hold_one_word_in_each_column(
 def test_a_rule_with_a_part_speaks_of_that_part():
     resource = resource_of(read("名称", "甲"), parts={"事项": TABLE})
 
-    table, rows = rule_rows(resource, {"part": "事项", "where": {"类型": ["出租"]}})
+    table, rows = Rule(part="事项", where={"类型": ("出租",)}).select(resource)
 
     assert (table, list(rows)) == (TABLE, [2])
 
 
 @pytest.mark.parametrize(("day", "number"), [(date(2019, 12, 31), 0), (date(2020, 1, 1), 1)])
 def test_only_articles_in_force_on_the_day_are_cited(day: date, number: int):
-    articles = context_of(article()).articles(LAW, resource_of(TABLE), day)
+    articles = ROWS.articles(LAW["articles"], day)
 
     assert len(list(articles)) == number
 
 
 def test_a_rule_without_articles_cites_none():
-    assert list(context_of(article()).articles({}, resource_of(TABLE), date(2026, 1, 1))) == []
+    assert list(ROWS.articles({})) == []
 
 
 def test_the_context_of_a_county_holds_its_law_thresholds_and_holidays():

@@ -106,8 +106,8 @@ def test_a_list_that_was_forgotten_has_lost_no_money():
 
 def test_accounts_that_a_later_version_tells_apart_by_other_columns_are_not_compared():
     before, after = ledger("2026-01", BOTH), ledger("2026-02", {BANK: "90"})
-    laws = {**after.item.laws, "running_balance": {"by": ["账户"]}, "continuity": {"by": ["账户"]}}
-    after = replace(after, item=replace(after.item, laws=laws))
+    laws = {**after.item.written_checks, "running_balance": {"by": ["账户"]}, "continuity": {"by": ["账户"]}}
+    after = replace(after, item=replace(after.item, written_checks=laws))
 
     assert list(check_sequence([before, after], ())) == []
 

@@ -12,9 +12,9 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from generator._internal.checks.arithmetic.balances import ledger_flows, statement_flows
-from generator._internal.checks.arithmetic.ledger_arithmetic import money
+from generator._internal.checks.arithmetic.balances import PeriodBalance, RunningBalance
 from generator._internal.checks.check_village import check_village
+from generator._internal.checks.figures import money
 from generator._internal.records.csv_file import read_csv
 from generator._internal.records.table_reader import TableReader
 from tests.support.counties import AS_OF, changed, sample_packages, verdict_on, written
@@ -65,7 +65,7 @@ def test_an_empty_balance_follows_from_the_row_before_it():
     rows = "001,2026-01-01,,起,村集体,银行,期初,,,100,\n002,2026-01-02,,支,村集体,银行,办公费,,30,,\n"
     table, _findings = read_csv((HEADER + rows).encode(), "a.csv", TableReader(schema))
 
-    flow = ledger_flows(table, {"by": ["主体", "账户"]})[0]
+    flow = RunningBalance(by=("主体", "账户")).flows(table)[0]
 
     assert (flow.opening, flow.expense, flow.closing) == (100, 30, 70)
 
@@ -76,7 +76,7 @@ def test_money_moved_between_accounts_is_neither_income_nor_expense():
     rows += "003,2026-01-03,,息,村集体,银行,利息,10,,80,\n"
     table, _findings = read_csv((HEADER + rows).encode(), "a.csv", TableReader(schema))
 
-    flow = ledger_flows(table, {"by": ["主体", "账户"], "transfers": {"类别": ["内部转账"]}})[0]
+    flow = RunningBalance(by=("主体", "账户"), transfers={"类别": ("内部转账",)}).flows(table)[0]
 
     assert (flow.opening, flow.income, flow.expense, flow.moved, flow.closing) == (100, 10, 0, -30, 80)
 
@@ -113,7 +113,7 @@ disclosure:
         "content/dong/xi/pool/2026.csv:2:期初:continuity",
     ]
     pool = verdict_on(county).checked_villages["xi"].package.of_item("pool")[0]
-    assert [flow.closing for flow in statement_flows(pool.table, {"by": ["账户"]})] == [3, 5]
+    assert [flow.closing for flow in PeriodBalance(by=("账户",)).flows(pool.table)] == [3, 5]
 
 
 @pytest.mark.parametrize(

@@ -15,7 +15,7 @@ import pytest
 
 from generator._internal.checks.check_context import CheckContext
 from generator._internal.model.resource import Resource
-from tests.support.checks.small import CHECKS, context_of, resource_of, table_of
+from tests.support.checks.small import context_of, findings_of, resource_of, table_of
 from tests.support.checks.trials import HEAD, TRIALS, Trial
 
 MANY, FEW = 20_000, 5_000
@@ -49,7 +49,7 @@ def cost(trial: Trial, number: int) -> tuple[float, int]:
     try:
         for _run in range(3):
             start = process_time()
-            found = len(list(CHECKS[trial.law](resource, {"rules": [trial.rule]}, context)))
+            found = len(findings_of(trial.law, trial.rule, resource, context))
             times.append(process_time() - start)
     finally:
         gc.enable()
@@ -73,4 +73,4 @@ def test_a_cell_of_any_length_is_read_in_good_time(length: int):
     for cell in ("壹" * length, "壹佰" * (length // 2), "9" * length, "9零" * (length // 2), "零" * length):
         table = table_of("号 数:number", [[cell, Decimal(1)]])
         for law, rule in (("in_words", {"number": "数", "words": "号"}), ("continuous", {"column": "号"})):
-            assert len(list(CHECKS[law](resource_of(table), {"rules": [rule]}, context_of()))) <= 1
+            assert len(findings_of(law, rule, table)) <= 1

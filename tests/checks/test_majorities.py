@@ -206,7 +206,7 @@ def test_every_article_that_a_law_without_rules_cites_is_in_the_law_book():
         key
         for versions in config.catalogue.versions.values()
         for item in versions
-        for law in item.laws
+        for law in item.check_names
         for key in cited_by(item, law)
     }
     assert len(cited) > 40

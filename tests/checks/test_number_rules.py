@@ -9,7 +9,8 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from generator._internal.checks.arithmetic.number_rules import money_or_count, rounded
+from generator._internal.checks.arithmetic.number_rules import rounded
+from generator._internal.checks.figures import money_or_count
 from tests.support.checks.small import LAW, article, context_of, findings_of, found, read, table_of
 from tests.support.hypothesis_examples import scaled
 

@@ -267,7 +267,7 @@ def without_rows(package: Package) -> Package:
     """Return the package as the calendar sees it: no rows, so no laws to be put to."""
 
     def bare(resource: Resource) -> Resource:
-        item = replace(resource.item, laws={})
+        item = replace(resource.item, written_checks={})
         return replace(resource, item=item, table=Table.empty(item.schema), parts={})
 
     return replace(package, resources=tuple(map(bare, package.resources)))

@@ -10,7 +10,6 @@ from typing import Any
 import pytest
 import yaml
 
-from generator._internal.checks.registry import ALL_CHECKS, CONTINUITY
 from generator._internal.config.catalogue.due_dates import load_profile
 from generator._internal.config.catalogue.schemas import load_item
 from generator._internal.config.catalogue.statutes import load_statutes
@@ -21,7 +20,7 @@ from generator._internal.privacy.allowlist import load_allowances
 from generator._internal.records.village_file import read_township, read_village
 from generator._internal.scaffold.template_files import template_text
 from tests.support.manual.asked import noted
-from tests.support.manual.tables import named, named_below, rows_below
+from tests.support.manual.tables import named_below
 from tests.support.sample import ROOT
 
 # Told by one process of ours to another; nobody sets them.
@@ -206,23 +205,3 @@ def test_every_role_is_told():
     assert sorted(told("schemas", "Roles")) == sorted(
         {role for text in texts for role in _ROLE.findall(text)}
     )
-
-
-def test_every_law_is_told_with_its_options_and_an_example_that_has_no_others():
-    known = {check.name: {*check.options, *check.rule_options} for check in ALL_CHECKS} | {
-        CONTINUITY: {"by", "opening", "closing"}
-    }
-    needed = {check.name: {*check.needs, *check.rule_needs} for check in ALL_CHECKS} | {CONTINUITY: set()}
-    rows = {named(row[0])[0]: row for row in rows_below("schemas", "Laws")}
-
-    assert sorted(rows) == sorted(known)
-    for name, (_law, _asks, options, example) in rows.items():
-        assert sorted(named(options)) == sorted(known[name]), name
-        (written,) = yaml.safe_load(named(example)[0]).items()
-        assert written[0] == name
-        has_rules = "rules" in written[1]
-        for rule in written[1].get("rules", [written[1]]):
-            common = {"part", "where"} if has_rules else set()
-            assert set(rule) <= known[name] | common, name
-            for need in needed[name]:
-                assert any(choice in rule for choice in need.split("|")), (name, need)

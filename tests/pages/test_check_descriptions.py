@@ -2,15 +2,15 @@
 
 from __future__ import annotations
 
-from generator._internal.checks.registry import ALL_CHECKS, CHECK_TITLES
+from generator._internal.checks.registry import CHECK_BY_NAME, CHECKS
 from generator._internal.config.county_config import load_config
 from generator._internal.site.portal.dictionary_pages import check_descriptions
 from tests.support.sample import ROOT
 
 
 def test_every_law_has_a_title():
-    assert sorted(CHECK_TITLES) == sorted([*(check.name for check in ALL_CHECKS), "continuity"])
-    assert all(CHECK_TITLES.values())
+    assert len(CHECK_BY_NAME) == len(CHECKS)
+    assert all(check.title for check in CHECKS)
 
 
 def test_a_rule_is_told_with_its_columns_and_its_article():
@@ -26,4 +26,4 @@ def test_every_item_says_every_check_it_states():
     config = load_config(ROOT)
     for versions in config.catalogue.versions.values():
         for item in versions:
-            assert len(list(check_descriptions(item, config.law))) == len(item.laws)
+            assert len(list(check_descriptions(item, config.law))) == len(item.check_names)

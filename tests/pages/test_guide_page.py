@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.checks.registry import CHECK_MISTAKES, CHECK_TITLES
+from generator._internal.checks.registry import CHECKS
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.importer.excel_output.example_rows import example_rows
 from generator._internal.site.portal.dictionary_pages import KIND_TITLES
@@ -27,9 +27,7 @@ def guide(config: CountyConfig, renderer: Renderer, name: str) -> Parsed:
 
 
 def test_every_law_has_a_mistake_of_its_own_in_words():
-    assert set(CHECK_MISTAKES) == set(CHECK_TITLES)
-    assert all(CHECK_MISTAKES.values())
-    assert len(set(CHECK_MISTAKES.values())) == len(CHECK_MISTAKES)
+    assert len({check.mistake for check in CHECKS} - {""}) == len(CHECKS)
 
 
 def test_every_item_has_a_guide_and_its_page_of_the_dictionary_leads_there(config, renderer):

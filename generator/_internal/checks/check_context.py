@@ -1,4 +1,4 @@
-"""What a check may consult besides its own table, and the rows that a rule selects."""
+"""What a check is given: its rows, and what it may consult besides them."""
 
 from __future__ import annotations
 
@@ -12,6 +12,7 @@ from generator._internal.config.catalogue.due_dates import Workdays
 from generator._internal.config.catalogue.statutes import Article, Statutes
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.messages import _
+from generator._internal.model.finding import Place
 from generator._internal.model.resource import Resource
 from generator._internal.model.table import Table
 
@@ -34,18 +35,36 @@ class CheckContext:
         """Return the context for ``config`` on ``as_of``, still without other tables."""
         return cls(config.law, as_of, config.settings.thresholds, config.workdays)
 
-    def articles(self, rule: Mapping[str, Any], resource: Resource, day: date) -> Iterator[Article]:
-        """Yield the articles that ``rule`` cites for this kind of village, as far as in force on ``day``."""
-        yield from self.statutes.in_force(rule.get("articles", {}).get(resource.village.kind, ()), day)
 
+# Not frozen: one is made for each rule and table, and a frozen one takes four times as long.
+@dataclass(slots=True)
+class Rows:
+    """The rows that a check applies to: their ``indexes`` in ``table``, which is of ``resource``.
 
-def rule_rows(resource: Resource, rule: Mapping[str, Any]) -> tuple[Table, Sequence[int]]:
-    """Return the table that ``rule`` applies to (its ``part``, or the main table) and the selected rows.
-
-    ``where: {column: [words]}`` selects the rows that hold one of the words in each column.
+    In ``shared`` the rules of one check may keep selections for each other.
     """
-    table = resource.parts[rule["part"]] if "part" in rule else resource.table
-    return table, rows_where(table, rule.get("where", {}))
+
+    resource: Resource
+    context: CheckContext
+    table: Table
+    indexes: Sequence[int]
+    shared: dict[object, Sequence[int]]
+
+    def filled(self, *names: str) -> Iterator[tuple[Any, ...]]:
+        """Yield the index and the cells of each row in which the columns ``names`` are all filled in."""
+        indexes, columns = self.indexes, [self.table.column(name) for name in names]
+        for column in columns:
+            indexes = [index for index in indexes if column[index] is not None]
+        return zip(indexes, *[map(column.__getitem__, indexes) for column in columns], strict=True)
+
+    def place(self, index: int, name: str) -> Place:
+        """Return the place of a row's cell in the column ``name``."""
+        return Place(self.resource.path, self.table.line_of(index, name), name)
+
+    def articles(self, by_kind: Mapping[str, Sequence[str]], day: date | None = None) -> Sequence[Article]:
+        """Return this kind of village's articles that are in force on ``day``, or at the period's end."""
+        keys = by_kind.get(self.resource.village.kind, ())
+        return self.context.statutes.in_force(keys, day or self.resource.period.end)
 
 
 def rows_where(table: Table, where: Mapping[str, Iterable[str]]) -> Sequence[int]:

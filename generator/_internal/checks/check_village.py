@@ -147,7 +147,7 @@ def _next_change(
     for line in package.publications:
         days |= {day for day in (line.posted_from, _day_after(line.posted_to)) if day is not None}
     for resource in package.resources:
-        days |= ageing_days(resource) if "ageing" in resource.item.laws else set()
+        days |= ageing_days(resource)
     closed = package.village.valid_to
     if closed is None or as_of <= closed:
         for versions in config.catalogue.versions.values():

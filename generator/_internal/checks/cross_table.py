@@ -3,179 +3,156 @@
 from __future__ import annotations
 
 from bisect import bisect_left
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
 from datetime import date, timedelta
 from decimal import Decimal
-from typing import Any
 
-from generator._internal.checks.arithmetic.balances import series_prefix
-from generator._internal.checks.arithmetic.ledger_arithmetic import money
-from generator._internal.checks.check_context import CheckContext, cited, rows_where, rule_rows
-from generator._internal.checks.check_options import (
-    ARTICLES,
-    COLUMN,
-    COLUMNS,
-    DATE,
-    NUMBER,
-    OTHER_COLUMN,
-    OTHER_COLUMNS,
-    OTHER_DATE,
-    OTHER_ITEM,
-    OTHER_NUMBER,
-    TEXT,
-    TEXTS,
-    CheckDefinition,
+from generator._internal.checks.arithmetic.totals import Total
+from generator._internal.checks.check import CrossRule, Rule
+from generator._internal.checks.check_context import Rows, cited
+from generator._internal.checks.figures import Series, money, series_prefix
+from generator._internal.checks.options import (
+    Articles,
+    Column,
+    Columns,
+    DateColumn,
+    NumberColumn,
+    OtherColumn,
+    OtherColumns,
+    OtherDateColumn,
+    OtherNumberColumn,
+    Text,
+    Texts,
 )
 from generator._internal.messages import N_, _
-from generator._internal.model.finding import Finding, Place
+from generator._internal.model.finding import Finding
 from generator._internal.model.period import Period
 from generator._internal.model.resource import Resource
 from generator._internal.model.table import OF_WHICH, ZERO, Table
 
-Options = Mapping[str, Any]
-Key = tuple[Any, ...]
 _ONE_DAY = timedelta(days=1)
 _YEAR = 366
 
 
-def reference(resource: Resource, options: Options, context: CheckContext) -> Iterator[Finding]:
-    """Yield a warning where a cell names something that the other item does not list.
+@dataclass(frozen=True)
+class Reference(CrossRule):
+    """What is named is in another item.
 
-    Where the village discloses nothing of that item there is nothing to compare with.
+    Example: {column: 凭证, item: finance, to: 凭证号}
     """
-    for rule in options["rules"]:
-        others = context.others.get(rule["item"], ())
-        targets = {cell for other in others for cell in _other_cells(other, rule, rule["to"])}
-        if not others:
-            continue
-        table, rows = rule_rows(resource, rule)
-        for index in rows:
-            cell = table.column(rule["column"])[index]
-            if cell is not None and cell not in targets:
-                place = Place(resource.path, table.line_of(index, rule["column"]), rule["column"])
-                is_hidden = bool(table.schema.field_named(rule["column"]).privacy) or resource.item.is_private
+
+    name = "reference"
+    title = N_("提到的别的记录确实有")
+    mistake = N_("写法和另一张表不同，在那边找不到")
+
+    column: Column
+    to: OtherColumn
+
+    def check(self, rows: Rows) -> Iterator[Finding]:
+        """Yield a warning where a cell names something that the other item does not list.
+
+        Where the village discloses nothing of that item there is nothing to compare with.
+        """
+        if not rows.context.others.get(self.item):
+            return
+        targets = {cell for other in self.others(rows) for _index, cell in other.filled(self.to)}
+        is_hidden = rows.table.schema.field_named(self.column).privacy or rows.resource.item.is_private
+        for index, cell in rows.filled(self.column):
+            if cell not in targets:
                 value = _("这一格") if is_hidden else _("「{value}」").format(value=cell)
-                facts = {"value": value, "item": others[0].item.title, "to": rule["to"]}
-                yield Finding.of("reference-missing", place, **facts)
+                facts = {"value": value, "item": self.other_title(rows), "to": self.to}
+                yield Finding.of("reference-missing", rows.place(index, self.column), **facts)
 
 
-REFERENCE_CHECK = CheckDefinition(
-    "reference",
-    reference,
-    title=N_("提到的别的记录确实有"),
-    mistake=N_("写法和另一张表不同，在那边找不到"),
-    rule_options={**OTHER_ITEM, "column": COLUMN, "to": OTHER_COLUMN},
-    rule_needs=("column", "item", "to"),
-    looks_across=True,
-)
+@dataclass(frozen=True)
+class CrossTotal(CrossRule):
+    """The sum is another item's sum of the same period.
 
-
-def cross_total(resource: Resource, options: Options, context: CheckContext) -> Iterator[Finding]:
-    """Yield a finding where a sum differs from that of the other item's tables for the same period.
-
-    Sums are grouped by ``by`` here and ``other_by`` there, without rows whose ``label`` is 合计 or 其中. With
-    ``other_series`` the values are balances: the last row of each series counts, and a dormant series keeps
-    its earlier balance. An empty sum is skipped, and so is the whole rule unless the other tables cover the
-    period (for balances: reach its end).
+    Example: {of: 金额, item: finance, other: 支出, other_where: {类别: [干部报酬]}}
     """
-    for rule in options["rules"]:
-        others: Sequence[Resource] = context.others.get(rule["item"], ())
-        other_sums = sums_elsewhere(others, resource.period, rule)
+
+    name = "cross_total"
+    title = N_("和另一张表的合计一致")
+    mistake = N_("合计和另一张表不一致：改了一张，没有改另一张")
+
+    of: NumberColumn
+    other: OtherNumberColumn
+    by: Columns = ()
+    label: Column = ""
+    total: Text = ""
+    other_by: OtherColumns = ()
+    other_series: OtherColumns | None = None
+
+    def check(self, rows: Rows) -> Iterator[Finding]:
+        """Yield a finding where a sum differs from that of the other item's tables of the period.
+
+        Sums are grouped by ``by`` here and ``other_by`` there, without rows whose ``label`` is 合计 or
+        其中. With ``other_series`` the values are balances: the last row of each series counts, and a
+        dormant series keeps its earlier balance. An empty sum is skipped, and so is the whole rule unless
+        the other tables cover the period (for balances: reach its end).
+        """
+        period = rows.resource.period
+        other_sums = self.other_sums(rows.context.others.get(self.item, ()), period)
         if other_sums is None:
-            continue
-        for key, (stated, table, index) in _sums_here(resource, rule).items():
+            return
+        for key, (stated, index) in self._sums(rows).items():
             # A balance that no table states may belong to a long-dormant account.
-            computed = other_sums.get(key, stated if "other_series" in rule else ZERO)
+            computed = other_sums.get(key, ZERO if self.other_series is None else stated)
             if stated != computed:
-                place = Place(resource.path, table.line_of(index, rule["of"]), rule["of"])
-                what = series_prefix(key, table.schema, rule)
-                facts = {
-                    "what": what,
-                    "own": rule["of"],
-                    "item": others[0].item.title,
-                    "other": rule["other"],
-                }
+                what = series_prefix(key, rows.table.schema, self.by)
+                facts = {"what": what, "own": self.of, "item": self.other_title(rows), "other": self.other}
                 sums = {"stated": money(stated), "computed": money(computed)}
-                yield Finding.of("cross-total", place, period=resource.period.title, **facts, **sums)
+                yield Finding.of(
+                    "cross-total", rows.place(index, self.of), period=period.title, **facts, **sums
+                )
 
+    def other_sums(self, others: Sequence[Resource], period: Period) -> dict[Series, Decimal] | None:
+        """Return the sums of the other item's tables, by ``other_by``; None where they leave out a day."""
+        if self.other_series is not None:
+            return self._other_balances(_up_to(period.end, others), self.other_series)
+        within = [other for other in others if _lies_in(other.period, period)]
+        if not _covers(within, period):
+            return None
+        sums: dict[Series, Decimal] = {}
+        for other in within:
+            table, indexes = self._details(other)
+            keys, amounts = table.keys(self.other_by), table.amounts(self.other)
+            for index in indexes:
+                sums[keys[index]] = sums.get(keys[index], ZERO) + amounts[index]
+        return sums
 
-CROSS_TOTAL_CHECK = CheckDefinition(
-    "cross_total",
-    cross_total,
-    title=N_("和另一张表的合计一致"),
-    mistake=N_("合计和另一张表不一致：改了一张，没有改另一张"),
-    rule_options={
-        **OTHER_ITEM,
-        "of": NUMBER,
-        "by": COLUMNS,
-        "label": COLUMN,
-        "total": TEXT,
-        "other": OTHER_NUMBER,
-        "other_by": OTHER_COLUMNS,
-        "other_series": OTHER_COLUMNS,
-    },
-    rule_needs=("of", "item", "other"),
-    looks_across=True,
-)
+    def _sums(self, rows: Rows) -> dict[Series, tuple[Decimal, int]]:
+        """Return the sum and the last row of each series."""
+        keys = rows.table.keys(self.by)
+        sums: dict[Series, tuple[Decimal, int]] = {}
+        for index, amount in rows.filled(self.of):
+            label = str(rows.table.column(self.label)[index]) if self.label else ""
+            if not (label == self.total != "" or label.startswith(OF_WHICH)):
+                sums[keys[index]] = (sums.get(keys[index], (ZERO, 0))[0] + amount, index)
+        return sums
 
+    def _other_balances(self, others: Sequence[Resource], accounts: tuple[str, ...]) -> dict[Series, Decimal]:
+        last: dict[tuple[str, Series], tuple[Series, Decimal]] = {}
+        for other in others:
+            table, indexes = self._details(other)
+            series, keys, amounts = table.keys(accounts), table.keys(self.other_by), table.amounts(self.other)
+            for index in indexes:
+                last[other.slug, series[index]] = (keys[index], amounts[index])
+        sums: dict[Series, Decimal] = {}
+        for key, amount in last.values():
+            sums[key] = sums.get(key, ZERO) + amount
+        return sums
 
-def sums_elsewhere(
-    others: Sequence[Resource], period: Period, rule: Mapping[str, Any]
-) -> dict[Key, Decimal] | None:
-    """Return the sums of the tables of another item, by ``other_by``; None where they leave out a day."""
-    if "other_series" in rule:
-        return _balances_there(_up_to(period.end, others), rule)
-    within = [other for other in others if _lies_in(other.period, period)]
-    return _sums_there(within, rule) if _covers(within, period) else None
-
-
-def _sums_here(resource: Resource, rule: Mapping[str, Any]) -> dict[Key, tuple[Decimal, Table, int]]:
-    table, rows = rule_rows(resource, rule)
-    keys, amounts = table.keys(tuple(rule.get("by", ()))), table.column(rule["of"])
-    sums: dict[Key, tuple[Decimal, Table, int]] = {}
-    for index in rows:
-        label = str(table.column(rule["label"])[index]) if "label" in rule else ""
-        if amounts[index] is None or label == rule.get("total", "") != "" or label.startswith(OF_WHICH):
-            continue
-        sums[keys[index]] = (sums.get(keys[index], (ZERO, table, 0))[0] + amounts[index], table, index)
-    return sums
-
-
-def _sums_there(others: Sequence[Resource], rule: Mapping[str, Any]) -> dict[Key, Decimal]:
-    sums: dict[Key, Decimal] = {}
-    for other in others:
-        table, rows = _details(other, rule)
-        keys, amounts = table.keys(tuple(rule.get("other_by", ()))), table.amounts(rule["other"])
-        for index in rows:
-            sums[keys[index]] = sums.get(keys[index], ZERO) + amounts[index]
-    return sums
-
-
-def _balances_there(others: Sequence[Resource], rule: Mapping[str, Any]) -> dict[Key, Decimal]:
-    last: dict[tuple[str, Key], tuple[Key, Decimal]] = {}
-    for other in others:
-        table, rows = _details(other, rule)
-        series = table.keys(tuple(rule["other_series"]))
-        keys, amounts = table.keys(tuple(rule.get("other_by", ()))), table.amounts(rule["other"])
-        for index in rows:
-            last[other.slug, series[index]] = (keys[index], amounts[index])
-    sums: dict[Key, Decimal] = {}
-    for key, amount in last.values():
-        sums[key] = sums.get(key, ZERO) + amount
-    return sums
-
-
-def _details(other: Resource, rule: Mapping[str, Any]) -> tuple[Table, Sequence[int]]:
-    """Return the rows that the rule selects, without 合计 and 其中 rows unless it names them."""
-    where, total = rule.get("other_where", {}), other.item.laws.get("total")
-    if "other_part" in rule:
-        table = other.parts[rule["other_part"]]
-        return table, rows_where(table, where)
-    table, rows = other.table, rows_where(other.table, where)
-    if total is None or total["label"] in where:
-        return table, rows
-    labels = table.column(total["label"])
-    return table, [i for i in rows if labels[i] != total["total"] and not str(labels[i]).startswith(OF_WHICH)]
+    def _details(self, other: Resource) -> tuple[Table, Sequence[int]]:
+        """Return the selected rows of ``other``, without 合计 and 其中 rows unless the rule names them."""
+        (table, indexes), total = self.select_other(other), other.item.check(Total)
+        if self.other_part or total is None or total.label in self.other_where:
+            return table, indexes
+        labels = table.column(total.label)
+        return table, [
+            i for i in indexes if labels[i] != total.total and not str(labels[i]).startswith(OF_WHICH)
+        ]
 
 
 def _up_to(end: date, others: Sequence[Resource]) -> Sequence[Resource]:
@@ -206,89 +183,72 @@ def _covers(others: Sequence[Resource], period: Period) -> bool:
     return day > period.end
 
 
-def exclusive(resource: Resource, options: Options, context: CheckContext) -> Iterator[Finding]:
-    """Yield a warning, without the name, where a person is on two mutually exclusive lists of a month."""
-    for rule in options["rules"]:
-        if resource.slug not in rule["schemes"]:
-            continue
-        for other in context.others.get(resource.item.name, ()):
-            is_other_list = other.slug in rule["schemes"] and other.slug != resource.slug
+@dataclass(frozen=True)
+class Exclusive(Rule):
+    """Nobody is on two lists at once.
+
+    Example: {columns: [组, 户主], schemes: [dibao, tekun]}
+    """
+
+    name = "exclusive"
+    title = N_("不能同时享受的没有同时出现")
+    mistake = N_("同一人同时写进了不能同时享受的两项")
+    looks_across = True
+
+    columns: Columns
+    schemes: Texts
+
+    def check(self, rows: Rows) -> Iterator[Finding]:
+        """Yield a warning, without the name, where a person is on two exclusive lists of a month."""
+        resource, name = rows.resource, self.columns[-1]
+        if resource.slug not in self.schemes:
+            return
+        for other in rows.context.others.get(resource.item.name, ()):
+            is_other_list = other.slug in self.schemes and other.slug != resource.slug
             if not is_other_list or other.path > resource.path or not _same_month(other, resource):
                 continue
-            lines = {key: line for key, line, _place in _people(other, rule)}
-            for key, _line, place in _people(resource, rule):
-                if key in lines and None not in key:
-                    facts = {"scheme": other.scheme, "file": other.path, "line": lines[key]}
-                    yield Finding.of("exclusive", place, **facts)
-
-
-EXCLUSIVE_CHECK = CheckDefinition(
-    "exclusive",
-    exclusive,
-    title=N_("不能同时享受的没有同时出现"),
-    mistake=N_("同一人同时写进了不能同时享受的两项"),
-    rule_options={"columns": COLUMNS, "schemes": TEXTS},
-    rule_needs=("columns", "schemes"),
-    looks_across=True,
-)
-
-
-def _people(resource: Resource, rule: Mapping[str, Any]) -> Iterator[tuple[Key, int, Place]]:
-    """Yield the key, the line and the cell of each person on a list."""
-    table, rows = rule_rows(resource, rule)
-    keys, name = table.keys(tuple(rule["columns"])), rule["columns"][-1]
-    for index in rows:
-        line = table.line_of(index, name)
-        yield keys[index], line, Place(resource.path, line, name)
+            table, indexes = self.select(other)
+            keys, other_keys = rows.table.keys(self.columns), table.keys(self.columns)
+            lines = {other_keys[index]: table.line_of(index, name) for index in indexes}
+            for index in rows.indexes:
+                if keys[index] in lines and None not in keys[index]:
+                    facts = {"scheme": other.scheme, "file": other.path, "line": lines[keys[index]]}
+                    yield Finding.of("exclusive", rows.place(index, name), **facts)
 
 
 def _same_month(first: Resource, second: Resource) -> bool:
     return Period.holding(first.period.start, "month") == Period.holding(second.period.start, "month")
 
 
-def precedes(resource: Resource, options: Options, context: CheckContext) -> Iterator[Finding]:
-    """Yield a warning where a step is not dated before the nearest step of another item."""
-    for rule in options["rules"]:
-        table, rows = rule_rows(resource, rule)
-        others = context.others.get(rule["item"], ())
-        days = sorted({day for other in others for day in _other_cells(other, rule, rule["other"])})
-        for index in rows:
-            step_day = table.column(rule["column"])[index]
-            day = None if step_day is None else nearest(days, step_day)
+@dataclass(frozen=True)
+class Precedes(CrossRule):
+    """A day comes before another item's.
+
+    Example: {column: 公布日, item: election, other: 选举日, articles: {village: [VC25-40]}}
+    """
+
+    name = "precedes"
+    title = N_("早于应当早于的日子")
+    mistake = N_("日期写得比应当早于的那一天还晚")
+
+    column: DateColumn
+    other: OtherDateColumn
+    articles: Articles
+
+    def check(self, rows: Rows) -> Iterator[Finding]:
+        """Yield a warning where a step is not dated before the nearest step of another item."""
+        days = sorted({day for other in self.others(rows) for _index, day in other.filled(self.other)})
+        for index, step_day in rows.filled(self.column):
+            day = nearest(days, step_day)
             if day is None or step_day < day or (step_day - day).days > _YEAR:
                 continue
-            for article in context.articles(rule, resource, step_day):
-                place = Place(resource.path, table.line_of(index, rule["column"]), rule["column"])
-                facts = {
-                    "column": rule["column"],
-                    "date": step_day,
-                    "other": rule["other"],
-                    "other_date": day,
-                }
-                facts |= {"item": others[0].item.title, "basis": cited(article.citation)}
-                yield Finding.of("too-late", place, **facts)
-
-
-PRECEDES_CHECK = CheckDefinition(
-    "precedes",
-    precedes,
-    title=N_("早于应当早于的日子"),
-    mistake=N_("日期写得比应当早于的那一天还晚"),
-    rule_options={**OTHER_ITEM, "column": DATE, "other": OTHER_DATE, "articles": ARTICLES},
-    rule_needs=("column", "item", "other", "articles"),
-    looks_across=True,
-)
+            for article in rows.articles(self.articles, step_day):
+                facts = {"column": self.column, "date": step_day, "other": self.other, "other_date": day}
+                facts |= {"item": self.other_title(rows), "basis": cited(article.citation)}
+                yield Finding.of("too-late", rows.place(index, self.column), **facts)
 
 
 def nearest(days: Sequence[date], day: date) -> date | None:
     """Return the one of ``days``, which are in order, that is nearest to ``day``; the earlier of two."""
     after = bisect_left(days, day)
     return min(days[max(0, after - 1) : after + 1], key=lambda other: abs((other - day).days), default=None)
-
-
-def _other_cells(other: Resource, rule: Mapping[str, Any], name: str) -> Iterator[Any]:
-    table = other.parts[rule["other_part"]] if "other_part" in rule else other.table
-    for index in rows_where(table, rule.get("other_where", {})):
-        cell = table.column(name)[index]
-        if cell is not None:
-            yield cell

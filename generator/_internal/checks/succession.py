@@ -5,9 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from datetime import timedelta
 
-from generator._internal.checks.arithmetic.balances import carried_flows
-from generator._internal.checks.arithmetic.continuity import CONTINUITY
-from generator._internal.checks.arithmetic.ledger_arithmetic import money
+from generator._internal.checks.arithmetic.continuity import Continuity, carried_flows
+from generator._internal.checks.figures import money
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.resource import Package, Resource
 from generator._internal.model.table import ZERO
@@ -40,7 +39,7 @@ def succession_findings(closed: Sequence[Package], heirs: Sequence[Package]) -> 
 
     ``heirs`` are the new villages. An item with a missing or held-back table is skipped.
     """
-    stated = {r.item.name for package in heirs for r in package.resources if CONTINUITY in r.item.laws}
+    stated = {r.item.name for package in heirs for r in package.resources if r.item.has_check(Continuity)}
     for name in sorted(stated):
         last = [_of_one_period(package, name, -1) for package in closed]
         first = [_of_one_period(package, name, 0) for package in heirs]

@@ -135,7 +135,7 @@ def load_config(root: Path, *, needs_private: bool = True) -> CountyConfig:
     for item in (catalogue.register, *(i for versions in catalogue.versions.values() for i in versions)):
         for keys in item.basis.values():
             statutes.require(keys, item.source, "disclosure.basis")
-        for name, options in item.laws.items():
+        for name, options in item.written_checks.items():
             for cited in cited_articles(options):
                 statutes.require(cited, item.source, f"disclosure.laws.{name}")
     statutes.require((rule.basis for rule in profile.due.values()), profile.source, "due")
@@ -166,20 +166,26 @@ def load_config(root: Path, *, needs_private: bool = True) -> CountyConfig:
     )
 
 
-def cited_articles(options: Mapping[str, Any]) -> Iterator[Sequence[str]]:
-    """Yield the articles that the rules of a check cite, one list per kind of village."""
+def written_rules(options: Mapping[str, object]) -> list[Mapping[str, Any]]:
+    """Return the rules in the YAML of a check, which ``checks/`` has yet to validate."""
     rules = options.get("rules")
-    for rule in rules if isinstance(rules, list) else ():
-        articles = rule.get("articles") if isinstance(rule, dict) else None
-        if isinstance(articles, dict):
-            yield from (keys for keys in articles.values() if isinstance(keys, list))
+    return [rule for rule in rules if isinstance(rule, dict)] if isinstance(rules, list) else []
+
+
+def cited_articles(options: Mapping[str, object]) -> Iterator[Sequence[str]]:
+    """Yield the articles that the rules of a check cite, one list per kind of village."""
+    for rule in written_rules(options):
+        if isinstance(rule.get("articles"), dict):
+            yield from (keys for keys in rule["articles"].values() if isinstance(keys, list))
 
 
 def _require_thresholds(settings: Settings, catalogue: Catalogue) -> None:
     """Raise SetupError for a threshold that no schema uses, since it is most likely misspelt."""
     items = [item for versions in catalogue.versions.values() for item in versions]
-    rules = [rule for item in items for check in item.laws.values() for rule in check.get("rules", ())]
-    used = sorted({rule["threshold"] for rule in rules if isinstance(rule, dict) and "threshold" in rule})
+    rules = [
+        rule for item in items for check in item.written_checks.values() for rule in written_rules(check)
+    ]
+    used = sorted({rule["threshold"] for rule in rules if "threshold" in rule})
     for name in settings.thresholds:
         if name not in used:
             problem = _("没有哪个项目用到「{name}」，可以写的有：{allowed}")

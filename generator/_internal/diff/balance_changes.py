@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from decimal import Decimal
-from typing import Any
 
+from generator._internal.checks.arithmetic.balances import PeriodBalance, RunningBalance
 from generator._internal.diff.text_table import ZERO, TextTable, cell_number
 from generator._internal.model.item import DisclosureItem
 
@@ -57,11 +57,10 @@ def summarise_balances(table: TextTable, names: Sequence[str], item: DisclosureI
 
     Returns None if the item has no balance check, or this version lacks a needed column or its totals.
     """
-    if "running_balance" in item.laws:
-        return _ledger(table, names, item)
-    if "period_balance" in item.laws:
-        options = item.laws["period_balance"]
-        return _summary(table, names, item) if "kind" in options else _statement(table, names, item)
+    if ledger := item.check(RunningBalance):
+        return _ledger(table, names, item, ledger.by)
+    if check := item.check(PeriodBalance):
+        return _summary(table, names, item, check) if check.kind else _statement(table, names, item, check.by)
     return None
 
 
@@ -82,8 +81,9 @@ def effects_of(old: BalanceSummary, new: BalanceSummary) -> tuple[BalanceChange,
     return tuple(effects)
 
 
-def _ledger(table: TextTable, names: Sequence[str], item: DisclosureItem) -> BalanceSummary | None:
-    by = _series_columns(item, "running_balance")
+def _ledger(
+    table: TextTable, names: Sequence[str], item: DisclosureItem, by: Series
+) -> BalanceSummary | None:
     roles = [item.schema.name_of(role) for role in ("income", "expense", "balance")]
     places = _places(names, (*by, *roles))
     if places is None:
@@ -108,8 +108,9 @@ def _ledger(table: TextTable, names: Sequence[str], item: DisclosureItem) -> Bal
     return replace(_balance_summary(item, by, column, opening, last, following), stated=cells)
 
 
-def _statement(table: TextTable, names: Sequence[str], item: DisclosureItem) -> BalanceSummary | None:
-    by = _series_columns(item, "period_balance")
+def _statement(
+    table: TextTable, names: Sequence[str], item: DisclosureItem, by: Series
+) -> BalanceSummary | None:
     roles = [item.schema.name_of(role) for role in ("opening", "income", "expense", "closing")]
     places = _places(names, (*by, *roles))
     if places is None:
@@ -131,21 +132,22 @@ def _statement(table: TextTable, names: Sequence[str], item: DisclosureItem) -> 
     return replace(_balance_summary(item, by, str(roles[3]), opening, closing, following), stated=cells)
 
 
-def _summary(table: TextTable, names: Sequence[str], item: DisclosureItem) -> BalanceSummary | None:
-    options = item.laws["period_balance"]
-    by = _series_columns(item, "period_balance")
-    places = _places(names, (*by, options["kind"], options["label"], options["amount"]))
+def _summary(
+    table: TextTable, names: Sequence[str], item: DisclosureItem, check: PeriodBalance
+) -> BalanceSummary | None:
+    by = check.by
+    places = _places(names, (*by, check.kind, check.label, check.amount))
     if places is None:
         return None
-    sums: dict[str, dict[Series, Decimal]] = {options["opening"]: {}, options["closing"]: {}}
+    sums: dict[str, dict[Series, Decimal]] = {check.opening: {}, check.closing: {}}
     for row in table.rows():
         kind, label, amount = (row[place] for place in places[len(by) :])
-        if label == options["total"] and kind in sums:
+        if label == check.total and kind in sums:
             if not amount:
                 return None  # the total is left to be derived
             sums[kind][tuple(row[place] for place in places[: len(by)])] = cell_number(amount)
-    opening, closing = sums[options["opening"]], sums[options["closing"]]
-    return _balance_summary(item, by, options["amount"], opening, closing, set())
+    opening, closing = sums[check.opening], sums[check.closing]
+    return _balance_summary(item, by, check.amount, opening, closing, set())
 
 
 def _balance_summary(
@@ -159,11 +161,6 @@ def _balance_summary(
     shown = tuple(not item.schema.field_named(name).privacy for name in by)
     unit = item.schema.field_named(column).unit
     return BalanceSummary(opening, closing, frozenset(following), unit, shown)
-
-
-def _series_columns(item: DisclosureItem, check: str) -> Series:
-    options: Mapping[str, Any] = item.laws[check]
-    return tuple(options.get("by", ()))
 
 
 def _places(names: Sequence[str], wanted: Sequence[str | None]) -> list[int] | None:

@@ -6,6 +6,8 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from decimal import Decimal
 
+from generator._internal.checks.arithmetic.balances import RunningBalance
+from generator._internal.checks.arithmetic.totals import Total
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.diff.balance_changes import BalanceChange, effects_of, summarise_balances
 from generator._internal.diff.compare_snapshots import (
@@ -76,7 +78,7 @@ def _changes(
     schemas = [item.schema]
     if item.is_private:
         schemas = [TableSchema((), earlier.columns[:1])]
-    elif "running_balance" in item.laws:
+    elif item.has_check(RunningBalance):
         effects = _effects(earlier, now, item)
         schema = _sum_schema(item.schema)
         earlier, now, schemas = _sums(earlier, schema), _sums(now, schema), [schema]
@@ -97,8 +99,8 @@ def _changes(
 
 def _lasting_key(item: DisclosureItem) -> tuple[str, ...]:
     """Return the columns that identify a row across periods, taken from the item's "total" check."""
-    check = item.laws.get("total", {})
-    return (*check.get("by", ()), str(check["label"])) if "label" in check else ()
+    check = item.check(Total)
+    return (*check.by, check.label) if check else ()
 
 
 def _without(table: TextTable, names: Sequence[str]) -> TextTable:

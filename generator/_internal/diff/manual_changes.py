@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Container, Iterator, Mapping
+from collections.abc import Container, Iterator
 from dataclasses import dataclass, replace
 from decimal import Decimal
 
+from generator._internal.checks.arithmetic.totals import Total
 from generator._internal.diff.balance_changes import (
     BalanceChange,
     BalanceSummary,
@@ -57,13 +58,14 @@ def entered_of(
 ) -> ManualChanges:
     """Return the manual part of ``difference``; the checks of ``item`` say which cells are derived."""
     manual = ManualChanges(difference.added, difference.removed, difference.changed)
-    if item is not None and item.laws and schema is item.schema:
+    if item is not None and item.check_names and schema is item.schema:
         old = summarise_balances(before, difference.columns.before, item)
         new = summarise_balances(after, difference.columns.after, item)
         if old is not None and new is not None:
             manual = _without_balances(manual, new)
             manual = replace(manual, effects=effects_of(old, new))
-        manual = _without_totals(manual, difference, item.laws.get("total", {}))
+        if total := item.check(Total):
+            manual = _without_totals(manual, difference, total)
     return replace(manual, moves=tuple(_moves(manual, difference, schema)))
 
 
@@ -113,22 +115,19 @@ def _without_balances(manual: ManualChanges, new: BalanceSummary) -> ManualChang
     return replace(manual, changed=tuple(changed), followed=manual.followed + followed)
 
 
-def _without_totals(
-    manual: ManualChanges, difference: TableDiff, check: Mapping[str, object]
-) -> ManualChanges:
+def _without_totals(manual: ManualChanges, difference: TableDiff, check: Total) -> ManualChanges:
     """Leave out changed totals, provided that some other row changed too."""
-    label, word, summed = check.get("label"), check.get("total"), check.get("of", ())
     names = difference.columns.names
-    if label not in names or not isinstance(summed, list | tuple):
+    if check.label not in names:
         return manual
-    position = names.index(str(label))
-    totals = [row for row in manual.changed if row.after.cells[position] == word]
-    others = [row for row in manual.changed if row.after.cells[position] != word]
+    position = names.index(check.label)
+    totals = [row for row in manual.changed if row.after.cells[position] == check.total]
+    others = [row for row in manual.changed if row.after.cells[position] != check.total]
     if not totals or not (others or manual.added or manual.removed):
         return manual
     changed, followed = list(others), 0
     for row in totals:
-        cells: list[CellChange] = [cell for cell in row.cells if cell.column not in summed]
+        cells: list[CellChange] = [cell for cell in row.cells if cell.column not in check.of]
         followed += len(row.cells) - len(cells)
         if cells:
             changed.append(replace(row, cells=tuple(cells)))

@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Container, Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, fields
 from datetime import date
 from decimal import Decimal
-from typing import Any
+from typing import Any, ClassVar, Protocol, Self, TypeVar
 
 from generator._internal.model.receipt import ROLE
 
@@ -127,15 +127,28 @@ class ThingRule:
     steps: Mapping[str, str] = field(default_factory=dict)
 
 
+class CheckType(Protocol):
+    """What an item knows of the classes in ``checks/``."""
+
+    name: ClassVar[str]
+
+    @classmethod
+    def parse(cls, item: DisclosureItem) -> tuple[Self, ...]:
+        """Return the instances of the check that ``item`` states."""
+
+
+_Check = TypeVar("_Check", bound=CheckType)
+
+
 @dataclass(frozen=True, slots=True)
 class DisclosureItem:
     """One version of one disclosure item, valid for periods that end from ``valid_from`` to ``valid_to``.
 
     ``schema`` describes the rows of a table item or the head of a document item; ``parts`` the lists of
-    a document. ``laws`` are the checks that the schema requires, with their options. A private item
-    shows names in ``names_during`` the display (full or mask) and ``names_after`` it (mask or totals).
-    ``called`` are other titles of its forms; ``suggested`` are the words of a summary that tell the category
-    of an income or an expense: {"income": {"利息": ("结息",)}}.
+    a document. ``written_checks`` is the YAML of its checks; ``check`` and ``rules`` return them typed.
+    A private item shows names in ``names_during`` the display (full or mask) and ``names_after`` it (mask or
+    totals). ``called`` are other titles of its forms; ``suggested`` are the words of a summary that suggest
+    the category of an income or an expense: {"income": {"利息": ("结息",)}}.
     """
 
     name: str
@@ -149,7 +162,7 @@ class DisclosureItem:
     cadence: str
     applies_to: tuple[str, ...]
     basis: Mapping[str, tuple[str, ...]]
-    laws: Mapping[str, Mapping[str, Any]]
+    written_checks: Mapping[str, Mapping[str, object]]
     is_private: bool = False
     names_during: str = "full"
     names_after: str = "totals"
@@ -162,6 +175,11 @@ class DisclosureItem:
     suggested: Mapping[str, Mapping[str, tuple[str, ...]]] = field(default_factory=dict)
     reminders: tuple[Reminder, ...] = ()
     things: ThingRule | None = None
+    _parsed: dict[type, tuple[Any, ...]] = field(default_factory=dict, init=False, repr=False, compare=False)
+
+    def __reduce__(self) -> tuple[type, tuple[object, ...]]:
+        # Without the parsed checks: loading a cached configuration must not import their modules.
+        return DisclosureItem, tuple(getattr(self, entry.name) for entry in fields(self) if entry.init)
 
     @property
     def all_fields(self) -> tuple[Field, ...]:
@@ -179,8 +197,22 @@ class DisclosureItem:
         """Return the kind of period in which this item is owed, or None for events and standing texts."""
         return CADENCE_KINDS.get(self.cadence)
 
-    def categories_of(self, *sides: str) -> frozenset[str]:
-        """Return the categories that the check "sides" lists for opening, carried, income or expense."""
-        rules = self.laws.get("sides", {}).get("rules", ())
-        named = [rule[side] for rule in rules for side in sides if side in rule]
-        return frozenset(word for where in named for words in where.values() for word in words)
+    @property
+    def check_names(self) -> tuple[str, ...]:
+        """Return the names of the checks that the schema states, in its order."""
+        return tuple(self.written_checks)
+
+    def has_check(self, kind: type[CheckType]) -> bool:
+        """Return whether the schema states this check."""
+        return kind.name in self.written_checks
+
+    def check(self, kind: type[_Check]) -> _Check | None:
+        """Return a check with the options that the schema gives it, or None if it is not stated."""
+        return self.rules(kind)[0] if kind.name in self.written_checks else None
+
+    def rules(self, kind: type[_Check]) -> tuple[_Check, ...]:
+        """Return each rule of a check that is stated as a list of rules; none if it is not stated."""
+        parsed = self._parsed.get(kind)
+        if parsed is None:
+            parsed = self._parsed[kind] = kind.parse(self) if kind.name in self.written_checks else ()
+        return parsed

@@ -9,6 +9,7 @@ from dataclasses import dataclass, replace
 from datetime import date
 from pathlib import Path
 
+from generator._internal.checks.arithmetic.totals import total_row
 from generator._internal.messages import _, use_language
 from generator._internal.messages.languages import Language
 from generator._internal.model.list_commitment import totals_of
@@ -101,11 +102,10 @@ def _with_masks(body: str, closed: ExpiredList) -> str | None:
     resource, table = closed.resource, closed.masked
     if resource is None or table is None:
         return None
-    options = resource.item.laws.get("total", {})
     rows = rows_html(
         table,
         TableLayout.of(table.schema, hidden_columns(table)),
-        total=(str(options.get("label", "")), str(options.get("total", ""))),
+        total=total_row(resource.item),
         keys=row_keys(table, table.schema),
     )
     text, count = _TABLE.subn(lambda _found: f"{_rollback_note(closed)}{rows}", _COUNTDOWN.sub("", body))

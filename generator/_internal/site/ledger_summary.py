@@ -8,7 +8,13 @@ from datetime import date
 from decimal import Decimal
 from typing import Any
 
-from generator._internal.checks.arithmetic.balances import flows_of, transfer_rows
+from generator._internal.checks.arithmetic.balances import (
+    PeriodBalance,
+    RunningBalance,
+    balance_check,
+    flows_of,
+)
+from generator._internal.checks.arithmetic.sides import categories_of
 from generator._internal.messages import _, translate_term
 from generator._internal.model.resource import Resource
 from generator._internal.model.table import ZERO
@@ -68,8 +74,7 @@ def covered_until(resource: Resource, as_of: date) -> date | None:
 
 def is_money_table(resource: Resource) -> bool:
     """Return whether the resource has a balance check and is not held back."""
-    checks = resource.item.laws
-    return not resource.is_held_back and ("running_balance" in checks or "period_balance" in checks)
+    return not resource.is_held_back and balance_check(resource.item) is not None
 
 
 def unit_of(resource: Resource) -> str:
@@ -85,10 +90,10 @@ def unit_of(resource: Resource) -> str:
 def sides_of(resource: Resource) -> tuple[str, str]:
     """Return what a money table calls what comes in and what goes out."""
     schema = resource.item.schema
-    options = resource.item.laws.get("period_balance", {})
-    income = schema.name_of("income") or options.get("income") or _("收入")
-    expense = schema.name_of("expense") or options.get("expense") or _("支出")
-    return str(income), str(expense)
+    check = resource.item.check(PeriodBalance) or PeriodBalance()
+    income = schema.name_of("income") or check.income or _("收入")
+    expense = schema.name_of("expense") or check.expense or _("支出")
+    return income, expense
 
 
 def summarise(resource: Resource) -> LedgerSummary:
@@ -107,8 +112,8 @@ def summarise(resource: Resource) -> LedgerSummary:
         entities = table.column(entity_name) if entity_name else blank
         categories = _column(resource, "category", blank)
         days, labels = _column(resource, "date", [None] * len(table)), _column(resource, "lead", blank)
-        moves = transfer_rows(table, resource.item.laws.get("running_balance", {}))
-        earned, spent = resource.item.categories_of("income"), resource.item.categories_of("expense")
+        moves = (resource.item.check(RunningBalance) or RunningBalance()).transfer_rows(table)
+        earned, spent = categories_of(resource.item, "income"), categories_of(resource.item, "expense")
         rows = zip(
             entities,
             categories,
@@ -164,9 +169,9 @@ def _column(resource: Resource, role: str, default: list[Any]) -> Any:
 
 
 def _accounts(resource: Resource, entity_name: str | None) -> tuple[EntityTotals, ...]:
-    checks = resource.item.laws
-    by = list(checks.get("running_balance", checks.get("period_balance", {})).get("by", ()))
-    position = by.index(entity_name) if entity_name in by else None
+    check = balance_check(resource.item)
+    by = check.by if check else ()
+    position = by.index(entity_name) if entity_name and entity_name in by else None
     sums: dict[str, list[Decimal]] = {}
     for flow in flows_of(resource):
         entity = str(flow.series[position]) if position is not None else ""

@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import replace
 from datetime import date
 from decimal import Decimal
 from typing import Any
 
+from generator._internal.checks.check import run_checks
 from generator._internal.checks.check_context import CheckContext
-from generator._internal.checks.registry import ALL_CHECKS
+from generator._internal.checks.registry import CHECK_BY_NAME
 from generator._internal.config.catalogue.due_dates import load_workdays
 from generator._internal.config.catalogue.statutes import Article, Statutes
 from generator._internal.model.finding import Finding
@@ -23,7 +25,6 @@ from tests.support.counties import AS_OF, ROOT
 
 VILLAGE = Village("xi", "溪口村", "999901201000", "village", "dong", "dong/xi")
 WORKDAYS = load_workdays(ROOT)
-CHECKS = {law.name: law.check for law in ALL_CHECKS}
 LAW = {"articles": {"village": ["T-1"]}}
 
 
@@ -78,7 +79,7 @@ def resource_of(
         cadence=cadence,
         applies_to=("village",),
         basis={},
-        laws=laws or {},
+        written_checks=laws or {},
         schemes={"a": "甲类", "b": "乙类"},
     )
     stem = f"{period}--{slug}" if slug else period
@@ -111,7 +112,8 @@ def findings_of(
 ) -> list[Finding]:
     """Return what ``law`` with this one rule finds in ``table``."""
     resource = table if isinstance(table, Resource) else resource_of(table)
-    return list(CHECKS[law](resource, {"rules": [rule]}, context or context_of()))
+    rules = replace(resource.item, written_checks={law: {"rules": [rule]}}).rules(CHECK_BY_NAME[law])
+    return list(run_checks(rules, resource, context or context_of()))
 
 
 def found(

@@ -1,24 +1,35 @@
-"""Computes opening, income, expense and closing for each series (account) of a money table."""
+"""Checks the balances of a money table, and computes the flow of each of its series (accounts)."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from decimal import Decimal
 from itertools import pairwise
 from operator import add, itemgetter, sub
-from typing import Any
+from typing import ClassVar
 
-from generator._internal.messages import _
-from generator._internal.model.item import TableSchema
+from generator._internal.checks.arithmetic.totals import Total
+from generator._internal.checks.check import Check
+from generator._internal.checks.check_context import Rows
+from generator._internal.checks.figures import Series, money, series_prefix
+from generator._internal.checks.options import (
+    Column,
+    Columns,
+    ColumnWords,
+    NumberColumn,
+    Text,
+    column_with_role,
+)
+from generator._internal.messages import N_
+from generator._internal.model.finding import Finding, Place
+from generator._internal.model.item import DisclosureItem
 from generator._internal.model.resource import Resource
 from generator._internal.model.table import ZERO, Table
 
-Series = tuple[Any, ...]
-
 
 @dataclass(frozen=True, slots=True)
-class PeriodBalance:
+class Flow:
     """One series in one period: opening + income − expense + moved = closing, in the unit of the columns.
 
     ``moved`` is what internal transfers brought in, less what they took out; they are neither income nor
@@ -34,52 +45,6 @@ class PeriodBalance:
     opening_line: int
     is_declared: bool
     moved: Decimal = ZERO
-
-
-_CACHE_SIZE = 256  # tables of one village that have balances, and then some
-_FLOWS: dict[int, tuple[Table, Mapping[str, Mapping[str, Any]], Sequence[PeriodBalance]]] = {}
-
-
-def flows_of(resource: Resource) -> Sequence[PeriodBalance]:
-    """Return the balances of a resource whose item has a balance check, in order of first appearance."""
-    # Cached for three checks and the pages. The key is the table's id, so the entry keeps the table alive.
-    table, checks = resource.table, resource.item.laws
-    cached = _FLOWS.get(id(table))
-    if cached is None or cached[0] is not table or cached[1] is not checks:
-        if len(_FLOWS) >= _CACHE_SIZE:
-            _FLOWS.clear()
-        cached = _FLOWS[id(table)] = (table, checks, _flows_by(table, checks))
-    return cached[2]
-
-
-def carried_flows(resource: Resource) -> Sequence[PeriodBalance]:
-    """Return the opening and closing of each series, for the continuity check.
-
-    If that check names columns, each row is a series; otherwise the item's balance check defines the series.
-    """
-    table, options = resource.table, resource.item.laws["continuity"]
-    if "opening" not in options:
-        return flows_of(resource)
-    keys = table.keys(tuple(options.get("by", ())))
-    opened, closed = table.amounts(options["opening"]), table.amounts(options["closing"])
-    return [
-        PeriodBalance(series, opening, ZERO, ZERO, closing, line, line, is_declared=True)
-        for series, opening, closing, line in zip(keys, opened, closed, table.lines, strict=True)
-    ]
-
-
-def clear_balance_cache() -> None:
-    """Drop the cached balances of a finished village, and with them its tables."""
-    _FLOWS.clear()
-    _BOOKS.clear()
-
-
-def _flows_by(table: Table, checks: Mapping[str, Mapping[str, Any]]) -> Sequence[PeriodBalance]:
-    if "running_balance" in checks:
-        return ledger_flows(table, checks["running_balance"])
-    if "period_balance" in checks:
-        return statement_flows(table, checks["period_balance"])
-    return ()
 
 
 @dataclass(frozen=True, slots=True)
@@ -110,53 +75,202 @@ class LedgerSeries:
             yield series, row, before
 
 
-_BOOKS: dict[int, tuple[Table, Mapping[str, Any], LedgerSeries]] = {}
+@dataclass(frozen=True)
+class RunningBalance(Check):
+    """Balance before ＋ income － expense ＝ balance, by the columns' roles; ``transfers`` cancel out.
+
+    Example: {by: [主体, 账户], transfers: {类别: [内部转账]}}
+    """
+
+    name = "running_balance"
+    title = N_("逐行核对结余：上一行结余 ＋ 收入 － 支出 ＝ 本行结余")
+    mistake = N_("结余接不上：漏了一行、收入和支出写反，或改了金额没有改下面各行的结余")
+
+    by: Columns = ()
+    transfers: ColumnWords = field(default_factory=dict)
+
+    def require_columns(self, item: DisclosureItem) -> None:
+        """Require number columns for income, expense and balance."""
+        for role in ("income", "expense", "balance"):
+            column_with_role(item.schema, role, is_number=True)
+
+    def check(self, rows: Rows) -> Iterator[Finding]:
+        """Yield a finding where a balance is not the series' last one plus income minus expense."""
+        table, ledger = rows.table, self.ledger(rows.table)
+        income, expense, balance = ledger.income, ledger.expense, ledger.balance
+        for series, index, before in ledger.breaks():
+            yield Finding.of(
+                "running-balance",
+                Place(rows.resource.path, table.lines[index], table.schema.name_of("balance")),
+                stated=money(balance[index]),
+                computed=money(balance[before] + income[index] - expense[index]),
+                before=money(balance[before]),
+                income=money(income[index]),
+                expense=money(expense[index]),
+                series=series_prefix(series, table.schema, self.by),
+                line=table.lines[before],
+            )
+
+    def ledger(self, table: Table) -> LedgerSeries:
+        """Return ``table`` grouped into series."""
+        # Cached like the flows: this check and those of the categories both need it.
+        cached = _LEDGERS.get(id(table))
+        if cached is None or cached[0] is not table or cached[1] is not self:
+            if len(_LEDGERS) >= _CACHE_SIZE:
+                _LEDGERS.clear()
+            cached = _LEDGERS[id(table)] = (table, self, _ledger(table, self.by))
+        return cached[2]
+
+    def transfer_rows(self, table: Table) -> list[bool]:
+        """Return for each row whether it only moves money between accounts."""
+        is_transfer = [False] * len(table)
+        for name, words in self.transfers.items():
+            cells = zip(is_transfer, table.column(name), strict=True)
+            is_transfer = [matched or cell in words for matched, cell in cells]
+        return is_transfer
+
+    def flows(self, table: Table) -> list[Flow]:
+        """Return the flows of a ledger, whose rows each state the balance of their own series."""
+        ledger, is_transfer = self.ledger(table), self.transfer_rows(table)
+        income, expense, balance = ledger.income, ledger.expense, ledger.balance
+        flows = []
+        for series, rows in ledger.rows.items():
+            first, last = rows[0], rows[-1]
+            external_rows = [row for row in rows if not is_transfer[row]]
+            moves = (income[row] - expense[row] for row in rows if is_transfer[row])
+            flows.append(
+                Flow(
+                    series=series,
+                    opening=balance[first] - income[first] + expense[first],
+                    income=sum([income[row] for row in external_rows], ZERO),
+                    expense=sum([expense[row] for row in external_rows], ZERO),
+                    closing=balance[last],
+                    line=table.lines[last],
+                    opening_line=table.lines[first],
+                    is_declared=not income[first] and not expense[first],
+                    moved=sum(moves, ZERO),
+                )
+            )
+        return flows
 
 
-def books_of(table: Table, options: Mapping[str, Any]) -> LedgerSeries:
-    """Return ``table`` as a ledger, grouped into series by ``options["by"]``."""
-    # Cached like the period balances: the row check and the table checks both need it.
-    cached = _BOOKS.get(id(table))
-    if cached is None or cached[0] is not table or cached[1] is not options:
-        if len(_BOOKS) >= _CACHE_SIZE:
-            _BOOKS.clear()
-        cached = _BOOKS[id(table)] = (table, options, _books(table, options))
+_SIDES = ("opening", "income", "expense", "closing")
+
+
+@dataclass(frozen=True)
+class PeriodBalance(Check):
+    """Opening ＋ income － expense ＝ closing, by roles in columns or by words in rows.
+
+    Example: {by: [主体]}
+    """
+
+    name = "period_balance"
+    title = N_("上期结余 ＋ 收入 － 支出 ＝ 本期结余")
+    mistake = N_("上期结余加收入减支出，不等于本期结余：四个数里有一个抄错")
+    needs_with: ClassVar = {"kind": ("amount", "label", "total", *_SIDES)}
+    rests_on = Total
+
+    by: Columns = ()
+    # With ``kind``, the four figures are total rows, and the last four options are words of that column.
+    kind: Column = ""
+    amount: NumberColumn = ""
+    label: Column = ""
+    total: Text = ""
+    opening: Text = ""
+    income: Text = ""
+    expense: Text = ""
+    closing: Text = ""
+
+    def require_columns(self, item: DisclosureItem) -> None:
+        """Require a number column for each of the four figures, unless they stand in rows."""
+        for role in () if self.kind else _SIDES:
+            column_with_role(item.schema, role, is_number=True)
+
+    def check(self, rows: Rows) -> Iterator[Finding]:
+        """Yield a finding where opening + income − expense is not the closing."""
+        schema = rows.table.schema
+        for flow in flows_of(rows.resource):
+            computed = flow.opening + flow.income - flow.expense + flow.moved
+            if computed != flow.closing:
+                yield Finding.of(
+                    "period-balance",
+                    Place(rows.resource.path, flow.line, self.amount or schema.name_of("closing")),
+                    series=series_prefix(flow.series, schema, self.by),
+                    opening=money(flow.opening),
+                    income=money(flow.income),
+                    expense=money(flow.expense),
+                    computed=money(computed),
+                    stated=money(flow.closing),
+                )
+
+    def flows(self, table: Table) -> list[Flow]:
+        """Return the flows of a statement: from total rows where it has a kind column, else row by row."""
+        keys, lines = table.keys(self.by), table.lines
+        if not self.kind:
+            opening, income, expense, closing = (_amounts(table, role) for role in _SIDES)
+            return [
+                Flow(series, opening[i], income[i], expense[i], closing[i], lines[i], lines[i], True)
+                for i, series in enumerate(keys)
+            ]
+        sums: dict[Series, dict[str, tuple[Decimal, int]]] = {}
+        columns = table.column(self.kind), table.column(self.label), table.amounts(self.amount)
+        for series, kind, label, amount, line in zip(keys, *columns, lines, strict=True):
+            if label == self.total:
+                sums.setdefault(series, {})[kind] = (amount, line)
+        none = (ZERO, 1)
+        return [
+            Flow(
+                series=series,
+                opening=found.get(self.opening, none)[0],
+                income=found.get(self.income, none)[0],
+                expense=found.get(self.expense, none)[0],
+                closing=found.get(self.closing, none)[0],
+                line=found.get(self.closing, none)[1],
+                opening_line=found.get(self.opening, none)[1],
+                is_declared=True,
+            )
+            for series, found in sums.items()
+        ]
+
+
+def balance_check(item: DisclosureItem) -> RunningBalance | PeriodBalance | None:
+    """Return the check that says how the item keeps its balances; None if it is no money table."""
+    return item.check(RunningBalance) or item.check(PeriodBalance)
+
+
+_CACHE_SIZE = 256  # tables of one village that have balances, and then some
+# The key is the table's id, so each entry keeps its table alive.
+_FLOWS: dict[int, tuple[Table, Check, Sequence[Flow]]] = {}
+_LEDGERS: dict[int, tuple[Table, Check, LedgerSeries]] = {}
+
+
+def flows_of(resource: Resource) -> Sequence[Flow]:
+    """Return the flows of a resource whose item has a balance check, in order of first appearance."""
+    table, check = resource.table, balance_check(resource.item)
+    if check is None:
+        return ()
+    # Cached for three checks and the pages.
+    cached = _FLOWS.get(id(table))
+    if cached is None or cached[0] is not table or cached[1] is not check:
+        if len(_FLOWS) >= _CACHE_SIZE:
+            _FLOWS.clear()
+        cached = _FLOWS[id(table)] = (table, check, check.flows(table))
     return cached[2]
 
 
-def _books(table: Table, options: Mapping[str, Any]) -> LedgerSeries:
+def clear_balance_cache() -> None:
+    """Drop the cached balances of a finished village, and with them its tables."""
+    _FLOWS.clear()
+    _LEDGERS.clear()
+
+
+def _ledger(table: Table, by: tuple[str, ...]) -> LedgerSeries:
     income, expense = _amounts(table, "income"), _amounts(table, "expense")
-    keys = table.keys(tuple(options.get("by", ())))
+    keys = table.keys(by)
     rows: dict[Series, list[int]] = {series: [] for series in keys}
     for index, series in enumerate(keys):
         rows[series].append(index)
     return LedgerSeries(income, expense, _carried(table, income, expense, rows), rows)
-
-
-def ledger_flows(table: Table, options: Mapping[str, Any]) -> list[PeriodBalance]:
-    """Return the flows of a ledger, whose rows each state the balance of their own series."""
-    books = books_of(table, options)
-    income, expense, balance = books.income, books.expense, books.balance
-    is_transfer = transfer_rows(table, options)
-    flows = []
-    for series, rows in books.rows.items():
-        first, last = rows[0], rows[-1]
-        external_rows = [row for row in rows if not is_transfer[row]]
-        moves = (income[row] - expense[row] for row in rows if is_transfer[row])
-        flows.append(
-            PeriodBalance(
-                series=series,
-                opening=balance[first] - income[first] + expense[first],
-                income=sum([income[row] for row in external_rows], ZERO),
-                expense=sum([expense[row] for row in external_rows], ZERO),
-                closing=balance[last],
-                line=table.lines[last],
-                opening_line=table.lines[first],
-                is_declared=not income[first] and not expense[first],
-                moved=sum(moves, ZERO),
-            )
-        )
-    return flows
 
 
 def _carried(
@@ -180,74 +294,6 @@ def _carried(
     return balance
 
 
-def transfer_rows(table: Table, options: Mapping[str, Any]) -> list[bool]:
-    """Return for each row whether it only moves money between accounts (the option ``transfers``)."""
-    transfers = options.get("transfers", {})
-    is_transfer = [False] * len(table)
-    for name, words in transfers.items():
-        is_transfer = [
-            matched or cell in words for matched, cell in zip(is_transfer, table.column(name), strict=True)
-        ]
-    return is_transfer
-
-
-def statement_flows(table: Table, options: Mapping[str, Any]) -> list[PeriodBalance]:
-    """Return the flows of a statement: from total rows where it has a kind column, else row by row."""
-    by = tuple(options.get("by", ()))
-    if "kind" not in options:
-        opening, income, expense, closing = (
-            _amounts(table, role) for role in ("opening", "income", "expense", "closing")
-        )
-        return [
-            PeriodBalance(
-                series, opening[i], income[i], expense[i], closing[i], table.lines[i], table.lines[i], True
-            )
-            for i, series in enumerate(table.keys(by))
-        ]
-    sums: dict[Series, dict[str, tuple[Decimal, int]]] = {}
-    rows = zip(
-        table.keys(by),
-        table.column(options["kind"]),
-        table.column(options["label"]),
-        table.amounts(options["amount"]),
-        table.lines,
-        strict=True,
-    )
-    for series, kind, label, amount, line in rows:
-        if label == options["total"]:
-            sums.setdefault(series, {})[kind] = (amount, line)
-    none = (ZERO, 1)
-    return [
-        PeriodBalance(
-            series=series,
-            opening=found.get(options["opening"], none)[0],
-            income=found.get(options["income"], none)[0],
-            expense=found.get(options["expense"], none)[0],
-            closing=found.get(options["closing"], none)[0],
-            line=found.get(options["closing"], none)[1],
-            opening_line=found.get(options["opening"], none)[1],
-            is_declared=True,
-        )
-        for series, found in sums.items()
-    ]
-
-
 def _amounts(table: Table, role: str) -> list[Decimal]:
     name = table.schema.name_of(role)
     return table.amounts(name) if name is not None else [ZERO] * len(table)
-
-
-def series_title(series: Series) -> str:
-    """Return the series as a person reads it."""
-    return " ".join(str(part) for part in series if part is not None)
-
-
-def series_prefix(series: Series, schema: TableSchema, options: Mapping[str, Any]) -> str:
-    """Return the prefix of a finding about ``series``: "村集体 银行：", or "" for a table of one series.
-
-    Personal columns are left out, so a person's series is identified only by the finding's line.
-    """
-    names = tuple(options.get("by", ()))
-    shown = [cell for name, cell in zip(names, series, strict=False) if not schema.field_named(name).privacy]
-    title = series_title(tuple(shown))
-    return _("{series}：").format(series=title) if title else ""

@@ -5,21 +5,85 @@ from __future__ import annotations
 from collections.abc import Container, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from itertools import groupby
+from typing import ClassVar
 
-from generator._internal.checks.arithmetic.balances import PeriodBalance, Series, carried_flows, series_prefix
-from generator._internal.checks.arithmetic.ledger_arithmetic import money
+from generator._internal.checks.arithmetic.balances import (
+    Flow,
+    PeriodBalance,
+    RunningBalance,
+    balance_check,
+    flows_of,
+)
 from generator._internal.checks.arithmetic.sides import carried_lines
-from generator._internal.checks.check_options import COLUMNS, NUMBER, CheckDefinition
-from generator._internal.messages import N_
+from generator._internal.checks.check import Check
+from generator._internal.checks.check_context import Rows
+from generator._internal.checks.figures import Series, money, series_prefix
+from generator._internal.checks.options import (
+    Columns,
+    NumberColumn,
+    OptionError,
+)
+from generator._internal.messages import N_, _
 from generator._internal.model.finding import Finding, Place
+from generator._internal.model.item import DisclosureItem
 from generator._internal.model.period import Period
 from generator._internal.model.resource import Resource
+from generator._internal.model.table import ZERO
 
-CONTINUITY = "continuity"
-# A book and one of its accounts: two books of one month may each have an account of the same name.
+# A ledger's slug and one of its accounts: two ledgers of one month may have accounts of the same name.
 Account = tuple[str, Series]
-# The periods declared 本期无, each with the book that it applies to; "" means all books.
+# The periods declared 本期无, each with the slug that it applies to; "" means all.
 Nil = Container[tuple[Period, str]]
+
+
+@dataclass(frozen=True)
+class Continuity(Check):
+    """A closing balance is the next period's opening, and no account with money is left out.
+
+    Example: {by: [编号], opening: 期初余额, closing: 期末余额}
+    """
+
+    name = "continuity"
+    title = N_("上期期末结余 ＝ 本期期初结余，有钱的账户一个不少")
+    mistake = N_("期初结余和上期期末不同：更正过上期的，本期也要随着改")
+    needs_with: ClassVar = {"opening": ("by", "closing"), "closing": ("by", "opening")}
+
+    by: Columns = ()
+    # With these columns each row is an account; without them the item's balance check defines the accounts.
+    opening: NumberColumn = ""
+    closing: NumberColumn = ""
+
+    def require_columns(self, item: DisclosureItem) -> None:
+        """Require either opening and closing columns, or the same ``by`` as the item's balance check."""
+        if self.opening:
+            return
+        balance = balance_check(item)
+        if balance is None:
+            raise OptionError(
+                _("要和 {names} 之一同写").format(names=f"{RunningBalance.name}、{PeriodBalance.name}")
+            )
+        if self.by != balance.by:
+            raise OptionError(_("只写 by，并与结余那条规则的 by 相同"))
+
+    def check(self, rows: Rows) -> Iterator[Finding]:
+        """Yield nothing for a single table: ``check_sequence`` calls ``continuity`` with all periods."""
+        return iter(())
+
+
+def _check_of(resource: Resource) -> Continuity:
+    return resource.item.rules(Continuity)[0]
+
+
+def carried_flows(resource: Resource) -> Sequence[Flow]:
+    """Return the opening and closing of each account of a resource whose item states this check."""
+    table, check = resource.table, _check_of(resource)
+    if not check.opening:
+        return flows_of(resource)
+    columns = table.keys(check.by), table.amounts(check.opening), table.amounts(check.closing)
+    return [
+        Flow(series, opening, ZERO, ZERO, closing, line, line, is_declared=True)
+        for series, opening, closing, line in zip(*columns, table.lines, strict=True)
+    ]
 
 
 @dataclass(frozen=True, slots=True)
@@ -30,7 +94,7 @@ class _Closing:
     """
 
     table: Resource
-    flow: PeriodBalance
+    flow: Flow
     until: Period
     is_missed: bool = False
 
@@ -51,7 +115,7 @@ def continuity(resources: Sequence[Resource], nil: Nil) -> Iterator[Finding]:
     for period, group in groupby(resources, key=lambda resource: resource.period):
         tables = list(group)
         knows_all = is_whole and (before is None or reaches(before, period, nil))
-        if not knows_all and "opening" in tables[0].item.laws[CONTINUITY]:
+        if not knows_all and _check_of(tables[0]).opening:
             # An entry of an itemised table may have been used up in the unreadable period.
             closings.clear()
         valid_tables = []
@@ -69,17 +133,6 @@ def continuity(resources: Sequence[Resource], nil: Nil) -> Iterator[Finding]:
         if is_whole:
             yield from _missing_accounts(tables, closings, nil)
         before = period
-
-
-# A single table has nothing to check: ``check_sequence`` calls ``continuity`` with all periods.
-CONTINUITY_CHECK = CheckDefinition(
-    CONTINUITY,
-    lambda _resource, _options, _context: iter(()),
-    title=N_("上期期末结余 ＝ 本期期初结余，有钱的账户一个不少"),
-    mistake=N_("期初结余和上期期末不同：更正过上期的，本期也要随着改"),
-    options={"by": COLUMNS, "opening": NUMBER, "closing": NUMBER},
-    needs=("by", "opening", "closing"),
-)
 
 
 def _wrong_openings(table: Resource, closings: _Closings, nil: Nil) -> Iterator[Finding]:
@@ -121,7 +174,7 @@ def _new_accounts(
                 yield _at_opening("balance-unknown", table, flow, period=before.title)
 
 
-def _same_money(flow: PeriodBalance, left: Mapping[Account, _Closing]) -> Account | None:
+def _same_money(flow: Flow, left: Mapping[Account, _Closing]) -> Account | None:
     """Return the account in ``left`` that closed with the opening of ``flow``, preferring the same name."""
     found = [account for account, closing in left.items() if closing.flow.closing == flow.opening]
     return min(found, key=lambda account: account[1] != flow.series, default=None)
@@ -145,7 +198,7 @@ def _missing_accounts(tables: Sequence[Resource], closings: _Closings, nil: Nil)
         last = closing.table
         if closing.is_missed or not closing.flow.closing or last.period == period:
             continue
-        # A book that is kept by the quarter is not missed in a month.
+        # A ledger that is kept by the quarter is not missed in a month.
         if last.period.kind != period.kind or _is_nil(period, nil, slug):
             continue
         closings[slug, series] = replace(closing, is_missed=True)
@@ -153,7 +206,7 @@ def _missing_accounts(tables: Sequence[Resource], closings: _Closings, nil: Nil)
         yield Finding.of(
             "balance-missing",
             Place(table.path),
-            series=_prefix(last, closing.flow),
+            series=account_prefix(last, closing.flow),
             period=last.period.title,
             line=closing.flow.line,
             closing=money(closing.flow.closing),
@@ -161,22 +214,22 @@ def _missing_accounts(tables: Sequence[Resource], closings: _Closings, nil: Nil)
 
 
 def _at_opening(
-    code: str, table: Resource, flow: PeriodBalance, last_closing: _Closing | None = None, **facts: object
+    code: str, table: Resource, flow: Flow, last_closing: _Closing | None = None, **facts: object
 ) -> Finding:
     """Return a finding at an account's opening, with its last closing if there is one."""
-    schema = table.table.schema
-    amount = table.item.laws.get("period_balance", {}).get("amount")
-    column = table.item.laws[CONTINUITY].get("opening")
-    column = column or schema.name_of("balance") or schema.name_of("opening") or amount
+    name_of, statement = table.table.schema.name_of, table.item.check(PeriodBalance)
+    amount = statement.amount if statement else ""
+    column = _check_of(table).opening or name_of("balance") or name_of("opening") or amount or None
     if last_closing is not None:
         facts |= {"period": last_closing.table.period.title, "line": last_closing.flow.line}
         facts |= {"closing": money(last_closing.flow.closing)}
     place = Place(table.path, flow.opening_line, column)
-    return Finding.of(code, place, series=_prefix(table, flow), opening=money(flow.opening), **facts)
+    return Finding.of(code, place, series=account_prefix(table, flow), opening=money(flow.opening), **facts)
 
 
-def _prefix(table: Resource, flow: PeriodBalance) -> str:
-    return series_prefix(flow.series, table.table.schema, table.item.laws[CONTINUITY])
+def account_prefix(table: Resource, flow: Flow) -> str:
+    """Return the prefix of a message about one of the ``carried_flows`` of ``table``."""
+    return series_prefix(flow.series, table.table.schema, _check_of(table).by)
 
 
 def reaches(earlier: Period, later: Period, nil: Nil, slug: str = "") -> bool:

@@ -7,8 +7,11 @@ from collections.abc import Iterator, Mapping, Sequence
 from decimal import Decimal
 from typing import Any
 
+from generator._internal.checks.arithmetic.balances import PeriodBalance, RunningBalance
+from generator._internal.checks.arithmetic.continuity import Continuity
+from generator._internal.checks.arithmetic.row_arithmetic import Sums
 from generator._internal.checks.check_context import rows_where
-from generator._internal.checks.cross_table import sums_elsewhere
+from generator._internal.checks.cross_table import CrossTotal
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.resource import Resource
 from generator._internal.model.table import OF_WHICH, ZERO, Table
@@ -29,22 +32,27 @@ def derive_amounts(resource: Resource, opened: Mapping[Key, Decimal], others: Ot
 
     ``opened`` holds the ``closing_amounts`` of the previous table; ``others`` are the village's tables.
     """
-    checks, table = resource.item.laws, resource.table
-    if "running_balance" in checks:
-        return _ledger(resource.item, table, opened)
-    if "kind" in checks.get("period_balance", {}):
-        return _statement(resource, opened, others)
-    return _rows(resource.item, table, opened)
+    item, table = resource.item, resource.table
+    if item.has_check(RunningBalance):
+        return _ledger(item, table, opened)
+    if check := statement_by_rows(item):
+        return _statement(resource, check, opened, others)
+    return _rows(item, table, opened)
+
+
+def statement_by_rows(item: DisclosureItem) -> PeriodBalance | None:
+    """Return the item's period balance if its opening, income, expense and closing stand in rows."""
+    check = item.check(PeriodBalance)
+    return check if check and check.kind else None
 
 
 def closing_amounts(resource: Resource) -> dict[Key, Decimal]:
     """Return what the accounts of a table closed with, for the table of the next period to open with."""
     item, table = resource.item, resource.table
-    options = item.laws.get("period_balance", {})
-    if "kind" in options:
-        keys = table.keys((*options.get("by", ()), options["label"]))
-        rows = rows_where(table, {options["kind"]: [options["closing"]]})
-        closed = table.column(options["amount"])
+    if check := statement_by_rows(item):
+        keys = table.keys((*check.by, check.label))
+        rows = rows_where(table, {check.kind: [check.closing]})
+        closed = table.column(check.amount)
     else:
         keys, rows = table.keys(series_columns(item)), range(len(table))
         closed = table.column(_opening_and_closing(item)[1])
@@ -54,26 +62,25 @@ def closing_amounts(resource: Resource) -> dict[Key, Decimal]:
 
 def _opening_and_closing(item: DisclosureItem) -> tuple[str, str]:
     """Return the columns of the opening and the closing balance; a ledger has only the second."""
-    name_of, checks = item.schema.name_of, item.laws
-    if "running_balance" in checks:
+    name_of = item.schema.name_of
+    if item.has_check(RunningBalance):
         return "", name_of("balance") or ""
-    if "opening" in checks.get("continuity", {}):
-        return checks["continuity"]["opening"], checks["continuity"]["closing"]
-    if "period_balance" in checks and "kind" not in checks["period_balance"]:
+    if (continuity := item.check(Continuity)) and continuity.opening:
+        return continuity.opening, continuity.closing
+    if item.has_check(PeriodBalance) and not statement_by_rows(item):
         return name_of("opening") or "", name_of("closing") or ""
     return "", ""
 
 
 def _amount_of(item: DisclosureItem) -> str:
-    amount: str = item.laws.get("period_balance", {}).get("amount", "")
-    return amount
+    check = item.check(PeriodBalance)
+    return check.amount if check else ""
 
 
 def series_columns(item: DisclosureItem) -> tuple[str, ...]:
     """Return the columns by which the balances of ``item`` are kept apart."""
-    checks = item.laws
-    options = checks.get("running_balance") or checks.get("continuity") or checks.get("period_balance") or {}
-    return tuple(options.get("by", ()))
+    check = item.check(RunningBalance) or item.check(Continuity) or item.check(PeriodBalance)
+    return check.by if check else ()
 
 
 def _ledger(item: DisclosureItem, table: Table, opened: Mapping[Key, Decimal]) -> Amounts:
@@ -110,31 +117,33 @@ def _rows(item: DisclosureItem, table: Table, opened: Mapping[Key, Decimal]) -> 
 
 def _flows(item: DisclosureItem, opening: str, closing: str) -> tuple[Sequence[str], Sequence[str]]:
     """Return the columns that are added to the opening balance, and those that are taken off."""
-    for rule in item.laws.get("sums", {}).get("rules", ()):
-        if rule["is"] == closing and opening in rule["of"]:
-            return [name for name in rule["of"] if name != opening], rule.get("less", ())
+    for rule in item.rules(Sums):
+        if rule.is_ == closing and opening in rule.of:
+            return [name for name in rule.of if name != opening], rule.less
     return [item.schema.name_of("income") or ""], [item.schema.name_of("expense") or ""]
 
 
-def _statement(resource: Resource, opened: Mapping[Key, Decimal], others: Others) -> Amounts:
+def _statement(
+    resource: Resource, check: PeriodBalance, opened: Mapping[Key, Decimal], others: Others
+) -> Amounts:
     """Derive openings from the last closings, then sums from other tables, then the totals."""
-    table, options = resource.table, resource.item.laws["period_balance"]
-    amount, label, by = options["amount"], options["label"], tuple(options.get("by", ()))
+    table = resource.table
+    amount, label, by = check.amount, check.label, check.by
     labels, stated = table.column(label), table.column(amount)
     found = Amounts({(amount, row): None for row in range(len(table))})
     keys = table.keys((*by, label))
-    for row in rows_where(table, {options["kind"]: [options["opening"]]}):
+    for row in rows_where(table, {check.kind: [check.opening]}):
         found[amount, row] = opened.get(keys[row])
     for row, sum_ in _sums_of_others(resource, amount, others):
         found[amount, row] = sum_
-    groups = table.keys((*by, options["kind"]))
+    groups = table.keys((*by, check.kind))
     parts: dict[Key, list[Decimal | None]] = {}
     for row, group in enumerate(groups):
-        if labels[row] != options["total"] and not str(labels[row]).startswith(OF_WHICH):
+        if labels[row] != check.total and not str(labels[row]).startswith(OF_WHICH):
             cell = found[amount, row] if stated[row] is None else stated[row]
             parts.setdefault(group, []).append(cell)
     for row, group in enumerate(groups):
-        if labels[row] == options["total"]:
+        if labels[row] == check.total:
             cells = [cell for cell in parts.get(group, ()) if cell is not None]
             found[amount, row] = sum(cells, ZERO) if len(cells) == len(parts.get(group, ())) else None
     return found
@@ -143,16 +152,15 @@ def _statement(resource: Resource, opened: Mapping[Key, Decimal], others: Others
 def _sums_of_others(resource: Resource, amount: str, others: Others) -> Iterator[tuple[int, Decimal]]:
     """Yield each row that a cross_total rule equates with a sum of another item, and that sum."""
     table = resource.table
-    for rule in resource.item.laws.get("cross_total", {}).get("rules", ()):
-        if rule["of"] != amount or "part" in rule:
+    for rule in resource.item.rules(CrossTotal):
+        if rule.of != amount or rule.part:
             continue
-        other_sums = sums_elsewhere(others.get(rule["item"], ()), resource.period, rule)
+        other_sums = rule.other_sums(others.get(rule.item, ()), resource.period)
         if other_sums is None:
             continue
-        keys = table.keys(tuple(rule.get("by", ())))
-        rows = rows_where(table, rule.get("where", {}))
+        keys, rows = table.keys(rule.by), rows_where(table, rule.where)
         key_counts = Counter(keys[row] for row in rows)
         for row in rows:
             # A sum over several rows does not determine any one of them.
-            if key_counts[keys[row]] == 1 and (keys[row] in other_sums or "other_series" not in rule):
+            if key_counts[keys[row]] == 1 and (keys[row] in other_sums or rule.other_series is None):
                 yield row, other_sums.get(keys[row], ZERO)

@@ -18,6 +18,7 @@ from generator._internal.checks.arithmetic.derived_amounts import (
     series_columns,
 )
 from generator._internal.checks.calendar.obligations import nil_lines
+from generator._internal.checks.cross_table import CrossTotal
 from generator._internal.messages import _
 from generator._internal.model.finding import Finding, Place, SetupError
 from generator._internal.model.item import DisclosureItem, Field
@@ -95,7 +96,7 @@ def _complete_all(
     groups = [list(group) for _name, group in groupby(resources, key=lambda entry: entry.item.name)]
     others: dict[str, Sequence[Resource]] = {}
     # Ledgers come first: a statement sums them up, and they depend on no other item.
-    for group in sorted(groups, key=lambda group: "cross_total" in group[0].item.laws):
+    for group in sorted(groups, key=lambda group: group[0].item.has_check(CrossTotal)):
         name = group[0].item.name
         done = list(_complete_item(group, nil_of(name), others))
         yield from done

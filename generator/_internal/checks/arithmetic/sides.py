@@ -2,58 +2,76 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
-from typing import Any
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, field
+from typing import Literal
 
-from generator._internal.checks.arithmetic.balances import books_of, flows_of
-from generator._internal.checks.arithmetic.ledger_arithmetic import money
-from generator._internal.checks.check_context import CheckContext, rows_where, rule_rows
-from generator._internal.checks.check_options import COLUMNS, NUMBER, TEXTS, WORDS, CheckDefinition
+from generator._internal.checks.arithmetic.balances import RunningBalance, flows_of
+from generator._internal.checks.check import Rule
+from generator._internal.checks.check_context import Rows, rows_where
+from generator._internal.checks.figures import money
+from generator._internal.checks.options import (
+    Columns,
+    NumberColumn,
+    Texts,
+    Where,
+)
 from generator._internal.messages import N_
 from generator._internal.model.finding import Finding, Place
+from generator._internal.model.item import DisclosureItem
 from generator._internal.model.resource import Resource
 
-Options = Mapping[str, Any]
-_OTHER_SIDE = {"income": "expense", "expense": "income"}
-# The categories of a balance with which an account begins: declared for the first time, or brought forward.
-OPENINGS = ("opening", "carried")
+
+@dataclass(frozen=True)
+class Sides(Rule):
+    """The listed categories stand on their own side, those of an opening in an account's first row.
+
+    Example: {carried: {类别: [上月结转]}, income: {类别: [利息]}, expense: {类别: [办公费]}}
+    """
+
+    name = "sides"
+    title = N_("收入和支出各用自己的类别，结转只在第一行")
+    mistake = N_("收入写了支出的类别，或支出写了收入的类别；「上月结转」写在了中间")
+    needs = ("opening|carried|income|expense",)
+
+    # The categories of the balance with which an account begins: declared anew, or brought forward.
+    opening: Where = field(default_factory=dict)
+    carried: Where = field(default_factory=dict)
+    income: Where = field(default_factory=dict)
+    expense: Where = field(default_factory=dict)
+
+    def check(self, rows: Rows) -> Iterator[Finding]:
+        """Yield a warning for income under a category of expenses, the reverse, and late openings."""
+        for where, other_side in ((self.income, "expense"), (self.expense, "income")):
+            if where:
+                yield from _crossed(rows.resource, where, other_side)
+        for where in (self.opening, self.carried):
+            if where:
+                yield from _late_openings(rows.resource, where)
 
 
-def sides(resource: Resource, options: Options, context: CheckContext) -> Iterator[Finding]:
-    """Yield a warning for income under a category of expenses and the reverse, and for late openings."""
-    for rule in options["rules"]:
-        for side, other in _OTHER_SIDE.items():
-            if side in rule:
-                yield from _crossed(resource, rule[side], other)
-        for opening in OPENINGS:
-            if opening in rule:
-                yield from _late_openings(resource, rule[opening])
-
-
-SIDES_CHECK = CheckDefinition(
-    "sides",
-    sides,
-    title=N_("收入和支出各用自己的类别，结转只在第一行"),
-    mistake=N_("收入写了支出的类别，或支出写了收入的类别；「上月结转」写在了中间"),
-    rule_options={"opening": WORDS, "carried": WORDS, "income": WORDS, "expense": WORDS},
-    rule_needs=("opening|carried|income|expense",),
-)
+def categories_of(
+    item: DisclosureItem, *sides: Literal["opening", "carried", "income", "expense"]
+) -> frozenset[str]:
+    """Return the categories that the item's rules list for these ``sides``."""
+    listed: list[Where] = [getattr(rule, side) for rule in item.rules(Sides) for side in sides]
+    return frozenset(word for where in listed for words in where.values() for word in words)
 
 
 def _in_balance(resource: Resource, rows: Sequence[int]) -> Sequence[int]:
     """Return those of ``rows`` whose balance is right; the balance check already reports the others."""
     if not rows:
         return rows
-    table, checks = resource.table, resource.item.laws
-    if "running_balance" in checks:
-        broken = {index for _series, index, _before in books_of(table, checks["running_balance"]).breaks()}
+    table = resource.table
+    if check := resource.item.check(RunningBalance):
+        broken = {index for _series, index, _before in check.ledger(table).breaks()}
         return [index for index in rows if index not in broken]
     flows = flows_of(resource)
     lines = {flow.line for flow in flows if flow.opening + flow.income - flow.expense != flow.closing}
     return [index for index in rows if table.lines[index] not in lines]
 
 
-def _crossed(resource: Resource, where: Mapping[str, list[str]], role: str) -> Iterator[Finding]:
+def _crossed(resource: Resource, where: Where, role: str) -> Iterator[Finding]:
     """Yield a warning for each row of ``where`` with an amount in the column that is not for it."""
     table, column = resource.table, resource.table.schema.name_of(role)
     if column is None:
@@ -65,60 +83,59 @@ def _crossed(resource: Resource, where: Mapping[str, list[str]], role: str) -> I
         yield Finding.of("category-side", place, column=column, **facts)
 
 
-def _late_openings(resource: Resource, where: Mapping[str, list[str]]) -> Iterator[Finding]:
+def _late_openings(resource: Resource, where: Where) -> Iterator[Finding]:
     """Yield a warning for each row of ``where`` that is not the first of its account, or moves money."""
-    table, checks = resource.table, resource.item.laws
+    table, check = resource.table, resource.item.check(RunningBalance)
     rows = rows_where(table, where)
-    if not rows or "running_balance" not in checks:
+    if not rows or check is None:
         return
-    books = books_of(table, checks["running_balance"])
-    first = {series_rows[0] for series_rows in books.rows.values()}
+    ledger = check.ledger(table)
+    first = {series_rows[0] for series_rows in ledger.rows.values()}
     for index in rows:
-        if index not in first or books.income[index] or books.expense[index]:
+        if index not in first or ledger.income[index] or ledger.expense[index]:
             place = Place(resource.path, table.lines[index], next(iter(where)))
             yield Finding.of("category-opening", place, category=_category(resource, where, index))
 
 
-def _category(resource: Resource, where: Mapping[str, list[str]], index: int) -> str:
+def _category(resource: Resource, where: Where, index: int) -> str:
     return "、".join(str(resource.table.column(name)[index]) for name in where)
 
 
 def carried_lines(resource: Resource) -> frozenset[int]:
     """Return the lines whose balance is brought forward from the last period; in a statement, all."""
-    table, checks = resource.table, resource.item.laws
-    if "running_balance" not in checks:
+    table, item = resource.table, resource.item
+    if not item.has_check(RunningBalance):
         return frozenset(table.lines)
-    rules = checks.get("sides", {}).get("rules", ())
-    rows = [index for rule in rules if "carried" in rule for index in rows_where(table, rule["carried"])]
+    rows = [index for rule in item.rules(Sides) if rule.carried for index in rows_where(table, rule.carried)]
     return frozenset(table.lines[index] for index in rows)
 
 
-def reversals(resource: Resource, options: Options, context: CheckContext) -> Iterator[Finding]:
-    """Yield a warning for each negative amount whose row does not say which entry it reverses.
+@dataclass(frozen=True)
+class Reversals(Rule):
+    """A negative amount says what it reverses: one of ``words`` stands in a column of ``told_in``.
 
-    Bookkeepers reverse an entry in red on its own side; an unexplained minus is a typing mistake.
+    Example: {column: 支出, told_in: [摘要], words: [冲, 退]}
     """
-    for rule in options["rules"]:
-        table, rows = rule_rows(resource, rule)
-        amounts = table.column(rule["column"])
-        rows = [index for index in rows if amounts[index] is not None and amounts[index] < 0]
-        for index in _in_balance(resource, rows):
-            explanation = "".join(str(table.column(name)[index] or "") for name in rule["told_in"])
-            if not any(word in explanation for word in rule["words"]):
-                place = Place(resource.path, table.line_of(index, rule["column"]), rule["column"])
-                facts = {
-                    "column": rule["column"],
-                    "amount": money(amounts[index]),
-                    "told_in": "、".join(rule["told_in"]),
-                }
-                yield Finding.of("reversal-untold", place, **facts)
 
+    name = "reversals"
+    title = N_("负数写明冲销哪一笔")
+    mistake = N_("写了负数，没有说明冲销哪一笔")
 
-REVERSALS_CHECK = CheckDefinition(
-    "reversals",
-    reversals,
-    title=N_("负数写明冲销哪一笔"),
-    mistake=N_("写了负数，没有说明冲销哪一笔"),
-    rule_options={"column": NUMBER, "told_in": COLUMNS, "words": TEXTS},
-    rule_needs=("column", "told_in", "words"),
-)
+    column: NumberColumn
+    told_in: Columns
+    words: Texts
+
+    def check(self, rows: Rows) -> Iterator[Finding]:
+        """Yield a warning for each negative amount whose row does not say which entry it reverses.
+
+        Bookkeepers reverse an entry in red on its own side; an unexplained minus is a typing mistake.
+        """
+        amounts = rows.table.column(self.column)
+        negative = [index for index in rows.indexes if amounts[index] is not None and amounts[index] < 0]
+        for index in _in_balance(rows.resource, negative):
+            explanation = "".join(str(rows.table.column(name)[index] or "") for name in self.told_in)
+            if not any(word in explanation for word in self.words):
+                facts = {"amount": money(amounts[index]), "told_in": "、".join(self.told_in)}
+                yield Finding.of(
+                    "reversal-untold", rows.place(index, self.column), column=self.column, **facts
+                )

@@ -2,220 +2,146 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
 from datetime import date, timedelta
-from typing import Any
+from itertools import pairwise
 
-from generator._internal.checks.check_context import CheckContext, rule_rows
-from generator._internal.checks.check_options import (
-    ARTICLES,
-    DATE,
-    DATES,
-    NUMBER,
-    PART,
-    PART_COLUMN,
-    TEXTS,
-    CheckDefinition,
+from generator._internal.checks.check import Check, Rule
+from generator._internal.checks.check_context import Rows
+from generator._internal.checks.options import (
+    Articles,
+    Column,
+    DateColumn,
+    DateColumns,
+    NumberColumn,
+    Part,
+    Texts,
 )
 from generator._internal.messages import N_
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.resource import Resource
 from generator._internal.model.table import Table
 
-Options = Mapping[str, Any]
 _ONE_DAY = timedelta(days=1)
 
 
-def date_order(resource: Resource, options: Options, context: CheckContext) -> Iterator[Finding]:
-    """Yield a warning where a later step bears an earlier date; empty dates are passed over."""
-    for rule in options["rules"]:
-        table, rows = rule_rows(resource, rule)
-        for index in rows:
-            previous: tuple[str, date] | None = None
-            for name in rule["dates"]:
-                day = table.column(name)[index]
-                if day is None:
-                    continue
-                if previous is not None and day < previous[1]:
-                    facts = {"stage": name, "date": day, "previous": previous[0]}
-                    place = _place(resource, table, index, name)
-                    yield Finding.of("date-order", place, previous_date=previous[1], **facts)
-                previous = (name, day)
+@dataclass(frozen=True)
+class DateOrder(Rule):
+    """Dates follow one another.
+
+    Example: {dates: [公示日, 开工日]}
+    """
+
+    name = "date_order"
+    title = N_("日期先后不颠倒")
+    mistake = N_("日期前后颠倒，多半是月和日写错")
+
+    dates: DateColumns
+
+    def check(self, rows: Rows) -> Iterator[Finding]:
+        """Yield a warning where a later step bears an earlier date; empty dates are passed over."""
+        for index in rows.indexes:
+            days = [(name, day) for name in self.dates if (day := rows.table.column(name)[index]) is not None]
+            for (previous, previous_day), (name, day) in pairwise(days):
+                if day < previous_day:
+                    facts = {"stage": name, "date": day, "previous": previous, "previous_date": previous_day}
+                    yield Finding.of("date-order", rows.place(index, name), **facts)
 
 
-DATE_ORDER_CHECK = CheckDefinition(
-    "date_order",
-    date_order,
-    title=N_("日期先后不颠倒"),
-    mistake=N_("日期前后颠倒，多半是月和日写错"),
-    rule_options={"dates": DATES},
-    rule_needs=("dates",),
-)
+@dataclass(frozen=True)
+class _Span(Rule):
+    """A rule on the time between two dates of a row, which an article sets."""
+
+    from_: DateColumn
+    to: DateColumn
+    articles: Articles
 
 
-def gaps(resource: Resource, options: Options, context: CheckContext) -> Iterator[Finding]:
-    """Yield a warning where two steps lie closer together than the article in force on the later day asks."""
-    for rule in options["rules"]:
-        for table, index, start, end in _steps(resource, rule):
-            for article in context.articles(rule, resource, end):
+@dataclass(frozen=True)
+class Gaps(_Span):
+    """At least as many days lie between two dates as an article asks.
+
+    Example: {from: 方案公布日, to: 通过日期, articles: {village: [CL25-46]}}
+    """
+
+    name = "gaps"
+    title = N_("两步之间隔够法定的天数")
+    mistake = N_("两步之间的天数不够：请核对日期，确实不满的要说明原因")
+
+    def check(self, rows: Rows) -> Iterator[Finding]:
+        """Yield a warning where two steps are closer than the article in force on the later day asks."""
+        for index, start, end in rows.filled(self.from_, self.to):
+            for article in rows.articles(self.articles, end):
                 least, days = article.number("days"), (end - start).days
                 if least and days < least:
-                    facts = {"first": rule["from"], "second": rule["to"], "days": days, "least": least}
-                    place = _place(resource, table, index, rule["from"])
-                    yield Finding.of("gap-short", place, basis=article.citation, **facts)
+                    facts = {"first": self.from_, "second": self.to, "days": days, "least": least}
+                    yield Finding.of(
+                        "gap-short", rows.place(index, self.from_), basis=article.citation, **facts
+                    )
 
 
-GAPS_CHECK = CheckDefinition(
-    "gaps",
-    gaps,
-    title=N_("两步之间隔够法定的天数"),
-    mistake=N_("两步之间的天数不够：请核对日期，确实不满的要说明原因"),
-    rule_options={"from": DATE, "to": DATE, "articles": ARTICLES},
-    rule_needs=("from", "to", "articles"),
-)
+@dataclass(frozen=True)
+class Within(_Span):
+    """At most as many days, or working days, lie between two dates as an article allows.
 
-
-def within(resource: Resource, options: Options, context: CheckContext) -> Iterator[Finding]:
-    """Yield a warning where the second step came later than the article in force at the first allows.
-
-    Working days count from the day after the first step; a year without a holiday table is told instead.
+    Example: {from: 受理日, to: 答复日, articles: {village: [CQ13-31]}}
     """
-    for rule in options["rules"]:
-        for table, index, start, end in _steps(resource, rule):
-            for article in context.articles(rule, resource, start):
-                place = _place(resource, table, index, rule["to"])
-                facts = {"first": rule["from"], "second": rule["to"], "basis": article.citation}
+
+    name = "within"
+    title = N_("两步之间没有超过规定的天数")
+    mistake = N_("两步之间的天数超过规定：请核对日期，确实超过的要说明原因")
+
+    def check(self, rows: Rows) -> Iterator[Finding]:
+        """Yield a warning where the second step is later than the article in force at the first allows.
+
+        Working days count from the day after the first step; a year without a holiday table is told
+        instead.
+        """
+        calendar = rows.context.workdays
+        for index, start, end in rows.filled(self.from_, self.to):
+            for article in rows.articles(self.articles, start):
+                place = rows.place(index, self.to)
+                facts = {"first": self.from_, "second": self.to, "basis": article.citation}
                 most, days = article.number("most_days"), (end - start).days
                 if most and days > most:
                     yield Finding.of("gap-long", place, days=days, most=most, **facts)
                 most_workdays = article.number("most_workdays")
                 if not most_workdays or end <= start:
                     continue
-                workdays = context.workdays.count(start + _ONE_DAY, end)
+                workdays = calendar.count(start + _ONE_DAY, end)
                 if workdays is None and days > most_workdays:
-                    year = context.workdays.lacking_year(start, days)
-                    yield Finding.of("holidays-unknown", place, year=year)
+                    yield Finding.of("holidays-unknown", place, year=calendar.lacking_year(start, days))
                 elif workdays is not None and workdays > most_workdays:
                     yield Finding.of("gap-long-workdays", place, days=workdays, most=most_workdays, **facts)
 
 
-WITHIN_CHECK = CheckDefinition(
-    "within",
-    within,
-    title=N_("两步之间没有超过规定的天数"),
-    mistake=N_("两步之间的天数超过规定：请核对日期，确实超过的要说明原因"),
-    rule_options={"from": DATE, "to": DATE, "articles": ARTICLES},
-    rule_needs=("from", "to", "articles"),
-)
+@dataclass(frozen=True)
+class Terms(_Span):
+    """A term is not longer than an article's years.
 
+    Example: {from: 任期起, to: 任期止, articles: {village: [VC25-37-term]}}
+    """
 
-def terms(resource: Resource, options: Options, context: CheckContext) -> Iterator[Finding]:
-    """Yield a warning where a term is longer than the years of the article in force when it began."""
-    for rule in options["rules"]:
-        for table, index, start, end in _steps(resource, rule):
-            for article in context.articles(rule, resource, start):
+    name = "terms"
+    title = N_("任期或期限没有超过规定的年数")
+    mistake = N_("任期或期限写得比规定的长")
+
+    def check(self, rows: Rows) -> Iterator[Finding]:
+        """Yield a warning where a term is longer than the article in force at its start allows."""
+        for index, start, end in rows.filled(self.from_, self.to):
+            for article in rows.articles(self.articles, start):
                 years = article.number("years")
                 last = _years_after(start, years)
                 if years and last is not None and end > last:
-                    facts = {"first": rule["from"], "second": rule["to"], "start": start, "end": end}
-                    place = _place(resource, table, index, rule["to"])
-                    yield Finding.of("term-long", place, years=years, basis=article.citation, **facts)
-
-
-TERMS_CHECK = CheckDefinition(
-    "terms",
-    terms,
-    title=N_("任期或期限没有超过规定的年数"),
-    mistake=N_("任期或期限写得比规定的长"),
-    rule_options={"from": DATE, "to": DATE, "articles": ARTICLES},
-    rule_needs=("from", "to", "articles"),
-)
-
-
-def in_period(resource: Resource, options: Options, context: CheckContext) -> Iterator[Finding]:
-    """Yield a warning where a date lies outside the period of the table."""
-    period = resource.period
-    for rule in options["rules"]:
-        table, rows = rule_rows(resource, rule)
-        for name in rule["dates"]:
-            column = table.column(name)
-            for index in rows:
-                day = column[index]
-                if day is not None and not period.start <= day <= period.end:
-                    place = _place(resource, table, index, name)
-                    yield Finding.of("date-outside", place, column=name, date=day, period=period.title)
-
-
-IN_PERIOD_CHECK = CheckDefinition(
-    "in_period",
-    in_period,
-    title=N_("日期在本期里"),
-    mistake=N_("日期不在这一期里：写错了年月，或把上月的单据写进了本月"),
-    rule_options={"dates": DATES},
-    rule_needs=("dates",),
-)
-
-
-def ageing(resource: Resource, options: Options, context: CheckContext) -> Iterator[Finding]:
-    """Yield a warning for each overdue open row in the newest table of its series.
-
-    A row is open when it has no date in ``done``, or a non-zero amount in ``open``. A table shows the state
-    at the end of its period, or today if the period has not ended.
-    """
-    series = [r for r in context.others.get(resource.item.name, ()) if r.slug == resource.slug]
-    if series and series[-1].period != resource.period:
-        return
-    for rule in options["rules"]:
-        day = _day_of_state(resource, context.as_of)
-        table, rows = rule_rows(resource, rule)
-        for index in rows:
-            due = table.column(rule["due"])[index]
-            if due is not None and due < day and _is_open(table, index, rule):
-                place = _place(resource, table, index, rule["due"])
-                yield Finding.of("row-overdue", place, column=rule["due"], date=due)
-
-
-AGEING_CHECK = CheckDefinition(
-    "ageing",
-    ageing,
-    title=N_("到期的已经办结"),
-    mistake=N_("到期的事项没有写后来怎样"),
-    rule_options={"due": DATE, "open": NUMBER, "done": DATE},
-    rule_needs=("due", "open|done|where"),
-    looks_across=True,
-)
-
-
-def ageing_days(resource: Resource) -> set[date]:
-    """Return the days on which something in ``resource`` begins to be overdue."""
-    days: set[date] = set()
-    if resource.is_held_back:
-        return days
-    end = _day_of_state(resource, date.max)
-    for rule in resource.item.laws.get("ageing", {}).get("rules", ()):
-        table, rows = rule_rows(resource, rule)
-        dues = (table.column(rule["due"])[index] for index in rows if _is_open(table, index, rule))
-        days |= {due + _ONE_DAY for due in dues if due is not None and due < end}
-    return days
-
-
-def _day_of_state(resource: Resource, as_of: date) -> date:
-    return min(as_of, resource.period.end) if resource.item.period_kind else as_of
-
-
-def _is_open(table: Table, index: int, rule: Mapping[str, Any]) -> bool:
-    if "done" in rule and table.column(rule["done"])[index] is not None:
-        return False
-    return "open" not in rule or table.column(rule["open"])[index] not in (None, 0)
-
-
-def _steps(resource: Resource, rule: Mapping[str, Any]) -> Iterator[tuple[Table, int, date, date]]:
-    """Yield table, row and both dates wherever both are filled in."""
-    table, rows = rule_rows(resource, rule)
-    starts, ends = table.column(rule["from"]), table.column(rule["to"])
-    for index in rows:
-        if starts[index] is not None and ends[index] is not None:
-            yield table, index, starts[index], ends[index]
+                    facts = {
+                        "first": self.from_,
+                        "second": self.to,
+                        "start": start,
+                        "end": end,
+                        "years": years,
+                    }
+                    yield Finding.of("term-long", rows.place(index, self.to), basis=article.citation, **facts)
 
 
 def _years_after(day: date, years: int) -> date | None:
@@ -228,50 +154,131 @@ def _years_after(day: date, years: int) -> date | None:
         return date(day.year + years, 3, 1)
 
 
-def _place(resource: Resource, table: Table, index: int, name: str) -> Place:
-    return Place(resource.path, table.line_of(index, name), name)
+@dataclass(frozen=True)
+class InPeriod(Rule):
+    """Dates lie in the file's period.
 
-
-def stages(resource: Resource, options: Mapping[str, Any], context: CheckContext) -> Iterator[Finding]:
-    """Yield a warning for each stage that is missing or dated before the stage it should follow.
-
-    A missing stage is to be written behind the one before it: that is where the finding points.
+    Example: {dates: [日期]}
     """
-    table = resource.parts[options["part"]]
-    dates: dict[str, tuple[date, int]] = {}
-    for stage, day, line in zip(
-        table.column(options["stage"]), table.column(options["date"]), table.lines, strict=True
-    ):
-        if stage is not None and day is not None:
-            dates.setdefault(stage, (day, line))
-    if not len(table):
-        # One sentence: a warning for each stage would fill a phone's screen above the text itself.
-        yield Finding.of("stages-missing", Place(resource.path, 1), stages="、".join(options["order"]))
-        return
-    previous: str | None = None
-    for stage in options["order"]:
-        if stage not in dates:
-            line = dates[previous][1] if previous is not None else table.lines[0]
-            yield Finding.of("stage-missing", Place(resource.path, line, options["stage"]), stage=stage)
-            continue
-        day, line = dates[stage]
-        if previous is not None and day < dates[previous][0]:
-            yield Finding.of(
-                "stage-order",
-                Place(resource.path, line, options["date"]),
-                stage=stage,
-                date=day.isoformat(),
-                previous=previous,
-                previous_date=dates[previous][0].isoformat(),
-            )
-        previous = stage
+
+    name = "in_period"
+    title = N_("日期在本期里")
+    mistake = N_("日期不在这一期里：写错了年月，或把上月的单据写进了本月")
+
+    dates: DateColumns
+
+    def check(self, rows: Rows) -> Iterator[Finding]:
+        """Yield a warning where a date lies outside the period of the table."""
+        period = rows.resource.period
+        start, end = period.start, period.end
+        for name in self.dates:
+            for index, day in rows.filled(name):
+                if not start <= day <= end:
+                    yield Finding.of(
+                        "date-outside", rows.place(index, name), column=name, date=day, period=period.title
+                    )
 
 
-STAGES_CHECK = CheckDefinition(
-    "stages",
-    stages,
-    title=N_("各步骤齐全，日期先后不颠倒"),
-    mistake=N_("漏了一步的日期，或者后一步写得比前一步早"),
-    options={"part": PART, "stage": PART_COLUMN, "date": PART_COLUMN, "order": TEXTS},
-    needs=("part", "stage", "date", "order"),
-)
+@dataclass(frozen=True)
+class Ageing(Rule):
+    """What is due is done, or nothing is open any more.
+
+    Example: {due: 约定日, open: 尚欠}
+    """
+
+    name = "ageing"
+    title = N_("到期的已经办结")
+    mistake = N_("到期的事项没有写后来怎样")
+    needs = ("open|done|where",)
+    looks_across = True
+
+    due: DateColumn
+    open: NumberColumn = ""
+    done: DateColumn = ""
+
+    def check(self, rows: Rows) -> Iterator[Finding]:
+        """Yield a warning for each overdue open row in the newest table of its series.
+
+        A row is open when it has no date in ``done``, or a non-zero amount in ``open``. A table shows the
+        state at the end of its period, or today if the period has not ended.
+        """
+        resource = rows.resource
+        series = [r for r in rows.context.others.get(resource.item.name, ()) if r.slug == resource.slug]
+        if series and series[-1].period != resource.period:
+            return
+        day = _day_of_state(resource, rows.context.as_of)
+        for index, due in rows.filled(self.due):
+            if due < day and self.is_open(rows.table, index):
+                yield Finding.of("row-overdue", rows.place(index, self.due), column=self.due, date=due)
+
+    def is_open(self, table: Table, index: int) -> bool:
+        """Return whether a row is not yet settled."""
+        if self.done and table.column(self.done)[index] is not None:
+            return False
+        return not self.open or table.column(self.open)[index] not in (None, 0)
+
+
+def ageing_days(resource: Resource) -> set[date]:
+    """Return the days on which something in ``resource`` begins to be overdue."""
+    days: set[date] = set()
+    rules = resource.item.rules(Ageing)
+    if not rules or resource.is_held_back:
+        return days
+    end = _day_of_state(resource, date.max)
+    for rule in rules:
+        table, indexes = rule.select(resource)
+        dues = (table.column(rule.due)[index] for index in indexes if rule.is_open(table, index))
+        days |= {due + _ONE_DAY for due in dues if due is not None and due < end}
+    return days
+
+
+def _day_of_state(resource: Resource, as_of: date) -> date:
+    return min(as_of, resource.period.end) if resource.item.period_kind else as_of
+
+
+@dataclass(frozen=True)
+class Stages(Check):
+    """All steps are there, in order.
+
+    Example: {part: 步骤, stage: 步骤, date: 日期, order: [征集民意, 拟定草案, 审议表决]}
+    """
+
+    name = "stages"
+    title = N_("各步骤齐全，日期先后不颠倒")
+    mistake = N_("漏了一步的日期，或者后一步写得比前一步早")
+
+    part: Part
+    stage: Column
+    date: Column
+    order: Texts
+
+    def select(self, resource: Resource) -> tuple[Table, Sequence[int]]:
+        """Return the list of the stages."""
+        return resource.parts[self.part], range(len(resource.parts[self.part]))
+
+    def check(self, rows: Rows) -> Iterator[Finding]:
+        """Yield a warning for each stage that is missing or dated before the stage it should follow.
+
+        A missing stage is to be written behind the one before it: that is where the finding points.
+        """
+        path, lines = rows.resource.path, rows.table.lines
+        if not rows.indexes:
+            # One sentence: a warning for each stage would fill a phone's screen above the text itself.
+            yield Finding.of("stages-missing", Place(path, 1), stages="、".join(self.order))
+            return
+        dates: dict[str, tuple[date, int]] = {}
+        for index, stage, day in rows.filled(self.stage, self.date):
+            dates.setdefault(stage, (day, lines[index]))
+        previous: str | None = None
+        for stage in self.order:
+            if stage not in dates:
+                line = dates[previous][1] if previous is not None else lines[0]
+                yield Finding.of("stage-missing", Place(path, line, self.stage), stage=stage)
+                continue
+            day, line = dates[stage]
+            if previous is not None and day < dates[previous][0]:
+                days = {"date": day.isoformat(), "previous_date": dates[previous][0].isoformat()}
+                yield Finding.of(
+                    "stage-order", Place(path, line, self.date), stage=stage, previous=previous, **days
+                )
+            previous = stage

@@ -3,22 +3,32 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
-from typing import Any
+from dataclasses import dataclass
+from typing import Any, ClassVar
 
-from generator._internal.checks.check_context import CheckContext
-from generator._internal.checks.check_options import PART, TEXT, CheckDefinition
-from generator._internal.checks.elections.quorum import EVERYBODY
-from generator._internal.messages import N_
+from generator._internal.checks.check import Check
+from generator._internal.checks.check_context import Rows
+from generator._internal.checks.elections.quorum import BODIES, EVERYBODY
+from generator._internal.checks.options import (
+    OptionError,
+    Part,
+    Text,
+    column_with_role,
+)
+from generator._internal.messages import N_, _
 from generator._internal.model.finding import Finding, Place
+from generator._internal.model.item import DisclosureItem, Field
 from generator._internal.model.resource import Resource
 from generator._internal.model.table import Table
 
-Options = Mapping[str, Any]
 Row = dict[str, Any]
 Race = tuple[str, str]
 
 # Ways to vote in a round; each group must add up to the number who voted.
 _CHANNELS = (("self", "proxies"), ("centre", "station", "box"))
+# The roles of columns that count persons or ballots.
+_VOTERS = ("registered", "voted", "issued", "returned", "valid", "invalid", "votes", "seats")
+_MEMBERS = ("members", "present", "yes", "no", "abstained", "signers", "eligible")
 
 
 def by_role(table: Table) -> list[tuple[Row, int]]:
@@ -40,32 +50,69 @@ def head_of(resource: Resource) -> Row:
     return next((row for row, _line in by_role(resource.table)), {})
 
 
-def ballots(resource: Resource, options: Options, context: CheckContext) -> Iterator[Finding]:
-    """Yield findings where counts of voters, ballots and votes cannot all be true."""
-    rounds = resource.parts[options["rounds"]]
-    valid: dict[str, int] = {}
-    for row, line in by_role(rounds):
-        valid[row["round"]] = row["valid"]
-        yield from _round_counts(resource, rounds, row, line)
-        yield from _channels(resource, rounds, row, line)
-    yield from _votes(resource, options, valid)
-    if "roll" in options:
-        yield from _roll(resource, rounds, resource.parts[options["roll"]])
+@dataclass(frozen=True)
+class VoteCheck(Check):
+    """A check that reads the parts of a document by the roles of their columns."""
+
+    # The roles that the part named by each option must have, in required columns.
+    part_roles: ClassVar[Mapping[str, tuple[str, ...]]] = {}
+
+    def require_columns(self, item: DisclosureItem) -> None:
+        """Require the ``part_roles`` in each part that the check names."""
+        for option, roles in self.part_roles.items():
+            part = getattr(self, option)
+            for column in (column_with_role(item.parts[part], role) for role in roles if part):
+                if not column.is_required:
+                    raise OptionError(_("「{key}」这一列要写明 required: true").format(key=column.name))
+                if not _fits(column):
+                    raise OptionError(
+                        _("「{key}」这一列的 type 或 enum 不合这条规则").format(key=column.name)
+                    )
 
 
-BALLOTS_CHECK = CheckDefinition(
-    "ballots",
-    ballots,
-    title=N_("票数相符：有效票 ＋ 废票 ＝ 收回选票，收回不多于发出"),
-    mistake=N_("票数合不上：有效票加废票应等于收回的选票，没有的写 0"),
-    options={"rounds": PART, "seats": PART, "results": PART, "elected": TEXT, "roll": PART},
-    needs=("rounds", "seats", "results", "elected"),
-    part_roles={
+def _fits(column: Field) -> bool:
+    if column.role in (*_VOTERS, *_MEMBERS):
+        return column.type == "integer"
+    if column.role in ("date", "asked"):
+        return column.type == "date"
+    if column.role == "body":
+        return bool(column.constraints.get("enum")) and set(column.constraints["enum"]) <= set(BODIES)
+    return column.type == "string"
+
+
+@dataclass(frozen=True)
+class Ballots(VoteCheck):
+    """Ballots add up: registered, voted, issued, returned, valid, votes, seats.
+
+    Example: {rounds: 投票, seats: 职数, results: 候选人, elected: 当选}
+    """
+
+    name = "ballots"
+    title = N_("票数相符：有效票 ＋ 废票 ＝ 收回选票，收回不多于发出")
+    mistake = N_("票数合不上：有效票加废票应等于收回的选票，没有的写 0")
+    part_roles: ClassVar = {
         "rounds": ("round", "registered", "voted", "issued", "returned", "valid", "invalid"),
         "seats": ("round", "post", "seats"),
         "results": ("round", "post", "votes", "outcome"),
-    },
-)
+    }
+
+    rounds: Part
+    seats: Part
+    results: Part
+    elected: Text
+    roll: Part = ""
+
+    def check(self, rows: Rows) -> Iterator[Finding]:
+        """Yield findings where counts of voters, ballots and votes cannot all be true."""
+        resource, rounds = rows.resource, rows.resource.parts[self.rounds]
+        valid: dict[str, int] = {}
+        for row, line in by_role(rounds):
+            valid[row["round"]] = row["valid"]
+            yield from _round_counts(resource, rounds, row, line)
+            yield from _channels(resource, rounds, row, line)
+        yield from _votes(resource, self, valid)
+        if self.roll:
+            yield from _roll(resource, rounds, resource.parts[self.roll])
 
 
 def _round_counts(resource: Resource, rounds: Table, row: Row, line: int) -> Iterator[Finding]:
@@ -97,7 +144,7 @@ def _channels(resource: Resource, rounds: Table, row: Row, line: int) -> Iterato
     for roles in _CHANNELS:
         stated_roles = [role for role in roles if row.get(role) is not None]
         if stated_roles == ["proxies"]:
-            continue  # ballots-exceed has said it
+            continue  # ballots-exceed has reported it
         total = sum(row[role] for role in stated_roles)
         is_whole = len(stated_roles) == len(roles)
         if total > row["voted"] or (is_whole and total != row["voted"]):
@@ -115,12 +162,10 @@ def _channels(resource: Resource, rounds: Table, row: Row, line: int) -> Iterato
         yield Finding.of("ballots-proxies", place, round=row["round"], **facts)
 
 
-def _votes(resource: Resource, options: Options, valid: Mapping[str, int]) -> Iterator[Finding]:
-    results = resource.parts[options["results"]]
+def _votes(resource: Resource, check: Ballots, valid: Mapping[str, int]) -> Iterator[Finding]:
+    results = resource.parts[check.results]
     names = role_names(results)
-    seats = {
-        (row["round"], row["post"]): row["seats"] for row, _line in by_role(resource.parts[options["seats"]])
-    }
+    seats = {(row["round"], row["post"]): row["seats"] for row, _line in by_role(resource.parts[check.seats])}
     votes: dict[Race, int] = {}
     elected: dict[Race, int] = {}
     lines: dict[Race, int] = {}
@@ -128,13 +173,13 @@ def _votes(resource: Resource, options: Options, valid: Mapping[str, int]) -> It
         race = (row["round"], row["post"])
         lines.setdefault(race, line)
         votes[race] = votes.get(race, 0) + row["votes"]
-        elected[race] = elected.get(race, 0) + (row["outcome"] == options["elected"])
+        elected[race] = elected.get(race, 0) + (row["outcome"] == check.elected)
         if row["round"] in valid:
             yield from _answers(resource, results, row, line, valid[row["round"]])
     for race, line in lines.items():
         place = Place(resource.path, line, names["votes"])
         if race not in seats or race[0] not in valid:
-            part = options["seats"] if race not in seats else options["rounds"]
+            part = check.seats if race not in seats else check.rounds
             yield Finding.of("ballots-reference", place, round=race[0], post=race[1], part=part)
             continue
         facts = {"post": race[1], "seats": seats[race], "votes": votes[race], "valid": valid[race[0]]}

@@ -2,113 +2,135 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
 from datetime import date
+from typing import ClassVar
 
-from generator._internal.checks.check_context import CheckContext, cited
-from generator._internal.checks.check_options import PART, TEXT, TEXTS, CheckDefinition
-from generator._internal.checks.elections.ballots import Race, Row, by_role, head_of, role_names
+from generator._internal.checks.check_context import CheckContext, Rows, cited
+from generator._internal.checks.elections.ballots import (
+    Ballots,
+    Race,
+    Row,
+    VoteCheck,
+    by_role,
+    head_of,
+    role_names,
+)
 from generator._internal.checks.elections.election_articles import (
-    Options,
-    Rows,
+    ARTICLES,
+    RoleRows,
     basis_of,
     in_force,
     result_place,
 )
 from generator._internal.checks.elections.members import asked_number
 from generator._internal.checks.elections.quorum import ADDED_BY_VOTERS, RESIDENTS_REPRESENTATIVES
+from generator._internal.checks.options import (
+    Part,
+    Text,
+    Texts,
+)
 from generator._internal.messages import N_, _
 from generator._internal.model.finding import Finding, Place
+from generator._internal.model.item import DisclosureItem
 from generator._internal.model.resource import Resource
 
 
-def contest(resource: Resource, options: Options, context: CheckContext) -> Iterator[Finding]:
-    """Yield warnings where the record does not show that candidates and winners meet the statutes."""
-    rounds = by_role(resource.parts[options["rounds"]])
-    if not rounds:
-        return
-    day = rounds[0][0]["date"]
-    rows = by_role(resource.parts[options["results"]])
-    races: dict[Race, list[tuple[Row, int]]] = {}
-    for row, line in rows:
-        races.setdefault((row["round"], row["post"]), []).append((row, line))
-    yield from _candidates(resource, options, context, (rows, day))
-    for race, entries in races.items():
-        names = [row["round"] for row, _line in rounds]
-        later = names[names.index(race[0]) + 1 :] if race[0] in names else []
-        again = {row["candidate"] for name in later for row, _line in races.get((name, race[1]), ())}
-        yield from _order(resource, options, context, (race, entries, day, again))
-    yield from _runoff(resource, options, context, (races, rounds))
-    yield from committees(resource, options, context, (rows, day))
-    yield from ways(resource, options, context, rounds)
+@dataclass(frozen=True)
+class Contest(VoteCheck):
+    """More candidates than seats, the most votes win, a woman among the elected, run-offs in order.
 
+    Example: {rounds: 投票, seats: 职数, results: 候选人, first: 首次投票, elected: 当选, whole: 换届,
+    woman: 女}
+    """
 
-CONTEST_CHECK = CheckDefinition(
-    "contest",
-    contest,
-    title=N_("候选人多于名额，得票多的当选，有妇女成员，另行选举合规"),
-    mistake=N_("候选人不多于名额，或得票多的没有写当选"),
-    options={
-        "rounds": PART,
-        "seats": PART,
-        "results": PART,
-        "committee": PART,
-        "without": TEXTS,
-        "first": TEXT,
-        "elected": TEXT,
-        "whole": TEXT,
-        "woman": TEXT,
-        "relative": TEXT,
-    },
-    needs=("rounds", "seats", "results", "first", "elected", "whole", "woman"),
-    rests_on="ballots",
-    part_roles={
+    name = "contest"
+    title = N_("候选人多于名额，得票多的当选，有妇女成员，另行选举合规")
+    mistake = N_("候选人不多于名额，或得票多的没有写当选")
+    rests_on = Ballots
+    part_roles: ClassVar = {
         "rounds": ("round", "date"),
         "seats": ("round", "post", "seats"),
         "results": ("round", "post", "candidate", "votes", "outcome"),
         "committee": ("member",),
-    },
-)
+    }
+
+    rounds: Part
+    seats: Part
+    results: Part
+    first: Text
+    elected: Text
+    whole: Text
+    woman: Text
+    committee: Part = ""
+    without: Texts = ()
+    relative: Text = ""
+
+    def check(self, rows: Rows) -> Iterator[Finding]:
+        """Yield warnings where the record does not show that candidates and winners are lawful."""
+        resource, context = rows.resource, rows.context
+        rounds = by_role(resource.parts[self.rounds])
+        if not rounds:
+            return
+        day = rounds[0][0]["date"]
+        results = by_role(resource.parts[self.results])
+        races: dict[Race, list[tuple[Row, int]]] = {}
+        for row, line in results:
+            races.setdefault((row["round"], row["post"]), []).append((row, line))
+        yield from _candidates(resource, self, context, (results, day))
+        for race, entries in races.items():
+            names = [row["round"] for row, _line in rounds]
+            later = names[names.index(race[0]) + 1 :] if race[0] in names else []
+            again = {row["candidate"] for name in later for row, _line in races.get((name, race[1]), ())}
+            yield from _order(resource, self, context, (race, entries, day, again))
+        yield from _runoff(resource, self, context, (races, rounds))
+        yield from committee_findings(resource, self, context, (results, day))
+        yield from procedure_findings(resource, self, context, rounds)
+
+    def builtin_articles(self, item: DisclosureItem) -> Sequence[str]:
+        """Return the articles on elections in the kinds of village that the item applies to."""
+        return [
+            key for by_kind in ARTICLES.values() for kind in item.applies_to for key in by_kind.get(kind, ())
+        ]
 
 
 def _candidates(
-    resource: Resource, options: Options, context: CheckContext, found: tuple[Rows, date]
+    resource: Resource, check: Contest, context: CheckContext, found: tuple[RoleRows, date]
 ) -> Iterator[Finding]:
     """Check 差额: more candidates than seats over all posts, unless the election has no nominations."""
     rows, day = found
     head = head_of(resource)
-    if head.get("nomination") in options.get("without", ()):
+    if head.get("nomination") in check.without:
         return
-    stood = [(row, line) for row, line in rows if row["round"] == options["first"]]
+    stood = [(row, line) for row, line in rows if row["round"] == check.first]
     named = [row for row, _line in stood if row.get("nominated") != ADDED_BY_VOTERS]
     seats = sum(
-        row["seats"]
-        for row, _line in by_role(resource.parts[options["seats"]])
-        if row["round"] == options["first"]
+        row["seats"] for row, _line in by_role(resource.parts[check.seats]) if row["round"] == check.first
     )
     if not named or not seats or len(named) > seats:
         return
     for article in in_force(context, "candidates", resource, day):
-        place = result_place(resource, options, stood[0][1], "candidate")
+        place = result_place(resource, check.results, stood[0][1], "candidate")
         facts = {"candidates": len(named), "seats": seats, "basis": cited(article.citation)}
         yield Finding.of("candidates-few", place, **facts)
 
 
 def _order(
     resource: Resource,
-    options: Options,
+    check: Contest,
     context: CheckContext,
-    found: tuple[Race, Rows, date, set[str]],
+    found: tuple[Race, RoleRows, date, set[str]],
 ) -> Iterator[Finding]:
     """Check that winners have the most votes, and that a candidate tied with the last winner runs again."""
     race, entries, day, again = found
-    won = [row["votes"] for row, _line in entries if row["outcome"] == options["elected"]]
+    won = [row["votes"] for row, _line in entries if row["outcome"] == check.elected]
     if not won:
         return
     for row, line in entries:
-        if row["outcome"] == options["elected"] or row["votes"] < min(won):
+        if row["outcome"] == check.elected or row["votes"] < min(won):
             continue
-        place = result_place(resource, options, line, "votes")
+        place = result_place(resource, check.results, line, "votes")
         facts = {"post": race[1], "votes": row["votes"], "least": min(won)}
         if row["votes"] > min(won):
             yield Finding.of("elected-not-top", place, **facts)
@@ -118,23 +140,23 @@ def _order(
 
 
 def _runoff(
-    resource: Resource, options: Options, context: CheckContext, found: tuple[Mapping[Race, Rows], Rows]
+    resource: Resource, check: Contest, context: CheckContext, found: tuple[Mapping[Race, RoleRows], RoleRows]
 ) -> Iterator[Finding]:
     """Check 另行选举: the unelected candidates with the most votes run, within the province's time limit."""
     races, rounds = found
-    first, days = options["first"], {row["round"]: row["date"] for row, _line in rounds}
+    first, days = check.first, {row["round"]: row["date"] for row, _line in rounds}
     won = {
         (post, row["candidate"])
         for (_name, post), entries in races.items()
         for row, _line in entries
-        if row["outcome"] == options["elected"]
+        if row["outcome"] == check.elected
     }
     for (name, post), entries in races.items():
         before = races.get((first, post))
         if name == first or before is None or name not in days:
             continue
         running = {row["candidate"] for row, _line in entries}
-        lost = {row["candidate"]: row["votes"] for row, _l in before if row["outcome"] != options["elected"]}
+        lost = {row["candidate"]: row["votes"] for row, _l in before if row["outcome"] != check.elected}
         least = min((lost[candidate] for candidate in running if candidate in lost), default=None)
         passed_over = [
             candidate
@@ -147,63 +169,65 @@ def _runoff(
         strangers = [line for row, line in entries if row["candidate"] not in lost]
         if passed_over or strangers:
             line = strangers[0] if strangers else entries[0][1]
-            place = result_place(resource, options, line, "candidate")
+            place = result_place(resource, check.results, line, "candidate")
             basis = basis_of(context, "again", resource, days[name])
             yield Finding.of("runoff-candidates", place, post=post, basis=basis)
-    yield from _runoff_in_time(resource, options, context, rounds)
+    yield from _runoff_in_time(resource, check, context, rounds)
 
 
 def _runoff_in_time(
-    resource: Resource, options: Options, context: CheckContext, rounds: Rows
+    resource: Resource, check: Contest, context: CheckContext, rounds: RoleRows
 ) -> Iterator[Finding]:
-    start = next((row["date"] for row, _line in rounds if row["round"] == options["first"]), None)
+    start = next((row["date"] for row, _line in rounds if row["round"] == check.first), None)
     for row, line in rounds:
-        if start is None or row["round"] == options["first"]:
+        if start is None or row["round"] == check.first:
             continue
         for article in in_force(context, "again_days", resource, start):
             most, days = article.number("most_days"), (row["date"] - start).days
             if days > most:
-                place = Place(resource.path, line, role_names(resource.parts[options["rounds"]])["date"])
-                facts = {"first": options["first"], "second": row["round"], "days": days, "most": most}
+                place = Place(resource.path, line, role_names(resource.parts[check.rounds])["date"])
+                facts = {"first": check.first, "second": row["round"], "days": days, "most": most}
                 yield Finding.of("gap-long", place, basis=article.citation, **facts)
 
 
-def committees(
-    resource: Resource, options: Options, context: CheckContext, found: tuple[Rows, date]
+def committee_findings(
+    resource: Resource, check: Contest, context: CheckContext, found: tuple[RoleRows, date]
 ) -> Iterator[Finding]:
     """Yield warnings about the committee elected and the committee that held the election."""
-    yield from _body(resource, options, context, found)
-    yield from _exits(resource, options, context, found)
+    yield from _body(resource, check, context, found)
+    yield from _exits(resource, check, context, found)
 
 
 def _body(
-    resource: Resource, options: Options, context: CheckContext, found: tuple[Rows, date]
+    resource: Resource, check: Contest, context: CheckContext, found: tuple[RoleRows, date]
 ) -> Iterator[Finding]:
     """Check that a fully elected committee includes a woman and has the statutory minimum size."""
     rows, day = found
     head = head_of(resource)
-    won = [(row, line) for row, line in rows if row["outcome"] == options["elected"]]
-    if head.get("kind") != options["whole"] or not won:
+    won = [(row, line) for row, line in rows if row["outcome"] == check.elected]
+    if head.get("kind") != check.whole or not won:
         return
-    place = result_place(resource, options, won[0][1], "outcome")
+    place = result_place(resource, check.results, won[0][1], "outcome")
     for article in in_force(context, "size", resource, day) if head.get("seats") is not None else ():
         if len(won) < article.number("least"):
             asked = asked_number(article.number("least"), 0, _("人"))
-            facts = {"part": options["elected"], "size": len(won), "unit": _("人")}
+            facts = {"part": check.elected, "size": len(won), "unit": _("人")}
             yield Finding.of("members-number", place, asked=asked, basis=cited(article.citation), **facts)
     sexes = [row.get("sex") for row, _line in won]
-    if None in sexes or options["woman"] in sexes:
+    if None in sexes or check.woman in sexes:
         return
     for article in in_force(context, "women", resource, day):
-        facts = {"part": options["elected"], "size": len(won), "held": 0, "words": options["woman"]}
+        facts = {"part": check.elected, "size": len(won), "held": 0, "words": check.woman}
         basis = cited(article.citation)
         yield Finding.of("members-include", place, asked=_("至少 1 人"), basis=basis, **facts)
 
 
-def ways(resource: Resource, options: Options, context: CheckContext, rounds: Rows) -> Iterator[Finding]:
+def procedure_findings(
+    resource: Resource, check: Contest, context: CheckContext, rounds: RoleRows
+) -> Iterator[Finding]:
     """Yield warnings for proxies of representatives, late results, and unexplained late elections."""
     head, names = head_of(resource), role_names(resource.table)
-    part_names = role_names(resource.parts[options["rounds"]])
+    part_names = role_names(resource.parts[check.rounds])
     if head.get("mode") == RESIDENTS_REPRESENTATIVES:
         for row, line in rounds:
             for article in in_force(context, "no_proxies", resource, row["date"]):
@@ -228,18 +252,18 @@ def ways(resource: Resource, options: Options, context: CheckContext, rounds: Ro
 
 
 def _exits(
-    resource: Resource, options: Options, context: CheckContext, found: tuple[Rows, date]
+    resource: Resource, check: Contest, context: CheckContext, found: tuple[RoleRows, date]
 ) -> Iterator[Finding]:
     """Check that candidates left the election committee by the day on which the list was announced."""
     rows, day = found
-    if "committee" not in options:
+    if not check.committee:
         return
-    part = resource.parts[options["committee"]]
+    part = resource.parts[check.committee]
     names = role_names(part)
     running = {row["candidate"] for row, _line in rows if row.get("nominated") != ADDED_BY_VOTERS}
     listed = head_of(resource).get("listed")
     for row, line in by_role(part):
-        concerned = row["member"] in running or row.get("relative") == options.get("relative", "")
+        concerned = row["member"] in running or row.get("relative") == check.relative
         if not concerned or (row.get("left") is not None and (listed is None or row["left"] <= listed)):
             continue
         for article in in_force(context, "exit", resource, day):

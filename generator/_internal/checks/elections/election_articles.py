@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from datetime import date
-from typing import Any
 
 from generator._internal.checks.check_context import CheckContext, cited
 from generator._internal.checks.elections.ballots import Row, role_names
@@ -12,8 +11,8 @@ from generator._internal.config.catalogue.statutes import Article
 from generator._internal.model.finding import Place
 from generator._internal.model.resource import Resource
 
-Options = Mapping[str, Any]
-Rows = Sequence[tuple[Row, int]]
+# The rows of a part, each keyed by role and with its line.
+RoleRows = Sequence[tuple[Row, int]]
 ByKind = Mapping[str, tuple[str, ...]]
 
 # A provincial article applies only in its province.
@@ -44,6 +43,6 @@ def basis_of(context: CheckContext, question: str, resource: Resource, day: date
     return next((cited(a.citation) for a in in_force(context, question, resource, day)), "")
 
 
-def result_place(resource: Resource, options: Options, line: int, role: str) -> Place:
-    """Return the place of the cell that plays ``role`` on a line of the results."""
-    return Place(resource.path, line, role_names(resource.parts[options["results"]])[role])
+def result_place(resource: Resource, results: str, line: int, role: str) -> Place:
+    """Return the place of the cell that plays ``role`` on a line of the part ``results``."""
+    return Place(resource.path, line, role_names(resource.parts[results])[role])

@@ -2,66 +2,85 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
-from typing import Any
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from typing import ClassVar
 
-from generator._internal.checks.check_context import CheckContext, cited
-from generator._internal.checks.check_options import COLUMN, PART, TEXT, CheckDefinition
-from generator._internal.checks.elections.ballots import by_role, head_of, role_names
+from generator._internal.checks.check_context import CheckContext, Rows, cited
+from generator._internal.checks.elections.ballots import Ballots, Row, VoteCheck, by_role, head_of, role_names
 from generator._internal.checks.elections.members import asked_number
-from generator._internal.checks.elections.quorum import BODIES, Body, mode_of, reaches, share_words
+from generator._internal.checks.elections.quorum import BODIES, MODES, Body, mode_of, reaches, share_words
+from generator._internal.checks.options import (
+    Column,
+    Part,
+    Text,
+    column_with_role,
+)
 from generator._internal.messages import N_, _
 from generator._internal.model.finding import Finding, Place
+from generator._internal.model.item import DisclosureItem
 from generator._internal.model.resource import Resource
 from generator._internal.model.table import Table
 
-Options = Mapping[str, Any]
-Row = dict[str, Any]
 
+@dataclass(frozen=True)
+class Majority(VoteCheck):
+    """Who came and who agreed reach what the law in force asks of that body.
 
-def majority(resource: Resource, options: Options, context: CheckContext) -> Iterator[Finding]:
-    """Yield warnings where the record does not show the majority that the law of the day asks for."""
-    if "rounds" in options:
-        yield from _turnout(resource, options, context)
-        yield from _winners(resource, options, context)
-    if "votes" in options:
-        yield from _meetings(resource, options, context)
+    Example: {votes: 表决, households: 户代表}
+    """
 
-
-MAJORITY_CHECK = CheckDefinition(
-    "majority",
-    majority,
-    title=N_("人数和票数达到法定的多数"),
-    mistake=N_("得票没有过半却写了当选，或实到人数不够"),
-    options={
-        "rounds": PART,
-        "seats": PART,
-        "results": PART,
-        "votes": PART,
-        "first": TEXT,
-        "again": TEXT,
-        "elected": TEXT,
-        "households": TEXT,
-        "notice": COLUMN,
-        "urgent": COLUMN,
-        "is_urgent": TEXT,
-    },
-    needs_with={"rounds": ("results", "first", "elected"), "urgent": ("is_urgent",)},
-    rests_on="ballots",
-    part_roles={
+    name = "majority"
+    title = N_("人数和票数达到法定的多数")
+    mistake = N_("得票没有过半却写了当选，或实到人数不够")
+    needs_with: ClassVar = {"rounds": ("results", "first", "elected"), "urgent": ("is_urgent",)}
+    rests_on = Ballots
+    part_roles: ClassVar = {
         "rounds": ("round", "date", "registered", "voted", "returned"),
         "results": ("round", "votes", "outcome"),
         "votes": ("body", "date", "members", "present", "yes", "no", "abstained"),
-    },
-)
+    }
+
+    rounds: Part = ""
+    seats: Part = ""
+    results: Part = ""
+    votes: Part = ""
+    first: Text = ""
+    again: Text = ""
+    elected: Text = ""
+    households: Text = ""
+    notice: Column = ""
+    urgent: Column = ""
+    is_urgent: Text = ""
+
+    def check(self, rows: Rows) -> Iterator[Finding]:
+        """Yield warnings where the record does not show the majority that the statutes ask for."""
+        if self.rounds:
+            yield from _turnout(rows.resource, self, rows.context)
+            yield from _winners(rows.resource, self, rows.context)
+        if self.votes:
+            yield from _meetings(rows.resource, self, rows.context)
+
+    def builtin_articles(self, item: DisclosureItem) -> Sequence[str]:
+        """Return the articles on each way to elect, and on each body that the item lets vote."""
+        keys: list[str] = []
+        for kind in item.applies_to if self.rounds else ():
+            for mode in MODES.get(kind, {}).values():
+                keys += (*mode.turnout, *mode.elected, *mode.again)
+        for word in (
+            column_with_role(item.parts[self.votes], "body").constraints["enum"] if self.votes else ()
+        ):
+            body = BODIES[word]
+            keys += (*body.attend, *body.households, *body.agree, *body.notice, *body.size)
+        return keys
 
 
-def _turnout(resource: Resource, options: Options, context: CheckContext) -> Iterator[Finding]:
+def _turnout(resource: Resource, check: Majority, context: CheckContext) -> Iterator[Finding]:
     """Check the first of 两个过半: enough registered voters voted."""
     mode = mode_of(resource.village.kind, head_of(resource).get("mode"))
-    rounds = resource.parts[options["rounds"]]
+    rounds = resource.parts[check.rounds]
     for row, line in by_role(rounds):
-        if mode is None or row["round"] != options["first"]:
+        if mode is None or row["round"] != check.first:
             continue
         for article in context.statutes.in_force(mode.turnout, row["date"]):
             if not reaches(article, row["voted"], row["registered"]):
@@ -71,16 +90,16 @@ def _turnout(resource: Resource, options: Options, context: CheckContext) -> Ite
                 yield Finding.of("majority-turnout", place, share=share_words(article), basis=basis, **facts)
 
 
-def _winners(resource: Resource, options: Options, context: CheckContext) -> Iterator[Finding]:
+def _winners(resource: Resource, check: Majority, context: CheckContext) -> Iterator[Finding]:
     """Check the second of 两个过半: a winner's share of the voters, or in a runoff of the ballots cast."""
     mode = mode_of(resource.village.kind, head_of(resource).get("mode"))
-    counts = {row["round"]: row for row, _line in by_role(resource.parts[options["rounds"]])}
-    results = resource.parts[options["results"]]
+    counts = {row["round"]: row for row, _line in by_role(resource.parts[check.rounds])}
+    results = resource.parts[check.results]
     for row, line in by_role(results):
         count = counts.get(row["round"])
-        if mode is None or count is None or row["outcome"] != options["elected"]:
+        if mode is None or count is None or row["outcome"] != check.elected:
             continue
-        if row["round"] == options["first"]:
+        if row["round"] == check.first:
             keys, whole, asked = mode.elected, count["voted"], _("参加投票 {whole} 人的{share}")
         else:
             keys, whole, asked = mode.again, count["returned"], _("收回选票 {whole} 张的{share}")
@@ -92,8 +111,8 @@ def _winners(resource: Resource, options: Options, context: CheckContext) -> Ite
                 yield Finding.of("majority-elected", place, rule=rule, **facts)
 
 
-def _meetings(resource: Resource, options: Options, context: CheckContext) -> Iterator[Finding]:
-    votes = resource.parts[options["votes"]]
+def _meetings(resource: Resource, check: Majority, context: CheckContext) -> Iterator[Finding]:
+    votes = resource.parts[check.votes]
     names = role_names(votes)
     for row, line in by_role(votes):
         if row["present"] > row["members"]:
@@ -104,18 +123,18 @@ def _meetings(resource: Resource, options: Options, context: CheckContext) -> It
             place = Place(resource.path, line, names["yes"])
             yield Finding.of("votes-split", place, sum=answers, present=row["present"])
         body = BODIES[row["body"]]
-        yield from _attendance(resource, options, context, (votes, row, line))
+        yield from _attendance(resource, check, context, (votes, row, line))
         yield from _agreement(resource, body, context, (votes, row, line))
         yield from _size(resource, body, context, (votes, row, line))
-        yield from _notice(resource, options, context, (body, row))
+        yield from _notice(resource, check, context, (body, row))
 
 
 def _attendance(
-    resource: Resource, options: Options, context: CheckContext, vote: tuple[Table, Row, int]
+    resource: Resource, check: Majority, context: CheckContext, vote: tuple[Table, Row, int]
 ) -> Iterator[Finding]:
     votes, row, line = vote
     body = BODIES[row["body"]]
-    is_by_household = bool(body.households) and row.get("by") == options.get("households", "")
+    is_by_household = bool(body.households) and row.get("by") == check.households
     for article in context.statutes.in_force(
         body.households if is_by_household else body.attend, row["date"]
     ):
@@ -156,19 +175,19 @@ def _size(
 
 
 def _notice(
-    resource: Resource, options: Options, context: CheckContext, meeting: tuple[Body, Row]
+    resource: Resource, check: Majority, context: CheckContext, meeting: tuple[Body, Row]
 ) -> Iterator[Finding]:
     """Check the days from notice to meeting; an urgent meeting needs none."""
     body, row = meeting
-    if "notice" not in options or not len(resource.table):
+    if not check.notice or not len(resource.table):
         return
-    notice_day = resource.table.column(options["notice"])[0]
-    urgent = resource.table.column(options["urgent"])[0] if "urgent" in options else None
-    if notice_day is None or urgent == options.get("is_urgent", ""):
+    notice_day = resource.table.column(check.notice)[0]
+    urgent = resource.table.column(check.urgent)[0] if check.urgent else None
+    if notice_day is None or urgent == check.is_urgent:
         return
     for article in context.statutes.in_force(body.notice, row["date"]):
         least, days = article.number("days"), (row["date"] - notice_day).days
         if days < least:
-            place = Place(resource.path, resource.table.line_of(0, options["notice"]), options["notice"])
-            facts = {"first": options["notice"], "second": row["body"], "days": days, "least": least}
+            place = Place(resource.path, resource.table.line_of(0, check.notice), check.notice)
+            facts = {"first": check.notice, "second": row["body"], "days": days, "least": least}
             yield Finding.of("gap-short", place, basis=article.citation, **facts)

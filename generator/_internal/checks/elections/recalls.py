@@ -2,18 +2,20 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
-from typing import Any
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from typing import ClassVar
 
-from generator._internal.checks.check_context import CheckContext, cited
-from generator._internal.checks.check_options import PART, TEXT, CheckDefinition
-from generator._internal.checks.elections.ballots import by_role, role_names
+from generator._internal.checks.check_context import Rows, cited
+from generator._internal.checks.elections.ballots import VoteCheck, by_role, role_names
 from generator._internal.checks.elections.quorum import reaches, share_words
+from generator._internal.checks.options import (
+    Part,
+    Text,
+)
 from generator._internal.messages import N_
 from generator._internal.model.finding import Finding, Place
-from generator._internal.model.resource import Resource
-
-Options = Mapping[str, Any]
+from generator._internal.model.item import DisclosureItem
 
 # By kind of village: the petition of voters, that of representatives, who must vote, and who must agree.
 ARTICLES: Mapping[str, Mapping[str, tuple[str, ...]]] = {
@@ -32,52 +34,58 @@ ARTICLES: Mapping[str, Mapping[str, tuple[str, ...]]] = {
 }
 
 
-def articles_of_recall(kind: str, row: Mapping[str, Any], options: Options) -> dict[str, tuple[str, ...]]:
-    """Return the articles on a recall in a village of ``kind``: signed, turnout and passed."""
-    articles = ARTICLES.get(kind, {})
-    signed = "representatives" if row["by"] == options["representatives"] else "voters"
-    keys = {"signed": signed, "turnout": "turnout", "passed": "passed"}
-    return {name: articles.get(key, ()) for name, key in keys.items()}
+@dataclass(frozen=True)
+class Recall(VoteCheck):
+    """Enough voters asked for a recall, voted and agreed.
 
+    Example: {part: 罢免, representatives: 代表联名, passed: 罢免通过}
+    """
 
-def recall(resource: Resource, options: Options, context: CheckContext) -> Iterator[Finding]:
-    """Yield warnings where the record does not show the petition, the turnout or the votes of a recall."""
-    part = resource.parts[options["part"]]
-    names = role_names(part)
-    for row, line in by_role(part):
-        articles = articles_of_recall(resource.village.kind, row, options)
-        for article in context.statutes.in_force(articles["signed"], row["asked"]):
-            if not reaches(article, row["signers"], row["eligible"]):
-                place = Place(resource.path, line, names["signers"])
-                facts = {key: row[key] for key in ("by", "signers", "eligible")}
-                share, basis = share_words(article), cited(article.citation)
-                yield Finding.of("petition-few", place, share=share, basis=basis, **facts)
-        is_valid = True
-        for article in context.statutes.in_force(articles["turnout"], row["date"]):
-            if not reaches(article, row["voted"], row["registered"]):
-                is_valid = False
-                place = Place(resource.path, line, names["voted"])
-                facts = {"voted": row["voted"], "registered": row["registered"], "round": options["part"]}
-                share, basis = share_words(article), cited(article.citation)
-                yield Finding.of("majority-turnout", place, share=share, basis=basis, **facts)
-        for article in context.statutes.in_force(articles["passed"], row["date"]):
-            agreed = reaches(article, row["yes"], row["voted"])
-            passed = row["outcome"] == options["passed"]
-            if passed != agreed and (passed or is_valid):
-                place = Place(resource.path, line, names["outcome"])
-                facts = {key: row[key] for key in ("voted", "yes", "outcome")}
-                share, basis = share_words(article), cited(article.citation)
-                yield Finding.of("recall-result", place, share=share, basis=basis, **facts)
-
-
-RECALL_CHECK = CheckDefinition(
-    "recall",
-    recall,
-    title=N_("罢免的联名、参加投票和同意票达到法定的多数"),
-    mistake=N_("联名人数或同意票没有达到法定的多数，结果却写了通过"),
-    options={"part": PART, "representatives": TEXT, "passed": TEXT},
-    needs=("part", "representatives", "passed"),
-    part_roles={
+    name = "recall"
+    title = N_("罢免的联名、参加投票和同意票达到法定的多数")
+    mistake = N_("联名人数或同意票没有达到法定的多数，结果却写了通过")
+    part_roles: ClassVar = {
         "part": ("by", "asked", "signers", "eligible", "date", "registered", "voted", "yes", "outcome")
-    },
-)
+    }
+
+    part: Part
+    representatives: Text
+    passed: Text
+
+    def check(self, rows: Rows) -> Iterator[Finding]:
+        """Yield warnings where the record does not show a recall's petition, turnout or votes."""
+        resource, in_force = rows.resource, rows.context.statutes.in_force
+        names = role_names(resource.parts[self.part])
+        for row, line in by_role(resource.parts[self.part]):
+            articles = self.articles_on(resource.village.kind, row["by"])
+            for article in in_force(articles["signed"], row["asked"]):
+                if not reaches(article, row["signers"], row["eligible"]):
+                    place = Place(resource.path, line, names["signers"])
+                    facts = {key: row[key] for key in ("by", "signers", "eligible")}
+                    share, basis = share_words(article), cited(article.citation)
+                    yield Finding.of("petition-few", place, share=share, basis=basis, **facts)
+            is_valid = True
+            for article in in_force(articles["turnout"], row["date"]):
+                if not reaches(article, row["voted"], row["registered"]):
+                    is_valid = False
+                    place = Place(resource.path, line, names["voted"])
+                    facts = {"voted": row["voted"], "registered": row["registered"], "round": self.part}
+                    share, basis = share_words(article), cited(article.citation)
+                    yield Finding.of("majority-turnout", place, share=share, basis=basis, **facts)
+            for article in in_force(articles["passed"], row["date"]):
+                agreed, passed = reaches(article, row["yes"], row["voted"]), row["outcome"] == self.passed
+                if passed != agreed and (passed or is_valid):
+                    place = Place(resource.path, line, names["outcome"])
+                    facts = {key: row[key] for key in ("voted", "yes", "outcome")}
+                    share, basis = share_words(article), cited(article.citation)
+                    yield Finding.of("recall-result", place, share=share, basis=basis, **facts)
+
+    def articles_on(self, kind: str, petitioners: str) -> dict[str, tuple[str, ...]]:
+        """Return the articles on a recall in a village of ``kind``: signed, turnout and passed."""
+        signed = "representatives" if petitioners == self.representatives else "voters"
+        keys = {"signed": signed, "turnout": "turnout", "passed": "passed"}
+        return {name: ARTICLES.get(kind, {}).get(key, ()) for name, key in keys.items()}
+
+    def builtin_articles(self, item: DisclosureItem) -> Sequence[str]:
+        """Return the articles on recalls in the kinds of village that the item applies to."""
+        return [key for kind in item.applies_to for keys in ARTICLES.get(kind, {}).values() for key in keys]

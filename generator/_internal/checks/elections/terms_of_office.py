@@ -3,26 +3,23 @@
 from __future__ import annotations
 
 from bisect import bisect_right
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
 from datetime import date, timedelta
 from itertools import accumulate
-from typing import Any
 
-from generator._internal.checks.check_context import CheckContext, cited, rows_where, rule_rows
-from generator._internal.checks.check_options import (
-    ARTICLES,
-    DATE,
-    NUMBER,
-    OTHER_DATE,
-    OTHER_ITEM,
-    CheckDefinition,
-)
+from generator._internal.checks.check import CrossRule, Rule
+from generator._internal.checks.check_context import Rows, cited
 from generator._internal.checks.cross_table import nearest
+from generator._internal.checks.options import (
+    Articles,
+    DateColumn,
+    NumberColumn,
+    OtherDateColumn,
+)
 from generator._internal.messages import N_
-from generator._internal.model.finding import Finding, Place
-from generator._internal.model.resource import Resource
+from generator._internal.model.finding import Finding
 
-Options = Mapping[str, Any]
 # Representatives, group heads and supervisors may be chosen some weeks before the committee itself.
 _EARLY_START = timedelta(days=62)
 _FIRST = date.min + _EARLY_START
@@ -30,42 +27,42 @@ _YEAR = 366
 Term = tuple[date, date, str]
 
 
-def same_term(resource: Resource, options: Options, context: CheckContext) -> Iterator[Finding]:
-    """Yield a warning where a term does not end with that of the other item in which it began."""
-    for rule in options["rules"]:
-        terms = sorted(_terms(rule, context))
+@dataclass(frozen=True)
+class SameTerm(CrossRule):
+    """A term ends with another item's.
+
+    Example: {from: 任期起, to: 任期止, item: election, other_from: 任期起, other_to: 任期止, articles:
+    {village: [VC25-37-term]}}
+    """
+
+    name = "same_term"
+    title = N_("任期与本届同时届满")
+    mistake = N_("补选的任期写得超过本届届满的那一天")
+
+    from_: DateColumn
+    to: DateColumn
+    other_from: OtherDateColumn
+    other_to: OtherDateColumn
+    articles: Articles
+
+    def check(self, rows: Rows) -> Iterator[Finding]:
+        """Yield a warning where a term does not end with that of the other item in which it began."""
+        terms: list[Term] = sorted(
+            (start, end, other.resource.item.title)
+            for other in self.others(rows)
+            for _index, start, end in other.filled(self.other_from, self.other_to)
+        )
         # A day lies in the last term begun by then or, if that term has ended, in the longest-lasting one.
         longest = list(accumulate(terms, _longer))
-        table, rows = rule_rows(resource, rule)
-        for index in rows:
-            start, end = table.column(rule["from"])[index], table.column(rule["to"])[index]
-            if start is None or end is None:
-                continue
+        for index, start, end in rows.filled(self.from_, self.to):
             held = _term_of(start, terms, longest)
             if held is None or held[1] == end:
                 continue
-            for article in context.articles(rule, resource, start):
-                place = Place(resource.path, table.line_of(index, rule["to"]), rule["to"])
-                facts = {"column": rule["to"], "end": end, "item": held[2], "other_end": held[1]}
-                yield Finding.of("term-differs", place, basis=cited(article.citation), **facts)
-
-
-SAME_TERM_CHECK = CheckDefinition(
-    "same_term",
-    same_term,
-    title=N_("任期与本届同时届满"),
-    mistake=N_("补选的任期写得超过本届届满的那一天"),
-    rule_options={
-        **OTHER_ITEM,
-        "from": DATE,
-        "to": DATE,
-        "articles": ARTICLES,
-        "other_from": OTHER_DATE,
-        "other_to": OTHER_DATE,
-    },
-    rule_needs=("from", "to", "item", "other_from", "other_to", "articles"),
-    looks_across=True,
-)
+            for article in rows.articles(self.articles, start):
+                facts = {"column": self.to, "end": end, "item": held[2], "other_end": held[1]}
+                yield Finding.of(
+                    "term-differs", rows.place(index, self.to), basis=cited(article.citation), **facts
+                )
 
 
 def _longer(first: Term, second: Term) -> Term:
@@ -81,97 +78,84 @@ def _term_of(day: date, terms: Sequence[Term], longest: Sequence[Term]) -> Term 
     return held if held[1] >= day else None
 
 
-def _terms(rule: Mapping[str, Any], context: CheckContext) -> Iterator[Term]:
-    for other in context.others.get(rule["item"], ()):
-        table = other.parts[rule["other_part"]] if "other_part" in rule else other.table
-        for index in rows_where(table, rule.get("other_where", {})):
-            start, end = table.column(rule["other_from"])[index], table.column(rule["other_to"])[index]
-            if start is not None and end is not None:
-                yield start, end, other.item.title
+@dataclass(frozen=True)
+class Ahead(CrossRule):
+    """A day is an article's number of days before another item's, until the day of ``until``.
 
-
-def ahead(resource: Resource, options: Options, context: CheckContext) -> Iterator[Finding]:
-    """Yield a warning where a step precedes that of another item by fewer days than the article requires.
-
-    The nearest step within a year is compared. From the other row's ``until`` date on, another check applies.
+    Example: {column: 公布日, item: election, other: 选举委员会产生日, until: 选举日, articles: {village:
+    [CQ13-37]}}
     """
-    for rule in options["rules"]:
-        ends = _days_before(rule, context)
+
+    name = "ahead"
+    title = N_("比那一天早够法定的天数")
+    mistake = N_("提前的天数不够")
+
+    column: DateColumn
+    other: OtherDateColumn
+    articles: Articles
+    until: OtherDateColumn = ""
+
+    def check(self, rows: Rows) -> Iterator[Finding]:
+        """Yield a warning where a step precedes that of another item by fewer days than required.
+
+        The nearest step within a year is compared. From the other row's ``until`` date on, another check
+        applies.
+        """
+        ends = self._other_days(rows)
         days = sorted(ends)
-        table, rows = rule_rows(resource, rule)
-        for index in rows:
-            step_day = table.column(rule["column"])[index]
-            other = None if step_day is None else nearest(days, step_day)
+        for index, step_day in rows.filled(self.column):
+            other = nearest(days, step_day)
             if other is None or step_day >= ends[other]:
                 continue
-            for article in context.articles(rule, resource, step_day):
+            for article in rows.articles(self.articles, step_day):
                 least, between = article.number("days"), (other - step_day).days
                 if between >= least or abs(between) > _YEAR:
                     continue
-                place = Place(resource.path, table.line_of(index, rule["column"]), rule["column"])
+                place = rows.place(index, self.column)
                 if between >= 0:
-                    facts = {"first": rule["column"], "second": rule["other"], "least": least}
+                    facts = {"first": self.column, "second": self.other, "least": least}
                     yield Finding.of("gap-short", place, days=between, basis=article.citation, **facts)
                 else:
-                    facts = {"column": rule["column"], "date": step_day, "other": rule["other"]}
-                    facts |= {"item": context.others[rule["item"]][0].item.title, "other_date": other}
+                    facts = {"column": self.column, "date": step_day, "other": self.other}
+                    facts |= {"item": self.other_title(rows), "other_date": other}
                     yield Finding.of("too-late", place, basis=cited(article.citation), **facts)
 
-
-AHEAD_CHECK = CheckDefinition(
-    "ahead",
-    ahead,
-    title=N_("比那一天早够法定的天数"),
-    mistake=N_("提前的天数不够"),
-    rule_options={
-        **OTHER_ITEM,
-        "column": DATE,
-        "other": OTHER_DATE,
-        "until": OTHER_DATE,
-        "articles": ARTICLES,
-    },
-    rule_needs=("column", "item", "other", "articles"),
-    looks_across=True,
-)
-
-
-def _days_before(rule: Mapping[str, Any], context: CheckContext) -> dict[date, date]:
-    """Return each date of the other step, with the day from which the rule no longer applies to it."""
-    ends: dict[date, date] = {}
-    for other in context.others.get(rule["item"], ()):
-        table = other.parts[rule["other_part"]] if "other_part" in rule else other.table
-        for index in rows_where(table, rule.get("other_where", {})):
-            day = table.column(rule["other"])[index]
-            until = table.column(rule["until"])[index] if "until" in rule else None
-            if day is not None:
+    def _other_days(self, rows: Rows) -> dict[date, date]:
+        """Return each date of the other step, with the day from which the rule no longer applies to it."""
+        ends: dict[date, date] = {}
+        for other in self.others(rows):
+            for index, day in other.filled(self.other):
+                until = other.table.column(self.until)[index] if self.until else None
                 ends[day] = max(ends.get(day, date.min), until or date.max)
-    return ends
+        return ends
 
 
-def each_for(resource: Resource, options: Options, context: CheckContext) -> Iterator[Finding]:
-    """Yield a warning where one representative stands for fewer or more households than the article says."""
-    for rule in options["rules"]:
-        table, rows = rule_rows(resource, rule)
-        for index in rows:
-            number, base = table.column(rule["number"])[index], table.column(rule["base"])[index]
-            if not number or base is None:
-                continue
-            for article in context.articles(rule, resource, resource.period.end):
+@dataclass(frozen=True)
+class EachFor(Rule):
+    """There is one representative for as many households as an article says.
+
+    Example: {number: 代表, base: 户数, articles: {village: [VC25-29-households]}}
+    """
+
+    name = "each_for"
+    title = N_("每个代表所代表的户数在规定的范围里")
+    mistake = N_("代表人数和户数不相配")
+
+    number: NumberColumn
+    base: NumberColumn
+    articles: Articles
+
+    def check(self, rows: Rows) -> Iterator[Finding]:
+        """Yield a warning where one representative stands for too few or too many households."""
+        for index, number, base in rows.filled(self.number, self.base):
+            for article in rows.articles(self.articles) if number else ():
                 least, most = article.number("least"), article.number("most")
                 if base < least * number or base > most * number:
-                    place = Place(resource.path, table.line_of(index, rule["number"]), rule["number"])
-                    facts = {"number_name": rule["number"], "number": number, "base_name": rule["base"]}
-                    basis = cited(article.citation)
-                    yield Finding.of(
-                        "each-for", place, base=base, least=least, most=most, basis=basis, **facts
-                    )
-
-
-EACH_FOR_CHECK = CheckDefinition(
-    "each_for",
-    each_for,
-    title=N_("每个代表所代表的户数在规定的范围里"),
-    mistake=N_("代表人数和户数不相配"),
-    rule_options={"number": NUMBER, "base": NUMBER, "articles": ARTICLES},
-    rule_needs=("number", "base", "articles"),
-)
+                    facts = {
+                        "number_name": self.number,
+                        "number": number,
+                        "base_name": self.base,
+                        "base": base,
+                    }
+                    facts |= {"least": least, "most": most, "basis": cited(article.citation)}
+                    yield Finding.of("each-for", rows.place(index, self.number), **facts)

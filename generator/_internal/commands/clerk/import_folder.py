@@ -9,6 +9,7 @@ from typing import Any
 
 import click
 
+from generator._internal.checks.arithmetic.continuity import Continuity
 from generator._internal.commands.clerk.import_report import finding_lines_of, report_facts, report_findings
 from generator._internal.importer.documents.import_documents import DocumentImport
 from generator._internal.importer.folders.import_batches import import_batch, sorting_context
@@ -164,7 +165,7 @@ def _period_lines(tables: Sequence[ImportedTable], *, is_following: bool = False
 
 def _gap_lines(report: ImportReport) -> Iterator[str]:
     """Yield the periods between a ledger's first and last that neither the folder nor the county has."""
-    ledgers = [t for t in report.placed if "continuity" in t.draft.item.laws and t.draft.item.period_kind]
+    ledgers = [t for t in report.placed if t.draft.item.has_check(Continuity) and t.draft.item.period_kind]
     for title, own in _by_series(ledgers).items():
         draft, folder = own[0].draft, own[0].target.path.parent
         known = {table.draft.period for table in own}

@@ -45,6 +45,6 @@ def item_facts(item: DisclosureItem, config: CountyConfig) -> dict[str, Any]:
         "due": f"+{rule.days_after_end}d ({rule.basis})" if rule is not None else "",
         "basis": {kind: list(keys) for kind, keys in item.basis.items() if keys},
         "privacy": {field.name: field.privacy for field in item.schema.fields if field.privacy},
-        "checks": list(item.laws),
+        "checks": list(item.check_names),
         "institutions": [entry.row for entry in config.institutions if item.name in entry.items],
     }

@@ -18,7 +18,7 @@ from generator._internal.messages import N_, _
 def words(language: str, missing: bool, root: Path, output: Path | None) -> None:
     """Write the county's catalogue for LANGUAGE with existing translations, or list the missing ones."""
     from generator._internal.config.county_config import load_config
-    from generator._internal.config.po_export import po_text, state_of
+    from generator._internal.exports.po_export import po_text, state_of
 
     state = state_of(load_config(root), language)
     if missing:

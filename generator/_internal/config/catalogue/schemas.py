@@ -170,7 +170,7 @@ def _item(shown: str, text: str, file_stem: str, categories: tuple[str, ...]) ->
         cadence=disclosure.choice("cadence", CADENCES),
         applies_to=applies_to,
         basis=_basis(disclosure.section("basis")),
-        laws=_checks(disclosure),
+        written_checks=_checks(disclosure),
         is_private=disclosure.flag("private"),
         names_during=names.choice("during", NAMES_DURING, NAMES_DURING[0]),
         names_after=names.choice("after", NAMES_AFTER, NAMES_AFTER[0]),
@@ -224,7 +224,7 @@ def _basis(section: Section) -> dict[str, tuple[str, ...]]:
     return basis
 
 
-def _checks(disclosure: Section) -> dict[str, Mapping[str, Any]]:
+def _checks(disclosure: Section) -> dict[str, Mapping[str, object]]:
     checks = disclosure.section("laws")
     for name in checks.names():
         checks.section(name)  # refuses options that are no mapping

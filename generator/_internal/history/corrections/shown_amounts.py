@@ -8,6 +8,7 @@ from functools import cached_property
 from math import inf
 
 from generator._internal.checks.arithmetic.derived_cells import complete_without_gaps
+from generator._internal.checks.cross_table import CrossTotal
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.diff.file_diff import FileChanges, Tables, compare_read
 from generator._internal.diff.text_table import CompareProblem, TextTable
@@ -86,7 +87,7 @@ class ShownAmounts:
         key = record.rpartition("/")[0], line
         if key not in self._completed:
             owner = record.removesuffix(record_of(record))
-            sources = {rule["item"] for rule in item.laws.get("cross_total", {}).get("rules", ())}
+            sources = {rule.item for rule in item.rules(CrossTotal)}
             resources = self._resources({f"{owner}{name}" for name in (item.name, *sources)}, line)
             ordered = sorted(resources, key=lambda one: (one.item.name, one.period, one.slug))
             self._completed[key] = {one.path: one.table for one in complete_without_gaps(ordered)}

@@ -3,10 +3,14 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Mapping
 from datetime import date, timedelta
 from decimal import Decimal
 
+from generator._internal.checks.arithmetic.balances import RunningBalance
+from generator._internal.checks.arithmetic.row_arithmetic import CreditCode
+from generator._internal.checks.arithmetic.totals import Total
+from generator._internal.checks.row_rules import Overlaps, Repeated
 from generator._internal.formats.cells.amounts import is_plain_decimal, written
 from generator._internal.model.item import DisclosureItem, Field
 from generator._internal.system.lazy_regex import lazy_regex
@@ -23,43 +27,30 @@ def example_rows(item: DisclosureItem) -> tuple[dict[str, str], dict[str, str]]:
     for column in item.schema.fields:
         if column.type == "date" and first[column.name]:
             second[column.name] = (date.fromisoformat(first[column.name]) + timedelta(days=1)).isoformat()
-    total = item.laws.get("total", {})
-    if total.get("label") in second:
+    total = item.check(Total)
+    if total and total.label in second:
         # Where the rows are added up, the second one of two is their total.
-        second[str(total["label"])] = str(total["total"])
+        second[total.label] = total.total
     _make_distinct(item, first, second)
-    if "running_balance" in item.laws:
+    if item.has_check(RunningBalance):
         _continue_ledger(item, first, second)
     return first, second
 
 
 def _make_distinct(item: DisclosureItem, first: Mapping[str, str], second: dict[str, str]) -> None:
     """Change the cells that must not repeat: keys, voucher numbers, and those that suggest a duplicate."""
-    codes = _columns_of(item, "credit_code", "column")
+    codes = {rule.column for rule in item.rules(CreditCode) if not rule.part}
     for column in item.schema.fields:
         name = column.name
         is_key = name in item.schema.primary_key or column.constraints.get("unique")
         if (is_key or column.role == "voucher") and second[name] == first[name]:
             second[name] = _next_code(first[name]) if name in codes else _following(column, first[name])
-    for check, key in (("repeated", "columns"), ("overlaps", "by")):
-        for names in _lists_of(item, check, key):
-            if all(first[name] == second[name] for name in names):
-                name = next((name for name in reversed(names) if first[name]), names[-1])
-                second[name] = _following(item.schema.field_named(name), first[name])
-
-
-def _lists_of(item: DisclosureItem, check: str, key: str) -> Iterator[list[str]]:
-    """Yield the lists of the table's own columns that the rules of a check name under ``key``."""
-    names = {column.name for column in item.schema.fields}
-    for rule in item.laws.get(check, {}).get("rules", ()):
-        found = rule.get(key, ())
-        listed = [found] if isinstance(found, str) else list(found)
-        if listed and "part" not in rule and names.issuperset(listed):
-            yield listed
-
-
-def _columns_of(item: DisclosureItem, check: str, key: str) -> set[str]:
-    return {name for names in _lists_of(item, check, key) for name in names}
+    keys = [rule.columns for rule in item.rules(Repeated) if not rule.part]
+    keys += [rule.by for rule in item.rules(Overlaps) if not rule.part]
+    for names in keys:
+        if all(first[name] == second[name] for name in names):
+            name = next((name for name in reversed(names) if first[name]), names[-1])
+            second[name] = _following(item.schema.field_named(name), first[name])
 
 
 def _next_code(text: str) -> str:

@@ -9,6 +9,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from decimal import Decimal
 
+from generator._internal.checks.arithmetic.balances import RunningBalance
 from generator._internal.formats.cells.grid import Grid, SeenCell, cell_name
 from generator._internal.formats.cells.header_names import is_serial
 from generator._internal.importer.cell_findings import CellFinding, SkippedCells
@@ -70,7 +71,7 @@ class _OcrProof:
     def follow_balances(self) -> Iterator[CellFinding]:
         """Prove amounts by the balances before and after them; yield the figure that does not fit."""
         names = [self._schema.name_of(role) for role in ("income", "expense", "balance")]
-        if "running_balance" not in self._draft.item.laws or None in names:
+        if not self._draft.item.has_check(RunningBalance) or None in names:
             return
         income, expense, balance = map(str, names)
         accounts: dict[tuple[str, ...], list[int]] = {}

@@ -8,6 +8,8 @@ from dataclasses import replace
 from decimal import Decimal
 from typing import Any
 
+from generator._internal.checks.arithmetic.balances import PeriodBalance, RunningBalance
+from generator._internal.checks.arithmetic.totals import Total
 from generator._internal.importer.cell_findings import CellFinding, FindingFactory
 from generator._internal.importer.prove.claim import Claim
 from generator._internal.importer.prove.likely_slip import with_likely_row
@@ -69,7 +71,7 @@ def _wrong_counts(draft: ParsedTable) -> Iterator[CellFinding]:
 
 def _list_verdict(draft: ParsedTable) -> TableVerdict:
     item, fields = draft.item, added_up(draft.item)
-    if not fields or fields[0].unit != "元" or "total" in item.laws or "period_balance" in item.laws:
+    if not fields or fields[0].unit != "元" or item.has_check(Total) or item.has_check(PeriodBalance):
         return TableVerdict()
     names = money_names(item)
     filled = [name for name in names if any(record.cells[name] for record in draft.records)]
@@ -264,7 +266,7 @@ class _LedgerProof:
             )
 
     def _transfers(self, records: Sequence[Record]) -> tuple[Decimal, Decimal]:
-        kinds = self._draft.item.laws["running_balance"].get("transfers", {})
+        kinds = self._draft.item.rules(RunningBalance)[0].transfers
         moved = [r for r in records if any(r.cells[name] in words for name, words in kinds.items())]
         income, expense = (sum((_amount(r, side) for r in moved), _ZERO) for side in self._sides)
         return income, expense

@@ -7,6 +7,9 @@ from dataclasses import dataclass, field, replace
 from decimal import Decimal
 from string import ascii_letters
 
+from generator._internal.checks.arithmetic.balances import RunningBalance
+from generator._internal.checks.arithmetic.row_arithmetic import Sums
+from generator._internal.checks.arithmetic.totals import Product
 from generator._internal.formats.cells.cell_parser import ParseOptions
 from generator._internal.formats.cells.grid import Grid
 from generator._internal.formats.cells.header_names import Vocabulary
@@ -160,7 +163,7 @@ def draft_table(
     filled = without_ditto_marks(filled, table.rows, plan.blocks)
     if span is not None:
         filled = with_whole_days(filled, table.rows, plan.blocks, span)
-    if "running_balance" in item.laws:
+    if item.has_check(RunningBalance):
         filled, of_minuses = with_plain_payments(filled, table.rows, plan.blocks, reporter)
         filled = with_signed_balances(filled, table.rows, plan.blocks, (*titles, *table.heading.texts))
         plan.findings += of_minuses
@@ -193,7 +196,7 @@ def draft_table(
     surroundings = Surroundings(nearby_texts, closings, opening, earlier, sources, usual, confirmed.constants)
     fill_gaps(reading, plan, item, surroundings, options.spellings, heading, reporter)
     listed = replace(listed, records=reading.records)
-    if time.period is None and "running_balance" in item.laws:
+    if time.period is None and item.has_check(RunningBalance):
         turned = list(days_turning_back(grid, reading.records, plan, item, reporter))
         reading.findings += turned or ask_about_months(listed, reading.dividers, item)
     if not options.keeps_plain:  # the rows of our own export are records already
@@ -292,4 +295,5 @@ def setting_of(
     span = (time.period.start, time.period.end) if time.period else time.span
     rows = {int(cell.lstrip(ascii_letters)) - 1 for cell in answered}
     mapped = set(map(normalise_label, context.confirmed(None, item.name).columns))
-    return TableSetting(item.laws, spellings, context.directory, village, span, openings, rows, mapped)
+    checks = item.rules(Sums), item.check(Product)
+    return TableSetting(*checks, spellings, context.directory, village, span, openings, rows, mapped)

@@ -7,6 +7,7 @@ from dataclasses import replace
 from decimal import Decimal
 from itertools import pairwise
 
+from generator._internal.checks.arithmetic.balances import RunningBalance
 from generator._internal.formats.cells.amounts import written
 from generator._internal.formats.cells.header_names import is_serial
 from generator._internal.importer.cell_findings import CellFinding
@@ -88,7 +89,7 @@ def completes(one: ParsedTable, other: ParsedTable) -> bool:
     item = one.item
     if not one.records or not other.records or _contents(one) & _contents(other):
         return False
-    if item.schema.name_of("income") and item.schema.name_of("expense") and "running_balance" in item.laws:
+    if item.schema.name_of("income") and item.schema.name_of("expense") and item.has_check(RunningBalance):
         accounts = [_cells(draft, series_columns(item)) for draft in (one, other)]
         if accounts[0].isdisjoint(accounts[1]):
             return True
@@ -170,7 +171,7 @@ def _with_balances(file: str, draft: ParsedTable, closings: Closings, latest: Cl
     """Return ``draft`` with its missing balances computed."""
     item, schema = draft.item, draft.item.schema
     names = [schema.name_of(role) for role in ("income", "expense", "balance")]
-    if "running_balance" not in item.laws or None in names or not draft.records:
+    if not item.has_check(RunningBalance) or None in names or not draft.records:
         return draft
     income, expense, balance = (schema.field_named(str(name)) for name in names)
     unread = {

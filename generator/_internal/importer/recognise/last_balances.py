@@ -6,6 +6,7 @@ from collections.abc import Callable, Mapping, Sequence
 from datetime import timedelta
 from decimal import Decimal
 
+from generator._internal.checks.arithmetic.balances import RunningBalance
 from generator._internal.checks.arithmetic.derived_amounts import closing_amounts
 from generator._internal.importer.recognise.parsed_table import EarlierRows, ParsedTable
 from generator._internal.model.item import DisclosureItem
@@ -20,8 +21,8 @@ Closings = Callable[[Village, DisclosureItem, Period], Mapping[Series, Decimal]]
 
 def series_columns(item: DisclosureItem) -> tuple[str, ...]:
     """Return the columns by which a ledger keeps its balances apart."""
-    by = item.laws.get("running_balance", {}).get("by", ())
-    return tuple(name for name in by if isinstance(name, str))
+    check = item.check(RunningBalance)
+    return check.by if check else ()
 
 
 def closings_after(found: Sequence[tuple[str, ParsedTable]], closings: Closings) -> Closings:
@@ -98,7 +99,7 @@ def rows_in(read: Callable[[Village], Package]) -> EarlierRows:
     """
 
     def rows(village: Village, item: DisclosureItem, period: Period) -> list[Mapping[str, str]]:
-        if item.is_private or "running_balance" in item.laws:
+        if item.is_private or item.has_check(RunningBalance):
             return []
         tables = [
             existing.table
@@ -126,7 +127,7 @@ def closings_in(read: Callable[[Village], Package]) -> Closings:
         ]
         last = max((resource.period.end for resource in earlier), default=None)
         for resource in earlier:
-            if resource.period.end == last and "running_balance" in resource.item.laws:
+            if resource.period.end == last and resource.item.has_check(RunningBalance):
                 balances |= closing_amounts(resource)
         return balances
 

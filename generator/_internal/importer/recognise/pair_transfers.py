@@ -8,6 +8,7 @@ from datetime import date, timedelta
 from decimal import Decimal
 from itertools import combinations, islice
 
+from generator._internal.checks.arithmetic.balances import RunningBalance
 from generator._internal.formats.cells.grid import cell_name
 from generator._internal.importer.cell_findings import CellFinding
 from generator._internal.importer.recognise.last_balances import series_columns
@@ -32,7 +33,8 @@ def with_paired_transfers(file: str, draft: ParsedTable) -> ParsedTable:
     reminder.
     """
     names = [draft.item.schema.name_of(role) or "" for role in _ROLES]
-    transfers = draft.item.laws.get("running_balance", {}).get("transfers", {}).get(names[0], ())
+    check = draft.item.check(RunningBalance)
+    transfers = check.transfers.get(names[0], ()) if check else ()
     if not (transfers and all(names)):
         return draft
     pairing = _TransferPairing(file, draft, names, transfers)

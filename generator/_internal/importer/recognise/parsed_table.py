@@ -7,6 +7,7 @@ from dataclasses import dataclass, field
 from datetime import date
 from decimal import Decimal
 
+from generator._internal.checks.calendar.dates import Ageing
 from generator._internal.formats.cells.header_names import digits_asked, is_serial
 from generator._internal.formats.cells.normalise_label import normalise_label
 from generator._internal.importer.cell_findings import CellFinding, FindingFactory, SkippedCells
@@ -229,7 +230,7 @@ def _village(
 
 def date_field(item: DisclosureItem) -> Field | None:
     """Return the column that dates a record, or None; a due date does not count."""
-    due = {rule["due"] for rule in item.laws.get("ageing", {}).get("rules", ())}
+    due = {rule.due for rule in item.rules(Ageing)}
     days = [column for column in item.schema.fields if column.type == "date" and column.name not in due]
     return next((c for c in days if c.role == "date"), days[0] if len(days) == 1 else None)
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from generator._internal.checks.arithmetic.balances import RunningBalance
 from generator._internal.importer.cell_findings import CellFinding
 from generator._internal.importer.import_results import ImportedTable, ImportReport
 from generator._internal.importer.recognise.last_balances import period_before, series_columns
@@ -19,7 +20,7 @@ def hold_borrowed_openings(report: ImportReport) -> None:
     unsound: dict[tuple[str, str], tuple[Period, Period]] = {}
     for table in sorted(report.placed, key=lambda table: table.draft.period.start):
         draft = table.draft
-        if "running_balance" not in draft.item.laws:
+        if not draft.item.has_check(RunningBalance):
             continue
         key = (draft.village.slug, draft.item.name)
         first, last = unsound.pop(key, (draft.period, draft.period))

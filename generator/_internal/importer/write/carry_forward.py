@@ -14,10 +14,11 @@ from generator._internal.checks.arithmetic.derived_amounts import (
     closing_amounts,
     derivable_columns,
     derive_amounts,
+    statement_by_rows,
 )
 from generator._internal.checks.calendar.obligations import nil_lines
 from generator._internal.checks.check_context import rows_where
-from generator._internal.checks.cross_table import sums_elsewhere
+from generator._internal.checks.cross_table import CrossTotal
 from generator._internal.formats.cells.amounts import written
 from generator._internal.importer.write.edit_csv import read_rows, written_rows
 from generator._internal.model.period import Period, read_stem
@@ -70,7 +71,7 @@ class _Chain:
     def in_order(self) -> Iterator[tuple[Resource, Known]]:
         """Yield each readable table; the caller closes it before asking for the next."""
         tables = [r for r in self._package.resources if not r.is_held_back and not r.is_forgotten]
-        tables.sort(key=lambda table: "cross_total" in table.item.laws)
+        tables.sort(key=lambda table: table.item.has_check(CrossTotal))
         for name, group in groupby(tables, key=lambda table: table.item.name):
             nil = frozenset(read_stem(line.stem) for line in nil_lines(self._package, name))
             for table in group:
@@ -133,13 +134,13 @@ def _moved(table: Resource, was: Figures, known: Known, *, follows_new: bool) ->
 
 def _shifted_closings(table: Resource, now: Figures, following: Sequence[Spot]) -> dict[Spot, Decimal]:
     """Return the closings of a statement that no ledger gives: each moves as far as its opening."""
-    options = table.item.laws.get("period_balance", {})
-    if "kind" not in options:
+    check = statement_by_rows(table.item)
+    if check is None:
         return {}
-    keys, name = table.table.keys((*options.get("by", ()), options["label"])), options["amount"]
+    keys, name = table.table.keys((*check.by, check.label)), check.amount
     openings, closings = (
-        {keys[row]: (name, row) for row in rows_where(table.table, {options["kind"]: [options[side]]})}
-        for side in ("opening", "closing")
+        {keys[row]: (name, row) for row in rows_where(table.table, {check.kind: [word]})}
+        for word in (check.opening, check.closing)
     )
     shifted = {}
     for key, spot in closings.items():
@@ -170,20 +171,22 @@ def _rewritten(table: Resource, figures: Figures, derivable: Container[Spot]) ->
 
 def with_missing_rows(summary: Resource, before: Others, after: Others) -> Resource:
     """Return ``summary`` with a row of 0 above its total for each sum that only the tables ``after`` have."""
-    schema, options = summary.item.schema, summary.item.laws.get("period_balance", {})
-    missing = list(_missing(summary, before, after)) if "kind" in options else []
+    schema, check = summary.item.schema, statement_by_rows(summary.item)
+    if check is None:
+        return summary
+    missing = list(_missing(summary, check.kind, before, after))
     rows = read_rows(summary.committed, schema) if missing and summary.committed else None
     if rows is None or len(schema.primary_key) != 1:
         return summary
-    key, label = schema.primary_key[0], options["label"]
+    key, label = schema.primary_key[0], check.label
     lines = [dict(zip(rows.header, row, strict=True)) for row in rows.rows]
     number = max((int(line[key]) for line in lines if line[key].isdecimal()), default=0)
     for cells in missing:
-        total = {**cells, label: options["total"]}
+        total = {**cells, label: check.total}
         place = next((place for place, line in enumerate(lines) if total.items() <= line.items()), None)
         if place is not None:
             number += 1
-            lines.insert(place, {**cells, key: str(number), options["amount"]: "0"})
+            lines.insert(place, {**cells, key: str(number), check.amount: "0"})
     content = written_rows(
         rows, [rows.header, *([line.get(name, "") for name in rows.header] for line in lines)]
     )
@@ -193,15 +196,12 @@ def with_missing_rows(summary: Resource, before: Others, after: Others) -> Resou
     return replace(summary, table=table, committed=content)
 
 
-def _missing(summary: Resource, before: Others, after: Others) -> Iterator[Mapping[str, str]]:
+def _missing(summary: Resource, kind: str, before: Others, after: Others) -> Iterator[Mapping[str, str]]:
     """Yield the cells that name each missing row."""
-    kind = summary.item.laws["period_balance"]["kind"]
-    for rule in summary.item.laws.get("cross_total", {}).get("rules", ()):
-        where, by = rule.get("where", {}), tuple(rule.get("by", ()))
-        was, now = (
-            sums_elsewhere(side.get(rule["item"], ()), summary.period, rule) for side in (before, after)
-        )
-        if was is None or now is None or "other_series" in rule or len(where.get(kind, ())) != 1:
+    for rule in summary.item.rules(CrossTotal):
+        where, by = rule.where, rule.by
+        was, now = (rule.other_sums(side.get(rule.item, ()), summary.period) for side in (before, after))
+        if was is None or now is None or rule.other_series is not None or len(where.get(kind, ())) != 1:
             continue
         present = set(summary.table.keys((kind, *by)))
         for series, amount in now.items():

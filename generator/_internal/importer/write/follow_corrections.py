@@ -6,8 +6,8 @@ from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
 from datetime import date
 
-from generator._internal.checks.arithmetic.balances import carried_flows, series_prefix
-from generator._internal.checks.arithmetic.ledger_arithmetic import money
+from generator._internal.checks.arithmetic.continuity import Continuity, account_prefix, carried_flows
+from generator._internal.checks.figures import money
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.importer.cell_findings import CellFinding
 from generator._internal.importer.import_results import ImportedTable, ImportReport
@@ -126,7 +126,7 @@ def change_text(carried: CarriedTable) -> str:
 def _moves(carried: CarriedTable) -> Iterator[str]:
     old = carried.resource
     # The balances of a table that leaves some of them to be derived cannot be read from it alone.
-    if "continuity" not in old.item.laws or any(
+    if not old.item.has_check(Continuity) or any(
         "" in old.table.texts.get(column.name, ()) for column in old.item.schema.fields if column.is_derived
     ):
         return
@@ -140,7 +140,7 @@ def _moves(carried: CarriedTable) -> Iterator[str]:
             text.format(before=money(one), after=money(other)) for text, one, other in ends if one != other
         ]
         if moves:
-            yield series_prefix(was.series, table.schema, old.item.laws["continuity"]) + "，".join(moves)
+            yield account_prefix(old, was) + "，".join(moves)
 
 
 def following_note(title: str) -> str:

@@ -8,6 +8,7 @@ from dataclasses import replace
 from itertools import count
 
 from generator._internal.checks.arithmetic.derived_amounts import series_columns
+from generator._internal.checks.row_rules import Continuous
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.diff.text_table import normalise_number
 from generator._internal.importer.recognise.parsed_table import ParsedTable
@@ -57,8 +58,8 @@ def _only_counts(item: DisclosureItem, key: Field, numbers: Sequence[str]) -> bo
     if key.name in series_columns(item) or (item.things is not None and item.things.key == key.name):
         return False
     # A book that is numbered through the year, such as that of the seal, does not begin at 1.
-    rules = item.laws.get("continuous", {}).get("rules", ())
-    return all(rule["column"] != key.name for rule in rules) or min(map(int, numbers)) == 1
+    rules = item.rules(Continuous)
+    return all(rule.column != key.name for rule in rules) or min(map(int, numbers)) == 1
 
 
 def _pairs(item: DisclosureItem, key: Field, before: Sequence[Row], after: Sequence[Row]) -> dict[int, int]:

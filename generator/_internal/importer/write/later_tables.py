@@ -7,7 +7,9 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
 
+from generator._internal.checks.arithmetic.continuity import Continuity
 from generator._internal.checks.check_village import check_village
+from generator._internal.checks.cross_table import CrossTotal
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.importer.prove.preview_checks import StagedTable
 from generator._internal.importer.write.carry_forward import carried_contents
@@ -116,8 +118,8 @@ def _is_table(item: DisclosureItem) -> bool:
 
 def _sources(item: DisclosureItem) -> set[str]:
     """Return the items with whose figures those of ``item`` must agree."""
-    names = {rule["item"] for rule in item.laws.get("cross_total", {}).get("rules", ())}
-    return names | {item.name} if "continuity" in item.laws else names
+    names = {rule.item for rule in item.rules(CrossTotal)}
+    return names | {item.name} if item.has_check(Continuity) else names
 
 
 def _related(package: Package, changes: Sequence[StagedTable]) -> Package:

@@ -7,6 +7,7 @@ import io
 from collections.abc import Container, Sequence
 from dataclasses import dataclass, replace
 
+from generator._internal.checks.arithmetic.balances import RunningBalance
 from generator._internal.diff.manual_changes import MONEY_ROLES, entered_of
 from generator._internal.diff.table_diff import TableDiff, compare_tables
 from generator._internal.diff.text_table import CompareProblem, TextTable, table_of
@@ -115,7 +116,7 @@ def _followed_lines(found: TableDiff, old: TextTable, new: TextTable, item: Disc
     """Return the lines of the rows that differ only as a result of others; a new opening is a change."""
     entered = entered_of(found, old, new, item.schema, item)
     told = {row.after.line for row in entered.changed}
-    if "running_balance" in item.laws:
+    if item.has_check(RunningBalance):
         flows = [place for place, column in enumerate(item.schema.fields) if column.role in MONEY_ROLES]
         told |= {row.after.line for row in found.changed if not any(row.after.cells[at] for at in flows)}
     if not told and not entered:

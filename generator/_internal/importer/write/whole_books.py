@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from decimal import Decimal, InvalidOperation
 from pathlib import Path
 
+from generator._internal.checks.arithmetic.balances import RunningBalance
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.importer.import_results import ImportedTable
 from generator._internal.importer.recognise.last_balances import Series, series_columns
@@ -33,7 +34,7 @@ class _Movement:
 def _is_cash_book(item: DisclosureItem) -> bool:
     """Return whether an item is a ledger of money that is kept by accounts."""
     roles = ("account", "date", "lead", "income", "expense")
-    return "running_balance" in item.laws and all(map(item.schema.name_of, roles))
+    return item.has_check(RunningBalance) and all(map(item.schema.name_of, roles))
 
 
 def rival_book(table: ImportedTable, others: Iterable[ImportedTable]) -> ImportedTable | None:

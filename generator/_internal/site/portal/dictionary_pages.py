@@ -3,15 +3,13 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
-from generator._internal.checks.elections import election_articles, recalls
-from generator._internal.checks.elections.quorum import BODIES, MODES, Body, Mode
-from generator._internal.checks.registry import CHECK_TITLES
+from generator._internal.checks.registry import CHECK_BY_NAME
 from generator._internal.config.catalogue.describe_field import kind_of, rules_of
 from generator._internal.config.catalogue.statutes import Statutes
-from generator._internal.config.county_config import CountyConfig
+from generator._internal.config.county_config import CountyConfig, written_rules
 from generator._internal.messages import N_, _, translate_term
 from generator._internal.model.item import CADENCES, DisclosureItem, TableSchema
 from generator._internal.model.site import File, Page
@@ -156,10 +154,10 @@ def privacy_lines(item: DisclosureItem) -> Iterator[tuple[str, str]]:
 
 def check_descriptions(item: DisclosureItem, statutes: Statutes) -> Iterator[str]:
     """Yield each check of ``item`` once: what it asks, of which columns, by which articles."""
-    for name, options in item.laws.items():
-        title = _(CHECK_TITLES[name])
-        rules = options.get("rules")
-        if not isinstance(rules, list):
+    for name, options in item.written_checks.items():
+        # Rules as written: their columns are listed in the schema's order.
+        title, rules = _(CHECK_BY_NAME[name].title), written_rules(options)
+        if not rules:
             sources = dict.fromkeys(statutes.articles[key].citation for key in cited_by(item, name))
             basis = _("、").join(sources)
             yield _("{title}（{basis}）").format(title=title, basis=basis) if basis else title
@@ -186,36 +184,7 @@ def _detail(rule: Mapping[str, Any], statutes: Statutes) -> str:
     return _("{columns}（{basis}）").format(columns=shown, basis=basis) if basis else shown
 
 
-def cited_by(item: DisclosureItem, law: str) -> tuple[str, ...]:
-    """Return the keys of the articles built into the check ``law`` for ``item``; most checks have none."""
-    options = item.laws[law]
-    found: list[str] = []
-    if law == "majority" and "rounds" in options:
-        modes = [mode for kind in item.applies_to for mode in MODES.get(kind, {}).values()]
-        found += [key for mode in modes for key in _keys_of_mode(mode)]
-    if law == "majority" and "votes" in options:
-        part = item.parts[options["votes"]]
-        words = part.field_named(part.name_of("body") or "").constraints["enum"]
-        found += [key for word in words for key in _keys_of_body(BODIES[word])]
-    if law == "contest":
-        found += _of_kinds(election_articles.ARTICLES.values(), item)
-    if law == "recall":
-        found += [
-            key
-            for kind in item.applies_to
-            for keys in recalls.ARTICLES.get(kind, {}).values()
-            for key in keys
-        ]
-    return tuple(dict.fromkeys(found))
-
-
-def _keys_of_mode(mode: Mode) -> tuple[str, ...]:
-    return (*mode.turnout, *mode.elected, *mode.again)
-
-
-def _keys_of_body(body: Body) -> tuple[str, ...]:
-    return (*body.attend, *body.households, *body.agree, *body.notice, *body.size)
-
-
-def _of_kinds(questions: Iterable[election_articles.ByKind], item: DisclosureItem) -> list[str]:
-    return [key for question in questions for kind in item.applies_to for key in question.get(kind, ())]
+def cited_by(item: DisclosureItem, name: str) -> tuple[str, ...]:
+    """Return the keys of the articles built into the check ``name`` for ``item``; most checks have none."""
+    checks = item.rules(CHECK_BY_NAME[name])
+    return tuple(dict.fromkeys(key for check in checks for key in check.builtin_articles(item)))

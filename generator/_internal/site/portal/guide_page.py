@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 
-from generator._internal.checks.registry import CHECK_MISTAKES
+from generator._internal.checks.registry import CHECK_BY_NAME
 from generator._internal.config.catalogue.describe_field import kind_of, rules_of
 from generator._internal.config.catalogue.due_dates import DueRule
 from generator._internal.config.county_config import CountyConfig
@@ -149,8 +149,8 @@ def mistake_lines(item: DisclosureItem) -> Iterator[str]:
     money = _names(f for f in fields if f.unit == "元")
     if money:
         yield _("把元写成万元，或几格合并写一个数：{columns}按元写，每行各写各的").format(columns=money)
-    for check in item.laws:
-        yield _(CHECK_MISTAKES[check])
+    for name in item.check_names:
+        yield _(CHECK_BY_NAME[name].mistake)
     if item.is_private:
         yield _("把身份证号、银行账号、电话、住址写进表里：这些一律不收，请整列删去")
 

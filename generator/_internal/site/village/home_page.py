@@ -8,6 +8,7 @@ from dataclasses import replace
 from datetime import date, timedelta
 from typing import Any
 
+from generator._internal.checks.arithmetic.balances import RunningBalance
 from generator._internal.checks.calendar.obligations import Obligation, ObligationStatus
 from generator._internal.config.catalogue.reminders import TITLE
 from generator._internal.config.settings import BASIC_ITEMS
@@ -122,7 +123,7 @@ def _money_heading(village: Village) -> str:
 def main_ledger_item(village_data: VillageData) -> str | None:
     """Return the item whose monthly rows are the village's money: the first ledger kept in 元."""
     for item in village_data.shown_items():
-        if "running_balance" in item.laws and item.schema.name_of("entity"):
+        if item.has_check(RunningBalance) and item.schema.name_of("entity"):
             return item.name
     return None
 

@@ -8,6 +8,9 @@ from decimal import Decimal
 
 from markupsafe import Markup
 
+from generator._internal.checks.arithmetic.balances import balance_check
+from generator._internal.checks.arithmetic.number_rules import OfWhich
+from generator._internal.checks.arithmetic.totals import Total, total_row
 from generator._internal.checks.calendar.obligations import Obligation
 from generator._internal.messages import _
 from generator._internal.model.period import Period
@@ -154,8 +157,7 @@ def _rows_of(resource: Resource) -> int:
 
 
 def _printed(resource: Resource, table: Table, layout: TableLayout) -> Markup:
-    options = resource.item.laws.get("total", {})
-    return rows_html(table, layout, total=(str(options.get("label", "")), str(options.get("total", ""))))
+    return rows_html(table, layout, total=total_row(resource.item))
 
 
 def _left_out(rows: int, address: str) -> str:
@@ -168,10 +170,10 @@ def _left_out(rows: int, address: str) -> str:
 
 def _totals(resource: Resource, table: Table) -> Iterator[str]:
     """Yield the sums of a list's amounts, where the list has no sums of its own and one payer."""
-    schema, checks = resource.item.schema, resource.item.laws
-    if not len(table) or schema.name_of("entity") or {"total", "of_which"} & set(checks):
+    item, schema = resource.item, resource.item.schema
+    if not len(table) or schema.name_of("entity") or item.has_check(Total) or item.has_check(OfWhich):
         return
-    if "running_balance" in checks or "period_balance" in checks:
+    if balance_check(item):
         return
     for field in schema.fields:
         if field.role == "amount" and field.is_numeric and set(table.column(field.name)) != {None}:

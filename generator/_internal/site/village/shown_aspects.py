@@ -10,6 +10,7 @@ from decimal import Decimal
 from markupsafe import escape
 
 from generator._internal.checks.calendar.obligations import Obligation, legal_basis_of
+from generator._internal.checks.elections.ballots import Ballots
 from generator._internal.checks.receipt_checks import receipts_of
 from generator._internal.diff.manual_changes import MONEY_ROLES
 from generator._internal.formats.cells.units import money_factor
@@ -143,7 +144,9 @@ class ShownAspects:
             # A ledger's page states its numbers of entries in the place of the question.
             question = "" if resource.path in village_data.summaries else item.question
             names = (item.names_during, item.names_after) if item.is_private else ()
-            checks = [(name, item.laws[name]) for name in _DRAWING_CHECKS if name in item.laws]
+            # As written in YAML: the publication log holds this digest, whatever becomes of the classes.
+            written = item.written_checks
+            checks = [(name, written[name]) for name in _DRAWING_CHECKS if name in written]
             columns = list(_columns(item, {name for names in hidden for name in names}))
             self._rules[key] = aspect_digest(titles, question, columns, checks, names, basis)
         return self._rules[key]
@@ -248,7 +251,7 @@ def _cells(village_data: VillageData, resource: Resource, obligation: Obligation
     ]
     display = obligation.display if obligation is not None else None
     days_late, is_short = obligation.days_late if obligation is not None else 0, display and display.is_short
-    rounds = rounds_of(resource, village_data.config.law) if "ballots" in resource.item.laws else ()
+    rounds = rounds_of(resource, village_data.config.law) if resource.item.has_check(Ballots) else ()
     # The figures of an election follow from the statutes; the words around them are the program's.
     figures = [_FIGURE.findall(" ".join((*one.says, *one.notes))) for one in rounds]
     return aspect_digest("\0".join(columns), warnings, days_late, bool(is_short), figures)

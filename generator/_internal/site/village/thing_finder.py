@@ -8,6 +8,7 @@ from dataclasses import dataclass
 from functools import cached_property, lru_cache
 from typing import Any, TypeAlias
 
+from generator._internal.checks.cross_table import CrossTotal, Reference
 from generator._internal.model.item import DisclosureItem, ThingRule
 from generator._internal.model.resource import Resource
 from generator._internal.model.spoken_references import is_sayable, row_keys
@@ -122,13 +123,13 @@ class Things:
         return {item.things.cited: name for name, item in items.items() if item.things and item.things.cited}
 
     def _citations(self, item: DisclosureItem, table: Table) -> Iterator[tuple[str, int, ThingId]]:
-        for rule in item.laws.get("reference", {}).get("rules", ()):
-            if "part" in rule or "other_part" in rule or not self._is_key(rule["item"], rule["to"]):
+        for rule in item.rules(Reference):
+            if rule.part or rule.other_part or not self._is_key(rule.item, rule.to):
                 continue
-            for index, text in enumerate(table.texts.get(rule["column"], ())):
-                yield rule["column"], index, (rule["item"], text)
+            for index, text in enumerate(table.texts.get(rule.column, ())):
+                yield rule.column, index, (rule.item, text)
         # A summary table cites a thing only to explain a total of many things.
-        if not self._item_by_word or "cross_total" in item.laws:
+        if not self._item_by_word or item.has_check(CrossTotal):
             return
         pattern = citation_pattern(tuple(self._item_by_word))
         for field in table.schema.fields:

@@ -8,6 +8,7 @@ from datetime import date
 
 from markupsafe import Markup
 
+from generator._internal.checks.arithmetic.row_arithmetic import Counts
 from generator._internal.checks.receipt_checks import receipts_of
 from generator._internal.messages import _, ngettext, translate_term
 from generator._internal.model.receipt import Receipt
@@ -175,10 +176,10 @@ def _events(village_data: VillageData, thing: Thing) -> tuple[ThingEvent, ...]:
 def _part_counts(entry: Entry) -> str:
     """Return the length of each list for which the document states a count: 各家报价 4 家."""
     counts = []
-    for rule in entry.resource.item.laws.get("counts", {}).get("rules", ()):
-        part = entry.resource.parts.get(rule.get("part", ""))
-        if part is not None and rule["stated"] in entry.table.values:
-            unit = entry.table.schema.field_named(rule["stated"]).unit
+    for rule in entry.resource.item.rules(Counts):
+        part = entry.resource.parts.get(rule.part)
+        if part is not None and rule.stated in entry.table.values:
+            unit = entry.table.schema.field_named(rule.stated).unit
             counts.append(f"{translate_term(part.schema.title)} {in_unit(str(len(part)), unit)}".strip())
     return _("，").join(counts)
 

@@ -7,6 +7,7 @@ from collections import defaultdict
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 
+from generator._internal.checks.arithmetic.row_arithmetic import PartTotals
 from generator._internal.desk.web.views.hints import hint_of
 from generator._internal.desk.web.views.sheet_view import allowed_words
 from generator._internal.importer.cell_findings import CellFinding
@@ -76,9 +77,7 @@ def document_view(
     )
     # A list whose sum the form must state cannot be left empty.
     needed = {
-        rule["part"]
-        for rule in item.laws.get("part_totals", {}).get("rules", ())
-        if item.schema.field_named(rule["stated"]).is_required
+        rule.part for rule in item.rules(PartTotals) if item.schema.field_named(rule.stated).is_required
     }
     lists = tuple(
         replace(

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 
+from generator._internal.checks.arithmetic.balances import RunningBalance
 from generator._internal.desk.web.uploads import Upload
 from generator._internal.formats.cells.grid import cell_name, column_name, parse_cell_name
 from generator._internal.importer.import_results import ImportedTable
@@ -32,7 +33,7 @@ class RowChoice:
 
 def answer_titles(tables: Sequence[ImportedTable] = ()) -> dict[str, str]:
     """Return the title of each answer by its word; no balances where none of ``tables`` keeps one."""
-    has_balance = not tables or any("running_balance" in table.draft.item.laws for table in tables)
+    has_balance = not tables or any(table.draft.item.has_check(RunningBalance) for table in tables)
     unfit = () if has_balance else (Role.OPENING, Role.CLOSING)
     return {word: _(_TITLES[role]) for word, role in ANSWERS.items() if role not in unfit}
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from pathlib import Path
 
+from generator._internal.checks.arithmetic.balances import RunningBalance
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.formats.cells.header_names import ColumnMapping
 from generator._internal.importer.recognise.answers.mapping_file import (
@@ -39,7 +40,7 @@ def holds_next_period(column: Field, item: DisclosureItem) -> bool:
         return False
     # A month of nothing but electricity bills says nothing of the next, nor a list of debts of one of claims.
     is_of_debts = any(map(side_of_debt, column.constraints.get("enum", ())))
-    return not (column.role == "category" and ("running_balance" in item.laws or is_of_debts))
+    return not (column.role == "category" and (item.has_check(RunningBalance) or is_of_debts))
 
 
 class SavedMappings:

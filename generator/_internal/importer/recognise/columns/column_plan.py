@@ -7,8 +7,9 @@ from dataclasses import dataclass, field, replace
 from datetime import date
 from decimal import Decimal
 from functools import cached_property
-from typing import Any
 
+from generator._internal.checks.arithmetic.row_arithmetic import Sums
+from generator._internal.checks.arithmetic.totals import Product
 from generator._internal.formats.cells.grid import Cell, Grid, cell_name, column_name
 from generator._internal.formats.cells.header_names import Vocabulary
 from generator._internal.formats.cells.normalise_label import normalise_label
@@ -58,7 +59,8 @@ class TableSetting:
     she has mapped in this import.
     """
 
-    laws: Mapping[str, Any] = field(default_factory=dict)
+    sums: tuple[Sums, ...] = ()
+    product: Product | None = None
     spellings: Mapping[tuple[str, str], str] = field(default_factory=dict)
     directory: CountyIndex | None = None
     village: Village | None = None

@@ -94,18 +94,18 @@ def _is_proved(draft: BlockDraft, label: HeadingLabel, column: Field) -> bool:
     names = (mapped.field.name for mapped in draft.columns if mapped.field.is_numeric)
     found = {name: draft.cells.figures(draft.labels_of(name)[0]) for name in names}
     found[column.name] = draft.cells.figures(label)
-    for rule in draft.setting.laws.get("sums", {}).get("rules", ()):
-        signs = {rule["is"]: -1} | dict.fromkeys(rule["of"], 1) | dict.fromkeys(rule.get("less", ()), -1)
+    for rule in draft.setting.sums:
+        signs = rule.signs
         terms = [(sign, found[name]) for name, sign in signs.items() if name in found]
         rests = (sum(sign * figures.get(row, 0) for sign, figures in terms) for row in draft.cells.entries)
         if column.name in signs and not any(rests):
             return True
-    law = draft.setting.laws.get("product")
-    if not law or column.name not in (*law["of"], law["is"]):
+    product = draft.setting.product
+    if not product or column.name not in (*product.of, product.is_):
         return False
-    if all(name in found for name in (*law["of"], law["is"])):
-        return is_product(found[law["is"]], [found[name] for name in law["of"]])
-    return column.role == "quantity" and is_in_ratio(found.get(law["is"], {}), found[column.name])
+    if all(name in found for name in (*product.of, product.is_)):
+        return is_product(found[product.is_], [found[name] for name in product.of])
+    return column.role == "quantity" and is_in_ratio(found.get(product.is_, {}), found[column.name])
 
 
 def _is_plain(draft: BlockDraft, label: HeadingLabel, column: Field) -> bool:

@@ -38,13 +38,15 @@ _REMAINS = lazy_regex("余|尚|未|末|现")
 
 def place_rates(draft: BlockDraft) -> None:
     """Move each rate that is mapped to an amount to the column of rates, or ask about it."""
-    law = draft.setting.laws.get("product", {})
+    product = draft.setting.product
     for label, column in _money(draft):
         pers = _open_pers(draft, label, column)
         if not pers or _is_rate(column) or _is_answered(draft, label, pers):
             continue
         standard = draft.vocabulary.schema.name_of("standard")
-        has_room = law.get("is") == column.name and standard is not None and not draft.labels_of(standard)
+        has_room = (
+            product and product.is_ == column.name and standard is not None and not draft.labels_of(standard)
+        )
         if has_room and pers == {_unit_of_quantity(draft)}:
             draft.take(label, draft.vocabulary.schema.field_named(str(standard)))
         elif any(not _open_pers(draft, other, column) for other in draft.labels_of(column.name)):
@@ -112,14 +114,14 @@ def _doubt_cumulative_rent(draft: BlockDraft) -> None:
     """Ask whether a mere 应收 or 已收 is this year's, if it exceeds the rent or stands beside a 累计."""
     money = _money(draft)
     rents = next((draft.cells.figures(own) for own, column in money if column.name.startswith("年租")), {})
-    for rule in draft.setting.laws.get("sums", {}).get("rules", ()) if rents else ():
-        due = [(own, column) for own, column in money if column.name in rule["of"]]
-        parts = due or [pair for pair in money if pair[1].name in (rule["is"], *rule.get("less", ()))]
+    for rule in draft.setting.sums if rents else ():
+        due = [(own, column) for own, column in money if column.name in rule.of]
+        parts = due or [pair for pair in money if pair[1].name in (rule.is_, *rule.less)]
         is_said = any(
             _OF_THE_YEAR.search(own.text) or draft.vocabulary.is_confirmed(own.upper, own.lower)
             for own, _column in parts
         )
-        if is_said or not parts or not rule["of"][0].startswith("本年"):
+        if is_said or not parts or not rule.of[0].startswith("本年"):
             continue
         figures = [draft.cells.figures(own) for own, _column in parts]
         exceeds = any(sum(own.get(row, 0) for own in figures) > rent for row, rent in rents.items())
@@ -219,11 +221,11 @@ def _doubt_rate(draft: BlockDraft, label: HeadingLabel, column: Field, pers: set
 
 def _doubt_product(draft: BlockDraft) -> None:
     """Ask before an amount is reckoned from a rate and a quantity that are in different units."""
-    law, standard = draft.setting.laws.get("product"), draft.in_role("standard")
+    product, standard = draft.setting.product, draft.in_role("standard")
     unit = _unit_of_quantity(draft)
-    if not law or standard is None or not unit or draft.labels_of(law["is"]):
+    if not product or standard is None or not unit or draft.labels_of(product.is_):
         return
-    column = draft.vocabulary.schema.field_named(law["is"])
+    column = draft.vocabulary.schema.field_named(product.is_)
     pers = _open_pers(draft, standard, column)
     if pers - {unit}:
         _doubt_rate(draft, standard, column, pers)
@@ -279,16 +281,16 @@ def _runs_for_years(term: str) -> bool:
 def _doubt_remainder(draft: BlockDraft) -> None:
     """Ask whether a mere 金额 beside what was repaid is the sum before or after that."""
     schema, closing, opening = draft.vocabulary.schema, draft.in_role("closing"), draft.in_role("opening")
-    for rule in draft.setting.laws.get("sums", {}).get("rules", ()):
-        less = [label for name in rule.get("less", ()) for label in draft.labels_of(name)]
-        if rule["is"] != schema.name_of("closing") or not less:
+    for rule in draft.setting.sums:
+        less = [label for name in rule.less for label in draft.labels_of(name)]
+        if rule.is_ != schema.name_of("closing") or not less:
             continue
         if closing is None and opening and draft.vocabulary.is_confirmed(opening.upper, opening.lower):
-            draft.plan.stated |= {name: "0" for name in rule["of"] if not draft.labels_of(name)}
+            draft.plan.stated |= {name: "0" for name in rule.of if not draft.labels_of(name)}
         if closing is None or opening is not None or _REMAINS.search(closing.text):
             continue
         is_answered = draft.vocabulary.is_confirmed(closing.upper, closing.lower)
         if not is_answered and any(draft.cells.figures(less[0]).values()):
             doubt = _("看不出是否已经减去「{less}」（没有减的是「{opening}」）")
             doubt = doubt.format(less=draft.heading(less[0]), opening=schema.name_of("opening"))
-            _doubt(draft, closing, schema.field_named(rule["is"]), doubt)
+            _doubt(draft, closing, schema.field_named(rule.is_), doubt)

@@ -200,23 +200,25 @@ def _by_product(
     draft: BlockDraft, column: Field, claims: Sequence[HeadingLabel], others: Sequence[HeadingLabel]
 ) -> HeadingLabel | None:
     """Return the column with which the item's product holds, or which has one rate in all rows."""
-    law = draft.setting.laws.get("product")
-    if not law or column.name not in (*law["of"], law["is"]) or not claims:
+    product = draft.setting.product
+    if not product or column.name not in (*product.of, product.is_) or not claims:
         return None
     cells = draft.cells
     fitting = []
     for label in (*claims, *others):
         found = {
-            name: cells.figures(own) for name in (*law["of"], law["is"]) for own in draft.labels_of(name)[:1]
+            name: cells.figures(own)
+            for name in (*product.of, product.is_)
+            for own in draft.labels_of(name)[:1]
         }
         found[column.name] = cells.figures(label)
-        factors = [found[name] for name in law["of"] if name in found]
-        if law["is"] not in found or not factors:
+        factors = [found[name] for name in product.of if name in found]
+        if product.is_ not in found or not factors:
             return None
-        if len(factors) == len(law["of"]):
-            fits = is_product(found[law["is"]], factors)
+        if len(factors) == len(product.of):
+            fits = is_product(found[product.is_], factors)
         else:
-            fits = column.role == "quantity" and is_in_ratio(found[law["is"]], found[column.name])
+            fits = column.role == "quantity" and is_in_ratio(found[product.is_], found[column.name])
         if fits:
             fitting.append(label)
     # A heading that names the field comes before one that does not.

@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Container, Iterator, Mapping, Sequence
+from collections.abc import Container, Iterator, Sequence
 from decimal import ROUND_HALF_UP, Decimal
 from math import prod
-from typing import Any
 
+from generator._internal.checks.arithmetic.row_arithmetic import Sums
+from generator._internal.checks.arithmetic.totals import Product
 from generator._internal.formats.cells.amounts import written
 from generator._internal.importer.recognise.rows.row_records import Record
 from generator._internal.model.item import DisclosureItem, Field
@@ -20,29 +21,29 @@ def reckon_amounts(records: Sequence[Record], item: DisclosureItem, on_sheet: Co
     An empty cell in a column of the sheet counts as zero; a column that the sheet lacks is unknown.
     """
     filled: dict[str, None] = {}
-    product = item.laws.get("product")
-    rules = [rule for rule in item.laws.get("sums", {}).get("rules", ()) if "part" not in rule]
+    product = item.check(Product)
+    rules = [rule for rule in item.rules(Sums) if not rule.part]
     for record in records:
-        if product and not record.cells[product["is"]]:
+        if product and not record.cells[product.is_]:
             filled |= dict.fromkeys(_fill_product(record.cells, product, item))
         for rule in rules:
             filled |= dict.fromkeys(_fill_sum(record.cells, rule, item, on_sheet))
     return list(filled)
 
 
-def _fill_product(cells: dict[str, str], rule: Mapping[str, Any], item: DisclosureItem) -> Iterator[str]:
-    factors = [cells[name] for name in rule["of"]]
+def _fill_product(cells: dict[str, str], rule: Product, item: DisclosureItem) -> Iterator[str]:
+    factors = [cells[name] for name in rule.of]
     if all(factors):
-        target = item.schema.field_named(rule["is"])
+        target = item.schema.field_named(rule.is_)
         yield from _fill(cells, target, prod(map(Decimal, factors), start=Decimal(1)))
 
 
 def _fill_sum(
-    cells: dict[str, str], rule: Mapping[str, Any], item: DisclosureItem, on_sheet: Container[str]
+    cells: dict[str, str], rule: Sums, item: DisclosureItem, on_sheet: Container[str]
 ) -> Iterator[str]:
     """Fill in the one cell of a sum that is unknown."""
-    signs = {rule["is"]: -1} | dict.fromkeys(rule["of"], 1) | dict.fromkeys(rule.get("less", ()), -1)
-    unknown = [name for name in signs if not cells[name] and (name == rule["is"] or name not in on_sheet)]
+    signs = rule.signs
+    unknown = [name for name in signs if not cells[name] and (name == rule.is_ or name not in on_sheet)]
     if len(unknown) == 1 and any(cells[name] for name in signs):
         rest = sum((sign * Decimal(cells[name] or 0) for name, sign in signs.items()), _ZERO)
         yield from _fill(cells, item.schema.field_named(unknown[0]), -signs[unknown[0]] * rest)

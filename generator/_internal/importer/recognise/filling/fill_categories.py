@@ -6,6 +6,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from decimal import Decimal
 
+from generator._internal.checks.arithmetic.balances import RunningBalance
 from generator._internal.formats.cells.grid import Grid
 from generator._internal.formats.cells.normalise_label import normalise_label, plain_heading
 from generator._internal.importer.cell_findings import CellFinding, FindingFactory
@@ -195,7 +196,8 @@ class _CategoryChooser:
     def _transfer(self, record: Record) -> CategorySpan | None:
         """Return the category of transfers if the counter account is the village's other money."""
         name = self._item.schema.name_of("account") or ""
-        transfers = self._item.laws.get("running_balance", {}).get("transfers", {}).get(self._kind, ())
+        check = self._item.check(RunningBalance)
+        transfers = check.transfers.get(self._kind, ()) if check else ()
         for place, is_counter in self._accounts if transfers and record.cells.get(name) else ():
             text = wording_of(self._text(record, place).partition("-")[0])
             other = text if text in ("现金", "银行") else self._spellings.get((name, text))

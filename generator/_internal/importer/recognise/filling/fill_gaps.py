@@ -6,6 +6,7 @@ from collections.abc import Container, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from decimal import Decimal
 
+from generator._internal.checks.arithmetic.balances import RunningBalance
 from generator._internal.formats.cells.cell_parser import ParseOptions, read_cell
 from generator._internal.formats.cells.grid import Grid, text_cell
 from generator._internal.formats.cells.normalise_label import normalise_label
@@ -80,9 +81,9 @@ def fill_gaps(
     lacking = {column.name: column for column in plan.added.values()}
     places = {column.name: place for place, column in reversed(plan.added.items())}
     records = reading.records
-    if "running_balance" in item.laws:
+    if item.has_check(RunningBalance):
         put_in_order(reading, plan, item, reporter)
-    account = lacking.get(item.schema.name_of("account") or "") if "running_balance" in item.laws else None
+    account = lacking.get(item.schema.name_of("account") or "") if item.has_check(RunningBalance) else None
     is_assumed = account is not None and not any(record.cells[account.name] for record in records)
     if not _opens_as_one_closed(records, item, around):
         _fill_usual(reading, lacking, around, spellings, reporter)
@@ -91,7 +92,7 @@ def fill_gaps(
     if account is not None and is_assumed and not is_one_book(reading, item):
         _heed_named_accounts(reading, plan, item, account, around, spellings, reporter)
     for column in lacking.values():
-        if column.role in ("entity", "category") and "running_balance" not in item.laws:
+        if column.role in ("entity", "category") and not item.has_check(RunningBalance):
             _fill_constant(records, column, around, spellings, reporter, reading)
     fill_categories(reading, plan.blocks, item, around.sources, spellings, reporter)
     on_sheet = {column.field.name for block in plan.blocks for column in block.columns} - set(lacking)
@@ -99,7 +100,7 @@ def fill_gaps(
         reporter.finding("sheet-amount-reckoned", None, places.get(name), under=name, column=name)
         for name in reckon_amounts(records, item, on_sheet)
     ]
-    computed = item.schema.name_of("balance") if "running_balance" in item.laws else None
+    computed = item.schema.name_of("balance") if item.has_check(RunningBalance) else None
     # An opening balance that cannot be read might have told whose account this is.
     unread = {(r.finding.place.line, r.finding.place.column) for r in reading.findings if r.finding.is_error}
     undecided = series_columns(item) if computed and (records[0].row + 1, computed) in unread else ()

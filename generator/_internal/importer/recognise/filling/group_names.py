@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
+from generator._internal.checks.arithmetic.balances import RunningBalance
 from generator._internal.formats.cells.grid import Cell
 from generator._internal.formats.cells.normalise_label import normalise_label
 from generator._internal.importer.cell_findings import CellFinding, FindingFactory
@@ -30,7 +31,7 @@ def group_as_entity(
 ) -> dict[str, str]:
     """Return the entity of a ledger that lacks the column, where it is a group's by its sheet or its unit."""
     entity = next((column for column in plan.added.values() if column.role == "entity"), None)
-    if entity is None or "running_balance" not in item.laws:
+    if entity is None or not item.has_check(RunningBalance):
         return {}
     if OF_A_GROUP not in entity.constraints.get("enum", ()) or any(
         entity.name in t for t in plan.told.values()

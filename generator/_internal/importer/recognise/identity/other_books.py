@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
+from generator._internal.checks.arithmetic.balances import RunningBalance
 from generator._internal.formats.cells.normalise_label import normalise_label
 from generator._internal.model.item import DisclosureItem
 from generator._internal.system.lazy_regex import lazy_regex
@@ -45,7 +46,7 @@ def other_list(item: DisclosureItem, titles: Sequence[str], names: Sequence[str]
 
 def other_body(item: DisclosureItem, titles: Sequence[str]) -> str:
     """Return the kind of body that keeps a ledger, where its title names one that is not the village."""
-    if "running_balance" not in item.laws or item.schema.name_of("account") is None:
+    if not item.has_check(RunningBalance) or item.schema.name_of("account") is None:
         return ""
     found = (_BODY.search(normalise_label(title)) for title in titles[:1])
     return next((match[1] for match in found if match), "")
@@ -56,7 +57,7 @@ def other_book(item: DisclosureItem, titles: Sequence[str], names: Sequence[str]
 
     The ``names`` of sheet and file count only where the titles name no book.
     """
-    if "running_balance" not in item.laws or item.schema.name_of("account") is None:
+    if not item.has_check(RunningBalance) or item.schema.name_of("account") is None:
         return ""
     for texts in (titles, *([name] for name in names)):
         labels = [normalise_label(text) for text in texts]

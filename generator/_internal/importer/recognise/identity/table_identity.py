@@ -8,6 +8,7 @@ from dataclasses import dataclass
 from datetime import date
 from functools import cached_property
 
+from generator._internal.checks.arithmetic.balances import RunningBalance
 from generator._internal.formats.cells.normalise_label import normalise_label
 from generator._internal.importer.recognise.identity.title_dates import (
     DateMentions,
@@ -251,7 +252,7 @@ def time_of(
         raise UnidentifiedTableError("sheet-period-conflict", one=fitting[0].title, other=fitting[1].title)
     wider = in_titles.wider or in_all.wider
     spans = [span for mention in titles for span in mention.spans if span[0].month != span[1].month]
-    if spans and "running_balance" in item.laws and not set(spans) & set(wider):
+    if spans and item.has_check(RunningBalance) and not set(spans) & set(wider):
         first, last = (day.isoformat() for day in spans[0])
         raise UnidentifiedTableError("sheet-part-months", first=first, last=last)
     other = next(iter(times_of([*titles, *around], None).fitting), None)

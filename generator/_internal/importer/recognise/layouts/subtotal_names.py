@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
+from generator._internal.checks.arithmetic.balances import RunningBalance
 from generator._internal.formats.cells.normalise_label import normalise_label
 from generator._internal.importer.cell_findings import CellFinding
 from generator._internal.importer.recognise.columns.column_plan import TableSetting
@@ -66,7 +67,7 @@ class _TotalNames:
         return [places[0] - 1, *places] if has_opening else places
 
     def _meaning(self, words: str) -> tuple[str | None, str]:
-        schema, is_ledger = self._item.schema, "running_balance" in self._item.laws
+        schema, is_ledger = self._item.schema, self._item.has_check(RunningBalance)
         for text in (words, without_sum_words(words)):
             name, value = named_by(text, schema, self._setting, is_ledger=is_ledger)
             # In a register, another village may be the other party.

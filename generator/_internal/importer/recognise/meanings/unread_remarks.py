@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 
+from generator._internal.checks.arithmetic.balances import RunningBalance
 from generator._internal.importer.cell_findings import CellFinding
 from generator._internal.importer.recognise.meanings.household_rows import ListRows
 from generator._internal.importer.recognise.meanings.payment_states import is_done
@@ -17,7 +18,7 @@ def unread_remarks(
     """Yield one reminder for the new remarks of a list or register, if its rows have figures."""
     name = next((column.name for column in item.schema.fields if column.name in REMARKS), None)
     is_counted = any(column.unit in ("元", "亩") for column in item.schema.fields)
-    if name is None or not is_counted or "running_balance" in item.laws:
+    if name is None or not is_counted or item.has_check(RunningBalance):
         return
     known = {"", *(row.get(name, "") for row in earlier)}
     remarked = [record for record in rows.records if record.row not in rows.answered]

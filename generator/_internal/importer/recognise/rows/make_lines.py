@@ -8,6 +8,9 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from decimal import Decimal
 
+from generator._internal.checks.arithmetic.balances import PeriodBalance, RunningBalance
+from generator._internal.checks.arithmetic.number_rules import OfWhich
+from generator._internal.checks.arithmetic.totals import Total
 from generator._internal.formats.cells.cell_parser import read_cell
 from generator._internal.formats.cells.grid import Kind, column_name
 from generator._internal.formats.cells.header_names import digits_asked, is_serial, side_in
@@ -44,7 +47,7 @@ _REFERENCE = lazy_regex(r"([A-Z]{1,3})\$?[0-9]+")
 _NUMBERING = lazy_regex("[0-9A-Za-z甲乙丙丁戊己庚辛壬癸]+$")
 _LONGEST_NAME = 4
 # Tables whose own sums are records.
-_OWN_SUMS = ("total", "of_which", "period_balance")
+_OWN_SUMS = (Total, OfWhich, PeriodBalance)
 
 
 @dataclass(slots=True)
@@ -62,7 +65,7 @@ class SheetRow:
 def ledger_sides(item: DisclosureItem) -> tuple[str, str] | None:
     """Return the columns of income and expense of an item that keeps a running balance."""
     income, expense = item.schema.name_of("income"), item.schema.name_of("expense")
-    return (income, expense) if "running_balance" in item.laws and income and expense else None
+    return (income, expense) if item.has_check(RunningBalance) and income and expense else None
 
 
 def added_up(item: DisclosureItem) -> list[Field]:
@@ -89,7 +92,7 @@ def table_facts(context: ReadContext, closings: Sequence[Decimal], opening: Deci
         sides=ledger_sides(item),
         opening=opening,
         closings=tuple(closings),
-        is_searched=is_searched and not any(law in item.laws for law in _OWN_SUMS),
+        is_searched=is_searched and not any(map(item.has_check, _OWN_SUMS)),
     )
 
 

@@ -6,6 +6,7 @@ from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from decimal import Decimal
 
+from generator._internal.checks.arithmetic.sides import categories_of
 from generator._internal.formats.cells.amounts import written
 from generator._internal.formats.cells.cell_parser import Answer, CellProblem, ParseOptions, read_cell
 from generator._internal.formats.cells.grid import BLANK, Cell, Grid, parse_cell_name, text_cell
@@ -127,7 +128,7 @@ class ReadContext:
 
 def opening_words(item: DisclosureItem) -> frozenset[str]:
     """Return the categories of a balance that is brought forward."""
-    return item.categories_of("opening", "carried") or _OPENING
+    return categories_of(item, "opening", "carried") or _OPENING
 
 
 def parse_record(
@@ -235,7 +236,7 @@ def opening_record(
         cells[lead] = cells[lead] or label
     filled = []
     if kind is not None and cells[kind] not in opening_words(context.item):
-        usual = context.item.categories_of("carried") or opening_words(context.item)
+        usual = categories_of(context.item, "carried") or opening_words(context.item)
         allowed = sorted(usual & set(schema.field_named(kind).constraints.get("enum", usual)))
         cells[kind] = opening_category(context, cells, label) or next(iter(allowed), cells[kind])
         filled.append(kind)

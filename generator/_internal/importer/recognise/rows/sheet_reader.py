@@ -6,6 +6,8 @@ from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import replace
 from decimal import Decimal
 
+from generator._internal.checks.arithmetic.balances import RunningBalance
+from generator._internal.checks.arithmetic.totals import Total
 from generator._internal.formats.cells.cell_parser import ParseOptions, read_cell
 from generator._internal.formats.cells.grid import Cell, Grid, text_cell
 from generator._internal.formats.cells.normalise_label import normalise_label
@@ -199,9 +201,8 @@ def _row_kinds(
     context: ReadContext, table: SheetTable, block: TableBlock, answers: RowAnswers
 ) -> dict[int, RowKind]:
     """Return the kind that words propose for each row of a table, top to bottom."""
-    laws = context.item.laws
-    kept_totals = {str(laws["total"].get("total", ""))} if "total" in laws else set()
-    is_ledger = "running_balance" in laws
+    kept_totals = {check.total for check in context.item.rules(Total)}
+    is_ledger = context.item.has_check(RunningBalance)
     kinds = {}
     for row in table.rows:
         cells = context.grid.rows[row][block.first : block.last + 1]

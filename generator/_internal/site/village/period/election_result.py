@@ -7,7 +7,8 @@ from dataclasses import dataclass
 from decimal import Decimal
 from typing import Any
 
-from generator._internal.checks.elections.ballots import by_role, head_of
+from generator._internal.checks.elections.ballots import Ballots, by_role, head_of
+from generator._internal.checks.elections.majorities import Majority
 from generator._internal.checks.elections.quorum import (
     BY_ELECTION,
     EVERYBODY,
@@ -18,7 +19,7 @@ from generator._internal.checks.elections.quorum import (
     reaches,
     share_words,
 )
-from generator._internal.checks.elections.recalls import articles_of_recall
+from generator._internal.checks.elections.recalls import Recall
 from generator._internal.config.catalogue.statutes import Article, Statutes
 from generator._internal.messages import N_, _
 from generator._internal.model.resource import Resource
@@ -48,20 +49,17 @@ class ElectionRound:
 
 def rounds_of(resource: Resource, law: Statutes) -> tuple[ElectionRound, ...]:
     """Return the rounds of an election in the order recorded, and its recalls."""
-    options = resource.item.laws.get("ballots")
-    if options is None:
+    check, majority = resource.item.check(Ballots), resource.item.check(Majority)
+    if check is None:
         return ()
-    counts = [row for row, _line in by_role(resource.parts[options["rounds"]])]
-    results = [row for row, _line in by_role(resource.parts[options["results"]])]
-    seats = {
-        (row["round"], row["post"]): row["seats"] for row, _line in by_role(resource.parts[options["seats"]])
-    }
+    counts = [row for row, _line in by_role(resource.parts[check.rounds])]
+    results = [row for row, _line in by_role(resource.parts[check.results])]
+    seats = {(row["round"], row["post"]): row["seats"] for row, _line in by_role(resource.parts[check.seats])}
     rounds = []
     for index, count in enumerate(counts):
         later = counts[index + 1] if index + 1 < len(counts) else None
-        races = _races(count, results, seats, options["elected"])
-        keys = resource.item.laws.get("majority", {})
-        is_first = count["round"] == keys.get("first")
+        races = _races(count, results, seats, check.elected)
+        is_first = majority is not None and count["round"] == majority.first
         notes = (
             *(_by_election(resource) if is_first else ()),
             *_votes_needed(resource, law, count, is_first=is_first),
@@ -179,11 +177,11 @@ def _next_step(races: Sequence[_Race], later: Row | None) -> Iterator[str]:
 
 
 def _recalls(resource: Resource, statutes: Statutes) -> Iterator[ElectionRound]:
-    options = resource.item.laws.get("recall")
-    if options is None:
+    check = resource.item.check(Recall)
+    if check is None:
         return
-    for row, _line in by_role(resource.parts[options["part"]]):
-        articles = articles_of_recall(resource.village.kind, row, options)
+    for row, _line in by_role(resource.parts[check.part]):
+        articles = check.articles_on(resource.village.kind, row["by"])
         petition = _("{when}{by}：{signers} 人，有权联名的 {eligible} 人").format(
             **{"when": day(row["asked"]), "by": row["by"]},
             **{"signers": row["signers"], "eligible": row["eligible"]},
@@ -198,7 +196,7 @@ def _recalls(resource: Resource, statutes: Statutes) -> Iterator[ElectionRound]:
         votes = _("同意罢免 {yes} 票，反对 {no} 票，弃权 {abstained} 票，废票 {invalid} 张").format(**row)
         for article in statutes.in_force(articles["passed"], row["date"]):
             votes += _("；通过至少要 {least} 票").format(least=_least(article, row["voted"]))
-        has_passed = row["outcome"] == options["passed"]
+        has_passed = row["outcome"] == check.passed
         after = _("职务终止，空出的位置可以补选") if has_passed else _("本人继续任职")
         result = _("罢免{post}{candidate}：{outcome}").format(**row)
         notes = tuple(_("{text}。").format(text=text) for text in (petition, vote, votes, after))

@@ -5,6 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from decimal import Decimal
 
+from generator._internal.checks.arithmetic.number_rules import Budget
+from generator._internal.checks.arithmetic.totals import Total
 from generator._internal.messages import _, translate_term
 from generator._internal.model.resource import Resource
 from generator._internal.model.table import ZERO, Table
@@ -74,8 +76,8 @@ def _account_charts(summary: LedgerSummary, account: EntityTotals) -> Iterator[B
 
 def _plan_charts(resource: Resource, table: Table) -> Iterator[BarChart]:
     """Yield one chart of planned and actual amounts, from the columns of the item's ``budget`` check."""
-    rules = resource.item.laws.get("budget", {}).get("rules", ())
-    named = dict.fromkeys(name for rule in rules for name in (rule["plan"], rule["actual"]))
+    rules = resource.item.rules(Budget)
+    named = dict.fromkeys(name for rule in rules for name in (rule.plan, rule.actual))
     in_money = {f.name for f in table.schema.fields if f.unit == "元"}
     compared = [name for name in named if name in in_money]
     lead = table.schema.name_of("lead")
@@ -103,9 +105,11 @@ def _chart_labels(resource: Resource, table: Table, lead: str) -> list[str]:
     """Return each row's label in the chart; of a long table only total rows get one, the others ""."""
     if len(table) <= _COMPARED_ROWS:
         return [str(name or "") for name in table.column(lead)]
-    total = resource.item.laws.get("total", {})
-    by = [name for name in total.get("by", ()) if name in table.values]
+    total = resource.item.check(Total)
+    by = [name for name in total.by if name in table.values] if total else []
+    if total is None or not by:
+        return [""] * len(table)
     return [
-        " ".join(translate_term(str(word)) for word in key) if by and label == total.get("total") else ""
-        for label, key in zip(table.column(str(total.get("label", lead))), table.keys(by), strict=True)
+        " ".join(translate_term(str(word)) for word in key) if label == total.total else ""
+        for label, key in zip(table.column(total.label), table.keys(by), strict=True)
     ]

@@ -9,7 +9,9 @@ from typing import Any
 
 from markupsafe import Markup, escape
 
+from generator._internal.checks.arithmetic.totals import total_row
 from generator._internal.checks.calendar.obligations import Obligation, legal_basis_of
+from generator._internal.checks.elections.ballots import Ballots
 from generator._internal.messages import _, translate_term
 from generator._internal.messages.translate import cached_per_language, spoken_language
 from generator._internal.model.finding import Finding
@@ -173,8 +175,7 @@ def _remark(village_data: VillageData, resource: Resource) -> str:
 
 
 def _rows(village_data: VillageData, resource: Resource, table: Table, keys: Sequence[str]) -> Markup:
-    options = resource.item.laws.get("total", {})
-    total = (str(options.get("label", "")), str(options.get("total", "")))
+    total = total_row(resource.item)
     hidden = hidden_columns(table)
     few = _FEW if table.schema.name_of(ROLE) in (None, *hidden) else _FEW_WITH_RECEIPTS
     layout = _layout(table.schema, hidden, folded=len(table) > few)
@@ -247,7 +248,7 @@ def _blocks(village_data: VillageData, resource: Resource) -> Iterator[DocumentB
         elif table.schema.name_of("stage") is not None:
             yield DocumentBlock(title, None, stages=tuple(_stages(table)))
         else:
-            hidden = unfilled_columns(table) if "ballots" in resource.item.laws else ()
+            hidden = unfilled_columns(table) if resource.item.has_check(Ballots) else ()
             yield DocumentBlock(
                 title, rows_html(table, _layout(table.schema, hidden, folded=len(table) > _FEW))
             )
@@ -360,7 +361,7 @@ def statement_html(resource: Resource, table: Table) -> Markup | None:
     entities = list(dict.fromkeys(entity for line in sums.values() for entity in line))
     if len(entities) > _MOST_ENTITIES:
         return None
-    total = str(resource.item.laws.get("total", {}).get("total", ""))
+    _label, total = total_row(resource.item)
     return Markup("").join(_lines(sums, entities, total))
 
 

@@ -7,6 +7,7 @@ import re
 from collections.abc import Iterator
 from dataclasses import dataclass
 
+from generator._internal.checks.arithmetic.balances import PeriodBalance
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.config.translations import (
     COUNTY,
@@ -196,8 +197,8 @@ def _of_item(item: DisclosureItem) -> Iterator[str]:
         yield part.title or name
         yield from _of_schema(part)
     # A money table may label income and expense differently from its column names.
-    sides = item.laws.get("period_balance", {})
-    yield from (str(sides[side]) for side in ("income", "expense") if side in sides)
+    if balance := item.check(PeriodBalance):
+        yield from filter(None, (balance.income, balance.expense))
 
 
 def _of_schema(schema: TableSchema) -> Iterator[str]:

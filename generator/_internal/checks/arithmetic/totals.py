@@ -1,0 +1,120 @@
+"""Checks total rows and products."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from decimal import ROUND_HALF_UP, Decimal
+from decimal import Context as Precision
+from functools import reduce
+from typing import Any
+
+from generator._internal.checks.check import Check
+from generator._internal.checks.check_context import Rows
+from generator._internal.checks.figures import Series, money, series_prefix
+from generator._internal.checks.options import (
+    Column,
+    Columns,
+    NumberColumn,
+    NumberColumns,
+    Text,
+)
+from generator._internal.messages import N_
+from generator._internal.model.finding import Finding, Place
+from generator._internal.model.item import DisclosureItem
+from generator._internal.model.table import OF_WHICH, ZERO
+
+# Precise enough for the product of any cells that the column parsers accept.
+_EXACT = Precision(prec=100)
+ONE = Decimal(1)
+
+
+@dataclass(frozen=True)
+class Total(Check):
+    """The row ``total`` in column ``label`` is the sum of the rows above it.
+
+    Example: {by: [主体], label: 项目, total: 合计, of: [金额]}
+    """
+
+    name = "total"
+    title = N_("合计等于各行相加")
+    mistake = N_("合计写的和各行相加不同，或者漏了合计行")
+
+    label: Column
+    total: Text
+    of: NumberColumns
+    by: Columns = ()
+
+    def check(self, rows: Rows) -> Iterator[Finding]:
+        """Yield a finding where a total row is not the sum of the other rows of its group, or is absent.
+
+        A row labelled 其中… is a part of the row above it and is not added.
+        """
+        table, path = rows.table, rows.resource.path
+        labels = table.column(self.label)
+        for name in self.of:
+            amounts = table.amounts(name)
+            sums: dict[Series, Decimal] = {}
+            stated: dict[Series, list[tuple[Decimal, int]]] = {}
+            for index, series in enumerate(table.keys(self.by)):
+                if labels[index] == self.total:
+                    stated.setdefault(series, []).append((amounts[index], table.lines[index]))
+                elif not str(labels[index]).startswith(OF_WHICH):
+                    sums[series] = sums.get(series, ZERO) + amounts[index]
+            for series, computed in sums.items():
+                facts = {"series": series_prefix(series, table.schema, self.by), "total": self.total}
+                if series not in stated:
+                    yield Finding.of("total-missing", Place(path, table.lines[-1], name), **facts)
+                for amount, line in stated.get(series, ()):
+                    if amount != computed:
+                        figures = {"stated": money(amount), "computed": money(computed)}
+                        yield Finding.of("total", Place(path, line, name), **figures, **facts)
+
+
+def total_row(item: DisclosureItem) -> tuple[str, str]:
+    """Return the column and the word that label the item's total rows; both "" if it has none."""
+    check = item.check(Total)
+    return (check.label, check.total) if check else ("", "")
+
+
+@dataclass(frozen=True)
+class Product(Check):
+    """The product of some columns is another.
+
+    Example: {of: [数量, 标准], is: 金额}
+    """
+
+    name = "product"
+    title = N_("金额等于各项相乘")
+    mistake = N_("数量、标准和金额乘不上：改了一个，没有改金额")
+
+    of: NumberColumns
+    is_: NumberColumn
+
+    def check(self, rows: Rows) -> Iterator[Finding]:
+        """Yield a finding where an amount is not its factors' product, rounded half up to its step."""
+        table = rows.table
+        # An exact product needs no rounding; Decimal compares 572.0000 and 572.00 as equal.
+        if _are_exact_products([table.column(name) for name in self.of], table.column(self.is_)):
+            return
+        step = table.schema.field_named(self.is_).step or Decimal("0.01")
+        for index, stated, *factors in rows.filled(self.is_, *self.of):
+            computed = reduce(_EXACT.multiply, factors, ONE)
+            if computed == stated or (rounded := computed.quantize(step, ROUND_HALF_UP, _EXACT)) == stated:
+                continue
+            terms = " × ".join(f"{name} {factor}" for name, factor in zip(self.of, factors, strict=True))
+            place = rows.place(index, self.is_)
+            yield Finding.of(
+                "product", place, factors=terms, target=self.is_, computed=rounded, stated=stated
+            )
+
+
+def _are_exact_products(columns: Sequence[Sequence[Any]], stated: Sequence[Any]) -> bool:
+    """Return whether every cell is filled in and every product exact, which nearly every list's are."""
+    try:
+        products = columns[0]
+        for column in columns[1:]:
+            products = list(map(_EXACT.multiply, products, column))
+    except TypeError:
+        return False
+    return list(products) == list(stated)

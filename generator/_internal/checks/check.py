@@ -1,0 +1,172 @@
+"""What every check is: a frozen dataclass whose fields are the options that a schema gives it."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import contextmanager
+from dataclasses import dataclass, field
+from typing import ClassVar, Self
+
+from generator._internal.checks.check_context import CheckContext, Rows, rows_where
+from generator._internal.checks.options import (
+    Option,
+    OptionError,
+    OtherPart,
+    OtherWhere,
+    Part,
+    Text,
+    Where,
+    options_of,
+    read_options,
+    require_references,
+    require_written,
+)
+from generator._internal.messages import _
+from generator._internal.model.finding import Finding, SetupError
+from generator._internal.model.item import DisclosureItem
+from generator._internal.model.resource import Resource
+from generator._internal.model.table import Table
+
+
+@dataclass(frozen=True)
+class Check:
+    """A check that a schema states once, under ``disclosure.laws``.
+
+    A subclass annotates each field with a kind from ``options``; a field without a default is required. The
+    manual prints the first line of its docstring, and the options behind "Example:".
+    """
+
+    # Its key in a schema; its title in the data dictionary; the most common cause, for the clerk's guide.
+    name: ClassVar[str]
+    title: ClassVar[str]
+    mistake: ClassVar[str]
+    # Further required options, where a|b requires either; and those that another option requires.
+    needs: ClassVar[tuple[str, ...]] = ()
+    needs_with: ClassVar[Mapping[str, tuple[str, ...]]] = {}
+    # It is skipped when this check found an error, which it would only repeat.
+    rests_on: ClassVar[type[Check] | None] = None
+    # It runs last, when the village's other tables have been checked.
+    looks_across: ClassVar[bool] = False
+
+    def check(self, rows: Rows) -> Iterator[Finding]:
+        """Yield what is wrong in ``rows``."""
+        raise NotImplementedError
+
+    def select(self, resource: Resource) -> tuple[Table, Sequence[int]]:
+        """Return the table to check and the indexes of its rows."""
+        return resource.table, range(len(resource.table))
+
+    def require_columns(self, item: DisclosureItem) -> None:
+        """Raise OptionError if ``item`` lacks something that no option names, such as a column's role."""
+
+    def builtin_articles(self, item: DisclosureItem) -> Sequence[str]:
+        """Return the keys of the articles that the check applies without the schema citing them."""
+        return ()
+
+    @classmethod
+    def options(cls) -> Mapping[str, Option]:
+        """Return the options by their keys in YAML."""
+        kind: type = cls
+        return options_of(kind)
+
+    @classmethod
+    def statements(cls, written: Mapping[str, object]) -> Sequence[Mapping[str, object]]:
+        """Return the options of each instance that the YAML ``written`` states."""
+        return [written]
+
+    @classmethod
+    def parse(cls, item: DisclosureItem) -> tuple[Self, ...]:
+        """Return the instances that ``item`` states; raises SetupError for a wrong key or shape."""
+        with setup_errors(item, cls.name):
+            statements = cls.statements(item.written_checks[cls.name])
+            return tuple(cls(**read_options(cls.options(), written)) for written in statements)
+
+    @classmethod
+    def validate(cls, item: DisclosureItem, items: Mapping[str, Sequence[DisclosureItem]]) -> None:
+        """Raise SetupError unless the options fit ``item``, and all versions of the ``items`` they name."""
+        with setup_errors(item, cls.name):
+            for check, written in zip(
+                item.rules(cls), cls.statements(item.written_checks[cls.name]), strict=True
+            ):
+                for need in (*cls.needs, *(need for key in written for need in cls.needs_with.get(key, ()))):
+                    require_written(written, need)
+                if "item" in written and written["item"] not in items:
+                    raise OptionError(_("没有公开项目「{item}」").format(item=written["item"]))
+                for other in items[str(written["item"])] if "item" in written else [item]:
+                    require_references(cls.options(), written, item, other)
+                check.require_columns(item)
+
+
+@dataclass(frozen=True, kw_only=True)
+class Rule(Check):
+    """A check that a schema states as a list of ``rules``; an instance is one of them.
+
+    ``part`` applies it to that list of a document, ``where`` to the rows that hold the given words.
+    """
+
+    part: Part = ""
+    where: Where = field(default_factory=dict)
+
+    def select(self, resource: Resource) -> tuple[Table, Sequence[int]]:
+        """Return the rule's table and the indexes of the rows that it applies to."""
+        table = resource.parts[self.part] if self.part else resource.table
+        return table, rows_where(table, self.where)
+
+    def rows_title(self, default: str = "") -> str:
+        """Return a finding's name for the selected rows: 名单（女）; ``default`` is the main table's."""
+        words = "、".join(word for words in self.where.values() for word in words)
+        return f"{self.part or default}（{words}）" if words else self.part or default
+
+    @classmethod
+    def statements(cls, written: Mapping[str, object]) -> Sequence[Mapping[str, object]]:
+        """Return the options of each rule."""
+        rules = written.get("rules")
+        if (
+            len(written) == 1
+            and isinstance(rules, list)
+            and rules
+            and all(isinstance(rule, dict) for rule in rules)
+        ):
+            return rules
+        raise OptionError(_("应写成 rules: [{…}, {…}]"))
+
+
+@dataclass(frozen=True, kw_only=True)
+class CrossRule(Rule):
+    """A rule that compares with the village's tables of another ``item``."""
+
+    looks_across = True
+
+    item: Text
+    other_part: OtherPart = ""
+    other_where: OtherWhere = field(default_factory=dict)
+
+    def select_other(self, other: Resource) -> tuple[Table, Sequence[int]]:
+        """Return the table of ``other`` to compare with, and the indexes of its selected rows."""
+        table = other.parts[self.other_part] if self.other_part else other.table
+        return table, rows_where(table, self.other_where)
+
+    def others(self, rows: Rows) -> Iterator[Rows]:
+        """Yield the selected rows of each table of the other item, oldest first."""
+        for other in rows.context.others.get(self.item, ()):
+            yield Rows(other, rows.context, *self.select_other(other), rows.shared)
+
+    def other_title(self, rows: Rows) -> str:
+        """Return the title of the other item, of which the village must have a table."""
+        return rows.context.others[self.item][0].item.title
+
+
+def run_checks(checks: Sequence[Check], resource: Resource, context: CheckContext) -> Iterator[Finding]:
+    """Yield the findings of one check, or of each of its rules in turn."""
+    shared: dict[object, Sequence[int]] = {}
+    for check in checks:
+        yield from check.check(Rows(resource, context, *check.select(resource), shared))
+
+
+@contextmanager
+def setup_errors(item: DisclosureItem, name: str) -> Iterator[None]:
+    """Turn an OptionError into a SetupError that points at the check ``name`` in the item's schema."""
+    try:
+        yield
+    except OptionError as error:
+        raise SetupError(str(error), file=item.source, key=f"disclosure.laws.{name}") from None
