@@ -1,6 +1,6 @@
 # Every target works from a fresh clone: it prepares .venv first (see scripts/setup.sh).
 .DEFAULT_GOAL := site
-.PHONY: site serve check test soak format bench bench-city lighthouse audit lock catalogue clean
+.PHONY: site serve check test soak format bench bench-city lighthouse audit lock catalogue docs clean
 MAKEFLAGS += --no-print-directory
 
 PORT ?= 8000
@@ -60,6 +60,10 @@ lock: ## write requirements/*.lock anew; UPGRADE=1 takes newer versions
 catalogue: ## write the catalogue anew
 	@sh scripts/setup.sh test
 	$(python) -m tests.catalogue
+
+docs: ## write the generated parts of docs/ anew
+	@sh scripts/setup.sh test
+	$(python) -m tests.manual.generated
 
 clean: ## remove all that was made here, .venv too
 	rm -rf site site-audit build .venv .mypy_cache .ruff_cache .pytest_cache .hypothesis *.egg-info

@@ -1,5 +1,5 @@
-# Base configuration of every site. `cunwu build` prints all villages with it; plain `mkdocs build` prints one
-# (CUNWU_VILLAGE=<slug>, else the first) into build/mkdocs.
+# Base configuration of every site. `mkdocs build` and `mkdocs serve` run `cunwu build` through the hook below and
+# give the whole county, in build/mkdocs; with CUNWU_VILLAGE=<slug or name>, one village.
 site_name: 村务公开
 docs_dir: generator/engine/stub # empty: raw content is never copied out
 site_dir: build/mkdocs

@@ -20,6 +20,7 @@ from generator._internal.system.verbose import VERBOSE, log_step
 try:
     import click
 
+    from generator._internal.commands.click_messages import translate_click, translate_usage
     from generator._internal.messages import N_, _, use_language
     from generator._internal.messages.languages import SOURCE, Language
     from generator._internal.model.finding import HaltError, SetupError
@@ -27,67 +28,83 @@ try:
 except Exception:
     exit_crashed()
 
-# verb → what it does. Its module and its function bear the verb's name.
-VERBS: dict[str, str] = {
-    "init": N_("建立一个县自己的公开仓库：cunwu init 文件夹"),
-    "upgrade": N_("把仓库升级到现在的程序：先说会改什么，加 --apply 才改"),
-    "check": N_("检查记录：逐条说明哪里有误、应当怎样写"),
-    "build": N_("检查并生成网站：只重新生成有变化的村"),
-    "serve": N_("在本机预览网站，文件改动后自动重新生成并刷新"),
-    "new": N_("新建一份空表：cunwu new 青石村 finance 2026-10"),
-    "new-village": N_("新建一个村，或照名单新建许多村"),
-    "village": N_("村合并、拆分、改名、划归另一个乡镇：旧村原地保留，记录不动"),
-    "template": N_("写一份填报用的表格（xlsx），填好直接导入：cunwu template finance --village 青石村"),
-    "import": N_("导入村里的表格（xlsx、xls、et、ods、csv，或表格的照片）：说清哪里要改，写成规定的文件"),
-    "poster": N_("印张贴页（PDF）：cunwu poster 青石村 2026-09"),
-    "attach": N_(
-        "附票据的照片或 PDF：cunwu attach 发票.jpg --village 青石村 --item finance --period 2026-10"
-    ),
-    "desk": N_("打开填报台：在浏览器里交表、改错、预览、提交、审核，不用命令"),
-    "sync": N_("同步：取回别人的改动，把提交过的记录连同名单、票据送到服务器"),
-    "diff": N_("逐行比较两个版本的记录：cunwu diff 2026-03-31 2026-06-30"),
-    "publish": N_("发布：核对后一次切换到新的网站，记入公开日志：cunwu publish /srv/cunwu"),
-    "rollback": N_("退回：马上放回以前发布的网站，公示期已满的名单不放回去：cunwu rollback /srv/cunwu"),
-    "verify": N_("核对发布的网站、公开日志和版本历史是否一致"),
-    "reproduce": N_("从版本历史重新生成发布过的网站，逐个文件比较"),
-    "privacy": N_("查找不该公开的个人信息：文件夹、暂存区、推送、全部历史"),
-    "items": N_("列出全部公开项目、依据和检查"),
-    "server-config": N_("写出 nginx 或 Caddy 的配置：公开网站，和要密码的审计页"),
-    "owners": N_("写出谁负责哪些村的文件（CODEOWNERS），给代码托管平台看"),
-    "install-server": N_("在自己的服务器上装好：推送进来就检查、生成、发布"),
-    "backup": N_("备份服务器上不能重新生成的东西，加密存到别处：cunwu backup /srv/git/county.git"),
-    "restore": N_("在新服务器上取回备份，接着原来的公开日志发布"),
-    "doctor": N_("体检：这台机器能不能自己一直发布下去，哪里要改：cunwu doctor /srv/git/county.git"),
-    "comment": N_("把检查结果写成合并请求下面的一条评论，以后更新同一条"),
-    "export": N_("导出全县各期的记录、更正和日志，供统计分析：cunwu export 分析 --format sqlite"),
-    "words": N_("把网页译成另一种语言：写出待译的文件，查还缺哪些：cunwu words bo"),
-    "docs": N_("写出使用手册的网页：cunwu docs 手册，用浏览器打开里面的 index.html"),
-    "export-docs": N_("把一个村导出为普通的 MkDocs 文档目录"),
+# Who uses it → verb → its module below ``commands``, whose function bears the same name, and what it does.
+_VERBS_BY_USER: dict[str, dict[str, tuple[str, str]]] = {
+    N_("人人都用"): {
+        "check": ("county.check", N_("检查记录：逐条说明哪里有误、应当怎样写")),
+        "build": ("county.build", N_("检查并生成网站：只重新生成有变化的村")),
+        "serve": ("county.serve", N_("在本机预览网站，文件改动后自动重新生成并刷新")),
+        "items": ("county.items", N_("列出全部公开项目、依据和检查")),
+        "docs": ("county.docs", N_("写出使用手册的网页：cunwu docs 手册，用浏览器打开里面的 index.html")),
+    },
+    N_("报账员、审核人"): {
+        "desk": ("clerk.desk", N_("打开填报台：在浏览器里交表、改错、预览、提交、审核，不用命令")),
+        "import": (
+            "clerk.import_sheets",
+            N_("导入村里的表格（xlsx、xls、et、ods、csv，或表格的照片）：说清哪里要改，写成规定的文件"),
+        ),
+        "template": (
+            "clerk.template",
+            N_("写一份填报用的表格（xlsx），填好直接导入：cunwu template finance --village 青石村"),
+        ),
+        "new": ("clerk.new", N_("新建一份空表：cunwu new 青石村 finance 2026-10")),
+        "attach": (
+            "clerk.attach",
+            N_("附票据的照片或 PDF：cunwu attach 发票.jpg --village 青石村 --item finance --period 2026-10"),
+        ),
+        "poster": ("clerk.poster", N_("印张贴页（PDF）：cunwu poster 青石村 2026-09")),
+        "sync": ("clerk.sync_county", N_("同步：取回别人的改动，把提交过的记录连同名单、票据送到服务器")),
+    },
+    N_("审计、纪检、研究者"): {
+        "diff": ("auditor.diff", N_("逐行比较两个版本的记录：cunwu diff 2026-03-31 2026-06-30")),
+        "verify": ("auditor.verify", N_("核对发布的网站、公开日志和版本历史是否一致")),
+        "reproduce": ("auditor.reproduce", N_("从版本历史重新生成发布过的网站，逐个文件比较")),
+        "export": (
+            "auditor.export",
+            N_("导出全县各期的记录、更正和日志，供统计分析：cunwu export 分析 --format sqlite"),
+        ),
+    },
+    N_("县管理员：管仓库"): {
+        "init": ("county.init", N_("建立一个县自己的公开仓库：cunwu init 文件夹")),
+        "new-village": ("county.new_village", N_("新建一个村，或照名单新建许多村")),
+        "village": (
+            "county.change_village",
+            N_("村合并、拆分、改名、划归另一个乡镇：旧村原地保留，记录不动"),
+        ),
+        "upgrade": ("county.upgrade", N_("把仓库升级到现在的程序：先说会改什么，加 --apply 才改")),
+        "privacy": ("privacy.privacy", N_("查找不该公开的个人信息：文件夹、暂存区、推送、全部历史")),
+        "words": ("county.words", N_("把网页译成另一种语言：写出待译的文件，查还缺哪些：cunwu words bo")),
+        "owners": ("county.owners", N_("写出谁负责哪些村的文件（CODEOWNERS），给代码托管平台看")),
+        "comment": ("county.comment", N_("把检查结果写成合并请求下面的一条评论，以后更新同一条")),
+        "export-docs": ("county.export_docs", N_("把一个村导出为普通的 MkDocs 文档目录")),
+    },
+    N_("县管理员：管服务器"): {
+        "install-server": ("server.install_server", N_("在自己的服务器上装好：推送进来就检查、生成、发布")),
+        "publish": (
+            "server.publish",
+            N_("发布：核对后一次切换到新的网站，记入公开日志：cunwu publish /srv/cunwu"),
+        ),
+        "rollback": (
+            "server.rollback",
+            N_("退回：马上放回以前发布的网站，公示期已满的名单不放回去：cunwu rollback /srv/cunwu"),
+        ),
+        "server-config": (
+            "server.server_config",
+            N_("写出 nginx 或 Caddy 的配置：公开网站，和要密码的审计页"),
+        ),
+        "backup": (
+            "server.backup",
+            N_("备份服务器上不能重新生成的东西，加密存到别处：cunwu backup /srv/git/county.git"),
+        ),
+        "restore": ("server.restore", N_("在新服务器上取回备份，接着原来的公开日志发布")),
+        "doctor": (
+            "server.doctor",
+            N_("体检：这台机器能不能自己一直发布下去，哪里要改：cunwu doctor /srv/git/county.git"),
+        ),
+    },
 }
-# The verbs in each folder of ``commands``.
-_FOLDERS = {
-    "county": (
-        "init",
-        "upgrade",
-        "check",
-        "build",
-        "serve",
-        "new-village",
-        "village",
-        "items",
-        "owners",
-        "comment",
-        "words",
-        "docs",
-        "export-docs",
-    ),
-    "clerk": ("new", "template", "import", "poster", "attach", "desk", "sync"),
-    "auditor": ("diff", "verify", "reproduce", "export"),
-    "server": ("publish", "rollback", "server-config", "install-server", "backup", "restore", "doctor"),
-    "privacy": ("privacy",),
-}
-# These verbs' names are taken, by Python and by other modules.
-_MODULES = {"import": "import_sheets", "village": "change_village", "sync": "sync_county"}
+_VERBS = {verb: entry for group in _VERBS_BY_USER.values() for verb, entry in group.items()}
+VERBS = {verb: purpose for verb, (_module, purpose) in _VERBS.items()}
 # Only verbs that write no files follow CUNWU_LANG: files are always in the county's language.
 _TRANSLATED_COMMANDS = frozenset({"check", "items", "verify", "words"})
 ASKED = "CUNWU_LANG"
@@ -106,17 +123,17 @@ class LazyGroup(click.Group):
     def get_command(self, ctx: click.Context, cmd_name: str) -> click.Command | None:
         if cmd_name not in VERBS:
             return None
-        module = _MODULES.get(cmd_name, cmd_name.replace("-", "_"))
-        folder = next(name for name, verbs in _FOLDERS.items() if cmd_name in verbs)
+        module, purpose = _VERBS[cmd_name]
         command: click.Command = getattr(
-            import_module(f"generator._internal.commands.{folder}.{module}"), module
+            import_module(f"generator._internal.commands.{module}"), module.partition(".")[2]
         )
         if cmd_name not in _TRANSLATED_COMMANDS and command.callback is not None:
             command.callback = _in_source_language(command.callback)
-        command.help = _(VERBS[cmd_name])
-        for one in (command, *getattr(command, "commands", {}).values()):
-            if all(parameter.name != "verbose" for parameter in one.params):
-                _verbose_option(one)
+        command.help = _(purpose)
+        for member in (command, *getattr(command, "commands", {}).values()):
+            translate_usage(member)
+            if all(parameter.name != "verbose" for parameter in member.params):
+                _verbose_option(member)
         for parameter in command.params:
             if isinstance(parameter, click.Option) and parameter.help:
                 parameter.help = _(parameter.help)
@@ -137,8 +154,11 @@ class LazyGroup(click.Group):
             exit_crashed()
 
     def format_commands(self, ctx: click.Context, formatter: click.HelpFormatter) -> None:
-        with formatter.section(_("命令")):
-            formatter.write_dl([(verb, _(message)) for verb, message in VERBS.items()])
+        for users, group in _VERBS_BY_USER.items():
+            with formatter.section(_(users)):
+                for verb, (_module, purpose) in group.items():
+                    # Not write_dl: it breaks lines at blanks, which here are those inside the examples.
+                    formatter.write(f"  {verb:<16}{_(purpose)}\n")
 
 
 def _switch_verbose(context: click.Context, _option: click.Parameter, is_asked: bool) -> None:
@@ -158,6 +178,15 @@ _verbose_option = click.option(
 )
 
 
+def _print_version(context: click.Context, _option: click.Parameter, is_asked: bool) -> None:
+    if is_asked:
+        from generator._internal.config.engine_version import engine_version
+
+        # Scripts read this line, so it is not translated.
+        click.echo(f"{context.info_name}, version {engine_version()}")
+        context.exit()
+
+
 def _in_source_language(callback: Callable[..., Any]) -> Callable[..., Any]:
     @wraps(callback)
     def run(*arguments: Any, **keywords: Any) -> Any:
@@ -172,7 +201,9 @@ def _in_source_language(callback: Callable[..., Any]) -> Callable[..., Any]:
     help=_HELP,
     context_settings={"help_option_names": ["-h", "--help"]},
 )
-@click.version_option(package_name="cunwu")
+@click.option(
+    "--version", is_flag=True, is_eager=True, expose_value=False, callback=_print_version, help=N_("显示版本")
+)
 @_verbose_option
 def verbs() -> None:
     """Hold the verbs together."""
@@ -194,6 +225,8 @@ def _run_verb() -> None:
     _write_on_any_console()
     try:
         with use_language(_language_from_environment()):
+            translate_click()
+            translate_usage(verbs)
             verbs.help = _(_HELP)
             verbs()
     except HaltError as error:

@@ -23,7 +23,7 @@ except (KeyError, zipfile.BadZipFile):
 
 [ -x "$folder/bin/pip" ] || python3 -m venv "$folder"
 "$folder/bin/pip" install --quiet --require-hashes --no-deps -r "$lock"
-# Two wheels may bear one version.
+# Wheels of 0.1.0 all bear one version; this also repairs a damaged installation.
 "$folder/bin/pip" install --quiet --no-deps --force-reinstall "$wheel"
 [ $# -gt 1 ] || ln -sf "$folder/bin/cunwu" /usr/local/bin/cunwu
 "$folder/bin/cunwu" --version

@@ -182,6 +182,20 @@ if [ "$kind" = test ] && ! cmp -s requirements/models.lock build/models/.lock; t
     cp requirements/models.lock build/models/.lock
 fi
 
+# The tests check the workflows with actionlint. Debian and PyPI have none, so it comes from conda-forge.
+if [ "$kind" = test ] && ! command -v actionlint >/dev/null 2>&1 &&
+    ! cmp -s scripts/install_actionlint.py build/actionlint/.made; then
+    rm -rf build/actionlint build/conda
+    "$venv_python" -m pip install --quiet --disable-pip-version-check --target build/conda \
+        --require-hashes --no-deps -r requirements/conda.lock ||
+        fail "The packages of requirements/conda.lock could not be installed." "conda 的客户端安装失败。"
+    PYTHONPATH=build/conda "$venv_python" scripts/install_actionlint.py "$root/build/actionlint" ||
+        fail "actionlint could not be installed from conda-forge. Put one on the PATH, then run this again." \
+            "actionlint 安装失败。请自己装一个，放进 PATH，然后重新运行。"
+    rm -rf build/conda
+    cp scripts/install_actionlint.py build/actionlint/.made
+fi
+
 # 4. The lock, then the project itself.
 lock_is_installed && exit 0
 say "Installing $lock (first time: a minute or two)" "正在安装 ${lock}（首次约需一两分钟）"

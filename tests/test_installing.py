@@ -169,25 +169,54 @@ def test_what_is_broken_on_the_machine_apart_from_it_stops_no_county(county: Pat
     assert packages_in(library) == {"poster-1.0", "ink-1.0", "shine-1.0", "cunwu-0.1.0", "other-1.0"}
 
 
-def test_two_wheels_of_one_commit_are_the_same_bytes(tmp_path: Path):
-    first, second = tmp_path / "first", tmp_path / "second"
+def wheel_from(source: str | Path, out: Path, umask: int = 0o022) -> tuple[str, str]:
+    """Return version and SHA-256 of the wheel that pip builds from a folder or a git address."""
+    options = ("--quiet", "--no-deps", "--no-build-isolation", "--no-index", "--wheel-dir", out)
+    environment = {key: value for key, value in os.environ.items() if key != "SOURCE_DATE_EPOCH"}
+    subprocess.run([PIP, "wheel", *options, source], umask=umask, env=environment, check=True)
+    (wheel,) = out.glob("*.whl")
+    return wheel.name.split("-")[1], hashlib.sha256(wheel.read_bytes()).hexdigest()
+
+
+@pytest.fixture
+def sources(tmp_path: Path) -> Repo:
+    """Return a repository with one commit of all that a wheel is built from."""
+    repo = Repo(tmp_path / "sources")
     copy_sources = partial(shutil.copytree, ignore=shutil.ignore_patterns("__pycache__"))
-    for name in BUILT_FROM:
+    for name in (*BUILT_FROM, ".gitignore", ".gitattributes"):
         copy = copy_sources if (ROOT / name).is_dir() else shutil.copy2
-        first.mkdir(exist_ok=True)
-        copy(ROOT / name, first / name)
-    Repo(first).commit("源代码")
-    subprocess.run(["git", "clone", "--quiet", first, second], check=True)
-    for path in second.rglob("*.py"):
+        copy(ROOT / name, repo.root / name)
+    repo.commit("源代码")
+    return repo
+
+
+def test_two_wheels_of_one_commit_are_the_same_bytes(sources: Repo, tmp_path: Path):
+    for path in sources.root.rglob("*.py"):
         path.chmod(0o664)
         os.utime(path, (1_600_000_000, 1_600_000_000))
-    digests = set()
-    for source, mask in ((first, 0o022), (second, 0o002)):
-        out = tmp_path / f"{source.name}-wheel"
-        options = ("--quiet", "--no-deps", "--no-build-isolation", "--no-index", "--wheel-dir", out)
-        environment = {key: value for key, value in os.environ.items() if key != "SOURCE_DATE_EPOCH"}
-        subprocess.run([PIP, "wheel", *options, source], umask=mask, env=environment, check=True)
-        (wheel,) = out.glob("*.whl")
-        digests.add(hashlib.sha256(wheel.read_bytes()).hexdigest())
+    sources.write("build/lib/generator/left_by_an_earlier_build.py", "")
 
-    assert len(digests) == 1
+    from_folder = wheel_from(sources.root, tmp_path / "first", umask=0o002)
+
+    assert from_folder == wheel_from(f"git+{sources.root.as_uri()}", tmp_path / "second")
+    commit = sources.git("rev-parse", "HEAD")[:10]
+    assert re.fullmatch(rf"0\.2\.0\+[0-9]{{8}}t[0-9]{{6}}\.g{commit}", from_folder[0])
+
+
+def test_other_commits_and_other_contents_have_other_versions(sources: Repo):
+    def version() -> str:
+        command = [sys.executable, "setup.py", "--version"]
+        return subprocess.run(command, cwd=sources.root, capture_output=True, text=True, check=True).stdout
+
+    versions = [version()]
+    sources.commit("什么也没有改")
+    versions.append(version())
+    sources.write("schemas/new.yaml", "没有提交")
+    versions.append(version())
+    shutil.rmtree(sources.root / ".git")
+    versions.append(version())
+    sources.write("schemas/new.yaml", "又改了")
+    versions.append(version())
+
+    assert len(set(versions)) == len(versions)
+    assert all(version.startswith("0.2.0+") for version in versions)

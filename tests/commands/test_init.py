@@ -80,7 +80,9 @@ def test_the_lock_names_the_engine_and_every_file_that_it_brought(demo: Path):
 
     assert lock["engine"]
     assert (demo / "ci/engine.txt").read_text() == f"{lock['requirement']}\n"
-    assert re.fullmatch(rf"cunwu=={lock['engine']} --hash=sha256:[0-9a-f]{{64}}", lock["requirement"])
+    assert re.fullmatch(
+        rf"cunwu=={re.escape(lock['engine'])} --hash=sha256:[0-9a-f]{{64}}", lock["requirement"]
+    )
     assert {"schemas/finance.yaml", "ci/publish.sh", "site_config/profiles/national.yaml"} <= set(
         lock["files"]
     )

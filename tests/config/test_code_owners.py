@@ -77,4 +77,4 @@ def test_gitlabs_rules_name_accounts_and_leave_out_places_without_one():
 def test_a_place_in_whose_list_nobody_has_an_account_is_told():
     text = code_owners(People(), "content", "github")
 
-    assert "设置和发布流程：名单里没有人有账号" in text
+    assert "设置和流水线：名单里没有人有账号" in text

@@ -13,6 +13,7 @@ from mkdocs.config import load_config
 
 from generator._internal.config.settings import Settings
 from generator._internal.model.site import Page, Site
+from generator._internal.site.mkdocs import mkdocs_hook
 from generator._internal.site.mkdocs.mkdocs_export import write_docs_tree
 from generator._internal.site.mkdocs.page_renderer import PageRenderer
 from tests.support.pages.reading import links_in, words_in
@@ -39,7 +40,7 @@ def test_an_exported_site_reads_the_same_under_stock_mkdocs(
     assert (exported / village.files[0].path).read_bytes() == village.files[0].content
 
 
-def test_plain_mkdocs_build_prints_one_village(
+def test_the_hook_for_one_village_gives_the_pages_of_the_page_frame(
     root: Path, settings: Settings, village: Site, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ):
     source = ModuleType("generator._internal.site.mkdocs.load_site")
@@ -47,7 +48,7 @@ def test_plain_mkdocs_build_prints_one_village(
     monkeypatch.setitem(sys.modules, "generator._internal.site.mkdocs.load_site", source)
     monkeypatch.setattr("generator._internal.config.settings.load_settings", lambda root: settings)
 
-    build(load_config(str(root / "mkdocs.yml"), site_dir=str(tmp_path)))
+    build(load_config(str(root / "mkdocs.yml"), site_dir=str(tmp_path), hooks=[mkdocs_hook.__file__]))
 
     page_renderer = PageRenderer(root, settings)
     for page in village.pages:

@@ -143,7 +143,7 @@ def test_an_unlisted_key_a_missing_list_and_a_missing_key_are_refused(
         find_signer(tmp_path, make_key(tmp_path, "other"), allowed)
     with pytest.raises(SetupError, match="没有这个文件"):
         find_signer(tmp_path, key, tmp_path / "none")
-    with pytest.raises(SetupError, match="没有可用的签名钥匙"):
+    with pytest.raises(SetupError, match="没有可用的签名密钥"):
         find_signer(repository.root, None, allowed)
     with pytest.raises(SetupError, match="不能签名"):
         find_signer(tmp_path, allowed, allowed)

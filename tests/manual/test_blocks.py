@@ -15,9 +15,14 @@ from tests.support.sample import lean_sample
 
 # By page and first line: what is not run here, and why. Those of "operators" are walked in test_walk.py.
 NOT_RUN = {
-    ("README", "git clone <this repository> county && cd county"): (
+    ("README", "make serve    # builds the made-up sample county; open http://127.0.0.1:8000/"): (
         "sets up a machine and runs these very tests: what CI does"
     ),
+    ("installation", "make check                    # makes .venv from requirements/run.lock"): "the same",
+    ("installation", "python3 -m pip wheel --no-deps --wheel-dir dist ."): (
+        "installs from an index: test_installing.py builds the wheel and runs the script"
+    ),
+    ("installation", "python3 -m venv ~/cunwu"): "the same",
     ("performance", "dask scheduler --host 10.0.0.1 --no-dashboard                     # on one"): (
         "asks for several machines: tests/builder/test_dask_executor.py starts a scheduler and workers"
     ),
@@ -106,6 +111,19 @@ def test_the_clerk_s_page_is_true(clone: Path):
     assert "收割机作业费收据" in written
 
 
+def test_the_tutorial_leads_from_a_sheet_to_a_published_page(tmp_path: Path):
+    reader = Reader(tmp_path)
+    founding, *others = runnable("tutorial")
+    reader.follow(founding)
+
+    for block in others:
+        reader.follow(block)
+
+    page = (tmp_path / "www/current/qingshi/finance/2026-10/index.html").read_text(encoding="utf-8")
+    assert "修水渠" in page
+    assert "611,703.18" in page
+
+
 def test_the_auditor_s_page_is_true(published: Path, clone: Path):
     shutil.copytree(published / "site", clone / "site")
     shutil.copy(published / "site" / "disclosure-log.jsonl", clone / "旧日志.jsonl")
@@ -151,7 +169,17 @@ def test_the_researcher_s_page_is_true(clone: Path):
 
 
 def test_every_block_is_run_or_is_said_why_not():
-    tried = {"README", "clerks", "auditors", "python", "schemas", "performance", *WALKED}
+    tried = {
+        "README",
+        "tutorial",
+        "installation",
+        "clerks",
+        "auditors",
+        "python",
+        "schemas",
+        "performance",
+        *WALKED,
+    }
     shown = [block for block in every_block() if block.language != "text"]
 
     assert {block.page for block in shown} <= tried

@@ -13,8 +13,9 @@ from axe_playwright_python.sync_playwright import Axe
 from generator._internal.messages.languages import SOURCE
 from generator._internal.site.mkdocs.manual import CHAPTERS, FOLDER, reading_pages, url_of
 from tests.catalogue import draw_reading
+from tests.manual.generated import outdated_pages
 from tests.support.browser.browsing import DESK, PHONE
-from tests.support.manual.blocks import README, ROOT
+from tests.support.manual.blocks import ROOT
 from tests.support.pages.parsing import Parsed
 from tests.support.sample import tree
 from tests.support.web import served
@@ -37,6 +38,29 @@ def test_every_file_of_the_manual_is_a_chapter_or_a_picture_of_one():
     assert {path.stem for path in FOLDER.glob("*.md")} == set(CHAPTERS) | translations
     text = "".join(path.read_text(encoding="utf-8") for path in FOLDER.glob("*.md"))
     assert all(f"]({path.name})" in text for path in FOLDER.glob("*.svg"))
+
+
+def test_the_generated_parts_in_the_repository_are_current():
+    assert [path.name for path in outdated_pages()] == [], "run: make docs"
+
+
+def test_the_manual_is_read_from_disk(manual: Path, pages: dict[str, Parsed], browser):
+    links = {link for page in pages.values() for link in page.values("href") if not urlsplit(link).scheme}
+    assert [link for link in links if urlsplit(link).path.endswith("/")] == []
+    with browser.new_context(viewport=DESK) as context:
+        page = context.new_page()
+        page.goto((manual / "index.html").as_uri())
+        page.click("article a[href^='tutorial']")
+        page.wait_for_load_state()
+
+        assert page.inner_text("h1") == "从一张表到一个网页"
+        assert page.evaluate("[...document.images].map(image => image.naturalWidth > 0)") == [True] * 6
+
+
+def test_the_manual_has_one_word_for_one_thing():
+    texts = {path.name: path.read_text("utf-8") for path in FOLDER.glob("*.md")}
+    # 校验码 is what a poster calls its twelve digits, and what the last digit of a code is called.
+    assert [(name, word) for name, text in texts.items() for word in ("钥匙", "指纹") if word in text] == []
 
 
 def test_villagers_are_told_the_same_in_every_language():
@@ -67,7 +91,7 @@ def test_every_link_leads_to_a_page_and_to_a_mark_of_it(manual: Path, pages: dic
 def test_every_link_between_the_files_leads_to_one():
     """Markdown is read where it lies, too: in the repository's web view."""
     broken = []
-    for path in (README, *FOLDER.glob("*.md")):
+    for path in (*ROOT.glob("*.md"), *FOLDER.glob("*.md")):
         for link in _LINK.findall(path.read_text(encoding="utf-8")):
             if not urlsplit(link).scheme and not (path.parent / link.partition("#")[0]).exists():
                 broken.append((path.relative_to(ROOT).as_posix(), link))
@@ -82,7 +106,7 @@ def test_every_page_has_one_heading_and_its_language(pages: dict[str, Parsed]):
         assert page.unbalanced == [], path
         assert len(set(page.values("id"))) == len(page.values("id")), path
     english = [path for path, page in pages.items() if ("div", "en") in languages(page)]
-    names = ("developers", "overview", "performance", "python", "schemas")
+    names = ("developers", "installation", "overview", "performance", "python", "schemas")
     assert english == [f"{name}/index.html" for name in names]
 
 

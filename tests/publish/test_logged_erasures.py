@@ -203,5 +203,5 @@ def test_a_purge_of_lists_names_the_county_s_signers_and_what_their_line_lacks(t
 
     assert alone.returncode == 3 and "把县的仓库克隆到旁边" in alone.stderr and "--unsigned" in alone.stderr
     assert restricted.returncode == 3 and str(county.root) in restricted.stderr
-    assert "「admin」的钥匙登记过" in restricted.stderr
+    assert "「admin」的密钥登记过" in restricted.stderr
     assert 'namespaces="git,cunwu-purge"' in restricted.stderr

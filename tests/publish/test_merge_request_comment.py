@@ -140,4 +140,4 @@ def test_a_comment_that_github_would_not_take_is_cut_at_a_line(host: Host):
 
     (comment,) = host.comments.values()
     assert len(comment) < 65_536
-    assert comment.endswith("应当是数字\n\n还有没列出的，见流程的日志。\n")
+    assert comment.endswith("应当是数字\n\n还有没列出的，见流水线的日志。\n")

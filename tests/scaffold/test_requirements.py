@@ -134,7 +134,7 @@ def test_an_upgrade_writes_the_hash_of_the_wheel_it_is_given(installed: Path, co
 
     plan = plan_upgrade(county, "0.1.0", str(wheel))
 
-    assert plan.new.requirement == f"cunwu==0.1.0 --hash=sha256:{digest_of(wheel)}"
+    assert plan.new.requirement == f"cunwu=={wheel.name.split('-')[1]} --hash=sha256:{digest_of(wheel)}"
     assert [step.path for step in plan.steps if step.is_taken] == ["ci/engine.txt"]
 
 

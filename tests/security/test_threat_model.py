@@ -1,4 +1,4 @@
-"""SECURITY.md: each threat names tests, and each of them is there."""
+"""threats.md: each threat names tests, and each of them is there."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ import pytest
 
 ROOT = Path(__file__).parents[2]
 TEXT = (ROOT / "SECURITY.md").read_text(encoding="utf-8")
-THREATS = TEXT.partition("## Threats, and the test of each")[2].partition("## Not defended")[0]
+THREATS = Path(__file__).with_name("threats.md").read_text(encoding="utf-8")
 ROWS = [
     [cell.strip() for cell in line.strip("|").split("|")]
     for line in THREATS.splitlines()
@@ -48,6 +48,6 @@ def test_every_test_of_an_attack_is_named_by_a_threat_s_module():
     assert there - named == {"tests/security/test_threat_model.py"}
 
 
-def test_nobody_is_named_and_what_is_not_defended_is_said():
-    assert "@" not in TEXT
+def test_the_policy_names_no_test_and_says_what_is_not_defended():
+    assert "::test_" not in TEXT
     assert TEXT.partition("## Not defended")[2].count("\n- ") >= 5

@@ -33,7 +33,7 @@ from tests.support.desk.county import (
 from tests.support.git.repositories import Repo
 
 PEOPLE = "# 名单\nreviewers:\n  - {name: a, role: 甲, places: [.]}\n"
-SIGNERS = "# 钥匙\nb ssh-ed25519 AAAA\n"
+SIGNERS = "# 密钥\nb ssh-ed25519 AAAA\n"
 ZHUYUAN = "content/qingxi/zhuyuan/finance/2026-08.csv"
 
 

@@ -5,8 +5,9 @@ from __future__ import annotations
 import shutil
 import subprocess
 import sys
-import sysconfig
 from pathlib import Path
+
+import click
 
 from tests.support.git.repositories import left_alone
 
@@ -35,7 +36,7 @@ def install_wheel(work: Path) -> None:
     subprocess.run([*pip, "--python", str(python), "install", *options, wheel], check=True)
     (library,) = (work / "venv" / "lib").glob("python*/site-packages")
     # A plain line: the links of a development install are not followed from there.
-    (library / "lent.pth").write_text(sysconfig.get_paths()["purelib"] + "\n", encoding="utf-8")
+    (library / "lent.pth").write_text(f"{Path(click.__file__).parents[1]}\n", encoding="utf-8")
 
 
 def without_source() -> dict[str, str]:

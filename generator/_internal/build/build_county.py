@@ -13,7 +13,6 @@ from generator._internal.build.build_paths import BuildPaths
 from generator._internal.build.build_report import BuildReport
 from generator._internal.build.built_sites import AUDIT, NEVER_BUILT, PORTAL, BuiltSites
 from generator._internal.build.config_cache import LoadedConfig, cached_config, cached_villages, layout_digest
-from generator._internal.build.digests import engine_version
 from generator._internal.build.find_changes import find_changed_villages, open_roots
 from generator._internal.build.forget_purged import PurgedListsError, forget_purged, predates_erasure
 from generator._internal.build.jobs import (
@@ -27,7 +26,7 @@ from generator._internal.build.scan_other_files import has_stray_folders, other_
 from generator._internal.build.village_output import manifest_at, village_files
 from generator._internal.build.workers.executors import BuildExecutor, ProcessPool
 from generator._internal.build.write_output import require_own_output, write_files
-from generator._internal.config.engine_version import engine_of, is_older
+from generator._internal.config.engine_version import engine_of, engine_version, is_older
 from generator._internal.config.settings import Settings, lists_folder
 from generator._internal.git.repository_health import require_git
 from generator._internal.messages import _

@@ -17,8 +17,9 @@ from pathlib import Path
 from typing import Any, ClassVar, TypeVar
 
 from generator._internal.build.build_paths import BuildPaths
-from generator._internal.build.digests import ENGINE, SETUP, config_digest, engine_version
+from generator._internal.build.digests import ENGINE, SETUP, config_digest, site_chapters
 from generator._internal.config.county_config import CountyConfig, load_config
+from generator._internal.config.engine_version import engine_version
 from generator._internal.model.village import Contact, Village
 from generator._internal.records.find_files import County, sorted_entries, walk_county
 from generator._internal.system.cache_database import CacheDatabase, DamagedCacheError, open_database
@@ -127,7 +128,7 @@ def _config_key(root: Path, before: int) -> str:
     """Return a digest of the stats of the configuration and of the program; "" where stats cannot vouch."""
     stats: list[object] = [str(root), sys.version]
     try:
-        for path in (ENGINE, *(root / name for name in SETUP)):
+        for path in (ENGINE, *site_chapters(), *(root / name for name in SETUP)):
             if path.is_dir():
                 stats.append(tree_stats(str(path), before, depth=_DEEPEST, leave_out="__pycache__".__eq__))
             else:

@@ -37,8 +37,7 @@ def config_digest(root: Path) -> str:
     from importlib.metadata import version
 
     digest = hashlib.blake2b(digest_size=16)
-    # Of the manual, only the villagers' chapter is part of a site.
-    chapters = [path.name for path in MANUAL_FOLDER.glob("villagers*.md")]
+    chapters = [path.name for path in site_chapters()]
     for base, names in ((ENGINE.parent, [ENGINE.name]), (MANUAL_FOLDER, chapters), (root, list(SETUP))):
         for name in sorted(file for top in names for file in _files(base, top)):
             digest.update(os.fsencode(name) + b"\0" + hashlib.sha256((base / name).read_bytes()).digest())
@@ -47,11 +46,9 @@ def config_digest(root: Path) -> str:
     return digest.hexdigest()
 
 
-def engine_version() -> str:
-    """Return the version of this program."""
-    from importlib.metadata import version
-
-    return version("cunwu")
+def site_chapters() -> list[Path]:
+    """Return the manual's chapters that are part of every site: the villagers', in each language."""
+    return sorted(MANUAL_FOLDER.glob("villagers*.md"))
 
 
 def _files(base: Path, name: str) -> Iterator[str]:

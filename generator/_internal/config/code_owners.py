@@ -36,7 +36,7 @@ def code_owners(everybody: People, content: str, form: str, titles: dict[str, st
 
 def _areas(people: People, titles: dict[str, str]) -> Iterator[tuple[str, str, Sequence[Person]]]:
     """Yield each area with its owners, the widest first, since the last matching line wins."""
-    yield _("设置和发布流程"), "", people.keepers
+    yield _("设置和流水线"), "", people.keepers
     places = {place for person in people.reviewers for place in person.places}
     for place in sorted(places, key=lambda place: (place != EVERYWHERE, place.count("/"), place)):
         owners = [person for person in people.reviewers if person.covers(place)]

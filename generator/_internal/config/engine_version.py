@@ -1,4 +1,7 @@
-"""Reads and compares the engine version that a county's repository was made for."""
+"""The version of this engine, the one that a county's repository was made for, and their order.
+
+setup.py gives a wheel the release and its commit as version: ``0.2.0+20270105t083000.g1a2b3c4d5e``.
+"""
 
 from __future__ import annotations
 
@@ -6,7 +9,24 @@ import json
 import re
 from pathlib import Path
 
+from generator._internal import PACKAGE_FOLDER, SHIPPED_FOLDER
+
 LOCK = "site_config/engine.lock"
+_COMMIT_TIME = re.compile(r"\+([0-9]{8}t[0-9]{6})\.")
+
+
+def engine_version() -> str:
+    """Return the version of this program; of a checkout, whose commit changes at any time, the release."""
+    # Importing this takes longer than a build in which nothing changed.
+    from importlib.metadata import version
+
+    installed = version("cunwu")
+    return release_of(installed) if PACKAGE_FOLDER.parent == SHIPPED_FOLDER else installed
+
+
+def release_of(version: str) -> str:
+    """Return ``version`` without its local part."""
+    return version.partition("+")[0]
 
 
 def engine_of(root: Path) -> str:
@@ -18,9 +38,17 @@ def engine_of(root: Path) -> str:
 
 
 def is_older(engine: str, other: str) -> bool:
-    """Return whether version ``engine`` is older than ``other``; False if either is ""."""
-    return bool(engine and other) and _numbers(engine) < _numbers(other)
+    """Return whether version ``engine`` is older than ``other``; False if either is "".
+
+    Two wheels of one release are ordered by the times of their commits, where both name one.
+    """
+    if not engine or not other:
+        return False
+    if _numbers(engine) != _numbers(other):
+        return _numbers(engine) < _numbers(other)
+    first, second = _COMMIT_TIME.search(engine), _COMMIT_TIME.search(other)
+    return first is not None and second is not None and first[1] < second[1]
 
 
 def _numbers(version: str) -> tuple[int, ...]:
-    return tuple(int(part) for part in re.findall(r"[0-9]+", version)[:3])
+    return tuple(int(part) for part in re.findall(r"[0-9]+", release_of(version))[:3])

@@ -135,7 +135,7 @@ def with_person(before: bytes | None, person: Person) -> bytes:
     places = ", ".join(json.dumps(place) for place in person.places)
     role = json.dumps(person.role, ensure_ascii=False)
     line = f"  - {{name: {person.name}, role: {role}, places: [{places}]}}\n"
-    head = _("# 谁可以审核哪些村的公开内容。钥匙的公开部分在 allowed_signers 里。")
+    head = _("# 谁可以审核哪些村的公开内容。密钥的公开部分在 allowed_signers 里。")
     text = (before or b"").decode("utf-8-sig")
     if not text.strip():
         return f"{head}\nreviewers:\n{line}".encode()

@@ -183,7 +183,7 @@ class Repository:
         if result.returncode and key is not None and b"incorrect passphrase" in result.stderr:
             raise WrongPassphraseError
         if result.returncode and key is not None and any(words in result.stderr for words in _UNFIT_KEYS):
-            raise GitRefusedError(_("这把签名的钥匙用不了（文件坏了，或两半不配套），请审核人重新登记"))
+            raise GitRefusedError(_("这把签名的密钥用不了（文件坏了，或两半不配套），请审核人重新登记"))
         if result.returncode:
             raise SetupError(git_error_message(result.stderr))
         return result.stdout.decode().strip()

@@ -17,16 +17,16 @@ from generator._internal.programs.run_program import run_program
 PURGE = "cunwu-purge"
 _PROBE = b"cunwu"
 _LITERAL = ("ssh-", "ecdsa-", "sk-")
-_OTHER_USE = N_("这把钥匙没有获准签署这类内容（见 allowed_signers 的 namespaces）")
+_OTHER_USE = N_("这把密钥没有获准签署这类内容（见 allowed_signers 的 namespaces）")
 # Phrases in ssh-keygen's output, each with our message for it.
 _CAUSES = (
     ("namespace does not match", N_("签名是为别的用途做的")),
     ("not permitted for use", _OTHER_USE),
-    ("expired", N_("签名所用的钥匙已过有效期")),
-    ("not yet valid", N_("签名所用的钥匙还没有生效")),
-    ("revoked", N_("签名所用的钥匙已经作废")),
+    ("expired", N_("签名所用的密钥已过有效期")),
+    ("not yet valid", N_("签名所用的密钥还没有生效")),
+    ("revoked", N_("签名所用的密钥已经作废")),
     ("incorrect signature", N_("内容与签名不符，签名后被改动过")),
-    ("no principal matched", N_("签名所用的钥匙不在名单里")),
+    ("no principal matched", N_("签名所用的密钥不在名单里")),
 )
 
 
@@ -61,7 +61,7 @@ class Signer:
             result = _keygen(("-Y", "sign", "-f", key, "-n", namespace), content)
         if result.returncode or not result.stdout:
             problem = result.stderr.decode("utf-8", "replace").strip()
-            raise SetupError(_("这把钥匙不能签名：{problem}").format(problem=problem))
+            raise SetupError(_("这把密钥不能签名：{problem}").format(problem=problem))
         return result.stdout
 
 
@@ -79,15 +79,15 @@ def find_signer(root: Path, key: Path | None, allowed: Path, namespace: str = PU
     names = result.stdout.decode("utf-8", "replace").split("\n")[0]
     name = names.split(",")[0].strip() if result.returncode == 0 else ""
     if not name:
-        problem = _cause(result) or _("签名所用的钥匙不在名单里")
-        if problem == _("签名所用的钥匙不在名单里"):
+        problem = _cause(result) or _("签名所用的密钥不在名单里")
+        if problem == _("签名所用的密钥不在名单里"):
             advice = _('{problem}。请添一行：名称 namespaces="{namespace}" 公钥，提交并推送')
             problem = advice.format(problem=problem, namespace=namespace)
         raise SetupError(problem, file=signers_file)
     verdict = verify_signature(_PROBE, signature, name, allowed, namespace)
     if verdict.problem == _(_OTHER_USE):
         problem = _(
-            "「{name}」的钥匙登记过，但那一行的 namespaces 里没有 {namespace}，没有获准签署这类内容。"
+            "「{name}」的密钥登记过，但那一行的 namespaces 里没有 {namespace}，没有获准签署这类内容。"
             '请在引号里添上，如 namespaces="git,{namespace}"，提交并推送'
         )
         raise SetupError(problem.format(name=name, namespace=namespace), file=signers_file)
@@ -157,7 +157,7 @@ def _configured_key(root: Path) -> str:
         return literal
     path = Path(key).expanduser()
     if not key or not path.is_file():
-        raise SetupError(_("没有可用的签名钥匙：用 --key 指定 SSH 私钥，或设置 git 的 user.signingkey"))
+        raise SetupError(_("没有可用的签名密钥：用 --key 指定 SSH 私钥，或设置 git 的 user.signingkey"))
     return str(path)
 
 

@@ -58,13 +58,13 @@ def make_locked_key(path: Path, name: str, passphrase: str) -> str:
         result = _keygen(("-q", "-t", "ed25519", "-C", name, "-f", str(path)), key.variables)
     if result.returncode or not path.is_file():
         problem = result.stderr.decode("utf-8", "replace").strip()
-        raise SetupError(_("做不出签名的钥匙：{problem}").format(problem=problem))
+        raise SetupError(_("做不出签名的密钥：{problem}").format(problem=problem))
     path.chmod(0o600)
     public = path.with_name(path.name + ".pub")
     if _opens(path, ""):
         path.unlink()
         public.unlink(missing_ok=True)
-        raise SetupError(_("这台电脑的 ssh-keygen 没有给钥匙加上口令，请升级 OpenSSH（8.4 以上）"))
+        raise SetupError(_("这台电脑的 ssh-keygen 没有给密钥加上口令，请升级 OpenSSH（8.4 以上）"))
     kind, text = public.read_text(encoding="utf-8").split()[:2]
     return f"{kind} {text}"
 

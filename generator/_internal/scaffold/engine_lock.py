@@ -13,7 +13,7 @@ from importlib.metadata import distribution
 from pathlib import Path
 from zipfile import BadZipFile, ZipFile
 
-from generator._internal.config.engine_version import LOCK
+from generator._internal.config.engine_version import LOCK, release_of
 from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
 
@@ -70,8 +70,8 @@ def is_pinned(requirement: str) -> bool:
 
 
 def is_release(requirement: str, version: str) -> bool:
-    """Return whether a requirement asks an index for ``version``, whatever its hash."""
-    return requirement.partition(" ")[0] == f"cunwu=={version}"
+    """Return whether a requirement asks for the release of ``version``, whatever its commit and hash."""
+    return release_of(requirement.partition(" ")[0]) == f"cunwu=={release_of(version)}"
 
 
 def _requirement_line(version: str, digest: str) -> str:

@@ -67,7 +67,7 @@ def locked_packages() -> str:
     requirements = (line for line in lines if not line.lstrip().startswith(_COMMENT))
     return "".join(
         f"{line}\n"
-        for line in (f"# {_('程序用到的软件包和它们的指纹，随程序升级，不要手改')}", *requirements)
+        for line in (f"# {_('程序用到的软件包和它们的校验值，随程序升级，不要手改')}", *requirements)
     )
 
 

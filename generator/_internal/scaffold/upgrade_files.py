@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from difflib import SequenceMatcher
 from enum import StrEnum
 from pathlib import Path
 
+from generator._internal.config.engine_version import is_older, release_of
 from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
 from generator._internal.scaffold.create_repository import EngineVersion, engine_files, write_repository_files
@@ -22,8 +22,6 @@ from generator._internal.scaffold.engine_lock import (
     requirement_for,
     sha256,
 )
-
-_NUMBERS = re.compile(r"[0-9]+")
 
 
 class FileAction(StrEnum):
@@ -89,13 +87,16 @@ def plan_upgrade(root: Path, installed: str, wanted: str = "") -> Upgrade:
     old engine wrote it, as the county has it, and as the new engine ships it.
     """
     old = read_lock(root)
-    if _version_numbers(installed) < _version_numbers(old.engine):
+    if is_older(installed, old.engine):
         raise SetupError(
             _("这个仓库是用 {old} 版建的，装的程序是 {new} 版，更旧。请先升级程序").format(
                 old=old.engine, new=installed
             ),
             file=LOCK,
         )
+    if installed == release_of(old.engine) and not wanted:
+        # A checkout names no commit, so the wheel that the county has pinned stays.
+        installed = old.engine
     requirement = old.requirement
     is_stale = old.engine != installed or not is_pinned(requirement)
     if wanted or (is_stale and is_release(requirement, old.engine)):
@@ -139,7 +140,3 @@ def _file_action(base: str | None, before: bytes | None, after: bytes | None) ->
 
 def _read_if_present(path: Path) -> bytes | None:
     return path.read_bytes() if path.is_file() else None
-
-
-def _version_numbers(version: str) -> list[int]:
-    return [int(number) for number in _NUMBERS.findall(version)]

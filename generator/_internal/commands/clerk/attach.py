@@ -73,7 +73,7 @@ _DIGEST_PREFIX = 8
     help=N_("图上的身份证号、手机号、账号自动涂黑再存；人脸和签名要自己遮"),
 )
 @click.option(
-    "--detach", default="", metavar="SHA256", help=N_("去掉这一张（指纹的前 8 位以上），图像仍留在票据库")
+    "--detach", default="", metavar="SHA256", help=N_("去掉这一张（校验值的前 8 位以上），图像仍留在票据库")
 )
 @click.option(
     "--erase", default="", metavar="SHA256", help=N_("销毁这一张图像：推送以后，服务器和别的电脑上的也删去")
@@ -230,7 +230,7 @@ def _receipt_line(config: CountyConfig, reference: ReceiptReference) -> str:
     where = _("第 {key} 号").format(key=",".join(reference.key)) if reference.key else _("整期")
     state = ""
     if reference.stored.is_changed:
-        state = _("（与登记的指纹不符）")
+        state = _("（与登记的校验值不符）")
     elif not reference.stored.kind:
         state = _("（图像不在票据库里）")
     caption, digest = reference.receipt.caption, reference.receipt.sha256

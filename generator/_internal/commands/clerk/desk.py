@@ -25,7 +25,7 @@ from generator._internal.messages import N_, _
     "--home",
     type=click.Path(file_okay=False, resolve_path=True, path_type=Path),
     default=None,
-    help=N_("没交完的表和审核人的钥匙放在哪里，默认是本机用户的数据文件夹"),
+    help=N_("没交完的表和审核人的密钥放在哪里，默认是本机用户的数据文件夹"),
 )
 @click.option("--no-browser", is_flag=True, help=N_("不自动打开浏览器"))
 def desk(root: Path, port: int, lan: bool, home: Path | None, no_browser: bool) -> None:
@@ -38,7 +38,7 @@ def desk(root: Path, port: int, lan: bool, home: Path | None, no_browser: bool) 
 
     home = home or _user_folder()
     if home.is_relative_to(root):
-        raise click.UsageError(_("--home 不能放在县的文件夹里：没交的表和钥匙不能进记录。"))
+        raise click.UsageError(_("--home 不能放在县的文件夹里：没交的表和密钥不能进记录。"))
     lan_host = lan_address() if lan else ""
     if lan and not lan_host:
         raise click.UsageError(_("这台电脑没有连上网络，不能用 --lan。"))

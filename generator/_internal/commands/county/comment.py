@@ -90,7 +90,7 @@ def put_comment(merge_request: MergeRequest, text: str, token: str) -> bool:
     The first line of ``text`` is the marker that identifies the comment. Raises CommentError.
     """
     if len(text) > _LENGTH_LIMIT:
-        text = text[:_LENGTH_LIMIT].rpartition("\n")[0] + "\n\n" + _("还有没列出的，见流程的日志。") + "\n"
+        text = text[:_LENGTH_LIMIT].rpartition("\n")[0] + "\n\n" + _("还有没列出的，见流水线的日志。") + "\n"
     request = _api_client(merge_request.host, token)
     number = _earlier_comment(merge_request, text.partition("\n")[0], request)
     if number is None:

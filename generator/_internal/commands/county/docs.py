@@ -55,8 +55,7 @@ def docs(context: click.Context, target: Path) -> None:
     root = shipped_folder()
     verbs = context.find_root().command
     assert isinstance(verbs, click.Group)  # a verb is never the whole program
-    references = {"commands": commands_reference(verbs), **findings_references()}
-    files = manual_files(root, load_settings(root, needs_private=False), references)
+    files = manual_files(root, load_settings(root, needs_private=False), generated_parts(verbs))
     write_files(target, files, ())
     pages = sum(file.path.endswith(".html") for file in files)
     click.echo(
@@ -65,6 +64,11 @@ def docs(context: click.Context, target: Path) -> None:
 
 
 PROGRAM = "cunwu"
+
+
+def generated_parts(verbs: click.Group) -> dict[str, str]:
+    """Return the Markdown of each ``<!-- generated: name -->`` of the manual, by name."""
+    return {"commands": commands_reference(verbs), **findings_references()}
 
 
 def commands_reference(verbs: click.Group) -> str:

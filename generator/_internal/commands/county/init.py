@@ -6,7 +6,6 @@ import sys
 from collections.abc import Callable
 from dataclasses import replace
 from datetime import date
-from importlib.metadata import version
 from pathlib import Path
 
 import click
@@ -16,6 +15,7 @@ from generator._internal.commands.common_options import DateParam
 from generator._internal.commands.county.new_village import villages_option
 from generator._internal.commands.county.upgrade import unpinned
 from generator._internal.config.county_config import load_config
+from generator._internal.config.engine_version import engine_version
 from generator._internal.messages import N_, _
 from generator._internal.records.find_files import walk_county
 from generator._internal.scaffold.create_repository import (
@@ -80,7 +80,7 @@ def init(
         answers = _answers(code, name, townships, start, is_demo=sample)
     else:
         answers, notes = _listed_answers(village_list, code, name, townships, start)
-    installed = version("cunwu")
+    installed = engine_version()
     engine = EngineVersion(installed, requirement_for(requirement, installed), hosts or HOSTS)
     private_folder = (private or folder.with_name(f"{folder.name}-private")).absolute()
     if answers is not None and private_folder.resolve().is_relative_to(folder):

@@ -5,6 +5,7 @@ from __future__ import annotations
 import time
 from datetime import date
 from pathlib import Path
+from typing import TYPE_CHECKING
 
 import click
 
@@ -15,6 +16,9 @@ from generator._internal.config.settings import load_settings
 from generator._internal.messages import N_, _
 from generator._internal.model.finding import SetupError
 
+if TYPE_CHECKING:
+    from generator._internal.site.mkdocs.county_hook import BuiltCounty
+
 
 @click.command()
 @root_option
@@ -24,30 +28,39 @@ def serve(root: Path, as_of: date | None, port: int) -> None:
     """Build, serve on the loopback address, and build again when a watched file changes."""
     from generator._internal.site.mkdocs.live_reload import serve_and_reload as serve_output
 
-    settings = load_settings(root)
-    paths = BuildPaths.below(root)
+    site = BuildPaths.below(root).site
 
     def rebuild() -> None:
-        started = time.monotonic()
-        report = run_build(
-            root,
-            paths,
-            as_of=lambda settings: effective_date(as_of, settings.as_of),
-            workers=1,
-            today=effective_date(None, None),
-        )
-        print_report(report, time.monotonic() - started)
-
-    def rebuild_or_say_why() -> None:
         # Half-written settings are normal during editing, so the server stays up.
         try:
-            rebuild()
+            build_preview(root, as_of=as_of)
         except SetupError as error:
             click.echo(_("设置有误：{problem}").format(problem=error), err=True)
 
-    rebuild()
-    watched = [settings.content, root / "schemas", root / "site_config"]
-    if settings.private_content is not None:
-        watched.append(settings.private_content)
+    sources = build_preview(root, as_of=as_of).sources
     click.echo(_("请用浏览器打开 http://127.0.0.1:{port}/ ，按 Ctrl+C 结束").format(port=port))
-    serve_output(paths.site, watched, rebuild_or_say_why, ("127.0.0.1", port))
+    serve_output(site, sources, rebuild, ("127.0.0.1", port))
+
+
+def build_preview(root: Path, emptied: Path | None = None, *, as_of: date | None = None) -> BuiltCounty:
+    """Build the county at ``root`` and print the report; ``emptied`` is a folder that MkDocs has cleaned."""
+    from generator._internal.site.mkdocs.county_hook import BuiltCounty
+
+    started, paths = time.monotonic(), BuildPaths.below(root)
+    report = run_build(
+        root,
+        paths,
+        as_of=lambda settings: effective_date(as_of, settings.as_of),
+        is_whole=emptied is not None and emptied.resolve() == paths.site.resolve(),
+        today=effective_date(None, None),
+    )
+    print_report(report, time.monotonic() - started)
+    settings = load_settings(root, needs_private=False)
+    sources = (settings.content, settings.private_content, root / "schemas", root / "site_config")
+    return BuiltCounty(
+        paths.site,
+        tuple(folder for folder in sources if folder is not None and folder.is_dir()),
+        has_errors=bool(report.failures or report.errors),
+        is_blocked=bool(report.errors) and not (report.built or report.unchanged or report.unbuilt),
+        unbuilt=report.unbuilt,
+    )

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 import difflib
 from collections.abc import Iterator
-from importlib.metadata import version
 from pathlib import Path
 
 import click
 
 from generator._internal.config.county_config import load_config
+from generator._internal.config.engine_version import engine_version
 from generator._internal.importer.write.shorten_records import shorten_county
 from generator._internal.messages import N_, _
 from generator._internal.scaffold.engine_lock import is_pinned
@@ -55,7 +55,7 @@ def upgrade(folder: Path, applies: bool, shows_diff: bool, requirement: str, sho
     if shortens:
         _shorten(folder, applies=applies)
         return
-    plan = plan_upgrade(folder, version("cunwu"), requirement)
+    plan = plan_upgrade(folder, engine_version(), requirement)
     for line in _lines(plan, shows_diff=shows_diff):
         click.echo(line)
     if not is_pinned(plan.new.requirement):
@@ -92,7 +92,7 @@ def _shorten(folder: Path, *, applies: bool) -> None:
 def unpinned() -> str:
     """Return the advice for when the digest of the engine's wheel is unknown."""
     return _(
-        "程序自己的指纹还不知道（不是从安装包装的），推送后的流程装到它会停下："
+        "程序自己的校验值还不知道（不是从安装包装的），推送后的流水线装到它会停下："
         "拿到 cunwu-….whl，运行 cunwu upgrade --engine cunwu-….whl --apply，再提交"
     )
 

@@ -64,7 +64,7 @@ _KINDS = (*(kind for kind in KINDS if kind not in _NO_KIND), "name", "other")
 @click.option("--role", help=N_("由哪个角色清除，写进记录，如 县农经科管理员；不写姓名"))
 @click.option("--reason", help=N_("为什么清除，写进记录；不要写出清除的内容"))
 @click.option(
-    "--key", type=click.Path(exists=True, dir_okay=False, path_type=Path), help=N_("签名用的 SSH 钥匙")
+    "--key", type=click.Path(exists=True, dir_okay=False, path_type=Path), help=N_("签名用的 SSH 密钥")
 )
 @click.option("--unsigned", is_flag=True, help=N_("记录不签名；别人无法确认是谁清除的"))
 @click.option("--yes", is_flag=True, help=N_("真的改写历史；不能撤销"))

@@ -167,7 +167,9 @@ def is_published(root: Path, remote: PurgedRemote, record: str) -> bool:
     if hashlib.sha256((root / record).read_bytes()).hexdigest().encode() in log:
         click.echo(_("已推送；网站已经重新发布，公开日志记下了这次清除"))
         return True
-    click.echo(_("已推送，但还没有看到重新发布：发布以前，网站上还有。请看上面的提示或平台的流程"), err=True)
+    click.echo(
+        _("已推送，但还没有看到重新发布：发布以前，网站上还有。请看上面的提示或平台的流水线"), err=True
+    )
     return False
 
 

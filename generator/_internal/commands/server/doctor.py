@@ -7,13 +7,13 @@ import os
 import sys
 from dataclasses import asdict
 from datetime import UTC, datetime
-from importlib.metadata import version
 from pathlib import Path
 
 import click
 
 from generator._internal.backups.backup_health import backup_reading
 from generator._internal.backups.former_places import former_readings
+from generator._internal.config.engine_version import engine_version
 from generator._internal.git.run_git import git_output
 from generator._internal.messages import N_, _
 from generator._internal.model.publication_log import CHINA
@@ -49,7 +49,7 @@ def doctor(folder: Path, certificates: tuple[Path, ...], form: str) -> None:
         raise SystemExit(run_as(owner, [sys.executable, *arguments]))
     places, now = _places(folder, certificates), datetime.now(UTC)
     readings = [
-        *examine(places, now, version("cunwu")),
+        *examine(places, now, engine_version()),
         *examine_outcomes(places, now.astimezone(CHINA).date()),
     ]
     if places.store is not None and places.target is not None:

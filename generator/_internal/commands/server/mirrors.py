@@ -43,7 +43,7 @@ _OPTIONS = (
         default="ssh",
         envvar="RSYNC_RSH",
         metavar="COMMAND",
-        help=N_("连那台机器的命令，如 'ssh -p 2222 -i 钥匙'；默认 ssh"),
+        help=N_("连那台机器的命令，如 'ssh -p 2222 -i 密钥'；默认 ssh"),
     ),
 )
 

@@ -34,10 +34,10 @@ _SHOWN_VILLAGES = 10
 key_option = click.option(
     "--key",
     type=click.Path(exists=True, dir_okay=False, path_type=Path),
-    help=N_("用这把 SSH 钥匙给日志的新一条签名"),
+    help=N_("用这把 SSH 密钥给日志的新一条签名"),
 )
 sign_option = click.option(
-    "--sign", "signs", is_flag=True, help=N_("用 git 设置里的钥匙（user.signingkey）签名")
+    "--sign", "signs", is_flag=True, help=N_("用 git 设置里的密钥（user.signingkey）签名")
 )
 keep_option = click.option(
     "--keep",

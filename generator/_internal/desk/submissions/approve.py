@@ -248,7 +248,7 @@ class Approval:
             )
             if repository.signer_of(plan.commit, allowed) != signature.person.name:
                 raise GitRefusedError(
-                    _("签名对不上：这台电脑上的钥匙不是主分支名单（allowed_signers）里{role}的那一把").format(
+                    _("签名对不上：这台电脑上的密钥不是主分支名单（allowed_signers）里{role}的那一把").format(
                         role=signature.person.role
                     )
                 )

@@ -103,7 +103,7 @@ class Reviewers:
             )
         if not self._key_path(name).is_file():
             raise GitRefusedError(
-                _("这台电脑上没有{role}的签名钥匙，请在登记时用的那台电脑上审核").format(role=person.role)
+                _("这台电脑上没有{role}的签名密钥，请在登记时用的那台电脑上审核").format(role=person.role)
             )
         return person
 

@@ -160,7 +160,7 @@ def purge_history(
         raise SetupError(
             _(
                 "历史已经改写，记录也写在 {folder} 里，但没有签成：{problem}。"
-                "请用 ssh-keygen -Y sign -n {namespace} -f 钥匙 补签后提交"
+                "请用 ssh-keygen -Y sign -n {namespace} -f 密钥 补签后提交"
             ).format(folder=FOLDER, problem=problem, namespace=PURGE)
         ) from None
     names = [path.relative_to(root).as_posix() for path in written]

@@ -15,7 +15,7 @@ PERMISSIONS: dict[str, Wording] = {
     ),
     "change-setup": Wording(
         N_("{user} 不能改设置，提交 {commit} 改了这个文件"),
-        N_("公开项目、设置、名单和发布流程由 keepers 里的管理员来改"),
+        N_("公开项目、设置、名单和流水线由 keepers 里的管理员来改"),
     ),
     "push-rewrites": Wording(
         N_("这次推送改写或删去了已有的历史（{old} 不在里面）"),
@@ -38,12 +38,12 @@ PERMISSIONS: dict[str, Wording] = {
         N_("这份克隆或这个文件是清除以前的：请删掉它，重新克隆，再把自己的改动重新做一遍"),
     ),
     "commit-unsigned": Wording(
-        N_("提交 {commit} 没有签名，或签名的钥匙不在名单里"),
+        N_("提交 {commit} 没有签名，或签名的密钥不在名单里"),
         N_("本县要求每个提交都签名：git commit -S，公钥写进 site_config/allowed_signers"),
     ),
     "sign-off-missing": Wording(
         N_("提交 {commit} 改了公开的记录，没有第二个人签名审核"),
-        N_("请在填报台提交，由负责这个村的审核人用自己的钥匙通过"),
+        N_("请在填报台提交，由负责这个村的审核人用自己的密钥通过"),
     ),
     "sign-off-own": Wording(
         N_("提交 {commit} 的编制和审核是同一个人"),

@@ -13,14 +13,14 @@ RECEIPTS: dict[str, Wording] = {
     ),
     "receipt-refused": Wording(N_("这一期不能附票据：{why}"), N_("请删去登记簿这一行的票据")),
     "receipt-missing": Wording(
-        N_("票据的图像不在票据库里（指纹以 {digest} 开头），网页上写「票据图像暂缺」"),
+        N_("票据的图像不在票据库里（校验值以 {digest} 开头），网页上写「票据图像暂缺」"),
         N_(
             "请在附票据的电脑和这里各运行一次 cunwu sync；找不到的，用 cunwu attach 重新附上，并用 --detach 去掉旧的"
         ),
         "warning",
     ),
     "receipt-changed": Wording(
-        N_("票据的图像和登记的指纹（以 {digest} 开头）不符，后来被改过或损坏了，没有展示"),
+        N_("票据的图像和登记的校验值（以 {digest} 开头）不符，后来被改过或损坏了，没有展示"),
         N_("请用备份恢复这张图像，或把原来的票据重新附一次；查明是谁改的"),
         "warning",
     ),
@@ -80,6 +80,6 @@ ATTACHING: dict[str, Wording] = {
         N_("请把票据分别附在各自的那一行上，或者把几张合成一个 PDF"),
     ),
     "attach-detached": Wording(
-        N_("这里没有指纹以 {digest} 开头的票据"), N_("运行 cunwu attach --list 看看有哪些")
+        N_("这里没有校验值以 {digest} 开头的票据"), N_("运行 cunwu attach --list 看看有哪些")
     ),
 }

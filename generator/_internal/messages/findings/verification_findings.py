@@ -80,18 +80,18 @@ VERIFICATION: dict[str, Wording] = {
     ),
     "log-signature-broken": Wording(N_("第 {number} 条日志的签名不成立：{problem}"), _ASK),
     "log-signature-unknown": Wording(
-        N_("第 {number} 条日志的签名用的是不认识的钥匙（自称{signer}）"),
-        N_("请向发布单位核实；确是本单位的钥匙，请写进 site_config/allowed_signers"),
+        N_("第 {number} 条日志的签名用的是不认识的密钥（自称{signer}）"),
+        N_("请向发布单位核实；确是本单位的密钥，请写进 site_config/allowed_signers"),
     ),
     "log-signature-expired": Wording(
-        N_("第 {number} 条日志的签名所用的钥匙后来过了有效期（{signer}）"),
+        N_("第 {number} 条日志的签名所用的密钥后来过了有效期（{signer}）"),
         N_("签名时是否有效，要由时间戳证明：用 --tsa-ca 核对"),
         "warning",
     ),
     "log-unsigned": Wording(
         N_("本县规定日志要签名，最新的一条没有签名"),
         N_(
-            "发布时加 --key 指定 SSH 钥匙，或加 --sign 用 git 设置里的钥匙；服务器上用 cunwu install-server --key 指定"
+            "发布时加 --key 指定 SSH 密钥，或加 --sign 用 git 设置里的密钥；服务器上用 cunwu install-server --key 指定"
         ),
     ),
     "log-stamp-broken": Wording(N_("第 {number} 条日志的时间戳不成立：{problem}"), _ASK),

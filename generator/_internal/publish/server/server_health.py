@@ -14,7 +14,7 @@ from itertools import chain, islice
 from pathlib import Path
 
 from generator._internal.config.config_reader import load_section
-from generator._internal.config.engine_version import engine_of, is_older
+from generator._internal.config.engine_version import engine_of, is_older, release_of
 from generator._internal.git.run_git import git_output
 from generator._internal.messages import _
 from generator._internal.model.publication_log import NAME as LOG
@@ -191,7 +191,8 @@ def _versions(places: ServerPlaces, engine: str) -> HealthReading:
             _("这里的程序是 {engine}，仓库还是给 {made} 的").format(engine=engine, made=required),
             _("在自己的克隆里运行 cunwu upgrade，看过再加 --apply，提交、推送"),
         )
-    return HealthReading("versions", Health.GOOD, _("程序和仓库都是 {engine}").format(engine=engine))
+    shared = engine if engine == required else release_of(engine)
+    return HealthReading("versions", Health.GOOD, _("程序和仓库都是 {engine}").format(engine=shared))
 
 
 def _private_root(places: ServerPlaces) -> HealthReading:

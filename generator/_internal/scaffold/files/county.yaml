@@ -15,7 +15,7 @@ disclosure_start: "@start@"
 # site_url: https://cunwu.example.gov.cn/
 # 没有省级规定时，页面上写「建议公开日」：期末后多少天。
 suggested_days: "15"
-# 公开要不要第二个人用钥匙签名审核；每个提交、每条公开日志要不要签名。要就写 required。
+# 公开要不要第二个人用密钥签名审核；每个提交、每条公开日志要不要签名。要就写 required。
 sign_off: optional
 commit_signatures: optional
 log_signatures: optional

@@ -2,7 +2,7 @@
 # 一次性的设置：变量 CUNWU_TARGET 写网站文件夹（默认 /srv/cunwu）；名单的仓库地址放在密钥 CUNWU_PRIVATE，
 # 给公开日志签名的私钥放在密钥 CUNWU_KEY。主分支有保护的，把有推送权限的账号的令牌放在密钥 CUNWU_TOKEN。
 # 两个 runner，机器上都要有 Python 3.11（连同 python3-venv）、git、openssh-client 和 Node.js 20（下面的 actions/… 靠它运行）：
-#   cunwu-check  检查合并请求。合并请求可以改检查的流程，等于在这台机器上运行别人的程序：用一次一换的容器，不要放在网站服务器上
+#   cunwu-check  检查合并请求。合并请求可以改检查的流水线，等于在这台机器上运行别人的程序：用一次一换的容器，不要放在网站服务器上
 #   cunwu        发布，装在网站服务器上，一次只运行一个（capacity: 1）。
 #                能推送分支的人都能用到它和密钥：分支只给管理员推送，其余的人从自己的派生仓库提合并请求，
 #                每次运行由管理员点批准。分不清的，服务器上不装 runner，用 cunwu install-server

@@ -1,5 +1,5 @@
 #!/bin/sh
-# 装上规定的版本：每个软件包都按登记的指纹（sha256）核对，对不上的不装。
+# 装上规定的版本：每个软件包都按登记的校验值（sha256）核对，对不上的不装。
 #
 #   sh ci/install.sh [pip]
 #
@@ -9,7 +9,7 @@ set -eu
 pip=${1:-pip}
 
 grep -q -e '--hash=sha256:' ci/engine.txt || {
-    printf '%s\n' "ci/engine.txt 里没有程序的指纹，不能装：拿到 cunwu-….whl，运行 cunwu upgrade --engine cunwu-….whl --apply，提交以后再来" >&2
+    printf '%s\n' "ci/engine.txt 里没有程序的校验值，不能装：拿到 cunwu-….whl，运行 cunwu upgrade --engine cunwu-….whl --apply，提交以后再来" >&2
     exit 1
 }
 # 清单是完整的：不让 pip 自己去找依赖，它会找到清单上没有的新版本，然后停下。

@@ -15,11 +15,13 @@ from generator._internal.model.site import File, NavEntry, Page, Site
 from generator._internal.site.mkdocs.assets import theme_files
 from generator._internal.site.mkdocs.page_renderer import PageRenderer
 from generator._internal.site.mkdocs.theme_folder import published_name
+from generator._internal.site.portal.desk_tutorial_page import how_pictures
 
 FOLDER = MANUAL_FOLDER
 # In the order of the menu; "index" is the first page.
 CHAPTERS = (
     "index",
+    "tutorial",
     "villagers",
     "clerks",
     "importing",
@@ -33,17 +35,23 @@ CHAPTERS = (
     "hosting",
     "pictures",
     "settings",
+    "schemas",
     "commands",
     "overview",
+    "installation",
     "performance",
     "python",
-    "schemas",
     "developers",
 )
 _STYLE = "assets/manual.css"
 # The portal's address of the villagers' chapter. Item names have no hyphen, so none can collide with it.
 READING = "dictionary/how-to-read/"
-_GENERATED = re.compile(r"^<!-- generated: ([a-z-]+) -->$", re.MULTILINE)
+_GENERATED = re.compile(
+    r"^<!-- generated: ([a-z-]+) -->$(?:(?:(?!<!-- generated: ).)*?^<!-- /generated -->$)?",
+    re.MULTILINE | re.DOTALL,
+)
+_FOLDER_LINK = re.compile(rb'(<a [^>]*?href="(?![a-z]+:)[^"#]*/)(?=["#])')
+_MARKDOWN_LINK = re.compile(r"\[([^]]*)\]\([^)]*\)")
 
 
 @dataclass(frozen=True, slots=True)
@@ -81,8 +89,12 @@ def manual_files(root: Path, settings: Settings, references: Mapping[str, str]) 
         for chapter in chapters
     )
     site = Site(name, "", nav, pages, tuple(_pictures()), is_public=False)
-    printed = [File(page.path, page_renderer.print(site, page)) for page in site.pages]
-    return [*printed, *site.files, *theme_files(root, manual_settings, page_renderer)]
+    # Opened from disk, a link to a folder would show the folder's listing.
+    html_files = [
+        File(page.path, _FOLDER_LINK.sub(rb"\1index.html", page_renderer.print(site, page)))
+        for page in site.pages
+    ]
+    return [*html_files, *site.files, *theme_files(root, manual_settings, page_renderer)]
 
 
 def _with_language(chapter: Chapter) -> str:
@@ -128,8 +140,16 @@ def read_chapter(name: str, references: Mapping[str, str]) -> Chapter:
     filled = _GENERATED.sub(lambda marker: references[marker[1]], text)
     content = chapter_html(filled, url, {chapter: url_of(chapter) for chapter in CHAPTERS})
     title = text.partition("\n")[0].removeprefix("# ").strip()
-    summary = text.split("\n\n")[1].translate(_PLAIN)
+    summary = _MARKDOWN_LINK.sub(r"\1", text.split("\n\n")[1]).translate(_PLAIN)
     return Chapter(url, title, summary, content)
+
+
+def with_references(text: str, references: Mapping[str, str]) -> str:
+    """Return a chapter's Markdown with its generated parts written anew, as the repository keeps it."""
+    return _GENERATED.sub(
+        lambda part: f"<!-- generated: {part[1]} -->\n\n{references[part[1]].strip()}\n\n<!-- /generated -->",
+        text,
+    )
 
 
 def url_of(name: str) -> str:
@@ -140,3 +160,5 @@ def url_of(name: str) -> str:
 def _pictures() -> Iterator[File]:
     for path in sorted(FOLDER.glob("*.svg")):
         yield File(path.name, path.read_bytes())
+    for picture in how_pictures():
+        yield File(picture.path.rpartition("/")[2], picture.content)

@@ -37,7 +37,7 @@ class _Links(Treeprocessor):
                 link.set("href", (self._base + self._chapter_urls[name] or "./") + fragment)
         for paragraph in root.iter("p"):
             for picture in paragraph.iter("img"):
-                picture.set("src", self._base + picture.get("src", ""))
+                picture.set("src", self._base + picture.get("src", "").rpartition("/")[2])
                 paragraph.set("tabindex", "0")
 
 

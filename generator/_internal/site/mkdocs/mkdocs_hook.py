@@ -1,4 +1,4 @@
-"""The hook of mkdocs.yml: lets plain ``mkdocs build`` at the root print one village."""
+"""MkDocs' events for one village, whose pages MkDocs itself puts into the theme."""
 
 from __future__ import annotations
 

@@ -204,7 +204,7 @@ def _cell(item: DisclosureItem, name: str, cell: str) -> str:
     if item.is_private:
         return ""
     receipts = receipts_in(cell) if name == item.schema.name_of(ROLE) else ()
-    wording = _("{caption}（指纹 {digest}）")
+    wording = _("{caption}（校验值 {digest}）")
     return (
         "；".join(
             wording.format(caption=receipt.caption, digest=receipt.sha256[:_DIGEST_PREFIX])

@@ -1,0 +1,129 @@
+"""Lets plain ``mkdocs build`` and ``mkdocs serve`` show what ``cunwu build`` writes."""
+
+from __future__ import annotations
+
+import logging
+import os
+import shutil
+from collections.abc import Callable, Set
+from dataclasses import dataclass
+from pathlib import Path
+
+import jinja2
+from mkdocs.config.defaults import MkDocsConfig
+from mkdocs.exceptions import Abort, PluginError
+from mkdocs.livereload import LiveReloadServer
+from mkdocs.structure.files import Files
+from mkdocs.structure.pages import Page
+from mkdocs.utils import clean_directory
+
+from generator._internal.messages import _
+from generator._internal.model.finding import HaltError, SetupError
+from generator._internal.site.mkdocs.mkdocs_hook import OneVillage
+
+_LOG = logging.getLogger("mkdocs.plugins.cunwu")
+
+
+@dataclass(frozen=True, slots=True)
+class BuiltCounty:
+    """What a build left: its public site, and the folders that it was built from.
+
+    ``unbuilt`` are the slugs of villages that failed or were withheld. A build that ``is_blocked`` wrote
+    nothing, because a file that belongs to no village holds personal data.
+    """
+
+    site: Path
+    sources: tuple[Path, ...]
+    has_errors: bool
+    is_blocked: bool
+    unbuilt: Set[str]
+
+
+class CountyHook:
+    """MkDocs' events for the whole county, or for the village that CUNWU_VILLAGE names.
+
+    ``build`` takes the county's root and MkDocs' output folder. It runs in both cases, because it decides
+    what may be shown.
+    """
+
+    _county: BuiltCounty
+
+    def __init__(self, build: Callable[[Path, Path], BuiltCounty]) -> None:
+        self._build = build
+        self._is_serving = False
+        self._village: OneVillage | None = None
+
+    def on_startup(self, command: str, **_others: object) -> None:
+        """Refuse ``gh-deploy``, which would bypass the log and keep lists of persons in a branch for ever."""
+        if command == "gh-deploy":
+            raise Abort(_("请用 cunwu publish --branch gh-pages 发布：它记入公开日志，也会撤下期满的名单"))
+        self._is_serving = command == "serve"
+
+    def on_config(self, config: MkDocsConfig) -> None:
+        """Prepare MkDocs to render one village, or nothing."""
+        self._village = OneVillage() if os.environ.get("CUNWU_VILLAGE") else None
+        if self._village is None:
+            config.theme.static_templates.clear()
+            return
+        self._run_build(config)
+        try:
+            self._village.on_config(config)
+        except SetupError as error:
+            raise PluginError(_("设置有误：{problem}").format(problem=error)) from None
+        if self._county.is_blocked or self._village.site.url.strip("/") in self._county.unbuilt:
+            raise PluginError(_("这个村没有生成，原因见上面"))
+
+    def on_env(self, env: jinja2.Environment, **_others: object) -> None:
+        """Pass the event to the village."""
+        if self._village is not None:
+            self._village.on_env(env)
+
+    def on_files(self, files: Files, config: MkDocsConfig) -> Files:
+        """Return the village's files; for the county none, since its build writes them all."""
+        if self._village is None:
+            return Files([])
+        self._village.on_files(files, config)
+        return files
+
+    def on_page_content(self, html: str, page: Page, **_others: object) -> str:
+        """Pass the event to the village."""
+        return html if self._village is None else self._village.on_page_content(html, page)
+
+    def on_post_build(self, config: MkDocsConfig) -> None:
+        """Put the county's site into the folder that MkDocs has just emptied, and report errors."""
+        if self._village is None:
+            self._run_build(config)
+            _copy_site(self._county.site, Path(config.site_dir))
+        if not self._county.has_errors:
+            return
+        message = _("有错误，见上面；有错误的表和村没有更新")
+        if not self._is_serving:
+            raise PluginError(message)
+        _LOG.warning(message)
+
+    def on_serve(self, server: LiveReloadServer, **_others: object) -> LiveReloadServer:
+        """Return ``server``, watching records, schemas and settings."""
+        for folder in self._county.sources:
+            server.watch(str(folder))
+        return server
+
+    def _run_build(self, config: MkDocsConfig) -> None:
+        try:
+            self._county = self._build(Path(config.config_file_path).parent, Path(config.site_dir))
+        except HaltError as error:
+            raise PluginError(str(error)) from None
+        except SetupError as error:
+            raise PluginError(_("设置有误：{problem}").format(problem=error)) from None
+
+
+def _copy_site(site: Path, target: Path) -> None:
+    """Copy the pages. Hidden names hold a web server's data, and a link may lead out of the site."""
+
+    def left_out(folder: str, names: list[str]) -> list[str]:
+        return [name for name in names if name.startswith(".") or Path(folder, name).is_symlink()]
+
+    if not site.is_dir() or target.resolve() == site.resolve():
+        return
+    # With --dirty MkDocs leaves the earlier pages, which may hold an expired list.
+    clean_directory(str(target))
+    shutil.copytree(site, target, ignore=left_out, dirs_exist_ok=True)

@@ -1,0 +1,61 @@
+"""The help lists verbs by who uses them, and click's own words are Chinese."""
+
+from __future__ import annotations
+
+import ast
+import re
+from pathlib import Path
+
+import click
+import pytest
+
+from generator._internal.commands.click_messages import MESSAGES
+from generator.cli import VERBS
+from tests.support.cli import cunwu
+
+_ENGLISH = re.compile(
+    r"\b(Usage|Options|Commands|Error|Try|Show|Missing|Invalid|No such|default|not|is|mean)\b"
+)
+
+
+def test_the_help_lists_every_verb_once_under_its_users():
+    sections = dict(section.split(":\n") for section in cunwu("--help").stdout.split("\n\n")[3:])
+    verbs = {users: [line.split()[0] for line in lines.splitlines()] for users, lines in sections.items()}
+
+    assert "import" in verbs["报账员、审核人"]
+    assert "verify" in verbs["审计、纪检、研究者"]
+    assert [verb for group in verbs.values() for verb in group] == list(VERBS)
+
+
+@pytest.mark.parametrize(
+    ("words", "expected"),
+    [
+        ("chek", "没有 'chek' 这个命令"),
+        ("build --hole", "是不是"),
+        ("publish", "缺少参数"),
+        ("comment README.md", "缺少选项"),
+        ("build --workers", "后面要写一个值"),
+        ("build --workers 两个", "不是这里能用的数"),
+        ("serve --port 70000", "不在范围"),
+        ("check --format pdf", "之中"),
+        ("build --root 没有的", "不存在"),
+        ("build 多余", "多写了一个参数"),
+    ],
+)
+def test_a_wrong_command_is_answered_in_chinese(words: str, expected: str):
+    done = cunwu(*words.split())
+
+    assert done.returncode == 2
+    assert expected in done.stderr
+    assert _ENGLISH.findall(done.stderr) == []
+
+
+def test_a_verb_s_help_has_no_english_heading():
+    assert _ENGLISH.findall(cunwu("serve", "--help").stdout + cunwu("privacy", "--help").stdout) == []
+
+
+def test_click_still_has_every_message_that_is_translated():
+    trees = [ast.parse(path.read_bytes()) for path in Path(click.__file__).parent.glob("*.py")]
+    texts = {node.value for tree in trees for node in ast.walk(tree) if isinstance(node, ast.Constant)}
+
+    assert set(MESSAGES) - texts == set()

@@ -1,0 +1,68 @@
+"""This repository's own workflows: actionlint takes them, and the demonstration's step publishes."""
+
+from __future__ import annotations
+
+import shutil
+import subprocess
+from pathlib import Path
+
+import pytest
+import yaml
+
+from tests.support.sample import ROOT
+from tests.support.wheel import without_source
+
+WORKFLOWS = ROOT / ".github/workflows"
+ACTIONLINT = shutil.which("actionlint") or ROOT / "build/actionlint/bin/actionlint"
+
+
+def actionlint(path: Path) -> subprocess.CompletedProcess[str]:
+    """Lint without the other linters, which only some machines have."""
+    command = [ACTIONLINT, "-shellcheck=", "-pyflakes=", path]
+    return subprocess.run(command, capture_output=True, text=True, check=False)
+
+
+@pytest.mark.parametrize(
+    "path",
+    [*sorted(WORKFLOWS.iterdir()), ROOT / "generator/_internal/scaffold/files/github.yml"],
+    ids=lambda path: path.name,
+)
+def test_actionlint_accepts_the_workflow_and_not_a_misspelt_copy(path: Path, tmp_path: Path):
+    misspelt = tmp_path / path.name
+    misspelt.write_text(path.read_text("utf-8").replace("github.ref", "github.reff"), "utf-8")
+
+    linted = actionlint(path)
+
+    assert linted.returncode == 0, linted.stdout + linted.stderr
+    assert '"reff" is not defined' in actionlint(misspelt).stdout
+
+
+def test_the_demonstration_publishes_the_sample_and_the_manual(installed: Path, tmp_path: Path):
+    steps = yaml.safe_load((WORKFLOWS / "demo.yml").read_text("utf-8"))["jobs"]["publish"]["steps"]
+    (step,) = [step for step in steps if "ci/publish.sh" in step.get("run", "")]
+    (wheel,) = installed.parents[2].glob("cunwu-*.whl")
+    (tmp_path / "wheel").mkdir()
+    shutil.copy(wheel, tmp_path / "wheel")
+    # test_requirements.py runs this script; here it would change the tests' own packages.
+    script = step["run"].replace("sh ci/install.sh", "test -f ci/install.sh")
+    environment = without_source() | step["env"]
+    environment |= {
+        "CI": "true",
+        "RUNNER_TEMP": str(tmp_path),
+        "SITE_URL": "https://pages.example/cunwu/",
+        "PATH": f"{installed.parent}:{environment['PATH']}",
+    }
+
+    done = subprocess.run(
+        ["bash", "-eo", "pipefail", "-c", script],
+        env=environment,
+        capture_output=True,
+        text=True,
+        check=False,
+    )
+
+    assert done.returncode == 0, done.stdout + done.stderr
+    public = tmp_path / "public"
+    assert "https://pages.example/cunwu/qingshi/" in (public / "qingshi/index.html").read_text("utf-8")
+    assert (public / "manual/tutorial/index.html").is_file()
+    assert wheel.name.split("-")[1] in (public / "disclosure-log.jsonl").read_text("utf-8")
