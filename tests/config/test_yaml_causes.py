@@ -4,7 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.config.yaml_document import YamlProblem, read_yaml
+from generator._internal.config.yaml_document import read_yaml
+from generator._internal.config.yaml_result import YamlProblem
 
 KEYS = {"标题", "日期", "发布", "正文", "条款", "条", "内容"}
 

@@ -15,7 +15,7 @@ from generator._internal.messages import use_language
 from generator._internal.model.list_commitment import ListCommitment
 from generator._internal.model.publication_log import LogEntry
 from generator._internal.publish.verify.verify_commitments import verify_commitments, verify_lists
-from generator._internal.records.commitment_file import commitment_text, read_commitment, seal_bytes
+from generator._internal.records.commitment_file import commitment_bytes, commitment_text, read_commitment
 from generator._internal.records.find_files import walk_county
 from generator._internal.records.package_reader import PackageReader
 from generator._internal.site.public_table import totals_of_closed
@@ -76,7 +76,7 @@ def test_a_seal_is_published_as_it_stands_in_the_records_for_the_log_knows_its_h
     commitment = read_commitment(content, FILE)
 
     assert commitment == SEAL
-    assert isinstance(commitment, ListCommitment) and seal_bytes(commitment) == content
+    assert isinstance(commitment, ListCommitment) and commitment_bytes(commitment) == content
 
 
 @pytest.mark.parametrize("code", ["en", "zh-Hant"])

@@ -100,7 +100,7 @@ def test_a_repeated_key_is_found_in_a_table_without_the_optional_column():
 
 
 @pytest.mark.parametrize(
-    ("text", "encoding", "has_own_form"),
+    ("text", "encoding", "has_canonical_form"),
     [
         ("编号,日期\n1,2026/3/1\n", "utf-8", True),
         ("编号,日期\n1,2026/3/1\n", "gb18030", False),
@@ -108,13 +108,13 @@ def test_a_repeated_key_is_found_in_a_table_without_the_optional_column():
         ("编号,日期,,\n1,2026/3/1,,\n,,,\n", "utf-8", True),
     ],
 )
-def test_a_table_that_a_spreadsheet_saved_is_what_it_was(text: str, encoding: str, has_own_form: bool):
+def test_a_table_that_a_spreadsheet_saved_is_what_it_was(text: str, encoding: str, has_canonical_form: bool):
     found = read_saved_again(text.encode(encoding), LEDGER)
 
     assert found is not None
     assert found.content == "编号,日期\n1,2026-03-01\n".encode()
     assert found.changed == ((2, "日期"),)
-    assert (found.encoding, found.has_own_form) == (encoding, has_own_form)
+    assert (found.encoding, found.has_canonical_form) == (encoding, has_canonical_form)
 
 
 @pytest.mark.parametrize(

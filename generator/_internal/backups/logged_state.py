@@ -12,7 +12,7 @@ from generator._internal.messages import N_, _
 from generator._internal.model.publication_log import CHINA, SET_UP, SET_UP_PATHS, LogEntry, LogKind
 from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.model.shown_records import VILLAGE, ShownState, read_aspects, shown_after
-from generator._internal.records.source_file import SEAL_SUFFIX
+from generator._internal.records.source_file import COMMITMENT_SUFFIX
 
 # The aspects that all villages share: what they are made from, and how that is told.
 _ASPECTS = {
@@ -54,7 +54,7 @@ def changed_set_up(former: Sequence[LogEntry], entries: Sequence[LogEntry]) -> l
 def _holds(reader: BlobReader, commit: str, path: str, digest: str | None) -> bool:
     content = reader.read(f"{commit}:{path}")
     if content is None and digest is not None:
-        content = reader.read(f"{commit}:{path.rpartition('.')[0]}{SEAL_SUFFIX}")
+        content = reader.read(f"{commit}:{path.rpartition('.')[0]}{COMMITMENT_SUFFIX}")
     return digest == (None if content is None else hashlib.sha256(content).hexdigest())
 
 
@@ -94,7 +94,7 @@ def unproved_lists(entries: Sequence[LogEntry], saved: int | None) -> list[str]:
     unsealed = {name for name, aspects in shown if "unsealed" in aspects}
     now = _records_after(entries)
     withdrawn = {
-        name.removesuffix(SEAL_SUFFIX)
+        name.removesuffix(COMMITMENT_SUFFIX)
         for name, aspects in _records_after(entries[:saved]).items()
         if name not in now
         or now[name].get("state") in {ShownState.HELD, ShownState.MISSING} - {aspects.get("state")}
@@ -122,7 +122,9 @@ def _figures(aspects: Mapping[str, str] | None) -> tuple[str | None, ...]:
 def _lists_after(entries: Sequence[LogEntry]) -> dict[str, dict[str, str]]:
     records = _records_after(entries).items()
     return {
-        name.removesuffix(SEAL_SUFFIX): aspects for name, aspects in records if name.endswith(SEAL_SUFFIX)
+        name.removesuffix(COMMITMENT_SUFFIX): aspects
+        for name, aspects in records
+        if name.endswith(COMMITMENT_SUFFIX)
     }
 
 

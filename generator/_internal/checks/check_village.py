@@ -87,7 +87,7 @@ def _single_table_findings(resource: Resource, context: CheckContext) -> Iterato
 
 
 def _missing_lists(obligations: Iterable[Obligation], config: CountyConfig) -> Iterator[Finding]:
-    """Yield a finding for each list on display of which a machine that has lists holds only the seal."""
+    """On a machine that has the private lists, yield a finding for each displayed one that is missing."""
     for obligation in obligations if config.settings.private_content is not None else ():
         resource, display = obligation.resource, obligation.display
         if resource is not None and resource.is_forgotten and display is not None and display.is_running:
@@ -100,12 +100,13 @@ def _endless_lists(package: Package, config: CountyConfig) -> Iterator[Finding]:
         item = resource.item
         if not item.is_private or item.names_during == item.names_after:
             continue
-        own = (line for line in package.publications if (line.item, line.stem) == (item.name, resource.stem))
-        posted = (line for line in own if line.kind != RegisterKind.NOTHING_TO_REPORT and line.posted_from)
+        key = (item.name, resource.stem)
+        lines = (line for line in package.publications if (line.item, line.stem) == key)
+        posted = (line for line in lines if line.kind != RegisterKind.NOTHING_TO_REPORT and line.posted_from)
         line = max(posted, key=lambda line: line.attempt, default=None)
         if line is None or line.posted_from is None or line.posted_to is not None:
             continue
-        # Nobody will display what hung before the county began to disclose here.
+        # Nobody will display what was posted before the county began to disclose here.
         if line.posted_from >= config.settings.disclosure_start:
             place = Place(package.publications_path, line.line, "张贴止")
             yield Finding.of("display-endless", place, item=item.title, period=resource.period.title)

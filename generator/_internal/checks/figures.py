@@ -9,7 +9,7 @@ from typing import Any
 from generator._internal.messages import _
 from generator._internal.model.item import TableSchema
 
-# The cells in the columns ``by`` of a check, which tell one account from another.
+# The cells in the columns ``by`` of a check, which identify an account.
 Series = tuple[Any, ...]
 
 

@@ -10,7 +10,8 @@ from functools import lru_cache
 from pathlib import Path
 from typing import Any, NoReturn
 
-from generator._internal.config.yaml_document import YamlText, read_yaml
+from generator._internal.config.yaml_document import read_yaml
+from generator._internal.config.yaml_result import YamlText
 from generator._internal.messages import WORDING, _
 from generator._internal.model.finding import SetupError
 
@@ -31,37 +32,37 @@ def load_section(path: Path, root: Path) -> Section:
 
 def read_config_text(path: Path, root: Path) -> tuple[str, str]:
     """Return the display path and the text of a configuration file; raises SetupError."""
-    shown = path.relative_to(root).as_posix() if path.is_relative_to(root) else path.as_posix()
+    file_name = path.relative_to(root).as_posix() if path.is_relative_to(root) else path.as_posix()
     try:
-        return decode_text(shown, path.read_bytes())
+        return decode_text(file_name, path.read_bytes())
     except FileNotFoundError:
-        raise SetupError(_("缺少这个文件"), file=shown) from None
+        raise SetupError(_("缺少这个文件"), file=file_name) from None
     except OSError:
-        raise _unreadable(shown) from None
+        raise _unreadable(file_name) from None
 
 
-def decode_text(shown: str, content: bytes) -> tuple[str, str]:
-    """Return the display path ``shown`` and the decoded ``content``; raises SetupError."""
+def decode_text(file_name: str, content: bytes) -> tuple[str, str]:
+    """Return the display path ``file_name`` and the decoded ``content``; raises SetupError."""
     try:
         # Normalise line ends, as opening a file in text mode does.
-        return shown, content.decode("utf-8-sig").replace("\r\n", "\n").replace("\r", "\n")
+        return file_name, content.decode("utf-8-sig").replace("\r\n", "\n").replace("\r", "\n")
     except UnicodeDecodeError:
-        raise _unreadable(shown) from None
+        raise _unreadable(file_name) from None
 
 
-def _unreadable(shown: str) -> SetupError:
-    return SetupError(_("读不出来，请存为 UTF-8 编码的文本"), file=shown)
+def _unreadable(file_name: str) -> SetupError:
+    return SetupError(_("读不出来，请存为 UTF-8 编码的文本"), file=file_name)
 
 
-def section_of(shown: str, text: str) -> Section:
-    """Return the mapping in ``text``; raises SetupError, naming the file ``shown``, if it is broken."""
+def section_of(file_name: str, text: str) -> Section:
+    """Return the mapping in ``text``; raises SetupError, naming the file ``file_name``, if it is broken."""
     document = _read_yaml_cached(text)
     if document.problems:
         problem = document.problems[0]
         wording = WORDING[problem.code]
         message = "。".join(_(text).format_map(problem.facts) for text in (wording.message, wording.hint))
-        raise SetupError(message, file=shown, line=problem.line, key=_("（整个文件）"))
-    section = Section(shown, document, ())
+        raise SetupError(message, file=file_name, line=problem.line, key=_("（整个文件）"))
+    section = Section(file_name, document, ())
     if not isinstance(document.value, dict):
         section.fail(_("应当是「名称: 内容」的写法"))
     return section
@@ -86,13 +87,13 @@ class Section:
     def fail(self, problem: str, key: str | None = None) -> NoReturn:
         """Raise SetupError naming the file, the line and the key."""
         path = self._path if key is None else (*self._path, key)
-        shown = ".".join(str(step) for step in path) or _("（整个文件）")
+        key_path = ".".join(str(step) for step in path) or _("（整个文件）")
         written = self._value.get(key) if isinstance(self._value, dict) else None
         if isinstance(written, str) and _CHINESE_QUOTES.match(written):
             problem += _("；这里用的是中文引号，请改成英文引号")
         elif isinstance(written, str) and _DASH.match(written):
             problem += _("；分行写的，每行以「- 」开头：英文短横，后面空一格")
-        raise SetupError(problem, file=self.file, line=self._document.line_of(*path), key=shown)
+        raise SetupError(problem, file=self.file, line=self._document.line_of(*path), key=key_path)
 
     def _take(self, key: str) -> Any:
         self._read_keys.add(key)

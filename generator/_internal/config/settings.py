@@ -82,7 +82,7 @@ _FIRST_YEAR = 1998
 class Settings:
     """The county's own choices.
 
-    ``root``, ``content`` and ``private_content`` are folders (absolute); ``as_of`` pins the date of judgement
+    ``root``, ``content`` and ``private_content`` are folders (absolute); ``as_of`` pins the day of the checks
     of a demonstration (None: the verb's clock); in a real county the setting moves only ``check_as_of``,
     the day of ``cunwu check``, and nothing that is published;
     ``disclosure_start`` is the first day from which periods are owed.

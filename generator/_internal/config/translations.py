@@ -82,8 +82,8 @@ def catalogue_folder(code: str) -> Path:
     return PACKAGE / code.replace("-", "_")
 
 
-def read_catalogue(path: Path, shown: str) -> Catalog:
-    """Return the .po file at ``path``, which messages call ``shown``; raises SetupError."""
+def read_catalogue(path: Path, file_name: str) -> Catalog:
+    """Return the .po file at ``path``, which messages call ``file_name``; raises SetupError."""
     from babel.messages.pofile import PoFileError, read_po
 
     try:
@@ -91,13 +91,15 @@ def read_catalogue(path: Path, shown: str) -> Catalog:
             catalogue = read_po(file, abort_invalid=True)
     except PoFileError as error:
         line = getattr(error, "lineno", None)
-        raise SetupError(_("不是完好的 .po 文件：{why}").format(why=error), file=shown, line=line) from error
+        raise SetupError(
+            _("不是完好的 .po 文件：{why}").format(why=error), file=file_name, line=line
+        ) from error
     except (OSError, ValueError) as error:
-        raise SetupError(_("读不出来，请存为 UTF-8 编码的文本"), file=shown) from error
+        raise SetupError(_("读不出来，请存为 UTF-8 编码的文本"), file=file_name) from error
     return catalogue
 
 
-def own_header(path: Path) -> dict[str, str]:
+def custom_header(path: Path) -> dict[str, str]:
     """Return a catalogue's X-… headers, which Babel ignores, by their lower-case names."""
     head = path.read_text(encoding="utf-8").partition("\n\n")[0]
     return {name.lower(): value for name, value in _X_HEADER.findall(head)}
@@ -148,15 +150,15 @@ def _read(code: str, root: Path, file_stats: tuple[tuple[Path, int, int], ...]) 
     plural_of: tuple[int, ...] = (0,)
     for path, _time, _size in file_stats:
         base = root if path.is_relative_to(root) else PACKAGE.parents[1]
-        shown = path.relative_to(base).as_posix()
-        catalogue = read_catalogue(path, shown)
-        header |= own_header(path)
-        plural_of = _plural_table(catalogue, shown)
+        file_name = path.relative_to(base).as_posix()
+        catalogue = read_catalogue(path, file_name)
+        header |= custom_header(path)
+        plural_of = _plural_table(catalogue, file_name)
         for entry, message, forms in translated(catalogue):
             for form in forms:
                 problem = placeholder_problem(message, form)
                 if problem:
-                    raise SetupError(problem, file=shown, line=entry.lineno, key=message)
+                    raise SetupError(problem, file=file_name, line=entry.lineno, key=message)
             is_term = path.stem == TERMS or entry.context == TERM_CONTEXT
             if not is_term:
                 messages[message] = forms[0]
@@ -168,12 +170,12 @@ def _read(code: str, root: Path, file_stats: tuple[tuple[Path, int, int], ...]) 
     return Language(code, name, messages, terms, plurals, plural_of, is_rtl)
 
 
-def _plural_table(catalogue: Catalog, shown: str) -> tuple[int, ...]:
+def _plural_table(catalogue: Catalog, file_name: str) -> tuple[int, ...]:
     try:
         rule = gettext.c2py(catalogue.plural_expr)
         return tuple(int(rule(number)) for number in range(_RULES_TRIED))
     except (ValueError, ZeroDivisionError) as error:
-        raise SetupError(_("文件头里的 Plural-Forms 看不懂"), file=shown, key="Plural-Forms") from error
+        raise SetupError(_("文件头里的 Plural-Forms 看不懂"), file=file_name, key="Plural-Forms") from error
 
 
 def placeholder_problem(message: str, translation: str) -> str:

@@ -6,7 +6,7 @@ import re
 import unicodedata
 from collections.abc import Callable, Container, Iterator, Sequence
 
-from generator._internal.config.yaml_document import YamlProblem
+from generator._internal.config.yaml_result import YamlProblem
 from generator._internal.messages import N_
 
 Spot = tuple[int, int]

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import re
 from collections.abc import Container
-from dataclasses import dataclass, field
 from typing import Any
 
-Lines = dict[tuple[str | int, ...], int]
+from generator._internal.config.yaml_result import Lines, YamlText
+
 _DEPTH = 8
 _QUOTED = r"\"[^\"\\\n]*\"|'[^'\n]*'"
 _FIRST = r"(?:[^\s\-?:,\[\]{}#&*!|>'\"%@`~]|-(?=[0-9]))"
@@ -28,34 +28,6 @@ class _Level:
         self, indent: int, path: tuple[str | int, ...], record: dict[str, Any] | None, items: list[Any] | None
     ) -> None:
         self.indent, self.path, self.record, self.items = indent, path, record, items
-
-
-@dataclass(frozen=True, slots=True)
-class YamlProblem:
-    """Something that strict YAML does not allow: ``code`` names the wording, ``facts`` fill it."""
-
-    code: str
-    line: int
-    facts: dict[str, str] = field(default_factory=dict)
-
-
-@dataclass(frozen=True, slots=True)
-class YamlText:
-    """A YAML document: ``value`` of mappings, lists and text; ``lines`` from path to 1-based line.
-
-    ``doubts`` are valid parts that YAML may read differently from what their author meant.
-    """
-
-    value: Any
-    lines: dict[tuple[str | int, ...], int]
-    problems: tuple[YamlProblem, ...]
-    doubts: tuple[YamlProblem, ...] = ()
-
-    def line_of(self, *path: str | int) -> int:
-        """Return the line of the value at ``path``, or of the nearest value around it."""
-        while path and path not in self.lines:
-            path = path[:-1]
-        return self.lines.get(path, 1)
 
 
 def read_yaml(text: str, known: Container[str] | None = None) -> YamlText:

@@ -9,7 +9,7 @@ from typing import Any
 import yaml
 
 from generator._internal.config.yaml_causes import Spot, causes_in, seen_part
-from generator._internal.config.yaml_document import Lines, YamlProblem, YamlText
+from generator._internal.config.yaml_result import Lines, YamlProblem, YamlText
 from generator._internal.messages import N_
 
 _STANDARD_TAGS = frozenset(

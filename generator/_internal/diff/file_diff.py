@@ -28,7 +28,7 @@ from generator._internal.model.item import TableSchema
 from generator._internal.model.list_commitment import COUNTED_UNITS
 from generator._internal.records.commitment_file import read_commitment
 from generator._internal.records.record_path import RecordPath
-from generator._internal.records.source_file import SEAL_SUFFIX
+from generator._internal.records.source_file import COMMITMENT_SUFFIX
 
 # The tables of one version by part.
 Tables = Mapping[str, TextTable]
@@ -127,7 +127,7 @@ def tables_by_part(
     """
     if content is None:
         return {}
-    if subject.path.endswith(SEAL_SUFFIX):
+    if subject.path.endswith(COMMITMENT_SUFFIX):
         commitment = read_commitment(content, subject.path)
         if isinstance(commitment, Finding):
             return CompareProblem(commitment.message, commitment.place.line)

@@ -16,8 +16,8 @@ from generator._internal.config.translations import (
     TERM_CONTEXT,
     TERMS,
     catalogue_folder,
+    custom_header,
     name_and_direction,
-    own_header,
     placeholder_problem,
     read_catalogue,
     translated,
@@ -128,7 +128,7 @@ def _county_translations(
                 raise SetupError(problem, file=path, line=entry.lineno, key=message)
         translations[message, entry.context or ""] = forms
     names = {name.lower(): name for name in ("X-Native-Name", "X-Direction")}
-    extra = {names[name]: value for name, value in own_header(file).items() if name in names}
+    extra = {names[name]: value for name, value in custom_header(file).items() if name in names}
     rule = f"nplurals={catalogue.num_plurals}; plural={catalogue.plural_expr};"
     return translations, tuple((dict(_header(language)) | {"Plural-Forms": rule} | extra).items())
 

@@ -99,7 +99,7 @@ class TableSchema:
 class Reminder:
     """An upcoming date in a record, and the text with which the village's home page announces it.
 
-    ``kind`` tells whether ``column`` holds the day itself (on), the first (from) or the last (until); without
+    ``kind`` says whether ``column`` holds the day itself (on), the first (from) or the last (until); without
     a column it is the last day on which the record is on display. ``part`` names the list of a document.
     """
 

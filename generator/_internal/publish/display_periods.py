@@ -94,17 +94,17 @@ class PublicationRegisters:
     def seal(self, slug: str, item: str, stem: str) -> ListCommitment | None:
         """Return a list's current commitment, None where it is missing or not in the log."""
         from generator._internal.model.list_commitment import ListCommitment
-        from generator._internal.records.commitment_file import read_commitment, seal_bytes
+        from generator._internal.records.commitment_file import commitment_bytes, read_commitment
         from generator._internal.records.source_file import read_bytes
 
         village = self._villages.get(slug)
-        for file in list_files(village, self.config).seals if village else ():
+        for file in list_files(village, self.config).commitments if village else ():
             if (file.item, file.stem, file.is_private) != (item, stem, False):
                 continue
             content = read_bytes(file.path, file.shown)
             commitment = read_commitment(content, file.shown) if isinstance(content, bytes) else content
             if isinstance(commitment, ListCommitment):
-                digest = hashlib.sha256(seal_bytes(commitment)).hexdigest()
+                digest = hashlib.sha256(commitment_bytes(commitment)).hexdigest()
                 return commitment if digest in self._logged else None
         return None
 

@@ -20,9 +20,9 @@ from generator._internal.model.spoken_references import row_keys
 from generator._internal.model.table import Table
 from generator._internal.publish.display_periods import PublicationRegisters
 from generator._internal.publish.releases.village_trees import DisplayedList
-from generator._internal.records.commitment_file import seal_bytes
+from generator._internal.records.commitment_file import commitment_bytes
 from generator._internal.records.csv_file import read_csv
-from generator._internal.records.source_file import SEAL_SUFFIX
+from generator._internal.records.source_file import COMMITMENT_SUFFIX
 from generator._internal.records.table_reader import TableReader
 from generator._internal.site.downloads.list_totals import read_totals_csv
 from generator._internal.site.parts.html_tables import TableLayout, rows_html
@@ -209,7 +209,7 @@ def close_list(
     shown = totals or totals_of_closed(resource)
     matches_rows = commitment is not None and (commitment.rows, commitment.totals) == (shown.rows, shown.sums)
     file = (
-        _file(f"{name}{SEAL_SUFFIX}", seal_bytes(commitment))
+        _file(f"{name}{COMMITMENT_SUFFIX}", commitment_bytes(commitment))
         if commitment is not None and matches_rows
         else None
     )

@@ -123,7 +123,7 @@ def _texts(field: Field) -> _Values:
 
 
 def number_form(field: Field) -> re.Pattern[str]:
-    """Return the plain decimal that ``field`` accepts: no exponent, no thousands mark, ASCII digits only."""
+    """Return the plain decimal that ``field`` accepts: ASCII digits, no exponent, no separators."""
     fraction = r"(?:\.[0-9]{1,8})?"
     if field.type == "integer":
         fraction = ""

@@ -7,7 +7,8 @@ import re
 from collections.abc import Callable, Mapping
 from decimal import Decimal, InvalidOperation
 
-from generator._internal.config.yaml_document import YamlText, read_yaml
+from generator._internal.config.yaml_document import read_yaml
+from generator._internal.config.yaml_result import YamlText
 from generator._internal.messages import N_
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.list_commitment import ListCommitment
@@ -84,7 +85,7 @@ def read_salt(content: bytes, file: str) -> str | Finding:
     return text if _HEX.fullmatch(text) else Finding.of("seal-form", Place(file))
 
 
-def seal_bytes(commitment: ListCommitment) -> bytes:
+def commitment_bytes(commitment: ListCommitment) -> bytes:
     """Return the bytes that a commitment was read from, or serialise a new commitment."""
     return commitment.written or commitment_text(commitment).encode()
 

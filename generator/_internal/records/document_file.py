@@ -6,9 +6,10 @@ from collections.abc import Callable, Container, Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
-from generator._internal.config.catalogue.describe_field import is_remark
+from generator._internal.config.catalogue.describe_field import is_form_comment
 from generator._internal.config.yaml_causes import CHINESE_COLON
-from generator._internal.config.yaml_document import YamlProblem, YamlText, read_yaml
+from generator._internal.config.yaml_document import read_yaml
+from generator._internal.config.yaml_result import YamlProblem, YamlText
 from generator._internal.messages import _
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.table import Table
@@ -16,7 +17,7 @@ from generator._internal.records.csv_file import decode_csv
 from generator._internal.records.table_reader import TableReader
 
 # Facts of a YAML problem that hold our own wording, never the file's content.
-_OWN_FACTS = ("what", "count", "character")
+_TRANSLATED_FACTS = ("what", "count", "character")
 
 
 def read_document(
@@ -36,7 +37,7 @@ def read_document(
     findings = [
         _yaml_finding(problem, file, head, keys)
         for problem in (*document.problems, *document.doubts)
-        if not is_remark(problem.facts.get("text", ""))
+        if not is_form_comment(problem.facts.get("text", ""))
     ]
     if not isinstance(document.value, dict):
         if not document.problems:
@@ -58,7 +59,7 @@ def read_document(
 def _yaml_finding(problem: YamlProblem, file: str, reader: TableReader, keys: Container[str]) -> Finding:
     """Return a YAML problem as a finding that quotes no personal data."""
     facts = {
-        name: _(fact) if name in _OWN_FACTS or fact in keys else reader.shown(fact)
+        name: _(fact) if name in _TRANSLATED_FACTS or fact in keys else reader.shown(fact)
         for name, fact in problem.facts.items()
     }
     return Finding.of(problem.code, Place(file, problem.line), **facts)

@@ -12,7 +12,7 @@ from pathlib import Path
 from generator._internal.config.county_config import CountyConfig, mask_digits, printable
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.village import Township, Village
-from generator._internal.records.source_file import SEAL_SUFFIX, SourceFile
+from generator._internal.records.source_file import COMMITMENT_SUFFIX, SourceFile
 from generator._internal.records.village_file import (
     last_readable,
     neighbour_findings,
@@ -39,21 +39,21 @@ FolderEntries = dict[str, list[os.DirEntry[str]]]
 class VillageFiles:
     """The files of one village; ``findings`` are about its folders, not about what the files hold.
 
-    ``seals`` are the seals of its private lists and their salts; ``village_file`` is its village.yaml.
+    ``commitments`` are those of its private lists, and their salts; ``village_file`` is its village.yaml.
     ``folders`` spares the privacy scan, which also reads files that are no records, a second listing.
     """
 
     files: tuple[SourceFile, ...]
     publications: SourceFile | None
     findings: tuple[Finding, ...] = ()
-    seals: tuple[SourceFile, ...] = ()
+    commitments: tuple[SourceFile, ...] = ()
     village_file: SourceFile | None = None
     folders: FolderEntries = field(default_factory=dict, compare=False, repr=False)
 
     @property
     def all_files(self) -> list[SourceFile]:
         """Return the records, list commitments and salts, then publications.csv and village.yaml."""
-        return [*self.files, *self.seals, *filter(None, (self.publications, self.village_file))]
+        return [*self.files, *self.commitments, *filter(None, (self.publications, self.village_file))]
 
 
 @dataclass(frozen=True, slots=True)
@@ -207,9 +207,9 @@ def list_files(village: Village, config: CountyConfig) -> VillageFiles:
                 village_file = SourceFile(entry.path, config.shown(Path(entry.path)), "", entry.name, False)
             elif entry.name != ANSWERS or not is_private:
                 findings.append(_unexpected(entry.path, config))
-    seals = tuple(file for file in files if file.is_seal)
-    kept = tuple(file for file in files if not file.is_seal)
-    return VillageFiles(kept, publications, tuple(findings), seals, village_file, folders)
+    commitments = tuple(file for file in files if file.is_commitment)
+    kept = tuple(file for file in files if not file.is_commitment)
+    return VillageFiles(kept, publications, tuple(findings), commitments, village_file, folders)
 
 
 def _item_files(
@@ -224,9 +224,9 @@ def _item_files(
     entries = _entries(folder, config, findings, folders)
     if versions[-1].is_private != is_private:
         if versions[-1].is_private:
-            for entry in (e for e in entries if e.name.endswith(SEAL_SUFFIX)):
+            for entry in (e for e in entries if e.name.endswith(COMMITMENT_SUFFIX)):
                 yield SourceFile(entry.path, f"{shown}/{printable(entry.name)}", item, entry.name, is_private)
-            if all(entry.name.endswith(SEAL_SUFFIX) for entry in entries):
+            if all(entry.name.endswith(COMMITMENT_SUFFIX) for entry in entries):
                 return
         code = "item-must-be-private" if versions[-1].is_private else "item-must-be-public"
         findings.append(Finding.of(code, Place(shown), item=versions[-1].title))

@@ -60,7 +60,7 @@ class PackageReader:
                 findings.append(resource)
             else:
                 resources.append(resource)
-        resources = self._with_commitments(village, resources, listing.seals, findings)
+        resources = self._with_commitments(village, resources, listing.commitments, findings)
         publications, wrong, register = self._read_register(listing)
         findings.extend(wrong)
         resources.sort(key=lambda r: (r.item.name, r.period, r.slug))
@@ -76,7 +76,7 @@ class PackageReader:
         listing = list_files(village, self._config)
         found = [self._read_resource(village, file) for file in listing.files if file.is_private]
         lists = [resource for resource in found if isinstance(resource, Resource)]
-        return self._with_commitments(village, lists, listing.seals, []) if lists else []
+        return self._with_commitments(village, lists, listing.commitments, []) if lists else []
 
     def _read_register(self, listing: VillageFiles) -> tuple[tuple[Publication, ...], list[Finding], bytes]:
         if listing.publications is None:
@@ -91,12 +91,12 @@ class PackageReader:
         self,
         village: Village,
         resources: list[Resource],
-        seals: Iterable[SourceFile],
+        commitment_files: Iterable[SourceFile],
         findings: list[Finding],
     ) -> list[Resource]:
         """Attach commitments and salts to their lists; a commitment without a list is an expired list."""
         by_key = {(resource.item.name, resource.stem): resource for resource in resources}
-        for file in seals:
+        for file in commitment_files:
             resource = by_key.get((file.item, file.stem))
             found = self._read_commitment_or_salt(village, file, resource)
             if isinstance(found, Finding):

@@ -21,7 +21,7 @@ _MONTHS = ("Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct",
 _MONTH_YEAR = re.compile(rf"({'|'.join(_MONTHS)})-([0-9]{{2}})")
 _OFFICE_PERIOD = re.compile(rf"[/年]|{'|'.join(_MONTHS)}")
 PERIOD, KIND, NOTE = "期间", "类型", "说明"
-# The columns that tell a line from every other.
+# The columns that identify a line.
 IDENTITY = ("项目", PERIOD, "次", KIND)
 
 
@@ -45,13 +45,13 @@ def kept_register(content: bytes, catalogue: Catalogue) -> bytes:
 
     names = _names(catalogue)
 
-    def mend(cells: dict[str, str]) -> None:
+    def repair(cells: dict[str, str]) -> None:
         item = names.get(cells.get("项目", ""))
         if item is not None:
             cells["期间"] = _stem_before(cells["期间"], catalogue.versions[item][-1])
 
-    saved = read_saved_again(content, catalogue.register.schema, mend)
-    is_canonical = saved is None or (saved.has_own_form and not saved.changed)
+    saved = read_saved_again(content, catalogue.register.schema, repair)
+    is_canonical = saved is None or (saved.has_canonical_form and not saved.changed)
     return content if saved is None or is_canonical else saved.content
 
 

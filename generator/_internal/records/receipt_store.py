@@ -38,7 +38,7 @@ class ReceiptStore(Protocol):
     def put(self, name: str, content: bytes) -> None:
         """Store ``content`` under ``name`` atomically."""
 
-    def stamp(self, name: str) -> str:
+    def stat_text(self, name: str) -> str:
         """Return a text that changes whenever the file ``name`` does; "" when the file is missing."""
 
     def names(self) -> Iterator[str]:
@@ -69,7 +69,7 @@ class ReceiptFolder:
         """Write a file atomically."""
         write_atomic(self._folder / name, content)
 
-    def stamp(self, name: str) -> str:
+    def stat_text(self, name: str) -> str:
         """Return the size and the time of a file."""
         for folder in self._places_of(name):
             with suppress(OSError):
@@ -79,7 +79,7 @@ class ReceiptFolder:
 
     def holds(self, sha256: str) -> bool:
         """Return whether there is a file for a receipt."""
-        return any(self.stamp(stored_name(sha256, kind)) for kind in KINDS)
+        return any(self.stat_text(stored_name(sha256, kind)) for kind in KINDS)
 
     def remove(self, digests: Iterable[str]) -> None:
         """Delete the files of these receipts."""
@@ -142,7 +142,7 @@ def logged_erasures(lines: Iterable[bytes]) -> frozenset[str]:
 
 def receipt_stat(store: ReceiptStore | None, sha256: str) -> str:
     """Return a text that changes whenever the stored receipt does."""
-    return "" if store is None else "|".join(store.stamp(stored_name(sha256, kind)) for kind in KINDS)
+    return "" if store is None else "|".join(store.stat_text(stored_name(sha256, kind)) for kind in KINDS)
 
 
 def look_up(store: ReceiptStore | None, sha256: str) -> Stored:

@@ -9,7 +9,7 @@ from generator._internal.messages import _
 from generator._internal.model.item import DisclosureItem, TableSchema
 from generator._internal.model.period import Period, read_stem
 from generator._internal.records.find_files import COUNTY
-from generator._internal.records.source_file import SEAL_SUFFIX
+from generator._internal.records.source_file import COMMITMENT_SUFFIX
 
 _NO_SCHEMA = TableSchema(())
 _REGISTER = "publications.csv"
@@ -56,7 +56,7 @@ class RecordPath:
 def parse_record_path(path: str, config: CountyConfig) -> RecordPath:
     """Return what the file at ``path`` (as findings name it) is about."""
     *folders, name = path.split("/")
-    suffix = SEAL_SUFFIX if name.endswith(SEAL_SUFFIX) else "." + name.rpartition(".")[2]
+    suffix = COMMITMENT_SUFFIX if name.endswith(COMMITMENT_SUFFIX) else "." + name.rpartition(".")[2]
     stem = name.removesuffix(suffix)
     if name == _REGISTER:
         return RecordPath(path, _village_in(folders), "", stem, None, config.catalogue.register.schema)

@@ -20,21 +20,21 @@ Cells = Sequence[str]
 class SavedAgain:
     """A recovered table: its canonical bytes, the file's encoding, and the cells that had changed.
 
-    ``has_own_form`` means that the file's header and commas are already canonical.
+    ``has_canonical_form`` means that the file's header and commas are already canonical.
     """
 
     content: bytes
     encoding: str
     changed: tuple[tuple[int, str], ...]
-    has_own_form: bool
+    has_canonical_form: bool
 
 
 def read_saved_again(
-    content: bytes, schema: TableSchema, mend: Callable[[dict[str, str]], None] = lambda _cells: None
+    content: bytes, schema: TableSchema, repair: Callable[[dict[str, str]], None] = lambda _cells: None
 ) -> SavedAgain | None:
     """Return the table recovered from ``content``; None when its columns are not the schema's.
 
-    An unreadable cell stays unchanged. ``mend`` may repair cells that depend on the rest of their row.
+    An unreadable cell stays unchanged. ``repair`` may repair cells that depend on the rest of their row.
     """
     try:
         encoding, grid = read_text_grid(content, "")
@@ -54,12 +54,12 @@ def read_saved_again(
     recovered = [names]
     for line, row in enumerate(rows[1:], start=2):
         cells = {field.name: _canonical(text, field) for field, text in zip(fields, row, strict=False)}
-        mend(cells)
+        repair(cells)
         pairs = zip(cells.items(), row, strict=False)
         changed += [(line, name) for (name, cell), text in pairs if cell != text]
         recovered.append(list(cells.values()) if any(row) else [])
-    has_own_form = encoding == "utf-8" and ",".join(names).encode() in content
-    return SavedAgain(_csv_bytes(recovered), encoding, tuple(changed), has_own_form)
+    has_canonical_form = encoding == "utf-8" and ",".join(names).encode() in content
+    return SavedAgain(_csv_bytes(recovered), encoding, tuple(changed), has_canonical_form)
 
 
 def _canonical(text: str, field: Field) -> str:

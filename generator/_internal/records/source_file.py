@@ -7,10 +7,11 @@ from collections.abc import Container
 from dataclasses import dataclass, field
 from io import FileIO
 
-from generator._internal.config.yaml_document import YamlText, read_yaml
+from generator._internal.config.yaml_document import read_yaml
+from generator._internal.config.yaml_result import YamlText
 from generator._internal.model.finding import Finding, Place
 
-SEAL_SUFFIX, SALT_SUFFIX = ".sealed.yaml", ".salt"
+COMMITMENT_SUFFIX, SALT_SUFFIX = ".sealed.yaml", ".salt"
 SIZE_LIMIT = 32 * 1024 * 1024
 _RECORD_SUFFIXES = (".csv", ".yaml", SALT_SUFFIX)
 
@@ -30,15 +31,15 @@ class SourceFile:
     @property
     def stem(self) -> str:
         """Return the file name up to its suffix."""
-        for suffix in (SEAL_SUFFIX, SALT_SUFFIX):
+        for suffix in (COMMITMENT_SUFFIX, SALT_SUFFIX):
             if self.name.endswith(suffix):
                 return self.name.removesuffix(suffix)
         return self.name.rpartition(".")[0] or self.name
 
     @property
-    def is_seal(self) -> bool:
+    def is_commitment(self) -> bool:
         """Return whether this file is a list commitment or its salt."""
-        return self.name.endswith((SEAL_SUFFIX, SALT_SUFFIX))
+        return self.name.endswith((COMMITMENT_SUFFIX, SALT_SUFFIX))
 
     @property
     def suffix(self) -> str:

@@ -253,8 +253,8 @@ def _expected(field: Field) -> str:
 
 def _reversal(field: Field) -> str:
     """Return the hint that refunds belong in the ledger, for money columns of other tables."""
-    is_own_side = field.role in ("income", "expense")
-    return _("；冲销和退款在财务收支里写成负数") if field.unit == "元" and not is_own_side else ""
+    is_ledger_side = field.role in ("income", "expense")
+    return _("；冲销和退款在财务收支里写成负数") if field.unit == "元" and not is_ledger_side else ""
 
 
 def _example(field: Field) -> str:

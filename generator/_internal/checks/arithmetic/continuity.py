@@ -90,7 +90,7 @@ def carried_flows(resource: Resource) -> Sequence[Flow]:
 class _Closing:
     """An account's last closing balance, from ``table``; valid up to and including the period ``until``.
 
-    ``is_missed`` marks an account already reported as missing, so that later tables do not report it again.
+    ``is_missed`` means that it was reported as missing, so that later tables do not report it again.
     """
 
     table: Resource

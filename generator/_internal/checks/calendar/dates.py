@@ -95,7 +95,7 @@ class Within(_Span):
     def check(self, rows: Rows) -> Iterator[Finding]:
         """Yield a warning where the second step is later than the article in force at the first allows.
 
-        Working days count from the day after the first step; a year without a holiday table is told
+        Working days count from the day after the first step; a year without a holiday table is reported
         instead.
         """
         calendar = rows.context.workdays

@@ -25,7 +25,7 @@ from generator._internal.model.table import Table
 
 @dataclass(frozen=True)
 class Majority(VoteCheck):
-    """Who came and who agreed reach what the law in force asks of that body.
+    """Attendance and votes reach what the statutes in force ask of that body.
 
     Example: {votes: 表决, households: 户代表}
     """

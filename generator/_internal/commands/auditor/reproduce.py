@@ -32,7 +32,7 @@ from generator._internal.model.receipt import stored_name
 from generator._internal.model.shown_records import NAME as SHOWN
 from generator._internal.model.shown_records import ShownVillage, read_shown
 from generator._internal.publish.private_pages import differs_by_lists, is_list_file
-from generator._internal.records.source_file import SEAL_SUFFIX
+from generator._internal.records.source_file import COMMITMENT_SUFFIX
 
 _SHOWN = 50
 _CAUSED_BY_LIST = N_("只因名单不同：那时在公示，现在已过期或不在手上")
@@ -148,7 +148,9 @@ def _is_caused_by_list(mismatch: SiteMismatch, lists: set[str], site: Path, rebu
 def _public_aspects(path: Path) -> dict[str, str]:
     """Return what a village's site says that it shows of the records that are no lists of persons."""
     village = read_shown(path.read_bytes()) or ShownVillage("")
-    return {record: text for record, text in village.records.items() if not record.endswith(SEAL_SUFFIX)}
+    return {
+        record: text for record, text in village.records.items() if not record.endswith(COMMITMENT_SUFFIX)
+    }
 
 
 def _print_mismatches(

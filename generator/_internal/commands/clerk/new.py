@@ -15,7 +15,7 @@ from generator._internal.commands.arguments import (
     resolve_village,
 )
 from generator._internal.commands.common_options import root_option
-from generator._internal.config.catalogue.describe_field import remark_of
+from generator._internal.config.catalogue.describe_field import form_comment
 from generator._internal.config.county_config import load_config
 from generator._internal.messages import _
 from generator._internal.model.item import DisclosureItem, Field
@@ -65,5 +65,5 @@ def blank_form(item: DisclosureItem) -> str:
 
 
 def _remark(field: Field) -> str:
-    remark = remark_of(field)
+    remark = form_comment(field)
     return f"  {remark}" if remark else ""

@@ -12,7 +12,7 @@ from generator._internal.model.receipt import ROLE
 REQUIRED, ALLOWED, EXAMPLE = N_("必填"), N_("只能写 {allowed}"), N_("例如 {example}")
 
 
-def remark_of(field: Field) -> str:
+def form_comment(field: Field) -> str:
     """Return the comment that a blank form has beside a field, or ""."""
     notes = [_(REQUIRED)] if field.is_required else []
     if "enum" in field.constraints:
@@ -22,7 +22,7 @@ def remark_of(field: Field) -> str:
     return f"# {'，'.join(notes)}" if notes else ""
 
 
-def is_remark(text: str) -> bool:
+def is_form_comment(text: str) -> bool:
     """Return whether a comment comes from a blank form."""
     starts = (_(word).partition("{")[0] for word in (REQUIRED, ALLOWED, EXAMPLE))
     return text.startswith(tuple(f"# {start}" for start in starts))

@@ -121,14 +121,14 @@ def _in_order(items: list[DisclosureItem]) -> tuple[DisclosureItem, ...]:
 
 def load_item(path: Path, root: Path, categories: Mapping[str, str]) -> DisclosureItem:
     """Return the disclosure item described by one schema file."""
-    shown, text = read_config_text(path, root)
-    return _item(shown, text, path.stem.split("--")[0], tuple(categories))
+    file_name, text = read_config_text(path, root)
+    return _item(file_name, text, path.stem.split("--")[0], tuple(categories))
 
 
 @lru_cache(maxsize=256)
-def _item(shown: str, text: str, file_stem: str, categories: tuple[str, ...]) -> DisclosureItem:
+def _item(file_name: str, text: str, file_stem: str, categories: tuple[str, ...]) -> DisclosureItem:
     """Return the item that ``text`` describes; cached, as items are the slowest part to load."""
-    section = section_of(shown, text)
+    section = section_of(file_name, text)
     name = section.text("name")
     if name in RESERVED_NAMES:
         section.fail(_("这个名称系统自己要用，请换一个"), "name")

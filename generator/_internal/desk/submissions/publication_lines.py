@@ -22,7 +22,7 @@ from generator._internal.model.resource import RegisterKind
 from generator._internal.records.commitment_file import commitment_text, read_salt
 from generator._internal.records.csv_file import read_csv
 from generator._internal.records.publications_file import kept_register
-from generator._internal.records.source_file import SALT_SUFFIX, SEAL_SUFFIX
+from generator._internal.records.source_file import COMMITMENT_SUFFIX, SALT_SUFFIX
 from generator._internal.records.table_reader import TableReader
 
 _SALT_BYTES = 32
@@ -122,6 +122,8 @@ def commitments_of(
             continue
         if before is None:
             files[salt_path] = f"{salt}\n".encode("ascii")
-        commitment_path = content / location.folder / location.item.name / f"{location.stem}{SEAL_SUFFIX}"
+        commitment_path = (
+            content / location.folder / location.item.name / f"{location.stem}{COMMITMENT_SUFFIX}"
+        )
         files[commitment_path] = commitment_text(commitment_of(table, salt)).encode()
     return files

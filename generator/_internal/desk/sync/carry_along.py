@@ -219,7 +219,7 @@ def _fetch(carrier: Carrier, store: ReceiptFolder, blobs: Mapping[str, str], *, 
     wanted = {
         name: blob
         for name, blob in blobs.items()
-        if not store.stamp(name) or (repairs and not look_up(store, digest_of(name)).is_sound)
+        if not store.stat_text(name) or (repairs and not look_up(store, digest_of(name)).is_sound)
     }
     for name, content in carrier.fetch(wanted):
         if stored_of(digest_of(name), name.rpartition(".")[2], content).is_sound:

@@ -60,7 +60,7 @@ class CountyCache:
 def village_stats(village: Village, config: CountyConfig) -> FileStats:
     """Return path, modification time and size of each file of ``village``."""
     listing = list_files(village, config)
-    files = [*listing.files, *listing.seals]
+    files = [*listing.files, *listing.commitments]
     files += [file for file in (listing.publications, listing.village_file) if file is not None]
     return tuple(_stat(file.path) for file in files)
 

@@ -55,7 +55,7 @@ from generator._internal.model.publication_log import read_log
 from generator._internal.model.resource import RegisterKind, Resource
 from generator._internal.model.shown_records import ShownVillage
 from generator._internal.records.record_path import parse_record_path, shown_subject
-from generator._internal.records.source_file import SEAL_SUFFIX
+from generator._internal.records.source_file import COMMITMENT_SUFFIX
 
 # By record ("finance/2026-03.csv") the versions that publications showed.
 _Public = dict[str, tuple[PublicVersion, ...]]
@@ -197,7 +197,7 @@ def _present(
         if not resource.item.is_private or resource.is_forgotten:
             yield _Present(resource, resource.path, resource.sha256, resource.committed)
             continue
-        below = f"{resource.village.folder}/{resource.item.name}/{resource.stem}{SEAL_SUFFIX}"
+        below = f"{resource.village.folder}/{resource.item.name}/{resource.stem}{COMMITMENT_SUFFIX}"
         path = f"{shown}/{below}"
         seal = content / below
         # Only a published list commitment needs to be compared.
@@ -276,7 +276,7 @@ def _gone(
         record = record_of(path)
         if record in present or record in public or len(versions) < 2 or versions[-1].blob:
             continue
-        if path.endswith(SEAL_SUFFIX) or versions[-1].since > last or not path.startswith(f"{folder}/"):
+        if path.endswith(COMMITMENT_SUFFIX) or versions[-1].since > last or not path.startswith(f"{folder}/"):
             continue
         subject = parse_record_path(path, config)
         day = posted.get((subject.name, subject.stem))

@@ -42,13 +42,13 @@ from generator._internal.model.shown_records import (
     read_aspects,
 )
 from generator._internal.records.record_path import RecordPath, shown_subject
-from generator._internal.records.source_file import SEAL_SUFFIX
+from generator._internal.records.source_file import COMMITMENT_SUFFIX
 
 
 def record_name(resource: Resource) -> str:
     """Return what the log calls a record within its village; it knows a list of persons by its commitment."""
     if resource.item.is_private:
-        return f"{resource.item.name}/{resource.stem}{SEAL_SUFFIX}"
+        return f"{resource.item.name}/{resource.stem}{COMMITMENT_SUFFIX}"
     return record_of(resource.path)
 
 
@@ -184,7 +184,7 @@ class _VillageCorrections:
             # An auditor's clone has no lists: that one is missing is told once a publication has lacked it.
             names = [name for name in names if name != "state"]
         if place is not None:
-            if record.endswith(SEAL_SUFFIX):
+            if record.endswith(COMMITMENT_SUFFIX):
                 self._count_list(place, last, after, line)
             # The file's correction tells all that, but not that the rows are no longer to be seen.
             told = (

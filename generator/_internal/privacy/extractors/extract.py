@@ -5,7 +5,8 @@ from __future__ import annotations
 import re
 from collections.abc import Callable, Iterator
 
-from generator._internal.config.yaml_document import YamlText, read_yaml
+from generator._internal.config.yaml_document import read_yaml
+from generator._internal.config.yaml_result import YamlText
 from generator._internal.formats.csv_text import read_csv_cells, read_masks
 from generator._internal.formats.decode_text import decode_or_none, mended, raw_runs
 from generator._internal.formats.text_piece import (

@@ -8,7 +8,8 @@ from dataclasses import replace
 from itertools import takewhile
 from typing import Any
 
-from generator._internal.config.yaml_document import YamlText, read_yaml
+from generator._internal.config.yaml_document import read_yaml
+from generator._internal.config.yaml_result import YamlText
 from generator._internal.formats.text_piece import Extracted, Piece, lines_of
 from generator._internal.privacy.detectors.fact_words import may_state_facts
 

@@ -15,7 +15,7 @@ from generator._internal.model.village import Village
 from generator._internal.records.commitment_file import commitment_text
 from generator._internal.records.find_files import County
 from generator._internal.records.package_reader import PackageReader
-from generator._internal.records.source_file import SALT_SUFFIX, SEAL_SUFFIX
+from generator._internal.records.source_file import COMMITMENT_SUFFIX, SALT_SUFFIX
 
 
 @dataclass(frozen=True, slots=True)
@@ -67,7 +67,9 @@ def _write_commitment(
     if not resource.salt:
         # The salt is written first: a commitment without its salt proves nothing.
         _private_file(config, village, resource, SALT_SUFFIX).write_bytes(f"{salt}\n".encode("ascii"))
-    path = config.settings.content / village.folder / resource.item.name / f"{resource.stem}{SEAL_SUFFIX}"
+    path = (
+        config.settings.content / village.folder / resource.item.name / f"{resource.stem}{COMMITMENT_SUFFIX}"
+    )
     path.parent.mkdir(parents=True, exist_ok=True)
     path.write_bytes(commitment_text(commitment).encode())
     return SealedList(f"{village.name} {resource.title}", config.shown(path), commitment.rows)

@@ -17,7 +17,7 @@ from generator._internal.model.shown_records import ShownState, ShownVillage, re
 from generator._internal.publish.releases.rollback_hold import folder_of
 from generator._internal.publish.releases.stage_release import manifest_in, names_in
 from generator._internal.records.find_files import County
-from generator._internal.records.source_file import SEAL_SUFFIX
+from generator._internal.records.source_file import COMMITMENT_SUFFIX
 
 _OWN_FILES = ("village.yaml", "township.yaml", "publications.csv")
 
@@ -213,6 +213,4 @@ def _is_held(aspects: str) -> bool:
 def _page_of(path: str) -> str:
     """Return the address of a record's page below its village's home."""
     item, name = f"/{path}".split("/")[-2:]
-    return (
-        f"{item}/{name.removesuffix(SEAL_SUFFIX) if name.endswith(SEAL_SUFFIX) else name.rpartition('.')[0]}"
-    )
+    return f"{item}/{name.removesuffix(COMMITMENT_SUFFIX) if name.endswith(COMMITMENT_SUFFIX) else name.rpartition('.')[0]}"

@@ -16,7 +16,7 @@ from generator._internal.model.site import file_name
 from generator._internal.model.village import Village
 from generator._internal.records.commitment_file import read_commitment
 from generator._internal.records.package_reader import PackageReader
-from generator._internal.records.source_file import SEAL_SUFFIX
+from generator._internal.records.source_file import COMMITMENT_SUFFIX
 from generator._internal.site.village.period.expired_list import commitment_values
 
 Read = Callable[[str], bytes | None]
@@ -26,7 +26,7 @@ _TAG = re.compile(r"<[^>]*>")
 
 def commitment_paths(paths: Iterable[str]) -> list[str]:
     """Return the paths that are commitments of expired lists, in order."""
-    return sorted(path for path in paths if path.endswith(SEAL_SUFFIX))
+    return sorted(path for path in paths if path.endswith(COMMITMENT_SUFFIX))
 
 
 def verify_commitments(
@@ -42,7 +42,10 @@ def verify_commitments(
         return
     pages = _pages(paths, set(commitment_files))
     logged = {
-        digest for entry in entries for path, digest in entry.changes.items() if path.endswith(SEAL_SUFFIX)
+        digest
+        for entry in entries
+        for path, digest in entry.changes.items()
+        if path.endswith(COMMITMENT_SUFFIX)
     }
     for path in commitment_files:
         content = read(path)
@@ -68,7 +71,7 @@ def replaced_commitments(read: Read, paths: Iterable[str], entries: Sequence[Log
     later = set()
     for entry in entries:
         for path, digest in entry.changes.items():
-            if digest and path.endswith(SEAL_SUFFIX) and firsts.setdefault(path, digest) != digest:
+            if digest and path.endswith(COMMITMENT_SUFFIX) and firsts.setdefault(path, digest) != digest:
                 later.add(digest)
     candidates = commitment_paths(paths) if later else ()
     return [path for path in candidates if hashlib.sha256(read(path) or b"").hexdigest() in later]
@@ -81,7 +84,7 @@ def _pages(paths: Iterable[str], commitments: Container[str]) -> dict[str, str]:
         parts = path.split("/")
         if path.endswith(_PAGE) and len(parts) == 4:
             slug, item, stem, _page = parts
-            if (commitment := f"{slug}/data/{file_name(item, stem)}{SEAL_SUFFIX}") in commitments:
+            if (commitment := f"{slug}/data/{file_name(item, stem)}{COMMITMENT_SUFFIX}") in commitments:
                 pages[commitment] = max(path, pages.get(commitment, path))
     return pages
 

@@ -13,9 +13,9 @@ from generator._internal.model.item import DisclosureItem, TableSchema
 from generator._internal.model.resource import Resource
 from generator._internal.model.site import File, file_name
 from generator._internal.model.table import Table
-from generator._internal.records.commitment_file import seal_bytes
+from generator._internal.records.commitment_file import commitment_bytes
 from generator._internal.records.frictionless_adapter import table_schema_descriptor
-from generator._internal.records.source_file import SEAL_SUFFIX
+from generator._internal.records.source_file import COMMITMENT_SUFFIX
 from generator._internal.site.downloads.list_totals import SCHEMA, totals_csv
 from generator._internal.site.public_table import (
     UTF8_BOM,
@@ -100,7 +100,7 @@ def _publish_list(resource: Resource, folder: str, name: str, closed: Totals | N
     entry = PackageEntry(_described(name, file, resource.title), _TOTALS_SCHEMA, "schema-list-totals")
     if closed is None or resource.commitment is None:
         return ResourceFiles((file,), (entry,), file.path, file.sha256)
-    commitment = _hashed(f"{folder}{name}{SEAL_SUFFIX}", seal_bytes(resource.commitment))
+    commitment = _hashed(f"{folder}{name}{COMMITMENT_SUFFIX}", commitment_bytes(resource.commitment))
     return ResourceFiles((file, commitment), (entry,), commitment.path, commitment.sha256)
 
 

@@ -1,0 +1,36 @@
+"""What reading YAML gives: the values with their lines, and the problems."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, field
+from typing import Any
+
+Lines = dict[tuple[str | int, ...], int]
+
+
+@dataclass(frozen=True, slots=True)
+class YamlProblem:
+    """Something that strict YAML does not allow: ``code`` names the wording, ``facts`` fill it."""
+
+    code: str
+    line: int
+    facts: dict[str, str] = field(default_factory=dict)
+
+
+@dataclass(frozen=True, slots=True)
+class YamlText:
+    """A YAML document: ``value`` of mappings, lists and text; ``lines`` from path to 1-based line.
+
+    ``doubts`` are valid parts that YAML may read differently from what their author meant.
+    """
+
+    value: Any
+    lines: Lines
+    problems: tuple[YamlProblem, ...]
+    doubts: tuple[YamlProblem, ...] = ()
+
+    def line_of(self, *path: str | int) -> int:
+        """Return the line of the value at ``path``, or of the nearest value around it."""
+        while path and path not in self.lines:
+            path = path[:-1]
+        return self.lines.get(path, 1)
