@@ -59,8 +59,8 @@ def with_log(timeline: Timeline, promises: CountyConfig) -> Timeline:
     """Return a county's timeline, whose parts carry each village's part of the publication log."""
 
     class LoggedTimeline(Timeline):
-        def parted(self, folders: Iterable[str], shown: str) -> dict[str, Timeline]:
-            return published_corrections.with_log(timeline.parted(folders, shown), promises)
+        def split_by_folder(self, folders: Iterable[str], shown: str) -> dict[str, Timeline]:
+            return published_corrections.with_log(timeline.split_by_folder(folders, shown), promises)
 
     return LoggedTimeline(timeline.head, timeline.is_shallow, timeline.by_path)
 
@@ -106,7 +106,7 @@ def put_out(
     promises: CountyConfig, staged: StagedRelease, book: LogFile, entry: LogEntry, terms: PublishOptions
 ) -> tuple[Path, str]:
     result = activate_release(promises, staged, book, entry, terms)
-    return result.folder, result.unstamped
+    return result.folder, result.timestamp_error
 
 
 @property  # type: ignore[misc]
@@ -139,6 +139,9 @@ class Terms(PublishOptions):
         waiting: Callable[[], None] = lambda: None,
         **newer: Any,
     ) -> None:
+        # ``dataclasses.replace`` also passes these two under today's names.
+        rules_digest, tsa_url = newer.pop("rules_digest", ""), newer.pop("tsa_url", "")
+        rules, authority = rules or rules_digest, authority or tsa_url
         super().__init__(
             scan, day, rules, signer, authority, keep, is_whole, waiting=lambda *_process: waiting(), **newer
         )

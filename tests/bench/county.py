@@ -173,7 +173,7 @@ def _write(path: Path, text: str) -> None:
 
 def _seal(folder: Path) -> None:
     config = load_config(folder)
-    list(parallel_map(_seal_village, walk_county(config).villages, make_tool=partial(load_config, folder)))
+    list(parallel_map(_seal_village, walk_county(config).villages, make_state=partial(load_config, folder)))
 
 
 def _seal_village(config: CountyConfig, village: Village) -> None:

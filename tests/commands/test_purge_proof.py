@@ -58,7 +58,7 @@ def test_a_name_goes_however_a_file_breaks_or_escapes_it(text: str, encoding: st
 
 @pytest.mark.parametrize("text", ["1,李\n明天,2\n", "- 姓: 李\n  明细: 无\n", "- 李\n- 明\n"])
 def test_two_rows_keys_or_entries_are_never_joined(text: str):
-    assert not ValuePatterns.of(["李明"]).stand_in_text(text)
+    assert not ValuePatterns.of(["李明"]).occur_in_text(text)
 
 
 def test_a_full_cell_stays_valid_and_its_ledger_stays_up(county: Repo):

@@ -11,8 +11,8 @@ import pytest
 
 from generator._internal.git.file_hashes import contents_by_path
 from generator._internal.git.hooks.install_hooks import install_hooks
-from generator._internal.git.purge.find_value import survey
-from generator._internal.git.purge.purge_history import PurgeRequest, purge_history, require_fit
+from generator._internal.git.purge.find_value import find_values
+from generator._internal.git.purge.purge_history import PurgeRequest, purge_history, require_rewritable
 from generator._internal.git.purge.value_patterns import REMOVED, ValuePatterns
 from generator._internal.git.remote.copy_to_branch import copy_to_branch
 from generator._internal.git.remote.remote_sync import create_bundle, holds_bundle, read_bundle
@@ -75,8 +75,8 @@ def test_a_server_looks_at_what_is_pushed_and_takes_deletions(repo: Repo, tmp_pa
 def test_a_leak_is_purged(repo: Repo):
     repo.commit("误传", c=f"电话\n{PHONE}\n")
     patterns = ValuePatterns.of([PHONE])
-    require_fit(repo.root, patterns)
-    found = survey(repo.root, patterns, (), embedded_texts)
+    require_rewritable(repo.root, patterns)
+    found = find_values(repo.root, patterns, (), embedded_texts)
 
     done = purge_history(
         repo.root,

@@ -12,15 +12,15 @@ from random import Random
 
 import pytest
 
-from generator._internal.git.purge.find_value import SearchResult, survey
+from generator._internal.git.purge.find_value import SearchResult, find_values
 from generator._internal.git.purge.purge_history import (
     PurgeRefusedError,
     PurgeRequest,
     PurgeResult,
     purge_history,
     push_commands,
-    require_fit,
     require_reachable,
+    require_rewritable,
 )
 from generator._internal.git.purge.purge_record import read_purge_record
 from generator._internal.git.purge.value_patterns import REMOVED, ValuePatterns, ValueTooShortError
@@ -41,11 +41,11 @@ def repository(tmp_path: Path) -> Repo:
 
 
 def look_over(repository: Repo, *paths: str, spellings: ValuePatterns = SPELLINGS) -> SearchResult:
-    return survey(repository.root, spellings, paths, embedded_texts)
+    return find_values(repository.root, spellings, paths, embedded_texts)
 
 
 def clean(repository: Repo, *paths: str, spellings: ValuePatterns = SPELLINGS) -> PurgeResult:
-    require_fit(repository.root, spellings)
+    require_rewritable(repository.root, spellings)
     found = look_over(repository, *paths, spellings=spellings)
     require_reachable(found)
     request = PurgeRequest(spellings, paths, "mobile", "县管理员", "误传", date(2026, 11, 22))
@@ -76,7 +76,7 @@ def short(commit: str) -> str:
 def test_a_number_is_replaced_however_it_is_spelled(written: str, encoding: str):
     content = f"户主,电话\n张三,{written}，核对\n".encode(encoding)
 
-    assert SPELLINGS.stand_in(content)
+    assert SPELLINGS.occur_in(content)
     new = SPELLINGS.removed_from(content).decode(encoding)
 
     assert new == f"户主,电话\n张三,{'+86' if '+86' in written else ''}{REMOVED}，核对\n"
@@ -442,11 +442,11 @@ def test_a_shallow_clone_a_bare_repository_and_no_repository_are_refused(reposit
     (tmp_path / "plain").mkdir()
 
     with pytest.raises(PurgeRefusedError, match="浅克隆"):
-        require_fit(shallow, SPELLINGS)
+        require_rewritable(shallow, SPELLINGS)
     with pytest.raises(PurgeRefusedError, match="在克隆里清除"):
-        require_fit(bare.root, SPELLINGS)
+        require_rewritable(bare.root, SPELLINGS)
     with pytest.raises(PurgeRefusedError, match="不是 git 的工作文件夹"):
-        require_fit(tmp_path / "plain", SPELLINGS)
+        require_rewritable(tmp_path / "plain", SPELLINGS)
 
 
 def test_a_repository_that_borrows_objects_is_refused(repository: Repo, tmp_path: Path):
@@ -455,7 +455,7 @@ def test_a_repository_that_borrows_objects_is_refused(repository: Repo, tmp_path
     shutil.copy(repository.root / ".git/config", tmp_path / "borrower/.git/config")
 
     with pytest.raises(PurgeRefusedError, match="alternates"):
-        require_fit(tmp_path / "borrower", SPELLINGS)
+        require_rewritable(tmp_path / "borrower", SPELLINGS)
 
 
 def test_without_git_nothing_is_done(repository: Repo, monkeypatch: pytest.MonkeyPatch):
@@ -463,7 +463,7 @@ def test_without_git_nothing_is_done(repository: Repo, monkeypatch: pytest.Monke
     monkeypatch.setenv("PATH", "")
 
     with pytest.raises(PurgeRefusedError, match="没有安装 git"):
-        require_fit(repository.root, SPELLINGS)
+        require_rewritable(repository.root, SPELLINGS)
 
 
 def test_a_kept_pack_that_git_does_not_clean_is_reported_as_not_clean(repository: Repo):

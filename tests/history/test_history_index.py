@@ -89,7 +89,7 @@ def require_same(root: Path, place: str, memory: Path) -> None:
     """Hold each folder's part against what git tells of all files at once."""
     whole = followed(list_commits(root), place)
     assert read_timeline(root / place, place) == whole
-    lines = whole.parted(FOLDERS, place)
+    lines = whole.split_by_folder(FOLDERS, place)
     found, last = CachedHistory(root, place, memory), last_commits(root)
     for own in FOLDERS:
         versions, chains = found.of(own)
@@ -124,7 +124,9 @@ def test_the_part_of_a_village_is_the_same_whether_git_or_the_memory_tells_it(
     versions, chains = CachedHistory(records.root, "content", memory).of("dong/xi")
     assert (
         versions
-        == read_versions(records.root / "content", "content").parted(FOLDERS, "content")["dong/xi"].by_path
+        == read_versions(records.root / "content", "content")
+        .split_by_folder(FOLDERS, "content")["dong/xi"]
+        .by_path
     )
     chain = chains["content/dong/xi/finance/2026-02.csv"]
     assert [version.since for version in chain] == [date(2026, 2, 1), date(2026, 2, 4), date(2026, 2, 5)]

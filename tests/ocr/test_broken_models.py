@@ -34,9 +34,9 @@ def picture(form: str, grey: int) -> bytes:
 
 
 def test_one_model_of_two_and_a_wrong_folder_are_each_named(models: Path):
-    assert reader.why_not() == reader.MODEL_MISSING
+    assert reader.ocr_problem() == reader.MODEL_MISSING
     shutil.rmtree(models)
-    assert reader.why_not() == reader.NO_FOLDER
+    assert reader.ocr_problem() == reader.NO_FOLDER
 
 
 @pytest.mark.parametrize(("name", "form"), [(READER, "PNG"), ("own_rec.onnx", "PNG"), (READER, "PDF")])

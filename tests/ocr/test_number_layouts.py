@@ -32,7 +32,7 @@ pytestmark = pytest.mark.usefixtures("readings")
 
 
 def leaks_in(content: bytes) -> list[Leak]:
-    return LeakScanner().judge("", read_file("", content), is_content=True)
+    return LeakScanner().scan("", read_file("", content), is_content=True)
 
 
 def kinds_in(content: bytes) -> list[str]:

@@ -101,7 +101,7 @@ def test_a_village_that_is_gone_with_its_folder_is_told_of_its_township(public: 
     public.records.commit("2026-10-10")
 
     for _times in range(2):
-        history = read_timeline(public.county.root / "content", "content").parted(
+        history = read_timeline(public.county.root / "content", "content").split_by_folder(
             ["yunxi/_township"], "content"
         )
         told = public_versions(with_log(history, public.config)["yunxi/_township"].logged)

@@ -39,7 +39,7 @@ def test_tables_and_pages_that_name_receipts_are_clean():
     )
 
     for name, text in (("a.csv", table), ("index.html", page)):
-        assert LeakScanner().judge(name, read_file(name, text.encode()), is_content=True) == []
+        assert LeakScanner().scan(name, read_file(name, text.encode()), is_content=True) == []
 
 
 def test_a_number_in_the_words_before_a_digest_is_found():
@@ -70,6 +70,6 @@ def test_a_digest_on_a_line_of_its_own_hides_nothing_beside_it(lines: list[str],
     text = "\n".join(lines)
     read_whole = read_yaml_text if name.endswith("yaml") else lines_of
 
-    first_look = LeakScanner().judge(name, read_file(name, text.encode()), is_content=True)
+    first_look = LeakScanner().scan(name, read_file(name, text.encode()), is_content=True)
 
-    assert first_look == LeakScanner().judge(name, read_whole(text), is_content=True)
+    assert first_look == LeakScanner().scan(name, read_whole(text), is_content=True)

@@ -11,8 +11,8 @@ import pytest
 
 from generator._internal.config.county_config import load_config
 from generator._internal.privacy.redact.expire_lists import (
+    CommittedList,
     DeletedList,
-    SealedList,
     commit_to_lists,
     expire_lists,
 )
@@ -30,7 +30,7 @@ def salts() -> Iterator[str]:
     return (f"{number:064x}" for number in count(1))
 
 
-def seal(root: Path) -> list[SealedList]:
+def seal(root: Path) -> list[CommittedList]:
     """Seal the county's lists."""
     config, fresh = load_config(root), salts()
     return list(commit_to_lists(config, walk_county(config), lambda: next(fresh)))

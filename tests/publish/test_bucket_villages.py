@@ -11,7 +11,7 @@ import pytest
 from generator._internal.model.finding import SetupError
 from generator._internal.model.manifest import NAME as MANIFEST
 from generator._internal.publish.mirrors.bucket_client import Bucket
-from generator._internal.publish.mirrors.bucket_objects import OWN
+from generator._internal.publish.mirrors.bucket_objects import BOOKKEEPING
 from generator._internal.publish.mirrors.sync_bucket import INDEX, SyncResult, mirror, place_of_part
 from generator._internal.publish.releases.precompress import without_copies
 from generator._internal.publish.releases.release_folders import files_below
@@ -29,7 +29,7 @@ def site_in(folder: Path) -> dict[str, bytes]:
 
 
 def held(store: Store) -> dict[str, bytes]:
-    return {key: content for key, content in store.contents().items() if not key.startswith(OWN)}
+    return {key: content for key, content in store.contents().items() if not key.startswith(BOOKKEEPING)}
 
 
 def brought(release: Path, store: Store, endpoint: str = "") -> SyncResult:

@@ -88,12 +88,12 @@ def test_the_last_tree_of_a_village_is_taken_and_a_damaged_one_is_none(target: P
         tree = begin_tree(target, PART, HASH, ["xi/index.html", "en/xi/index.html", "index.html"], turn)
         (tree.files / "xi").mkdir(parents=True)
         (tree.files / PART).write_text("{}", encoding="ascii")
-        place_tree(tree.knowing(mark="", lists=(), register=""))
+        place_tree(tree.update_metadata(rules_digest="", lists=(), register=""))
 
     trees = list_trees(target)
     found = trees.find(PART, HASH)
     assert found is not None
-    assert (found.name.rpartition(".")[2], found.about.tops) == ("10", ("en/xi", "xi"))
+    assert (found.name.rpartition(".")[2], found.metadata.tops) == ("10", ("en/xi", "xi"))
     assert (trees.next_turn(PART, HASH), trees.next_turn(PART, "a" * 64)) == (11, 0)
     assert trees.find(PART, "a" * 64) is None
 

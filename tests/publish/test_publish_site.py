@@ -26,7 +26,7 @@ from generator._internal.model.receipt import Receipt
 from generator._internal.privacy.redact.clean_image import clean_image
 from generator._internal.privacy.redact.clean_pdf import clean_pdf
 from generator._internal.publish.releases.release_folders import files_below, kept_releases, log_line_number
-from generator._internal.publish.verify.verify_site import Look, Read, verify_site
+from generator._internal.publish.verify.verify_site import Read, VerifyParts, verify_site
 from generator._internal.system import parallel_map
 from generator.cli import verbs
 from tests.support.counties import AS_OF, ROOT, changed, lean
@@ -434,7 +434,7 @@ def test_a_switch_during_a_verification_does_not_mix_two_sites(copy: Path, monke
     link = copy / "www" / "current"
     assert link.resolve() == newer
 
-    def verify_while_switched(read: Read, names: list[str], look: Look) -> Iterator[Finding]:
+    def verify_while_switched(read: Read, names: list[str], look: VerifyParts) -> Iterator[Finding]:
         link.unlink()
         link.symlink_to(Path("releases") / older.name)
         yield from verify_site(read, names, look)

@@ -13,7 +13,7 @@ from generator._internal.model.finding import SetupError
 from generator._internal.programs.rfc3161 import query_for, verify_timestamp
 from generator._internal.programs.server_version import installed_version
 from generator._internal.publish.mirrors.bucket_client import Bucket
-from generator._internal.publish.mirrors.hosting_limits import passed_limits
+from generator._internal.publish.mirrors.hosting_limits import exceeded_limits
 from generator._internal.publish.server.web_server import ServerOptions, caddy_config, nginx_config
 from tests.support.publish.authority import Authority
 from tests.support.publish.buckets import Store
@@ -90,7 +90,7 @@ def test_a_site_that_passes_a_host_s_limit_is_told(tmp_path: Path, sizes: tuple[
         with (tmp_path / f"{number}.bin").open("wb") as file:
             file.truncate(size << 20)
 
-    lines = list(passed_limits(tmp_path))
+    lines = list(exceeded_limits(tmp_path))
 
     assert all(word in line for word, line in zip(words, lines, strict=True))
 

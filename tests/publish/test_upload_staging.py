@@ -17,12 +17,12 @@ from generator._internal.commands.county.build import build
 from generator._internal.commands.server.publish import publish
 from generator._internal.config.county_config import load_config
 from generator._internal.model.finding import SetupError
-from generator._internal.publish.mirrors.bucket_objects import OWN, STAGED
+from generator._internal.publish.mirrors.bucket_objects import BOOKKEEPING, STAGED
 from generator._internal.publish.mirrors.sync_bucket import INDEX
 from generator._internal.publish.mirrors.upload_staging import StagingUploader
 from generator._internal.publish.releases.precompress import without_copies
 from generator._internal.publish.releases.release_folders import files_below
-from generator._internal.publish.server.web_server import passing_lists, temporary_pages_pattern
+from generator._internal.publish.server.web_server import temporary_lists, temporary_pages_pattern
 from tests.support.clusters import Cluster
 from tests.support.publish.buckets import Store
 from tests.support.sample import AS_OF, lean_sample
@@ -37,7 +37,7 @@ def county_at(folder: Path, *villages: str) -> Path:
 
 
 def staging(county: Path, store: Store, below: str) -> StagingUploader:
-    passing = temporary_pages_pattern(passing_lists(load_config(county)))
+    passing = temporary_pages_pattern(temporary_lists(load_config(county)))
     return StagingUploader(f"s3://{store.name}/{below}", store.service, passing)
 
 
@@ -107,7 +107,7 @@ def test_only_what_changed_since_the_last_publication_waits(tmp_path: Path, clus
     assert f"其中 {report.staged} 个工作机早已传好" in published(county, store, "xian")
     release = tmp_path / "www-xian" / "current"
     came = {key.removeprefix("xian/"): content for key, content in store.contents().items()}
-    came = {key: content for key, content in came.items() if not key.startswith(OWN)}
+    came = {key: content for key, content in came.items() if not key.startswith(BOOKKEEPING)}
     assert came == {path: (release / path).read_bytes() for path in without_copies(files_below(release))}
     assert "山平塘" in came["qingshi/finance/2026-09/index.html"].decode()
 

@@ -16,7 +16,7 @@ from generator._internal.model.finding import Finding
 from generator._internal.model.log_signatures import NAME, NAMESPACE, LogSignature, read_signatures
 from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.model.publication_log import START, LogEntry, LogKind, read_log, timestamp_path
-from generator._internal.publish.log_file import StampError, open_logbook, request_timestamp
+from generator._internal.publish.log_file import TimestampError, open_log, request_timestamp
 from generator._internal.publish.verify.verify_signatures import (
     unsigned_newest,
     verify_purges,
@@ -147,11 +147,11 @@ def test_what_a_killed_publisher_signed_and_never_wrote_is_a_reminder_and_gone_w
         (tmp_path / path).write_bytes(written)
 
     found = list(verify_signatures([first, second], content, allowed))
-    log = open_logbook(tmp_path, None)
+    log = open_log(tmp_path, None)
 
     assert [(finding.code, finding.is_error) for finding in found] == [("log-signature-early", False)]
     assert log.signatures == file_of(signed(first, key), signed(second, key))
-    assert log.stamps == ()
+    assert log.timestamps == ()
 
 
 def purged_by(root: Path, day: date, signer: Signer | None) -> LogEntry:
@@ -265,14 +265,14 @@ def test_a_line_that_says_it_is_older_than_its_stamp_is_asked_about(authority: A
 
 
 def test_an_authority_that_is_away_or_gives_no_stamp_is_one_clear_error(authority: Authority, monkeypatch):
-    with pytest.raises(StampError, match="连不上"):
+    with pytest.raises(TimestampError, match="连不上"):
         request_timestamp(b"x", "http://127.0.0.1:9/")
-    with pytest.raises(StampError, match="http"):
+    with pytest.raises(TimestampError, match="http"):
         request_timestamp(b"x", "file:///etc/hostname")
     (entry,) = entries_at(NOW)
     with authority.served() as address:
         monkeypatch.setattr(authority, "stamp", lambda query: b"no")
-        with pytest.raises(StampError, match="没有给时间戳"):
+        with pytest.raises(TimestampError, match="没有给时间戳"):
             request_timestamp(entry.line(), address)
 
 
@@ -280,5 +280,5 @@ def test_a_stamp_that_was_given_for_something_else_is_not_kept(authority: Author
     (token,) = stamps_of(authority, *entries_at(NOW)).values()
     with authority.served() as address:
         monkeypatch.setattr(authority, "stamp", lambda query: token)
-        with pytest.raises(StampError, match="不是这一条的"):
+        with pytest.raises(TimestampError, match="不是这一条的"):
             request_timestamp(b"another line", address)

@@ -16,7 +16,12 @@ from generator._internal.model.manifest import Manifest, manifest_of
 from generator._internal.model.publication_log import START, LogEntry, LogKind, read_log
 from generator._internal.model.site import File
 from generator._internal.publish.releases.release_folders import files_below
-from generator._internal.publish.verify.verify_folder import FolderLook, Memory, Watched, reader_of
+from generator._internal.publish.verify.verify_folder import (
+    ExpiryWatcher,
+    FolderVerifier,
+    VerifyCache,
+    reader_of,
+)
 from generator._internal.publish.verify.verify_site import (
     verify_clone,
     verify_growth,
@@ -235,7 +240,7 @@ def test_a_part_that_has_not_changed_is_not_read_again_and_never_called_right(tm
         os.utime(folder / path, (1, 1))
 
     def looked(*, forgets: bool = False) -> tuple[list[str], int]:
-        look = FolderLook(folder, Memory(memory, "site", time.time_ns() + RACY_NS, forgets=forgets))
+        look = FolderVerifier(folder, VerifyCache(memory, "site", time.time_ns() + RACY_NS, forgets=forgets))
         found = verify_site(reader_of(folder), files_below(folder), look)
         return [finding.place.file for finding in found], look.unread
 
@@ -247,9 +252,9 @@ def test_a_part_that_has_not_changed_is_not_read_again_and_never_called_right(tm
 
 
 def test_a_list_that_the_server_withholds_since_its_last_day_is_no_missing_file():
-    watched = Watched({}.get, {"xi/subsidy/a/index.html"})
+    watched = ExpiryWatcher({}.get, {"xi/subsidy/a/index.html"})
     missing = [Finding.of("site-file-missing", Place(f"xi/subsidy/{name}/index.html")) for name in "ab"]
 
-    codes = [finding.code for finding in watched.judged(missing, date(2026, 3, 1))]
+    codes = [finding.code for finding in watched.with_expiry_findings(missing, date(2026, 3, 1))]
 
     assert codes == ["list-withheld", "site-file-missing"]

@@ -11,7 +11,7 @@ import pytest
 from generator._internal.commands.auditor import verify
 from generator._internal.commands.county.comment import CommentError, MergeRequest, put_comment
 from generator._internal.publish.http_client import http_request
-from generator._internal.publish.log_file import StampError, request_timestamp
+from generator._internal.publish.log_file import TimestampError, request_timestamp
 from generator._internal.publish.releases.precompress import gunzip
 from generator._internal.publish.verify import web_reader
 from generator._internal.publish.verify.web_reader import WebReader
@@ -73,7 +73,7 @@ def test_a_redirect_from_web_to_web_is_followed():
 def test_no_address_but_one_of_the_web_is_asked(address: str):
     with pytest.raises(ValueError):
         http_request(address, seconds=5)
-    with pytest.raises(StampError):
+    with pytest.raises(TimestampError):
         request_timestamp(b"x", address)
 
 

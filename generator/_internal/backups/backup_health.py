@@ -24,10 +24,10 @@ from generator._internal.publish.server.server_state import ServerState
 
 def backup_reading(state: ServerState, now: datetime) -> HealthReading:
     """Return how the last backup went, and whether the server's key opens it and finds it whole."""
-    return HealthReading("backup", *_judge(state, now))
+    return HealthReading("backup", *_last_backup_reading(state, now))
 
 
-def _judge(state: ServerState, now: datetime) -> tuple[Health, str, str]:
+def _last_backup_reading(state: ServerState, now: datetime) -> tuple[Health, str, str]:
     repository = state.repository
     place, outcome = backup_place(repository), read_outcome(repository)
     again = _("运行 cunwu backup {repository}，照提示办").format(repository=repository)
@@ -50,15 +50,19 @@ def _judge(state: ServerState, now: datetime) -> tuple[Health, str, str]:
             return Health.DOUBTFUL, _("还没有备份过"), again if tip_of(repository) else ""
         outcome = BackupOutcome(snapshots[-1].moment.isoformat(), place, snapshots[-1].tags["erasures"])
     moment, folder = datetime.fromisoformat(outcome.moment), local_folder(place)
-    told = _("最近一次备份：{moment}，在 {place}").format(
+    message = _("最近一次备份：{moment}，在 {place}").format(
         moment=moment.astimezone().strftime("%Y-%m-%d %H:%M"), place=without_password(place)
     )
     if not snapshots or snapshots[-1].moment < moment:
         return Health.BAD, _("{place} 里找不到最近一次备份").format(place=without_password(place)), again
     if now - moment > ONE_NIGHT:
-        return Health.BAD, told, again
+        return Health.BAD, message, again
     if outcome.erasures != erasure_tag(state):
         return Health.BAD, _("备份里还有后来清除的个人信息"), again
     if folder is not None and folder.stat().st_dev == repository.stat().st_dev:
-        return Health.DOUBTFUL, told, _("它和仓库在同一块磁盘上，会一起坏：请用 cunwu backup --to 换一个地方")
-    return Health.GOOD, told, ""
+        return (
+            Health.DOUBTFUL,
+            message,
+            _("它和仓库在同一块磁盘上，会一起坏：请用 cunwu backup --to 换一个地方"),
+        )
+    return Health.GOOD, message, ""

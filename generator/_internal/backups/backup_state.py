@@ -16,7 +16,7 @@ from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.model.receipt import SHA256
 from generator._internal.programs.restic import ResticSnapshot
 from generator._internal.publish.mirrors.known_mirrors import NOTE as MIRRORS
-from generator._internal.publish.server.server_state import ServerState, own_key
+from generator._internal.publish.server.server_state import ServerState, server_key
 from generator._internal.records.receipt_store import ERASED, logged_erasures
 from generator._internal.system.atomic_write import write_atomic
 from generator._internal.system.file_lock import file_lock
@@ -60,7 +60,7 @@ def backup_place(repository: Path) -> str:
 
 def backup_key(repository: Path) -> Path:
     """Return the file that holds the key of the server's backups."""
-    return own_key(repository).with_name("backup")
+    return server_key(repository).with_name("backup")
 
 
 def write_secret(path: Path, content: bytes) -> None:
@@ -130,7 +130,7 @@ def single_files(state: ServerState, home: Path | None) -> dict[str, Path]:
 
     ``home`` is that of the user who receives pushes, None where that is somebody's personal account.
     """
-    key = own_key(state.repository)
+    key = server_key(state.repository)
     return {
         key.name: key,
         f"{key.name}.pub": key.with_suffix(".pub"),

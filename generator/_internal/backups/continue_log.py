@@ -42,8 +42,8 @@ def commit_folder(repository: Path, folder: Path, message: str, *, parent: str) 
     """Make the newest commit of a bare repository one that adds the files of ``folder`` to ``parent``."""
     with tempfile.TemporaryDirectory(prefix="cunwu-") as scratch:
         variables = {"GIT_INDEX_FILE": f"{scratch}/index"}
-        for who in ("AUTHOR", "COMMITTER"):
-            variables |= {f"GIT_{who}_NAME": _("发布"), f"GIT_{who}_EMAIL": "role@desk.invalid"}
+        for role in ("AUTHOR", "COMMITTER"):
+            variables |= {f"GIT_{role}_NAME": _("发布"), f"GIT_{role}_EMAIL": "role@desk.invalid"}
         run_git(repository, "read-tree", parent or "--empty", extra=variables)
         add = ("--work-tree", str(folder), "add", "--force", "--ignore-removal", ".")
         run_git(repository, *add, extra=variables)
@@ -53,18 +53,18 @@ def commit_folder(repository: Path, folder: Path, message: str, *, parent: str) 
     run_git(repository, "update-ref", "HEAD", commit, *parents[1:])
 
 
-def later_lines(own: bytes, given_log: LogFile) -> Sequence[LogEntry]:
-    """Return the lines that ``given_log`` has beyond ``own``; raises SetupError where it has others."""
+def later_lines(stored: bytes, given_log: LogFile) -> Sequence[LogEntry]:
+    """Return the lines that ``given_log`` has beyond ``stored``; raises SetupError where it has others."""
     entries, faults = read_log(given_log.log)
     if faults or not entries:
         raise SetupError(_("--log 给的不是一份完整的公开日志。请换一份"))
-    if not is_append_only(own, given_log.log) and not is_append_only(given_log.log, own):
+    if not is_append_only(stored, given_log.log) and not is_append_only(given_log.log, stored):
         raise SetupError(_("--log 给的日志和仓库里的各有各的行，接不上。请核对是不是本县的"))
-    return entries[own.count(b"\n") :]
+    return entries[stored.count(b"\n") :]
 
 
 def lacks_purge(repository: Path, log: bytes, *, after: int) -> bool:
-    """Return whether ``log``, beyond line ``after``, tells of a purge that the repository lacks."""
+    """Return whether ``log``, beyond line ``after``, names a purge that the repository lacks."""
     known = _purge_digests(repository)
     return any(
         entry.kind == LogKind.PURGE and entry.record not in known for entry in read_log(log)[0][after:]
@@ -106,7 +106,7 @@ def settle_log(state: ServerState, given_log: LogFile) -> None:
         files = {
             LOG: given_log.log,
             SIGNATURES: given_log.signatures if is_longer else b"",
-            **dict(given_log.stamps),
+            **dict(given_log.timestamps),
         }
         with tempfile.TemporaryDirectory(prefix="cunwu-") as folder:
             for name in filter(files.get, files):

@@ -14,22 +14,22 @@ from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.model.shown_records import VILLAGE, ShownState, read_aspects, shown_after
 from generator._internal.records.source_file import COMMITMENT_SUFFIX
 
-# The aspects that all villages share: what they are made from, and how that is told.
+# The aspects that all villages share: what they are made from, and their title in messages.
 _ASPECTS = {
     "settings": (("site_config/county.yaml",), N_("site_config/county.yaml 里的名称、电话、栏目等")),
     "setup": (SET_UP_PATHS, N_("公开项目、规则或外观（schemas、site_config、mkdocs.yml）")),
 }
 
 
-def outdated_parts(repository: Path, entries: Sequence[LogEntry], own: int) -> Iterator[str]:
-    """Yield what was published after line ``own``, the repository's last, and is older in the repository."""
+def outdated_parts(repository: Path, entries: Sequence[LogEntry], last_line: int) -> Iterator[str]:
+    """Yield what was published after the repository's ``last_line`` and is older in the repository."""
     base = git_output(repository, "log", "-1", "--format=%H", "HEAD", "--", LOG)
     if not base:
         return
     # Whatever is in one of these was pushed no earlier than that line, so what followed it is newer still.
     commits = [*git_lines(repository, "rev-list", f"{base}..HEAD"), base]
     last: dict[str, LogEntry] = {}
-    for entry in entries[own:]:
+    for entry in entries[last_line:]:
         if entry.kind == LogKind.PURGE:
             last.clear()  # it may have rewritten them
         elif entry.kind != LogKind.ROLLBACK:
@@ -37,18 +37,18 @@ def outdated_parts(repository: Path, entries: Sequence[LogEntry], own: int) -> I
     with BlobReader(repository, most=None) as reader:
         for path, entry in sorted(last.items()):
             if not any(_holds(reader, commit, path, entry.changes[path]) for commit in commits):
-                yield _told(path, entry, path)
-    for name, entry in _changed_aspects(entries[:own], entries):
+                yield _with_log_line(path, entry, path)
+    for name, entry in _changed_aspects(entries[:last_line], entries):
         paths, title = _ASPECTS[name]
         if try_git(repository, "diff", "--quiet", base, "HEAD", "--", *paths).returncode == 0:
-            yield _told(_(title), entry, SET_UP)
+            yield _with_log_line(_(title), entry, SET_UP)
 
 
 def changed_set_up(former: Sequence[LogEntry], entries: Sequence[LogEntry]) -> list[str]:
     """Return the parts of the set-up that ``entries`` leave otherwise than ``former``, their beginning."""
     shown = _last_aspects(former)
     changed = (name for name, _entry in _changed_aspects(former, entries))
-    return [_told(_(_ASPECTS[name][1]), shown[name][1], SET_UP) for name in changed]
+    return [_with_log_line(_(_ASPECTS[name][1]), shown[name][1], SET_UP) for name in changed]
 
 
 def _holds(reader: BlobReader, commit: str, path: str, digest: str | None) -> bool:
@@ -74,14 +74,14 @@ def _last_aspects(entries: Sequence[LogEntry]) -> dict[str, tuple[str, LogEntry]
     return last
 
 
-def _told(what: str, entry: LogEntry, key: str) -> str:
+def _with_log_line(subject: str, entry: LogEntry, key: str) -> str:
     pushers = [name.partition(":")[2] for name in entry.by.get(key, "").split(",") if ":" in name]
     when = "，".join((f"{entry.moment.astimezone(CHINA):%Y-%m-%d %H:%M}", *pushers))
-    return _("{what}：日志第 {number} 条（{when}）").format(what=what, number=entry.number, when=when)
+    return _("{what}：日志第 {number} 条（{when}）").format(what=subject, number=entry.number, when=when)
 
 
 def unproved_lists(entries: Sequence[LogEntry], saved: int | None) -> list[str]:
-    """Return the lists whose restored rows may be older than those last shown, with no seal to tell.
+    """Return the lists whose restored rows may be older than those last shown, and that have no commitment.
 
     With them come all records that were taken off the site after the backup, which still holds them.
     ``saved`` is the number of lines that the log had at the backup, None where the lists are a clone's.

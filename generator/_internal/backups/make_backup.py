@@ -115,7 +115,9 @@ def _back_up(
     # Read back before anything earlier is deleted.
     restic.check(now.toordinal() % _CHECK_NIGHTS + 1, _CHECK_NIGHTS)
     oldest = now - timedelta(days=KEPT_DAYS)
-    stale = [one for one in earlier if one.moment < oldest or one.tags["erasures"] != erasures]
+    stale = [
+        snapshot for snapshot in earlier if snapshot.moment < oldest or snapshot.tags["erasures"] != erasures
+    ]
     restic.remove(stale)
     return BackupSummary(log.count(b"\n"), lists, expired, receipts, len(stale))
 

@@ -25,19 +25,22 @@ from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
 from generator._internal.programs.restic import Restic, ResticSnapshot, without_password
 from generator._internal.publish.releases.release_folders import open_target
-from generator._internal.publish.server.server_state import ServerState, own_key, read_state
+from generator._internal.publish.server.server_state import ServerState, read_state, server_key
 from generator._internal.records.receipt_store import ReceiptFolder
 
 
 def choose_snapshot(restic: Restic, name: str) -> tuple[ResticSnapshot, ResticSnapshot]:
     """Return the backup whose id begins with ``name`` (the newest for ""), and the newest."""
     snapshots = restic.snapshots()
-    named = [one for one in snapshots if one.name.startswith(name)]
+    named = [snapshot for snapshot in snapshots if snapshot.name.startswith(name)]
     if not named:
         raise SetupError(
             _("{place} 里没有这样的备份。有的是：{names}").format(
                 place=without_password(restic.place),
-                names="、".join(f"{one.name[:8]}（{one.moment:%Y-%m-%d %H:%M}）" for one in snapshots) or "0",
+                names="、".join(
+                    f"{snapshot.name[:8]}（{snapshot.moment:%Y-%m-%d %H:%M}）" for snapshot in snapshots
+                )
+                or "0",
             )
         )
     if named[-1].tags["erasures"] != snapshots[-1].tags["erasures"]:
@@ -71,7 +74,7 @@ def restore_backup(
         _take_over_backups(state.repository, restic)
         settings = facts["settings"]
         if (given := stage / parts.FILES / parts.GIVEN_KEY).is_file():
-            settings["key"] = str(own_key(state.repository).with_name(parts.GIVEN_KEY))
+            settings["key"] = str(server_key(state.repository).with_name(parts.GIVEN_KEY))
             parts.write_secret(Path(settings["key"]), given.read_bytes())
         for name, value in settings.items():
             if value and git_output(state.repository, "config", f"cunwu.{name}") is None:
@@ -94,14 +97,14 @@ def _take_over_backups(repository: Path, restic: Restic) -> None:
 
 
 def _restore_records(repository: Path, bundle: Path, facts: dict[str, Any]) -> Iterator[str]:
-    own, saved = purges_in(repository), set(facts["purges"])
-    if own - saved:
+    existing, saved = purges_in(repository), set(facts["purges"])
+    if existing - saved:
         yield _("推送上来的历史在备份以后清除过个人信息：留着它，不取备份里的历史")
         return
     tip, present = tip_of(repository), refs_below(repository)
     heads = dict(line.split()[::-1] for line in git_lines(repository, "bundle", "unbundle", str(bundle)))
     newest = heads.pop("HEAD")
-    is_purged = bool(tip and saved - own)
+    is_purged = bool(tip and saved - existing)
     for ref in present if is_purged else ():
         run_git(repository, "update-ref", "-d", ref)
     for ref, name in heads.items():
@@ -117,14 +120,14 @@ def _restore_records(repository: Path, bundle: Path, facts: dict[str, Any]) -> I
 
 
 def _restore_lists(lists: Path, folder: Path, saved_tip: str) -> Iterator[str]:
-    mark, tip = f"{CONTINUES}: {saved_tip}", tip_of(lists)
+    trailer, tip = f"{CONTINUES}: {saved_tip}", tip_of(lists)
     if tip:
-        is_restored = git_output(lists, "log", "--format=%H", "--fixed-strings", f"--grep={mark}")
+        is_restored = git_output(lists, "log", "--format=%H", "--fixed-strings", f"--grep={trailer}")
         is_purged_since = any(not (folder / path).exists() for path in purges_in(lists))
         if is_restored or is_purged_since or reaches(lists, tip, saved_tip):
             return
         yield _("推送上来的名单缺少备份里的改动，已经换成备份的：请在那份克隆里再运行 cunwu sync")
-    commit_folder(lists, folder, f"{_('从备份恢复名单')}\n\n{mark}", parent="")
+    commit_folder(lists, folder, f"{_('从备份恢复名单')}\n\n{trailer}", parent="")
     if tip:
         prune(lists)
 
@@ -148,13 +151,13 @@ def _restore_files(state: ServerState, folder: Path, home: Path | None) -> Itera
     for name, path in parts.single_files(state, home).items():
         if not (folder / name).is_file():
             continue
-        saved, own = (folder / name).read_bytes(), path.read_bytes() if path.is_file() else b""
-        if path.parent == own_key(state.repository).parent:
+        saved, existing = (folder / name).read_bytes(), path.read_bytes() if path.is_file() else b""
+        if path.parent == server_key(state.repository).parent:
             # The county's list of signers knows the old key, not the one that this server made.
             parts.write_secret(path, saved)
         elif name == "authorized_keys":
-            if missing := [line for line in saved.splitlines() if line not in own.splitlines()]:
-                parts.write_secret(path, b"\n".join([*own.splitlines(), *missing, b""]))
+            if missing := [line for line in saved.splitlines() if line not in existing.splitlines()]:
+                parts.write_secret(path, b"\n".join([*existing.splitlines(), *missing, b""]))
                 yield _("推送人的公钥已经放回 {file}：备份以后停用的，请再删一次").format(file=path)
-        elif not own:
+        elif not existing:
             path.write_bytes(saved)

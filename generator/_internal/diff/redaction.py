@@ -12,7 +12,7 @@ from generator._internal.diff.table_diff import CellChange, RowAt, RowChange, Ta
 from generator._internal.diff.text_table import Row, TextTable
 from generator._internal.messages import N_, _
 from generator._internal.privacy.detectors.detect_personal_data import detect
-from generator._internal.privacy.detectors.named_facts import telling_cells
+from generator._internal.privacy.detectors.named_facts import revealing_cells
 
 NO_OFFICES: frozenset[str] = frozenset()
 _HIDDEN = N_("（像是个人信息，不显示）")
@@ -85,7 +85,7 @@ def _change_without_names(change: RowChange, names: Sequence[str]) -> RowChange:
 
 
 def _telling(names: Sequence[str], cells: Row) -> set[int]:
-    return telling_cells(list(zip(names, cells, strict=True)))
+    return revealing_cells(list(zip(names, cells, strict=True)))
 
 
 def _hide(row: RowAt, places: set[int]) -> RowAt:

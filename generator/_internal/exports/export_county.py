@@ -184,7 +184,7 @@ def _fill(
     content = config.settings.content
     shown = config.shown(content)
     folders = [village.folder for village in county.villages]
-    timelines = with_log(read_timeline(content, shown).parted(folders, shown), config)
+    timelines = with_log(read_timeline(content, shown).split_by_folder(folders, shown), config)
     privacy_gate, package_reader = PrivacyGate(config, county.townships, as_of), PackageReader(config)
     for number, village in enumerate(county.villages, start=1):
         progress(number, len(county.villages))

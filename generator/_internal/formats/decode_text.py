@@ -40,7 +40,7 @@ def decode_or_none(content: bytes) -> str | None:
     return text
 
 
-def mended(content: bytes) -> str | None:
+def decode_damaged(content: bytes) -> str | None:
     """Return the text of a file with a few broken bytes, or None when it reads as no text at all."""
     for encoding in ("utf-8", "gb18030"):
         text = content.decode(encoding, "replace")

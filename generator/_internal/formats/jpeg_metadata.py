@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-# Segments in which cameras write: APP1 to APP13, APP15 and remarks. APP0 and APP14 say how the colours of
+# Segments in which cameras write: APP1 to APP13, APP15 and comments. APP0 and APP14 say how the colours of
 # the picture are meant.
 _METADATA_MARKERS = frozenset({*range(0xE1, 0xEE), 0xEF, 0xFE})
 _ABOUT_COLOURS, _LONGEST_ABOUT_COLOURS = (0xE0, 0xEE), 18

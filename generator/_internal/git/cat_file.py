@@ -10,7 +10,12 @@ from pathlib import Path
 from types import TracebackType
 from typing import IO
 
-from generator._internal.git.run_git import corruption_message, require_readable, start_git, unreached
+from generator._internal.git.run_git import (
+    corruption_message,
+    origin_unreachable_message,
+    require_readable,
+    start_git,
+)
 from generator._internal.model.finding import SetupError
 
 # Reading asks a remote only for what a partial clone lacks.
@@ -63,7 +68,7 @@ class BlobReader:
     def close(self) -> None:
         """End git; the next blob that is asked for starts it anew."""
         if self._process is not None:
-            # Closes its input, which is how git is told to end.
+            # Closing its input ends git.
             self._process.communicate()
             self._ended()
 
@@ -111,13 +116,13 @@ class BlobReader:
         return SetupError(corruption_message(blob))
 
     def _require_readable(self) -> None:
-        """Raise SetupError where git complained: what it cannot read, or fetch, it may call missing."""
+        """Raise SetupError for an error of git, which may call missing what it cannot read or fetch."""
         if self._stderr is not None:
             self._stderr.seek(0)
             stderr = self._stderr.read()
             require_readable(stderr)
             if _FETCHING.search(stderr):
-                raise SetupError(unreached())
+                raise SetupError(origin_unreachable_message())
 
     def _ended(self) -> None:
         if self._stderr is not None:

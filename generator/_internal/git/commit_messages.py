@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from pathlib import Path
 
-from generator._internal.git.commit_text import text_of, unspoilt
+from generator._internal.git.commit_text import decode_git_text, undo_conversion
 from generator._internal.git.run_git import run_git
 
 _END = b"\0\0\0"
@@ -33,7 +33,7 @@ def list_notes(top: Path, *arguments: str) -> Iterator[CommitMessage]:
     for fields in _entries(output):
         if len(fields) >= 7:
             commit, parents, moment, encoding, *texts = fields[:7]
-            author, email, text = (unspoilt(words, encoding) for words in texts)
+            author, email, text = (undo_conversion(words, encoding) for words in texts)
             yield CommitMessage(
                 commit, tuple(parents.split()), datetime.fromisoformat(moment), author, email, text
             )
@@ -55,4 +55,4 @@ def list_ref_commits(top: Path, *arguments: str) -> Iterator[CommitMessage]:
 
 def _entries(output: bytes) -> Iterator[list[str]]:
     for entry in output.split(_END):
-        yield [text_of(field) for field in entry.lstrip(b"\n").split(b"\0")]
+        yield [decode_git_text(field) for field in entry.lstrip(b"\n").split(b"\0")]

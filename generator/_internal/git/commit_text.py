@@ -25,7 +25,7 @@ _PLAIN, _USUAL, _ODD, _WRONG = 2, 4, 12, 1000
 _MOST_ODDNESS = (_USUAL + _ODD) / 2
 
 
-def text_of(content: bytes) -> str:
+def decode_git_text(content: bytes) -> str:
     """Decode a message or a name from git's output.
 
     Editors and consoles write GBK where git expects UTF-8. Lines that git or other tools added may still be
@@ -40,7 +40,7 @@ def text_of(content: bytes) -> str:
     return text.removeprefix(_BOM)
 
 
-def unspoilt(text: str, encoding: str) -> str:
+def undo_conversion(text: str, encoding: str) -> str:
     """Undo git's wrong conversion of ``text`` from the ``encoding`` that its commit names ("" for none).
 
     Git garbles the text if ``i18n.commitEncoding`` says GBK while the console wrote UTF-8.

@@ -22,7 +22,7 @@ def contents_by_path(
     digests: dict[str, set[str]] = {}
     for path, digest in _versions(folder, shown, only):
         digests.setdefault(path, set()).add(digest)
-    return {path: frozenset(own) for path, own in digests.items()}
+    return {path: frozenset(versions) for path, versions in digests.items()}
 
 
 class CommittedVersions:

@@ -7,8 +7,8 @@ from dataclasses import dataclass, replace
 from datetime import date, datetime
 from pathlib import Path
 
-from generator._internal.git.commit_text import unspoilt
-from generator._internal.git.parse_raw_log import FILES, MARK, RawChange, stream_log
+from generator._internal.git.commit_text import undo_conversion
+from generator._internal.git.parse_raw_log import COMMIT_START, FILES, RawChange, stream_log
 from generator._internal.git.repository_health import head_commit
 from generator._internal.git.run_git import git_output, streaming_git
 from generator._internal.git.trailers import Trailers, presentable, read_trailers
@@ -72,7 +72,7 @@ def list_commits(folder: Path, revision: str = "HEAD", *, since: str = "") -> li
 
 def stream_commits(folder: Path, revision: str = "HEAD", *, since: str = "") -> Iterator[GitLogItem]:
     """Yield what ``list_commits`` returns one by one: each commit without its changes, and then those."""
-    log_format = f"{MARK}%H%x00%P%x00%an%x00%cn%x00%cI%x00%e%x00%B%x00"
+    log_format = f"{COMMIT_START}%H%x00%P%x00%an%x00%cn%x00%cI%x00%e%x00%B%x00"
     wanted = [revision, f"^{since}"] if since else [revision]
     selection = ("--topo-order", "--diff-merges=first-parent", "--root", "-M")
     output = ("--raw", "--no-abbrev", "-z", "--encoding=UTF-8", "--no-notes", "--no-color")
@@ -108,9 +108,9 @@ def _commit(head: tuple[str, ...]) -> Commit:
     return Commit(
         id=commit_id,
         parents=tuple(parents.split()),
-        author=presentable(unspoilt(author, encoding)),
-        committer=presentable(unspoilt(committer, encoding)),
+        author=presentable(undo_conversion(author, encoding)),
+        committer=presentable(undo_conversion(committer, encoding)),
         day=datetime.fromisoformat(moment).date(),
-        trailers=read_trailers(unspoilt(message, encoding)),
+        trailers=read_trailers(undo_conversion(message, encoding)),
         changes=(),
     )

@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 
-from generator._internal.git.commit_text import text_of
+from generator._internal.git.commit_text import decode_git_text
 
 # Marks the start of a commit in the output: no path or id begins with it.
-MARK = "%x01"
+COMMIT_START = "%x01"
 LINK = "120000"
 FILES = ("100644", "100755")
 
@@ -17,7 +17,7 @@ FILES = ("100644", "100755")
 class RawChange:
     """One file that differs: its ``mode`` and ``blob`` now, its path, its former path where it was renamed.
 
-    ``is_gone`` tells that it is no longer there. ``similarity`` is 0 to 100, how far a renamed file is still
+    ``is_gone`` means that it was deleted. ``similarity`` is 0 to 100, how far a renamed file is still
     the same.
     """
 
@@ -40,7 +40,7 @@ class RawCommit:
 def parse_raw_log(listing: bytes, parts: int = 1) -> Iterator[RawCommit]:
     """Yield the commits of ``git log --raw --no-abbrev -z`` in their order.
 
-    Its format begins with ``MARK`` and has ``parts`` parts with a NUL (%x00) after each but the last.
+    Its format begins with ``COMMIT_START`` and has ``parts`` parts with a NUL (%x00) after each but the last.
     """
     head: tuple[str, ...] = ()
     changes: list[RawChange] = []
@@ -61,7 +61,10 @@ def stream_log(pieces: Iterable[bytes], parts: int = 1) -> Iterator[tuple[str, .
     for field in fields:
         entry = field.lstrip(b"\n")
         if entry.startswith(b"\x01"):
-            yield text_of(entry[1:]).strip(), *(text_of(next(fields)) for _part in range(parts - 1))
+            yield (
+                decode_git_text(entry[1:]).strip(),
+                *(decode_git_text(next(fields)) for _part in range(parts - 1)),
+            )
         elif entry.startswith(b":"):
             yield _change(entry, fields)
 

@@ -76,7 +76,7 @@ def authors_by_path(root: Path, old: str, new: str, pushes: Sequence[Push]) -> d
         known = {f"{kind}:{logged_name(name)}" for kind, name in proofs.items() if name}
         for path in paths:
             authors.setdefault(path, []).append(known)
-    return {path: joint_authors(own) for path, own in authors.items()}
+    return {path: joint_authors(path_authors) for path, path_authors in authors.items()}
 
 
 def joint_authors(parts: Iterable[Collection[str]]) -> set[str]:
@@ -99,7 +99,7 @@ def _commits(root: Path, old: str, new: str) -> Iterator[tuple[str, str, list[st
         log = try_git(root, "-c", setting, "log", *options, f"{old}..{new}", "--").stdout
     for block in log.decode("utf-8", "surrogateescape").split("\1")[1:]:
         head, *paths = block.split("\0")
-        ids, _mark, signature = head.partition("\2")
+        ids, _separator, signature = head.partition("\2")
         if _COMMIT.match(ids) and signature:
             (commit, *parents), (verdict, _space, signer) = ids.split(), signature.partition(" ")
             names = {path.removeprefix("\n") for path in paths} | _overruled(root, commit, parents)
@@ -124,5 +124,5 @@ def _differing(root: Path, old: str, new: str) -> set[str]:
 
 
 def logged_name(name: str) -> str:
-    """Return a name as one word, without a host or a long number: the log is public, and for good."""
+    """Return a name as one word, without a host or a long number: the log is public and permanent."""
     return re.sub(r"[^\w.*-]+", "_", mask_digits(name.partition("@")[0] or name))[:_LONGEST_NAME]

@@ -8,8 +8,15 @@ from datetime import date
 from functools import partial
 from pathlib import Path
 
-from generator._internal.git.commit_text import text_of, unspoilt
-from generator._internal.git.parse_raw_log import FILES, LINK, MARK, RawChange, parse_raw_log, read_changes
+from generator._internal.git.commit_text import decode_git_text, undo_conversion
+from generator._internal.git.parse_raw_log import (
+    COMMIT_START,
+    FILES,
+    LINK,
+    RawChange,
+    parse_raw_log,
+    read_changes,
+)
 from generator._internal.git.repository_health import head_commit, require_git, require_readable_head
 from generator._internal.git.run_git import corruption_message, git_output, run_git
 from generator._internal.model.finding import SetupError
@@ -35,7 +42,7 @@ class LastCommits:
         """Return the version that ``path`` stands at, or None when its bytes are not committed."""
         return None if path in self.changed else self.by_path.get(path)
 
-    def parted(self, folders: Iterable[str], shown: str) -> dict[str, LastCommits]:
+    def split_by_folder(self, folders: Iterable[str], shown: str) -> dict[str, LastCommits]:
         """Return the part of each of ``folders``, which lie below what findings name as ``shown``."""
         known = set(folders)
         parts: dict[str, dict[str, LastCommit]] = {folder: {} for folder in known}
@@ -126,7 +133,7 @@ def list_uncommitted(folder: Path, shown: str, prefix: str, below: Iterable[str]
     )
 
 
-# A hook sees what is about to be committed or taken in. Where git fails nothing was looked at, which must not
+# A hook sees what is about to be committed or taken in. Where git fails nothing was scanned, which must not
 # pass for clean.
 _run, _ask = partial(run_git, in_hook=True), partial(git_output, in_hook=True)
 
@@ -142,7 +149,7 @@ class AddedBlob:
 
 
 @dataclass(frozen=True, slots=True)
-class MakerMessage:
+class GitMessage:
     """The message of a commit or a tag."""
 
     commit: str
@@ -160,7 +167,7 @@ def find_top(folder: Path) -> Path | None:
 
 def resolve_commit(root: Path, name: str) -> str | None:
     """Return the full id of a commit, or None when this repository does not have it; raises SetupError."""
-    # Not quietly: what cannot be read would be told as what is not there.
+    # Not quietly: what cannot be read would be reported as missing.
     found = _ask(root, "rev-parse", "--verify", "--end-of-options", f"{name}^{{commit}}")
     if found is None:
         require_git(root)
@@ -210,7 +217,7 @@ def list_changes(root: Path, revisions: Iterable[str]) -> list[AddedBlob]:
     log = _run(
         root,
         *("log", "--reverse", "--topo-order", "-c", "--root", "--raw", "--no-abbrev", "--no-renames"),
-        *("-z", f"--format={MARK}%H", *revisions, "--"),
+        *("-z", f"--format={COMMIT_START}%H", *revisions, "--"),
     )
     return [change for commit in parse_raw_log(log) for change in _written(commit.head[0], commit.changes)]
 
@@ -221,22 +228,22 @@ def list_staged(root: Path) -> list[AddedBlob]:
     return list(_written("", read_changes(listed)))
 
 
-def list_messages(root: Path, revisions: Iterable[str]) -> Iterator[MakerMessage]:
+def list_messages(root: Path, revisions: Iterable[str]) -> Iterator[GitMessage]:
     """Yield the messages of the commits in ``revisions``, oldest first."""
     log = _run(root, "log", "--reverse", "--encoding=UTF-8", "-z", "--format=%H %e%n%B", *revisions, "--")
     for entry in log.split(b"\0"):
         head, _break, text = entry.partition(b"\n")
         commit, _space, encoding = head.decode("ascii", "replace").partition(" ")
         if commit:
-            yield MakerMessage(commit, unspoilt(text_of(text), encoding))
+            yield GitMessage(commit, undo_conversion(decode_git_text(text), encoding))
 
 
-def list_refs(root: Path) -> Iterator[MakerMessage]:
+def list_refs(root: Path) -> Iterator[GitMessage]:
     """Yield the name of every branch and tag, and below it what an annotated tag says."""
     form = "%(objectname)%00%(refname:short)%0a%(if:equals=tag)%(objecttype)%(then)%(contents)%(end)%00"
     fields = _run(root, "for-each-ref", f"--format={form}").split(b"\0")
     for name, text in zip(fields[::2], fields[1::2], strict=False):
-        yield MakerMessage(name.decode().strip(), text_of(text))
+        yield GitMessage(name.decode().strip(), decode_git_text(text))
 
 
 def list_all_blobs(root: Path) -> Iterator[tuple[str, str]]:

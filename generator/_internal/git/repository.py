@@ -146,7 +146,7 @@ class Repository:
         base: str,
         files: Files,
         message: str,
-        maker: CommitAuthor,
+        author: CommitAuthor,
         *,
         parents: Sequence[str],
         key: UnlockedKey | None = None,
@@ -169,7 +169,7 @@ class Repository:
             tree = git_text(self.top, "write-tree", extra=extra)
         commits = [word for parent in parents for word in ("-p", parent)]
         options = [*_UTF8]
-        extra = maker.environment()
+        extra = author.environment()
         if key is not None:
             options += ["-c", "gpg.format=ssh", "-c", f"user.signingkey={key.path}"]
             options += ["-c", "gpg.ssh.program=ssh-keygen"]
@@ -188,7 +188,7 @@ class Repository:
             raise SetupError(git_error_message(result.stderr))
         return result.stdout.decode().strip()
 
-    def move(self, refs: Iterable[tuple[str, str, str]], why: str) -> bool:
+    def move(self, refs: Iterable[tuple[str, str, str]], reason: str) -> bool:
         """Move refs atomically, each given as (name, new id, old id or ""); False if an old id is wrong."""
         lines = ["start"]
         for ref, new, old in refs:
@@ -201,7 +201,7 @@ class Repository:
         content = "\n".join([*lines, "prepare", "commit", ""]).encode()
         # The reflog needs a committer, and this machine may have none configured.
         extra = {"GIT_COMMITTER_NAME": "desk", "GIT_COMMITTER_EMAIL": "role@desk.invalid"}
-        result = try_git(self.top, "update-ref", "-m", why, "--stdin", content=content, extra=extra)
+        result = try_git(self.top, "update-ref", "-m", reason, "--stdin", content=content, extra=extra)
         return result.returncode == 0
 
     def dirty_paths(self, paths: Sequence[str]) -> list[str]:

@@ -1,4 +1,4 @@
-"""Tells a damaged repository from a missing one, so that an unreadable history never passes for none."""
+"""Distinguishes a damaged repository from a missing one: an unreadable history is not an empty one."""
 
 from __future__ import annotations
 

@@ -54,7 +54,7 @@ _BAD_CONFIG = re.compile("bad (boolean |numeric )?config")
 _PROMISED = re.compile("promisor remote")
 _FOREIGN = re.compile(r"dubious ownership in repository at '(.+)'|unsafe repository \('(.+)' is owned")
 _CANNOT_READ = re.compile(
-    "|".join(one.pattern for one in (_UNREADABLE, _BAD_CONFIG, _GONE, _PROMISED, _FOREIGN))
+    "|".join(regex.pattern for regex in (_UNREADABLE, _BAD_CONFIG, _GONE, _PROMISED, _FOREIGN))
 )
 
 
@@ -72,7 +72,7 @@ def has_git() -> bool:
 
 
 def outside_git(folder: Path) -> SetupError:
-    """Return the error that ``folder`` is in no repository, or that nobody can tell without git."""
+    """Return the error that ``folder`` is in no repository, or that git is missing."""
     if not has_git():
         return not_installed("git")
     return SetupError(_("{folder} 不在 git 仓库里").format(folder=folder))
@@ -190,7 +190,7 @@ def corruption_message(problem: str) -> str:
     ).format(problem=problem)
 
 
-def unreached() -> str:
+def origin_unreachable_message() -> str:
     """Return what to do where a partial clone lacks what only its origin has, which does not answer."""
     return _(
         "这是部分克隆，旧版本要从远端（origin）取，现在连不上。没有改动任何东西：请接通后再运行一次；"
@@ -199,13 +199,13 @@ def unreached() -> str:
 
 
 def last_line(error: bytes) -> str:
-    """Return the line with which git gave up, from all that it complained."""
+    """Return the line with which git gave up, from its standard error."""
     lines = error.decode("utf-8", "replace").strip().splitlines() or [""]
     return next((line for line in reversed(lines) if line.startswith("fatal:")), lines[-1])
 
 
 def git_error_message(error: bytes) -> str:
-    """Return in words why git failed, from what it complained."""
+    """Return in words why git failed, from its standard error."""
     problem = error.decode("utf-8", "replace").strip()
     if foreign := _FOREIGN.search(problem):
         return _(
@@ -218,7 +218,7 @@ def git_error_message(error: bytes) -> str:
             "请把那个仓库放回原处（移动过的，在那里运行 git worktree repair），或重新克隆"
         ).format(folder=gone[1])
     if _PROMISED.search(problem):
-        return unreached()
+        return origin_unreachable_message()
     if _BAD_CONFIG.search(problem):
         return _("git 的设置有读不懂的地方（{problem}）。没有改动任何东西：请改好，再运行一次").format(
             problem=last_line(error)
@@ -229,6 +229,6 @@ def git_error_message(error: bytes) -> str:
 
 
 def require_readable(error: bytes) -> None:
-    """Raise SetupError where git complained, in ``error``, that it cannot or will not read what is there."""
+    """Raise SetupError where git reported, in ``error``, that it cannot or will not read what is there."""
     if _CANNOT_READ.search(error.decode("utf-8", "replace")):
         raise SetupError(git_error_message(error))

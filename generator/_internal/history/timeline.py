@@ -84,7 +84,7 @@ class Timeline:
                 digest.update(f"{path}{ids}\n".encode("utf-8", "surrogateescape"))
         return digest.hexdigest()
 
-    def parted(self, folders: Iterable[str], shown: str) -> dict[str, Timeline]:
+    def split_by_folder(self, folders: Iterable[str], shown: str) -> dict[str, Timeline]:
         """Return the part of each of ``folders`` ("dong/xi") below what findings name as ``shown``."""
         known = set(folders)
         parts: dict[str, dict[str, tuple[FileVersion, ...]]] = {folder: {} for folder in known}

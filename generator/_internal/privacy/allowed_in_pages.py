@@ -32,9 +32,10 @@ class PageAllowances:
         for leak in leaks:
             top, _slash, rest = leak.file.partition("/")
             path = rest if top in self.languages else leak.file
-            own = [self.kinds.get(path.partition("/")[0], frozenset())]
+            village_kinds = [self.kinds.get(path.partition("/")[0], frozenset())]
             if not any(
-                leak.kind in kinds for kinds in (self.kinds.values() if path.startswith(_QUOTING) else own)
+                leak.kind in kinds
+                for kinds in (self.kinds.values() if path.startswith(_QUOTING) else village_kinds)
             ):
                 yield leak
 
@@ -46,17 +47,19 @@ def page_allowances(
     settings = config.settings
     roots = [config.shown(root) for root in (settings.content, settings.private_content) if root is not None]
     entries = [
-        one for one in allowlist.entries if (one.until or day) >= day and one.file.endswith(_RECORD_ENDS)
+        entry
+        for entry in allowlist.entries
+        if (entry.until or day) >= day and entry.file.endswith(_RECORD_ENDS)
     ]
     kinds = {
         village.slug: frozenset(
-            one.kind
-            for one in entries
-            if any(_reaches(one.file, f"{root}/{village.folder}") for root in roots)
+            entry.kind
+            for entry in entries
+            if any(_reaches(entry.file, f"{root}/{village.folder}") for root in roots)
         )
         for village in (villages if entries else ())
     }
-    return PageAllowances({slug: own for slug, own in kinds.items() if own}, settings.languages)
+    return PageAllowances({slug: allowed for slug, allowed in kinds.items() if allowed}, settings.languages)
 
 
 def _reaches(pattern: str, folder: str) -> bool:
@@ -65,7 +68,7 @@ def _reaches(pattern: str, folder: str) -> bool:
     for position, (part, name) in enumerate(zip(parts, names, strict=False)):
         if "**" in part:
             # Of "**/qingshi/finance/*.csv" the folders behind the stars still name one village.
-            named = [one for one in parts[position + 1 : -2] if "*" not in one]
+            named = [name for name in parts[position + 1 : -2] if "*" not in name]
             return set(named) <= set(names)
         if not fnmatchcase(name, part):
             return False

@@ -111,7 +111,7 @@ def ruleset_hash(phones: Iterable[str], allowlist: Allowlist, day: date) -> str:
     """Return the SHA-256 of the detectors' source, the office ``phones`` and the allowlist on ``day``."""
     digest = hashlib.sha256()
     folders = (Path(__file__).parent, Path(__file__).parents[1] / "formats")
-    for path in sorted(file for one in folders for end in ("*.py", "*.txt") for file in one.rglob(end)):
+    for path in sorted(file for root in folders for end in ("*.py", "*.txt") for file in root.rglob(end)):
         digest.update(hashlib.sha256(path.read_bytes()).digest())
     allowed = [entry for entry in allowlist.entries if entry.until is None or day <= entry.until]
     digest.update(f"{sorted(phones)!r}\0{allowed!r}".encode())

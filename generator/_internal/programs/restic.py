@@ -76,11 +76,11 @@ class Restic:
         listed = json.loads(self._run("snapshots", "--no-lock", "--json", "--tag", _TAG) or b"[]")
         found = (
             ResticSnapshot(
-                one["id"],
-                datetime.fromisoformat(one["time"]),
-                dict(tag.split("=", 1) for tag in one["tags"] if "=" in tag),
+                stored["id"],
+                datetime.fromisoformat(stored["time"]),
+                dict(tag.split("=", 1) for tag in stored["tags"] if "=" in tag),
             )
-            for one in listed or ()
+            for stored in listed or ()
         )
         return sorted(found, key=lambda snapshot: snapshot.moment)
 
@@ -130,29 +130,29 @@ class Restic:
         # A restic that outlived us would keep its lock, and store a folder that the next run is emptying.
         tied = ("setpriv", "--pdeathsig", "KILL") if shutil.which("setpriv") else ()
         done = run_program([*tied, "restic", *words, "--no-cache"], extra=variables, folder=folder)
-        complaint = done.stderr.decode("utf-8", "replace")
+        stderr = done.stderr.decode("utf-8", "replace")
         if not done.returncode:
             return done.stdout
-        if accepts and re.search(accepts, complaint):
+        if accepts and re.search(accepts, stderr):
             return None
-        raise SetupError(self._problem(without_password(complaint).strip().splitlines() or [""]))
+        raise SetupError(self._problem(without_password(stderr).strip().splitlines() or [""]))
 
     def _problem(self, lines: Sequence[str]) -> str:
-        complaint = "\n".join(lines)
-        if "wrong password" in complaint:
+        stderr = "\n".join(lines)
+        if "wrong password" in stderr:
             text = _("密钥打不开 {place} 里的备份。请用建立这份备份时抄走的密钥；备份没有改动")
-        elif _FULL.search(complaint):
+        elif _FULL.search(stderr):
             text = _("磁盘满了（{said}）。{place} 里以前的备份都还在：请腾出空间，再运行一次")
-        elif "Is there a repository at" in complaint:
+        elif "Is there a repository at" in stderr:
             text = _(
                 "{place} 里找不到备份（{said}）。请看磁盘挂上没有、那台机器连不连得上；"
                 "换了新磁盘的，运行 cunwu backup 仓库 --to 新的地方"
             )
-        elif "already locked" in complaint:
+        elif "already locked" in stderr:
             text = _("另一个 restic 正在用 {place}。请等它做完，再运行一次")
-        elif _DAMAGED.search(complaint):
+        elif _DAMAGED.search(stderr):
             text = _("{place} 里的备份有损坏（{said}）。请换一块磁盘备份；恢复时可以用 --snapshot 换一份")
         else:
             text = _("restic 在 {place} 没有做完：{said}")
-        telling = (line for line in lines if _FULL.search(line) or line.startswith("Fatal:"))
-        return text.format(place=without_password(self.place), said=next(telling, lines[-1])[:300])
+        causes = (line for line in lines if _FULL.search(line) or line.startswith("Fatal:"))
+        return text.format(place=without_password(self.place), said=next(causes, lines[-1])[:300])

@@ -72,16 +72,16 @@ def verify_timestamp(token: bytes, content: bytes, authority: Path) -> Timestamp
 
     Certificates are checked as of the token's time, so a timestamp stays valid after they expire.
     """
-    stamp = read_timestamp(token)
-    if stamp is None:
+    timestamp = read_timestamp(token)
+    if timestamp is None:
         return TimestampVerdict(False, _("不是时间戳"))
-    if stamp.digest != hashlib.sha256(content).hexdigest():
+    if timestamp.digest != hashlib.sha256(content).hexdigest():
         return TimestampVerdict(False, _("内容与时间戳不符，盖时间戳后被改动过"))
     with tempfile.TemporaryDirectory() as folder:
         path, stamped = Path(folder) / "token", Path(folder) / "content"
         path.write_bytes(token)
         stamped.write_bytes(content)
-        at = str(int(stamp.moment.timestamp()))
+        at = str(int(timestamp.moment.timestamp()))
         result = _openssl(
             *("-verify", "-in", str(path), "-data", str(stamped)),
             *("-CAfile", str(authority), "-attime", at),

@@ -33,8 +33,8 @@ _LOCAL = frozenset(
 def environment(*, in_hook: bool = False) -> dict[str, str]:
     """Return the environment without what points git at a certain repository, its messages in English.
 
-    ``in_hook`` keeps what git set around a hook: only so are a push that is not yet taken in, and the
-    staging area of the commit being made, to be seen. Without a hook it makes no difference.
+    ``in_hook`` keeps what git set around a hook: hooks need these variables to see quarantined objects and
+    the temporary index. Without a hook it makes no difference.
     """
     left_out = _PERSONAL if in_hook else _PERSONAL | _LOCAL
     variables = {key: value for key, value in os.environ.items() if key not in left_out}
@@ -79,7 +79,7 @@ def run_program(
 
 
 def log_program(command: Sequence[str]) -> None:
-    """Tell, for --verbose, a program and its verb; its other words may be names or addresses."""
+    """Log, for --verbose, a program and its verb; its other words may be names or addresses."""
     if is_verbose():
         command = command[3:] if command[0] == "setpriv" else command
         words = (word for before, word in pairwise(command) if not before.startswith("-"))
@@ -89,7 +89,7 @@ def log_program(command: Sequence[str]) -> None:
 
 
 def not_installed(program: str) -> SetupError:
-    """Return what to say where a program is missing."""
+    """Return the error for a missing program."""
     if program == "ssh-keygen":
         return SetupError(_("没有安装 ssh-keygen（Debian 软件包 openssh-client）"))
     if program == "openssl":

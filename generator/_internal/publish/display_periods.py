@@ -76,12 +76,12 @@ class PublicationRegisters:
         """Return the village at ``slug``, None where the county has none there any more."""
         return self._villages.get(slug)
 
-    def hides_more(self, item: str, stem: str, *, is_hanging: bool) -> bool:
+    def hides_more(self, item: str, stem: str, *, is_displayed: bool) -> bool:
         """Return whether a list shows less of its persons once its display is over."""
         schema = self.config.catalogue.governing(item, read_stem(stem)[0])
         if schema is None or schema.names_after != "mask":
             return True
-        return is_hanging and schema.names_during != schema.names_after
+        return is_displayed and schema.names_during != schema.names_after
 
     def private_list(self, slug: str, item: str, stem: str) -> Resource | None:
         """Return a list as the private root holds it today, None where it is missing or unreadable."""
@@ -91,7 +91,7 @@ class PublicationRegisters:
                 return None if resource.is_forgotten or resource.is_held_back else resource
         return None
 
-    def seal(self, slug: str, item: str, stem: str) -> ListCommitment | None:
+    def commitment(self, slug: str, item: str, stem: str) -> ListCommitment | None:
         """Return a list's current commitment, None where it is missing or not in the log."""
         from generator._internal.model.list_commitment import ListCommitment
         from generator._internal.records.commitment_file import commitment_bytes, read_commitment
@@ -117,7 +117,7 @@ def lists_on_display(
     ``items`` are the items that are lists. A list without a registered end expires after ``as_of``; a list
     whose masked names may stay never expires.
     """
-    part = read_manifest((tree.files / tree.about.part).read_bytes())
+    part = read_manifest((tree.files / tree.metadata.part).read_bytes())
     list_paths = [path for path in part.files if is_list_file(path, items)]
     pages: dict[tuple[str, str], list[str]] = {}
     for path in list_paths:
@@ -125,10 +125,10 @@ def lists_on_display(
         is_list = names[-1] == _PAGE and names[-3] in items
         if is_list and LIST_ROBOTS.encode() in (tree.files / path).read_bytes():
             pages.setdefault((names[-3], names[-2]), []).append(path)
-    spans = registers.spans(tree.about.part.rpartition("/")[0], as_of) if pages else {}
+    spans = registers.spans(tree.metadata.part.rpartition("/")[0], as_of) if pages else {}
     displayed = []
     for (item, stem), page_paths in sorted(pages.items()):
-        if not registers.hides_more(item, stem, is_hanging=(item, stem) in spans):
+        if not registers.hides_more(item, stem, is_displayed=(item, stem) in spans):
             continue
         _first, end = spans.get((item, stem), (as_of, as_of))
         # After its display a page shows what may stay, and has no last day.

@@ -92,8 +92,8 @@ def closed_page(page: str, closed: ExpiredList, language: Language | None) -> by
         body = _with_masks(article[2], closed)
         if body is None:
             body = _with_totals(article[2], closed, reasons)
-            why = html.escape(reasons[0])
-            head = _DESCRIPTION.sub(lambda match: f"{match[1]}{why}{match[2]}", head)
+            first_reason = html.escape(reasons[0])
+            head = _DESCRIPTION.sub(lambda match: f"{match[1]}{first_reason}{match[2]}", head)
     return f"{head}{body}{tail}".encode()
 
 
@@ -137,15 +137,15 @@ def _expiry_notice(closed: ExpiredList, reasons: tuple[str, ...]) -> str:
 def _reasons(closed: ExpiredList) -> tuple[str, ...]:
     """Return sentences that give the list's totals, if known, and why the names are gone."""
     if closed.resource is None or closed.start is None:
-        why = _("公示期已满（到 {end} 为止），名单不再显示。").format(end=in_words(closed.end))
+        expiry = _("公示期已满（到 {end} 为止），名单不再显示。").format(end=in_words(closed.end))
     else:
-        why = over_sentence(closed.start, closed.end)
+        expiry = over_sentence(closed.start, closed.end)
     if closed.resource is None:
-        return (why,)
+        return (expiry,)
     return (
         totals_sentence(closed.resource, closed.totals or totals_of_closed(closed.resource)),
         own_entry_sentence(),
-        why,
+        expiry,
     )
 
 
@@ -177,7 +177,7 @@ def _names_someone(text: str, closed: ExpiredList) -> bool:
 
 
 def close_list(
-    one: DisplayedList,
+    displayed: DisplayedList,
     files: Path,
     slug: str,
     span: tuple[date | None, date],
@@ -190,13 +190,13 @@ def close_list(
     count if they add up to the published totals.
     """
     start, end = span
-    name = f"{slug}/data/{file_name(one.item, one.stem)}"
+    name = f"{slug}/data/{file_name(displayed.item, displayed.stem)}"
     download = files / f"{name}.csv"
     totals = read_totals_csv(download.read_bytes()) if download.is_file() else None
     resource = (
-        _resource_of(one, files, slug, registers)
+        _resource_of(displayed, files, slug, registers)
         if totals is None
-        else _list_with(totals, one, slug, registers)
+        else _list_with(totals, displayed, slug, registers)
     )
     bare = ExpiredList(start if start is not None and start <= end else None, end, day, totals=totals)
     if resource is None:
@@ -205,7 +205,7 @@ def close_list(
         table = masked(resource.table)
         rows = _file(f"{name}.csv", csv_for_spreadsheets(csv_bytes(table)))
         return replace(bare, resource=resource, masked=table, file=None if totals else rows)
-    commitment = registers.seal(slug, one.item, one.stem)
+    commitment = registers.commitment(slug, displayed.item, displayed.stem)
     shown = totals or totals_of_closed(resource)
     matches_rows = commitment is not None and (commitment.rows, commitment.totals) == (shown.rows, shown.sums)
     file = (
@@ -221,14 +221,14 @@ def _file(path: str, content: bytes) -> File:
 
 
 def _list_with(
-    totals: Totals, one: DisplayedList, slug: str, registers: PublicationRegisters
+    totals: Totals, displayed: DisplayedList, slug: str, registers: PublicationRegisters
 ) -> Resource | None:
     """Return the list that has these published ``totals``; without its rows where this machine lacks them."""
-    held = registers.private_list(slug, one.item, one.stem)
+    held = registers.private_list(slug, displayed.item, displayed.stem)
     if held is not None and (len(held.table), totals_of(held.table)) == (totals.rows, totals.sums):
         return held
-    village, (period, scheme) = registers.village(slug), read_stem(one.stem)
-    item = registers.config.catalogue.governing(one.item, period)
+    village, (period, scheme) = registers.village(slug), read_stem(displayed.stem)
+    item = registers.config.catalogue.governing(displayed.item, period)
     if village is None or item is None or not totals.sums.keys() <= {f.name for f in item.schema.fields}:
         return None
     return Resource(village, item, period, scheme, "", "", Table(item.schema, {}, {}, ()), is_forgotten=True)

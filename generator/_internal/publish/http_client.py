@@ -59,7 +59,7 @@ def http_request(
     largest: int = LARGEST,
     follows: bool = True,
 ) -> HttpResponse:
-    """Return what ``address`` answers; certificates are judged by those of this machine.
+    """Return what ``address`` answers; certificates are verified against those of this machine.
 
     Raises OSError (urllib.error.HTTPError for a refusal), also for an answer of more than ``largest`` bytes,
     and ValueError for an address that is not on the web.

@@ -41,12 +41,22 @@ def lacking_files(config: CountyConfig, today: date) -> LackingFiles:
         package = reader.read_package(village)
         checked = check_village(package, config, today)
         lists += (
-            one.resource.path
-            for one in checked.obligations
-            if one.resource and one.resource.is_forgotten and one.display and one.display.is_running
+            obligation.resource.path
+            for obligation in checked.obligations
+            if obligation.resource
+            and obligation.resource.is_forgotten
+            and obligation.display
+            and obligation.display.is_running
         )
-        stale += (one.place.file for one in checked.findings if one.code == "seal-stale")
+        stale += (finding.place.file for finding in checked.findings if finding.code == "seal-stale")
         package = check_receipts(package, config, ask)[0]
-        findings = (*package.findings, *(found for one in package.resources for found in one.findings))
-        receipts += (one.place.file for one in findings if one.code in ("receipt-missing", "receipt-changed"))
+        findings = (
+            *package.findings,
+            *(found for resource in package.resources for found in resource.findings),
+        )
+        receipts += (
+            finding.place.file
+            for finding in findings
+            if finding.code in ("receipt-missing", "receipt-changed")
+        )
     return LackingFiles(tuple(dict.fromkeys(lists)), tuple(dict.fromkeys(receipts)), tuple(stale))

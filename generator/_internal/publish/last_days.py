@@ -14,7 +14,7 @@ from generator._internal.publish.releases.village_trees import TREES, VillageTre
 
 # For each file that shows persons, PATHS holds a link to the folder of its last day. That folder holds an
 # empty file for each day on which the list may be served.
-PATHS, MARK = "paths", ".until"
+PATHS, DAYS_SUFFIX = "paths", ".until"
 EVENING = "-16"
 _DAYS = "days"
 _MONTHS = ("Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec")
@@ -28,7 +28,7 @@ def link_last_days(release: Path, trees: Sequence[VillageTree], since: date, for
 
     The folder lies among the village trees, and like a tree is removed when no release links to it.
     """
-    lists = sorted((displayed.end, displayed.paths) for tree in trees for displayed in tree.about.lists)
+    lists = sorted((displayed.end, displayed.paths) for tree in trees for displayed in tree.metadata.lists)
     if not lists:
         return
     digest = hashlib.sha256(ascii((since, lists)).encode()).hexdigest()[:32]
@@ -51,13 +51,13 @@ def write_last_days(release: Path, trees: Iterable[VillageTree], since: date) ->
     shutil.rmtree(folder, ignore_errors=True)
     written_ends: set[str] = set()
     parents: set[str] = set()
-    for displayed in (displayed for tree in trees for displayed in tree.about.lists):
+    for displayed in (displayed for tree in trees for displayed in tree.metadata.lists):
         if displayed.end not in written_ends:
             written_ends.add(displayed.end)
             _write_day(folder / _DAYS / displayed.end, since - _DAY, date.fromisoformat(displayed.end))
         for path in displayed.paths:
             # Thousands of pages show persons: paths stay text.
-            link = f"{folder}/{PATHS}/{path}{MARK}"
+            link = f"{folder}/{PATHS}/{path}{DAYS_SUFFIX}"
             parent = link.rpartition("/")[0]
             if parent not in parents:
                 os.makedirs(parent, exist_ok=True)  # noqa: PTH103

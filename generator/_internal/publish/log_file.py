@@ -39,7 +39,7 @@ _FILES = f"{LOG.partition('.')[0]}*"
 _TRIES = 5
 
 
-class StampError(Exception):
+class TimestampError(Exception):
     """A time stamp authority was unreachable or gave no valid answer; the message is for the operator."""
 
 
@@ -49,7 +49,7 @@ class LogFile:
 
     log: bytes = b""
     signatures: bytes = b""
-    stamps: tuple[tuple[str, bytes], ...] = ()
+    timestamps: tuple[tuple[str, bytes], ...] = ()
     entries: tuple[LogEntry, ...] = ()
 
     @property
@@ -101,18 +101,18 @@ class LogFile:
         line = LogSignature(entry.number, entry.digest, signer.name, signature).line()
         return replace(self, signatures=self.signatures + line + b"\n")
 
-    def stamped(self, entry: LogEntry, authority: str) -> tuple[LogFile, str]:
-        """Return the log with a time stamp from ``authority``, or unchanged with the reason for the failure.
+    def timestamped(self, entry: LogEntry, tsa_url: str) -> tuple[LogFile, str]:
+        """Return the log with a time stamp from ``tsa_url``, or unchanged with the reason for the failure.
 
         A failing authority never stops a publication.
         """
-        if not authority:
+        if not tsa_url:
             return self, ""
         try:
-            token = request_timestamp(entry.line(), authority)
-        except StampError as error:
+            token = request_timestamp(entry.line(), tsa_url)
+        except TimestampError as error:
             return self, str(error)
-        return replace(self, stamps=(*self.stamps, (timestamp_path(entry.number), token))), ""
+        return replace(self, timestamps=(*self.timestamps, (timestamp_path(entry.number), token))), ""
 
     def write(self, root: Path) -> None:
         """Write the changed files below ``root``, each atomically, the log last.
@@ -121,13 +121,13 @@ class LogFile:
         """
         for folder, names in ((root, LOG), (root, SIGNATURES), (root / TIMESTAMPS, "*.tsr")):
             remove_leftovers(folder, names)
-        files = [*self.stamps, (SIGNATURES, self.signatures), (LOG, self.log)]
+        files = [*self.timestamps, (SIGNATURES, self.signatures), (LOG, self.log)]
         for path, content in files:
             if content and not _has_content(root / path, content):
                 write_atomic(root / path, content)
 
 
-def open_logbook(root: Path, served: Path | None) -> LogFile:
+def open_log(root: Path, served: Path | None) -> LogFile:
     """Return the log of the county at ``root``, or the log in ``served`` where that one is longer.
 
     A publisher that was killed after its switch has served a line that the repository lacks. The line was
@@ -201,22 +201,22 @@ def _parse(stored: LogFile) -> LogFile:
         raise SetupError(_("公开日志接不上，不能继续记。先运行 cunwu verify 看是哪一行"), file=LOG)
     # A killed publisher may have signed and stamped a line that it never wrote. The next line takes that
     # number and would not match the signature, so signature and stamp are dropped.
-    stamps = {timestamp_path(entry.number) for entry in entries}
+    timestamps = {timestamp_path(entry.number) for entry in entries}
     return replace(
         stored,
         entries=tuple(entries),
         signatures=without_later(stored.signatures, len(entries)),
-        stamps=tuple(stamp for stamp in stored.stamps if stamp[0] in stamps),
+        timestamps=tuple(timestamp for timestamp in stored.timestamps if timestamp[0] in timestamps),
     )
 
 
 def log_files_in(folder: Path) -> LogFile:
     """Return the log, signatures and stamps that lie in ``folder``, unparsed."""
-    stamps = tuple(
+    timestamps = tuple(
         (path.relative_to(folder).as_posix(), path.read_bytes())
         for path in sorted((folder / TIMESTAMPS).glob("*.tsr"))
     )
-    return LogFile(_bytes_at(folder / LOG), _bytes_at(folder / SIGNATURES), stamps)
+    return LogFile(_bytes_at(folder / LOG), _bytes_at(folder / SIGNATURES), timestamps)
 
 
 def _has_content(path: Path, content: bytes) -> bool:
@@ -230,7 +230,7 @@ def _bytes_at(path: Path) -> bytes:
 def request_timestamp(line: bytes, address: str) -> bytes:
     """Return the token that the authority at ``address`` (http or https) gives for ``line``.
 
-    Raises StampError whatever goes wrong: the publication must not wait for an authority.
+    Raises TimestampError whatever goes wrong: the publication must not wait for an authority.
     """
     import http.client
     import urllib.parse
@@ -239,23 +239,25 @@ def request_timestamp(line: bytes, address: str) -> bytes:
     from generator._internal.publish.http_client import http_request
 
     if urllib.parse.urlsplit(address).scheme not in ("http", "https"):
-        raise StampError(_("时间戳机构的地址应当以 http:// 或 https:// 开头"))
+        raise TimestampError(_("时间戳机构的地址应当以 http:// 或 https:// 开头"))
     try:
         headers = {"Content-Type": _QUERY}
         token = http_request(address, query_for(line), headers, seconds=_SECONDS, largest=_LARGEST).content
-        stamp = read_timestamp(token)
+        timestamp = read_timestamp(token)
     except SetupError as error:
-        raise StampError(str(error)) from None
+        raise TimestampError(str(error)) from None
     except (OSError, http.client.HTTPException, ValueError) as error:
-        raise StampError(_("连不上 {address}：{problem}").format(address=address, problem=error)) from None
-    if stamp is None:
-        raise StampError(_("{address} 没有给时间戳").format(address=address))
-    if stamp.digest != hashlib.sha256(line).hexdigest():
-        raise StampError(_("{address} 给的时间戳不是这一条的").format(address=address))
+        raise TimestampError(
+            _("连不上 {address}：{problem}").format(address=address, problem=error)
+        ) from None
+    if timestamp is None:
+        raise TimestampError(_("{address} 没有给时间戳").format(address=address))
+    if timestamp.digest != hashlib.sha256(line).hexdigest():
+        raise TimestampError(_("{address} 给的时间戳不是这一条的").format(address=address))
     return token
 
 
-def register_log(root: Path, number: int) -> bool:
+def commit_log(root: Path, number: int) -> bool:
     """Commit the log up to line ``number`` and push it; return False where the push fails.
 
     The commit is rebased onto any that arrived meanwhile. Other changed or staged files are not touched.
@@ -274,7 +276,7 @@ def register_log(root: Path, number: int) -> bool:
         return True
     upstream = upstream_branch(root, branch)
     for _try in range(_TRIES):
-        # Tell the server's hook not to publish again for this commit.
+        # The server's hook must not publish again for this commit.
         environment = {"CUNWU_PUBLISHING": "1"}
         if not try_git(root, "push", "--quiet", remote, f"HEAD:{upstream}", extra=environment).returncode:
             return True

@@ -7,7 +7,6 @@ import json
 import re
 from collections.abc import Callable, Collection, Iterator, Sequence
 from pathlib import Path
-from typing import Any
 
 from generator._internal.model.site import file_name
 from generator._internal.publish.releases.precompress import original_of
@@ -72,7 +71,7 @@ def differs_by_lists(path: str, lists: Collection[str], published: Read, anew: R
     return home.replace(f'"{old_digest[:8]}"'.encode(), f'"{new_digest[:8]}"'.encode()) == anew(path)
 
 
-def _without_lists(package: bytes, lists: Collection[str]) -> Any:
+def _without_lists(package: bytes, lists: Collection[str]) -> object:
     descriptor, names = json.loads(package), _list_name_pattern(lists)
     descriptor["resources"] = [
         entry for entry in descriptor["resources"] if names.match(entry["name"]) is None

@@ -47,7 +47,7 @@ class RemovedLists:
     manifest: Manifest
 
 
-def withdraw(
+def remove_expired_lists(
     target: Path,
     release: Path,
     day: date,
@@ -94,13 +94,13 @@ def with_parts(release: Path, manifest: Manifest, parts: Mapping[str, str]) -> M
 
 def expired_lists(tree: VillageTree, day: date, registers: PublicationRegisters) -> list[DisplayedList]:
     """Return the lists in ``tree`` that have expired on ``day``, also by a register corrected since."""
-    if not tree.about.lists:
+    if not tree.metadata.lists:
         return []
-    slug = tree.about.part.rpartition("/")[0]
-    spans = {} if registers.digest(slug) == tree.about.register else registers.spans(slug, day)
+    slug = tree.metadata.part.rpartition("/")[0]
+    spans = {} if registers.digest(slug) == tree.metadata.register else registers.spans(slug, day)
     return [
         displayed
-        for displayed in tree.about.lists
+        for displayed in tree.metadata.lists
         if displayed.is_over(day, _registered_end(displayed, spans))
     ]
 
@@ -129,7 +129,7 @@ def _tree_without(
     config: CountyConfig,
 ) -> tuple[VillageTree, str]:
     """Return a copy of ``tree`` with the lists ``expired`` closed, and the root of its manifest."""
-    part = tree.about.part
+    part = tree.metadata.part
     before = read_manifest((tree.files / part).read_bytes())
     changed = dict(_rewritten_files(tree.files, part, before.files, expired, config))
     gone = {path for displayed in expired for path in displayed.paths} - changed.keys()
@@ -138,11 +138,11 @@ def _tree_without(
         f"{slug}/{displayed.item}/{displayed.stem}/": closed.day.isoformat()
         for displayed, closed in expired.items()
     }
-    remaining = tuple(displayed for displayed in tree.about.lists if displayed not in expired)
+    remaining = tuple(displayed for displayed in tree.metadata.lists if displayed not in expired)
     # The rewritten pages have not been scanned for personal data yet.
-    about = replace(tree.about, mark="", lists=remaining)
+    metadata = replace(tree.metadata, rules_digest="", lists=remaining)
     left = {path: digest for path, digest in before.files.items() if path not in gone}
-    return edited_tree(target, trees, tree, changed, about, Manifest(left, facts={**before.facts, **days}))
+    return edited_tree(target, trees, tree, changed, metadata, Manifest(left, facts={**before.facts, **days}))
 
 
 def edited_tree(
@@ -150,14 +150,14 @@ def edited_tree(
     trees: VillageTrees,
     tree: VillageTree,
     changed: Mapping[str, bytes],
-    about: TreeMetadata,
+    metadata: TreeMetadata,
     kept: Manifest | None = None,
 ) -> tuple[VillageTree, str]:
     """Return a copy of ``tree`` with the files ``changed``, and the root of its manifest.
 
     ``kept`` has the other files and the facts, where they are not the tree's own.
     """
-    part = tree.about.part
+    part = tree.metadata.part
     kept = kept or read_manifest((tree.files / part).read_bytes())
     files = {**kept.files, **{path: hashlib.sha256(content).hexdigest() for path, content in changed.items()}}
     manifest = Manifest(files, facts=kept.facts)
@@ -174,7 +174,9 @@ def edited_tree(
             link_or_copy(tree.files / path, destination)
     (new_tree.files / part).write_bytes(manifest.content())
     compress(new_tree.files, [part, *files], tree.files)
-    new_tree = new_tree.knowing(mark=about.mark, lists=about.lists, register=about.register)
+    new_tree = new_tree.update_metadata(
+        rules_digest=metadata.rules_digest, lists=metadata.lists, register=metadata.register
+    )
     return place_tree(new_tree), manifest.root
 
 

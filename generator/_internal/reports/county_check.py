@@ -90,7 +90,7 @@ def check_county(
     leaks = map(finding_of, _leaks_outside_villages(county, job, below, progress))
     handed_on = _succession_findings(county, villages, job)
     findings, rows = _store((*county.findings, *leaks, *handed_on), below), 0
-    results = parallel_map(_village_findings, villages, workers=workers, make_tool=partial(CheckWorker, job))
+    results = parallel_map(_village_findings, villages, workers=workers, make_state=partial(CheckWorker, job))
     for found, village_rows in results:
         findings.merge(found)
         rows += village_rows

@@ -117,7 +117,7 @@ def _prepare(connection: sqlite3.Connection, statements: tuple[str, ...]) -> Non
         for statement in statements:
             connection.execute(statement).fetchall()
     except UnicodeDecodeError as error:
-        # SQLite's complaint quotes the damaged table definition, which need not be UTF-8.
+        # SQLite's error quotes the damaged table definition, which need not be UTF-8.
         raise DamagedCacheError("schema") from error
 
 

@@ -1,4 +1,4 @@
-"""Tells from file stats, without reading the files, whether they have changed."""
+"""Detects from file stats, without reading the files, whether they have changed."""
 
 from __future__ import annotations
 
@@ -68,9 +68,9 @@ def tree_stats(
     return stats
 
 
-def digest(told: Sequence[object]) -> str:
+def digest(values: Sequence[object]) -> str:
     """Return a digest of the values' ``repr``; file names need not be UTF-8."""
-    return hashlib.blake2b(repr(told).encode("utf-8", "surrogateescape"), digest_size=16).hexdigest()
+    return hashlib.blake2b(repr(values).encode("utf-8", "surrogateescape"), digest_size=16).hexdigest()
 
 
 def _name(entry: os.DirEntry[str]) -> str:

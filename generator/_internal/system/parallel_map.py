@@ -26,7 +26,7 @@ _WAITING = 4
 _MANY = 500
 _Task = TypeVar("_Task")
 _Result = TypeVar("_Result")
-_tool: Any = None
+_state: Any = None
 
 
 def parallel_map(
@@ -34,24 +34,24 @@ def parallel_map(
     tasks: Sequence[_Task],
     *,
     workers: int = 0,
-    make_tool: Callable[[], object] | None = None,
+    make_state: Callable[[], object] | None = None,
     lost: Callable[[_Task], _Result] | None = None,
 ) -> Iterator[_Result]:
     """Yield what ``work`` makes of each of ``tasks``, in their order; raises what ``work`` raises.
 
-    Without ``workers`` there are as many processes as this machine has cores. ``make_tool`` makes what each
+    Without ``workers`` there are as many processes as this machine has cores. ``make_state`` makes what each
     process needs only once; ``work`` takes it before its task. ``lost`` says what came of a task whose
     process was ended from outside; without it that raises SetupError.
     """
     workers = min(workers or os.cpu_count() or 1, len(tasks))
     if workers <= 1 or len(tasks) <= _FEW:
-        yield from map(work if make_tool is None else partial(work, make_tool()), tasks)
+        yield from map(work if make_state is None else partial(work, make_state()), tasks)
         return
     from concurrent.futures import ProcessPoolExecutor
 
-    with ProcessPoolExecutor(workers, process_context(len(tasks)), _begin, (make_tool,)) as pool:
+    with ProcessPoolExecutor(workers, process_context(len(tasks)), _begin, (make_state,)) as pool:
         try:
-            do = partial(_do, work, make_tool is not None)
+            do = partial(_do, work, make_state is not None)
             for task, future in submit_in_order(pool, do, tasks, _WAITING * workers):
                 yield _result(task, future, lost)
         finally:
@@ -99,23 +99,23 @@ def _result(task: _Task, future: Future[_Result], lost: Callable[[_Task], _Resul
         return lost(task)
 
 
-def _begin(make_tool: Callable[[], object] | None) -> None:
-    global _tool  # noqa: PLW0603 (one for each process is what it is for)
+def _begin(make_state: Callable[[], object] | None) -> None:
+    global _state  # noqa: PLW0603 (one for each process is what it is for)
     exit_with_parent()
-    _tool = make_tool() if make_tool is not None else None
+    _state = make_state() if make_state is not None else None
     # Everything loaded so far lives until the end, so the garbage collector may skip it.
     gc.collect()
     gc.freeze()
 
 
-def _do(work: Callable[..., _Result], has_tool: bool, task: object) -> _Result:
-    return work(_tool, task) if has_tool else work(task)
+def _do(work: Callable[..., _Result], has_state: bool, task: object) -> _Result:
+    return work(_state, task) if has_state else work(task)
 
 
 def exit_with_parent() -> None:
     """End this process at once when the one that started it is killed.
 
-    Otherwise it would wait for work for ever, and hold the lock of a build that is no more.
+    Otherwise it would wait for work for ever, and hold the lock of a dead build.
     """
     import multiprocessing
 

@@ -37,7 +37,7 @@ class Corrections:
         checked_village = self.county.book(as_of).checked_village
         config = self.county.book(as_of).config
         folder = checked_village.package.village.folder
-        history = read_timeline(self.county.root / "content", "content").parted([folder], "content")
+        history = read_timeline(self.county.root / "content", "content").split_by_folder([folder], "content")
         found = read_corrections(checked_village, with_log(history, config)[folder], config)
         return village_data(checked_village, config, self.county.book(as_of).versions, corrections=found)
 

@@ -49,7 +49,7 @@ class County:
         staged = stage(site, manifest, self.target, name)
         precompress_release(staged)
         for tree in staged.fresh:
-            tree.knowing(mark="", lists=(), register="")
+            tree.update_metadata(rules_digest="", lists=(), register="")
         return place_staged(staged, "")
 
 

@@ -51,7 +51,7 @@ def _is_over(name: str, registers: PublicationRegisters, today: date) -> bool:
         if separator and item.is_private:
             span = registers.spans(slug, date.max).get((item.name, stem))
             return (span is None or span[1] < today) and registers.hides_more(
-                item.name, stem, is_hanging=True
+                item.name, stem, is_displayed=True
             )
     return False
 

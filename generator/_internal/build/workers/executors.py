@@ -40,7 +40,7 @@ class ProcessPool:
             _attempt,
             tasks,
             workers=self.workers,
-            make_tool=partial(VillageBuilder, context),
+            make_state=partial(VillageBuilder, context),
             lost=_interrupted,
         )
 

@@ -32,12 +32,12 @@ from generator._internal.publish.verify.verify_commitments import (
     verify_commitments,
 )
 from generator._internal.publish.verify.verify_folder import (
-    FolderLook,
+    ExpiryWatcher,
+    FolderVerifier,
     ListReport,
-    Watched,
-    look_at_lists,
-    memory_of,
     reader_of,
+    verify_cache_of,
+    verify_private_lists,
 )
 from generator._internal.publish.verify.verify_signatures import (
     predates_signing,
@@ -54,8 +54,8 @@ from generator._internal.publish.verify.verify_site import (
     verify_corrections,
     verify_growth,
     verify_head,
+    verify_local_log,
     verify_log,
-    verify_own_log,
     verify_shown,
     verify_site,
     verify_versions,
@@ -115,13 +115,15 @@ def verify(
     unread = 0
     if site:
         notes.append(_("网站：{site}").format(site=site))
-        watched = Watched(read, withheld)
-        folder_check = None if folder is None else FolderLook(folder, memory_of(root, site, reads_all))
+        watched = ExpiryWatcher(read, withheld)
+        folder_check = (
+            None if folder is None else FolderVerifier(folder, verify_cache_of(root, site, reads_all))
+        )
         mismatches = list(verify_site(watched, names, folder_check))
         if folder_check is not None:
             watched.days |= folder_check.days
             unread += folder_check.unread
-        findings += watched.judged(mismatches, _today(root))
+        findings += watched.with_expiry_findings(mismatches, _today(root))
         findings += _check_commitments(root, read, names, entries, notes)
     manifest = manifest_of_site(read) if site else None
     facts = manifest.facts if manifest is not None else None
@@ -147,7 +149,7 @@ def verify(
     if authority is not None:
         findings += verify_timestamps(entries, read, authority, notes.append)
     if site and log is not None:
-        findings += verify_own_log(root, log)
+        findings += verify_local_log(root, log)
     if not skips_history and (root / "site_config" / "county.yaml").is_file():
         findings += _check_history(root, entries, notes, skipped)
         if skips_lists:
@@ -253,7 +255,7 @@ def _check_lists(root: Path, notes: list[str], skipped: list[str], *, reads_all:
         skipped.append(_("这里没有名单的仓库，不查名单"))
     if private is None or not private.is_dir():
         return ListReport(0, 0, ())
-    report = look_at_lists(load_config(root), memory_of(root, "", reads_all))
+    report = verify_private_lists(load_config(root), verify_cache_of(root, "", reads_all))
     if report.count:
         notes.append(_("还没有删除的名单 {count} 份：逐行核对了承诺").format(count=report.count))
     return report

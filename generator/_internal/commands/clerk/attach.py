@@ -11,7 +11,7 @@ import click
 from generator._internal.commands.arguments import resolve_item, resolve_stem, resolve_village
 from generator._internal.commands.common_options import as_of_option, effective_date, root_option
 from generator._internal.config.county_config import CountyConfig, load_config
-from generator._internal.formats.ocr.reader import use_models, why_not
+from generator._internal.formats.ocr.reader import ocr_problem, use_models
 from generator._internal.importer.receipts.attach_receipts import (
     AttachResult,
     ReceiptTarget,
@@ -131,14 +131,14 @@ def attach(
     ]
     day = effective_date(as_of, config.settings.as_of)
     use_models(config.settings.ocr_models)
-    if covers and why_not():
-        raise click.UsageError(_("这台电脑不会认图上的字，不能自动涂黑：{why}").format(why=_(why_not())))
+    if covers and ocr_problem():
+        raise click.UsageError(_("这台电脑不会认图上的字，不能自动涂黑：{why}").format(why=_(ocr_problem())))
     outcome = attach_files(
         config, target, uploads, has_looked=has_looked, as_of=day, covers=covers, county=county
     )
     _write(config, outcome, is_detached=False)
-    if outcome.added and why_not():
-        click.echo(_("图上的字和二维码程序没有看（{why}），要人看").format(why=_(why_not())))
+    if outcome.added and ocr_problem():
+        click.echo(_("图上的字和二维码程序没有看（{why}），要人看").format(why=_(ocr_problem())))
 
 
 def _erase(config: CountyConfig, digest: str, reason: str) -> None:

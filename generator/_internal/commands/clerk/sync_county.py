@@ -92,7 +92,7 @@ def _sync(root: Path, address: str) -> bool:
     proof = publication_proof(root, settings, address, said, has_sent=has_news or along.has_sent)
     if left or along.notes or is_refused:
         return False
-    click.echo(proof.told, err=proof.has_failed)
+    click.echo(proof.message, err=proof.has_failed)
     return not proof.has_failed
 
 

@@ -129,14 +129,14 @@ def _staging(root: Path, address: str, endpoint: str) -> StagingUploader:
     from generator._internal.publish.mirrors.upload_staging import StagingUploader
     from generator._internal.publish.server.web_server import (
         languages_below,
-        passing_lists,
+        temporary_lists,
         temporary_pages_pattern,
     )
 
     Bucket(address, endpoint).require_no_versions()
     config = load_config(root)
     return StagingUploader(
-        address, endpoint, temporary_pages_pattern(passing_lists(config), languages_below(config))
+        address, endpoint, temporary_pages_pattern(temporary_lists(config), languages_below(config))
     )
 
 

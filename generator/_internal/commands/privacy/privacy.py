@@ -13,7 +13,7 @@ import click
 
 from generator._internal.commands.common_options import china_date, county_around, show_pictures_read
 from generator._internal.config.settings import load_settings
-from generator._internal.formats.ocr.reader import use_models, why_not
+from generator._internal.formats.ocr.reader import ocr_problem, use_models
 from generator._internal.messages import N_, _
 from generator._internal.messages.findings.privacy_findings import (
     IN_PICTURE,
@@ -141,9 +141,9 @@ def _without_erased(top: Path, pushed: str) -> str:
     tips = ("HEAD", pushed.rpartition("..")[2])
     if not any(git_output(top, "ls-tree", "--end-of-options", tip, "purges", in_hook=True) for tip in tips):
         return pushed
-    from generator._internal.git.purge.erased_history import judge_push
+    from generator._internal.git.purge.erased_history import check_push
 
-    new_commits, findings = judge_push(top, pushed)
+    new_commits, findings = check_push(top, pushed)
     if findings:
         from generator._internal.reports.finding_text import line_with_file
 
@@ -218,7 +218,7 @@ def summary_line(leaks: Sequence[Leak], tally: Tally) -> str:
         summary += _("，其中 {unchecked} 个有内容无法检查").format(unchecked=tally.unchecked)
     if tally.unseen:
         message = _("，{count} 张图片上的字没有看（{why}），要人看")
-        summary += message.format(count=tally.unseen, why=_(why_not()))
+        summary += message.format(count=tally.unseen, why=_(ocr_problem()))
     if not leaks:
         return summary + _("，没有发现不该公开的个人信息")
     errors = sum(1 for leak in leaks if leak.is_error)

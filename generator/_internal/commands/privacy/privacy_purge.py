@@ -19,15 +19,15 @@ from generator._internal.commands.privacy.purge_push import (
     open_remote,
     push_purge,
 )
-from generator._internal.git.purge.find_value import SearchResult, survey
+from generator._internal.git.purge.find_value import SearchResult, find_values
 from generator._internal.git.purge.purge_history import (
     PurgeRefusedError,
     PurgeRequest,
     PurgeResult,
     purge_history,
     push_commands,
-    require_fit,
     require_reachable,
+    require_rewritable,
 )
 from generator._internal.git.purge.purge_record import list_records
 from generator._internal.git.purge.value_patterns import REMOVED, ValuePatterns, ValueTooShortError
@@ -98,7 +98,7 @@ def purge(
         if pushes and unsigned and not holds_lists(root):
             raise PurgeRefusedError(_("服务器不收没有签名的清除记录：--push 不能和 --unsigned 一起写"))
         remote = open_remote(root, key) if pushes and yes else None
-        matches = survey(root, patterns, paths, embedded_texts)
+        matches = find_values(root, patterns, paths, embedded_texts)
         if matches.is_empty and not paths:
             _print_lines(_unread_lines(matches))
             click.echo(_("仓库的历史、提交说明和 git 自己的文件里都没有找到，什么也没有改"))
@@ -169,7 +169,7 @@ def _read_patterns(root: Path, has_files: bool, ask: bool, value_from: str | Non
 
 def _obstacle(root: Path, patterns: ValuePatterns) -> str:
     try:
-        require_fit(root, patterns)
+        require_rewritable(root, patterns)
     except PurgeRefusedError as refusal:
         return str(refusal)
     return ""
@@ -186,7 +186,7 @@ def _path_in_repository(file: str) -> str:
 def _require_plain_names(paths: tuple[str, ...], patterns: ValuePatterns) -> None:
     scanner = LeakScanner()
     for path in paths:
-        if any(leak.is_error for leak in scanner.judge_name(patterns.removed_from_text(path))):
+        if any(leak.is_error for leak in scanner.scan_name(patterns.removed_from_text(path))):
             raise PurgeRefusedError(
                 _("要移除的文件名里就有个人信息，会写进记录；请把那段内容也作为要清除的内容给出（--ask）")
             )
@@ -200,7 +200,7 @@ def _purge_request(
         raise PurgeRefusedError(_("请写明 {options}，要写进记录").format(options="、".join(missing)))
     assert kind and role and reason
     statement = f"{role}\n{reason}"
-    if patterns.stand_in_text(statement) or any(leak.is_error for leak in scan_message(statement)):
+    if patterns.occur_in_text(statement) or any(leak.is_error for leak in scan_message(statement)):
         raise PurgeRefusedError(_("--role 或 --reason 里有个人信息；记录是公开的，请换个说法"))
     return PurgeRequest(patterns, paths, kind, role, reason, effective_date(None, None))
 
@@ -238,10 +238,10 @@ def _found_lines(matches: SearchResult) -> Iterator[str]:
     yield from _unread_lines(matches)
 
 
-def _path_lines(places: Mapping[str, tuple[str, ...]], what: str) -> Iterator[str]:
+def _path_lines(places: Mapping[str, tuple[str, ...]], heading: str) -> Iterator[str]:
     for path, commits in places.items():
         yield "  " + _("{path}（提交 {commits}）：{what}").format(
-            path=path, commits=_first_commits(commits), what=what
+            path=path, commits=_first_commits(commits), what=heading
         )
 
 

@@ -25,10 +25,12 @@ def seal(root: Path) -> None:
 
     config = load_config(root)
     written = 0
-    for sealed in commit_to_lists(config, walk_county(config), lambda: secrets.token_hex(_SALT_BYTES)):
+    for committed in commit_to_lists(config, walk_county(config), lambda: secrets.token_hex(_SALT_BYTES)):
         written += 1
         click.echo(
-            _("{title}：{rows} 行 → {path}").format(title=sealed.title, rows=sealed.rows, path=sealed.path)
+            _("{title}：{rows} 行 → {path}").format(
+                title=committed.title, rows=committed.rows, path=committed.path
+            )
         )
     click.echo(
         _("写了 {count} 份承诺，请和名单一起提交（承诺放公开的库，名单和盐值留在不公开的目录）").format(
@@ -82,10 +84,10 @@ def withhold(site: Path, root: Path) -> None:
     from generator._internal.build.jobs import manifest_path
     from generator._internal.config.county_config import load_config
     from generator._internal.publish.private_pages import files_with_persons
-    from generator._internal.publish.server.web_server import passing_lists
+    from generator._internal.publish.server.web_server import temporary_lists
 
     count = 0
-    for path in list(files_with_persons(site, passing_lists(load_config(root)))):
+    for path in list(files_with_persons(site, temporary_lists(load_config(root)))):
         path.unlink()
         for name in path.relative_to(site).parts:
             # The manifest's new modification time shows the next build that pages are missing.

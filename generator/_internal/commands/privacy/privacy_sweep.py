@@ -15,7 +15,7 @@ from generator._internal.messages import N_, _
 from generator._internal.model.finding import SetupError
 
 LEFT_OVER = "[purge-left]"
-_STAMP = "cunwu-swept"
+_SWEPT = "cunwu-swept"
 
 
 @click.command(
@@ -135,8 +135,8 @@ def _renew_mirrors(root: Path, target: Path, served: Path, last: int, branches: 
                 message = _("第 {number} 次公开").format(number=log_line_number(served))
                 put_on_branch(root, served, mirror.branch, mirror.remote, message, forgets=True)
             elif line < last:
-                onward = mirror_targets(mirror.bucket, mirror.endpoint, mirror.machine, mirror.ssh)
-                copy_to_mirrors(served, onward, load_config(root, needs_private=False))
+                targets = mirror_targets(mirror.bucket, mirror.endpoint, mirror.machine, mirror.ssh)
+                copy_to_mirrors(served, targets, load_config(root, needs_private=False))
         except SetupError as problem:
             yield _(
                 "{name} 上还是清除以前的网站（{problem}）。请照平时的办法再往那里发布一次；"
@@ -172,13 +172,13 @@ def _sweep_repository(top: Path, purges: Sequence[str], *, is_server: bool) -> I
     from generator._internal.git.run_git import git_output, run_git
 
     folder, state = git_folder(top), "\n".join(purges)
-    stamp = folder / _STAMP
-    if stamp.is_file() and stamp.read_text("utf-8") == state:
+    note = folder / _SWEPT
+    if note.is_file() and note.read_text("utf-8") == state:
         return
     records = proved_records(top, "HEAD", "HEAD")
-    own = git_output(top, "symbolic-ref", "--quiet", "HEAD")
+    main = git_output(top, "symbolic-ref", "--quiet", "HEAD")
     for ref in stale_refs(top, stored_remains(top, records)):
-        if ref != own and (is_server or ref.startswith("refs/remotes/")):
+        if ref != main and (is_server or ref.startswith("refs/remotes/")):
             run_git(top, "update-ref", "--no-deref", "-d", ref)
             if folder == top:
                 click.echo(_("删去了 {ref}：它还连着清除以前的历史").format(ref=ref))
@@ -187,12 +187,12 @@ def _sweep_repository(top: Path, purges: Sequence[str], *, is_server: bool) -> I
         # The last night's findings quote cells.
         (folder / "cunwu-night.txt").unlink(missing_ok=True)
     if any(record.removed for record in records):
-        from generator._internal.formats.ocr.reader import kept_folder
+        from generator._internal.formats.ocr.reader import ocr_cache_folder
 
-        shutil.rmtree(kept_folder().parent, ignore_errors=True)
+        shutil.rmtree(ocr_cache_folder().parent, ignore_errors=True)
     remains = stored_remains(top, records)
     if any(not remains.isdisjoint(record.commits) for record in records):
         yield _("{folder} 里还有清除以前的提交：请删去连着它们的分支和标签，再运行一次").format(folder=top)
         return
-    stamp.write_text(state, "utf-8")
+    note.write_text(state, "utf-8")
     click.echo(_("已删去清除以前的提交：{folder}").format(folder=top))

@@ -64,7 +64,7 @@ def inspect_records(root: Path, patterns: ValuePatterns, *, draws_pages: bool = 
             findings += county.findings
             day = effective_date(None, config.settings.as_of)
             work = partial(_inspect_village, day=day, patterns=patterns if draws_pages else ValuePatterns(()))
-            for pages, found, lists in parallel_map(work, county.villages, make_tool=partial(_open, root)):
+            for pages, found, lists in parallel_map(work, county.villages, make_state=partial(_open, root)):
                 places += pages
                 findings += found
                 unseen += lists
@@ -140,7 +140,7 @@ def _open(root: Path) -> tuple[CountyConfig, PackageReader]:
 
 
 def _inspect_village(
-    tool: tuple[CountyConfig, PackageReader], village: Village, *, day: date, patterns: ValuePatterns
+    state: tuple[CountyConfig, PackageReader], village: Village, *, day: date, patterns: ValuePatterns
 ) -> tuple[list[str], list[Finding], list[str]]:
     """Return the pages of a village that show a value (its corrections too), its errors and missing lists."""
     from generator._internal.site.public_table import is_on_display
@@ -148,16 +148,16 @@ def _inspect_village(
     from generator._internal.site.village.village_site import village_site
     from generator._internal.site.village_data import load_village, read_history
 
-    config, reader = tool
+    config, reader = state
     records = read_with_receipts(reader, village, config)
     village_data = load_village(records, config, day, read_history(village, config))
     errors = [finding for finding in village_data.checked_village.findings if finding.is_error]
     if not patterns.values:
         return [], errors, []
     unseen = [
-        f"{village.name} {one.resource.title}"
-        for one in village_data.checked_village.obligations
-        if one.resource is not None and one.resource.is_forgotten and is_on_display(one)
+        f"{village.name} {obligation.resource.title}"
+        for obligation in village_data.checked_village.obligations
+        if obligation.resource is not None and obligation.resource.is_forgotten and is_on_display(obligation)
     ]
     pages = village_site(village_data, Renderer(config.root / "site_config" / "theme")).pages
     return [page.path for page in pages if patterns.are_shown_in(_text_of(page.content))], errors, unseen

@@ -98,11 +98,11 @@ def push_purge(root: Path, remote: PurgedRemote, record: str) -> bool:
         if ref != remote.main and ref not in remote.sites
     }
     lease = f"--force-with-lease={remote.main}:{remote.refs[remote.main]}"
-    said = _push(root, lease, remote.name, f"HEAD:{remote.main}")
-    if said is None:
+    output = _push(root, lease, remote.name, f"HEAD:{remote.main}")
+    if output is None:
         click.echo(_("没有推送成，服务器和网站上还有。请照上面的提示改好，再运行一次同样的命令"), err=True)
         return False
-    # After the main branch: a server judges the other refs from where they leave it.
+    # After the main branch: a server checks the other refs from where they leave it.
     for ref, name in others.items():
         if name != remote.refs[ref]:
             _push(root, "--force", remote.name, f"{name}:{ref}")
@@ -116,8 +116,8 @@ def push_purge(root: Path, remote: PurgedRemote, record: str) -> bool:
     if unseen:
         message = _("平台自己管的 {ref} 等 {count} 处改不了，里面可能还有：请托管平台删去")
         click.echo(message.format(ref=unseen[0], count=len(unseen)), err=True)
-    # A hook that runs after the push cannot fail it, so its words are the only sign.
-    return is_published(root, remote, record) and not (stale or unseen) and LEFT_OVER not in said
+    # A hook that runs after the push cannot fail it, so its output is the only sign.
+    return is_published(root, remote, record) and not (stale or unseen) and LEFT_OVER not in output
 
 
 def has_no_old_site(root: Path) -> bool:
@@ -141,7 +141,7 @@ def finish_here(root: Path, patterns: ValuePatterns) -> bool:
     lists = [
         path
         for path in paths
-        if patterns.stand_in(path.read_bytes()) or any(cells_with_value(path, "-", patterns))
+        if patterns.occur_in(path.read_bytes()) or any(cells_with_value(path, "-", patterns))
     ]
     for path in lists:
         message = _(
@@ -187,9 +187,9 @@ def _remote_log(county: Path) -> bytes:
 def _push(root: Path, force: str, remote: str, refspec: str) -> str | None:
     """Print and return what the remote says to a push; None where it refuses."""
     done = try_git(root, "push", "--quiet", force, "--", remote, refspec)
-    said = done.stderr.decode("utf-8", "replace")
-    click.echo(said, nl=False)
-    return None if done.returncode else said
+    output = done.stderr.decode("utf-8", "replace")
+    click.echo(output, nl=False)
+    return None if done.returncode else output
 
 
 def _remote_refs(root: Path, remote: str) -> dict[str, str]:

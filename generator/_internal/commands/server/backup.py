@@ -56,7 +56,7 @@ def backup(repository: Path, place: str, if_erased: bool, forget: str = "") -> N
             if is_new and had_backups:
                 lost = _("{place} 里原来的备份不在了，现在另起一份。要是磁盘没有挂上：删去这一份，挂上再备份")
                 click.echo(lost.format(place=without_password(place)), err=True)
-            _tell_place(repository, place, is_new=is_new)
+            _print_place(repository, place, is_new=is_new)
         if not backup_place(repository):
             raise SetupError(_("还没有说备份到哪里。请加 --to 和另一块磁盘上的文件夹"))
         if not tip_of(repository):
@@ -75,7 +75,7 @@ def backup(repository: Path, place: str, if_erased: bool, forget: str = "") -> N
         ).format(place=without_password(backup_place(repository)), done=done, days=KEPT_DAYS)
     )
     for reading in former_readings(state):
-        click.echo(f"{reading.told}。{reading.advice}", err=True)
+        click.echo(f"{reading.message}。{reading.advice}", err=True)
 
 
 def back_up_as_owner(repository: Path, place: str) -> None:
@@ -92,7 +92,7 @@ def back_up_as_owner(repository: Path, place: str) -> None:
         raise SystemExit(code)
 
 
-def _tell_place(repository: Path, place: str, *, is_new: bool) -> None:
+def _print_place(repository: Path, place: str, *, is_new: bool) -> None:
     if is_new:
         text = _("每夜备份到 {place}。请现在把密钥 {file} 抄到这台机器以外：没有它，备份打不开")
     else:

@@ -5,7 +5,6 @@ from __future__ import annotations
 import json
 import os
 import sys
-from dataclasses import asdict
 from datetime import UTC, datetime
 from pathlib import Path
 
@@ -58,11 +57,22 @@ def doctor(folder: Path, certificates: tuple[Path, ...], form: str) -> None:
         readings += (backup_reading(state, now), *former_readings(state))
     is_good = all(reading.state != Health.BAD for reading in readings)
     if form == "json":
-        report = {"good": is_good, "readings": [asdict(reading) for reading in readings]}
+        report = {
+            "good": is_good,
+            "readings": [
+                {
+                    "name": reading.name,
+                    "state": reading.state,
+                    "told": reading.message,
+                    "advice": reading.advice,
+                }
+                for reading in readings
+            ],
+        }
         click.echo(json.dumps(report, ensure_ascii=False, indent=1))
     else:
         for reading in readings:
-            line = "。".join(text for text in (reading.told, reading.advice) if text)
+            line = "。".join(text for text in (reading.message, reading.advice) if text)
             click.echo(f"{_(_SHOWN[reading.state])}  {line}")
     if not is_good:
         raise SystemExit(1)

@@ -29,13 +29,13 @@ from generator._internal.publish.server.server_setup import (
     require_repository,
     serve_by_nginx,
 )
-from generator._internal.publish.server.server_state import lists_beside, own_key, stored_setting
+from generator._internal.publish.server.server_state import lists_beside, server_key, stored_setting
 from generator._internal.publish.server.web_server import (
     ServerOptions,
     languages_below,
     nginx_config,
-    passing_lists,
     redirects_by_code,
+    temporary_lists,
 )
 from generator._internal.records.find_files import walk_county
 from generator._internal.scaffold.template_files import PUBLISH_SCRIPT, shipped_folder
@@ -153,13 +153,13 @@ def _install_for(
     name: str, repository: Path, target: Path, work: Path, options: list[str], *, owns_parent: bool
 ) -> None:
     """Give the server's folders to the user ``name``, and install as that user, so that root owns nothing."""
-    lists, key = lists_beside(repository), own_key(repository)
+    lists, key = lists_beside(repository), server_key(repository)
     # Never change the owner of a folder that holds unrelated files.
     require_repository(repository)
     require_repository(lists)
     require_target(target)
-    for folder, mark in ((work, work / ".git"), (key.parent, key)):
-        if folder.exists() and any(folder.iterdir()) and not mark.exists():
+    for folder, marker in ((work, work / ".git"), (key.parent, key)):
+        if folder.exists() and any(folder.iterdir()) and not marker.exists():
             raise SetupError(_("{folder} 里有别的东西。请给一个空文件夹").format(folder=folder))
     user = make_user(name, repository.parent)
     give_folders(user, (repository, lists, key.parent, target, work.parent if owns_parent else work))
@@ -171,8 +171,8 @@ def _install_for(
 
 
 def _install(repository: Path, settings: Mapping[str, str], *, force: bool) -> Iterator[str]:
-    """Install as the present user, and yield what to tell; ``settings`` are stored as cunwu.*."""
-    lists, key = lists_beside(repository), own_key(repository)
+    """Install as the present user, and yield the lines to print; ``settings`` are stored as cunwu.*."""
+    lists, key = lists_beside(repository), server_key(repository)
     require_repository(lists)
     make_repository(repository, {})
     make_repository(lists, {"receive.advertisePushOptions": "true"})
@@ -206,22 +206,22 @@ def site_config(target: Path, domain: str, listen: str, county: Path) -> str:
     """
     if os.geteuid() != 0 or not _FILE.parent.is_dir():
         raise SetupError(_("--name 要用 root 运行，并且先装好 nginx；别的网站服务器用 cunwu server-config"))
-    is_there = (county / "site_config/county.yaml").is_file()
-    config = load_config(county if is_there else shipped_folder(), needs_private=False)
+    has_county = (county / "site_config/county.yaml").is_file()
+    config = load_config(county if has_county else shipped_folder(), needs_private=False)
     options = ServerOptions(
         site=target / CURRENT,
         name=domain,
         listen=listen,
-        moved=redirects_by_code(walk_county(config).villages) if is_there else {},
-        lists=passing_lists(config),
-        languages=languages_below(config) if is_there else (),
+        moved=redirects_by_code(walk_county(config).villages) if has_county else {},
+        lists=temporary_lists(config),
+        languages=languages_below(config) if has_county else (),
         version=installed_version("nginx"),
     )
     return _MARK + nginx_config(options, is_whole=False)
 
 
 def install_site(text: str, target: Path, *, has_systemd: bool) -> str:
-    """Install the configuration ``text`` unless somebody wrote another, and return what to tell."""
+    """Install the configuration ``text`` unless somebody wrote another, and return the message to print."""
     before = _FILE.read_text("utf-8") if _FILE.is_file() else None
     if before is not None and not (before.startswith(_MARK) and f'"{target / CURRENT}"' in before):
         return _("{path} 是另外写的，没有动；要重写，用 cunwu server-config").format(path=_FILE)

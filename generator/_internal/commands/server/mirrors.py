@@ -6,7 +6,7 @@ import time
 from collections.abc import Callable
 from dataclasses import dataclass
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 import click
 
@@ -15,7 +15,7 @@ from generator._internal.messages import N_, _
 from generator._internal.publish.mirrors.known_mirrors import KnownMirror, note_mirror
 from generator._internal.publish.server.web_server import (
     languages_below,
-    passing_lists,
+    temporary_lists,
     temporary_pages_pattern,
 )
 
@@ -59,7 +59,7 @@ class MirrorTargets:
     endpoint: str = ""
 
 
-def mirror_options(command: Callable[..., Any]) -> Callable[..., Any]:
+def mirror_options(command: Callable[..., None]) -> Callable[..., None]:
     """Add the options that name the mirrors to a command."""
     for option in reversed(_OPTIONS):
         command = option(command)
@@ -75,22 +75,22 @@ def mirror_targets(address: str, endpoint: str, machine: str, ssh: str) -> Mirro
     return MirrorTargets(Bucket(address, endpoint), machine, ssh, address, endpoint)
 
 
-def copy_to_mirrors(folder: Path, onward: MirrorTargets, config: CountyConfig) -> None:
+def copy_to_mirrors(folder: Path, targets: MirrorTargets, config: CountyConfig) -> None:
     """Copy the release in ``folder`` to each mirror and print what was sent; raises SetupError."""
-    if onward.bucket is not None:
-        _copy_to_bucket(folder, onward.bucket, config)
-        if onward.address:
-            note_mirror(folder, KnownMirror(bucket=onward.address, endpoint=onward.endpoint))
-    if onward.machine:
+    if targets.bucket is not None:
+        _copy_to_bucket(folder, targets.bucket, config)
+        if targets.address:
+            note_mirror(folder, KnownMirror(bucket=targets.address, endpoint=targets.endpoint))
+    if targets.machine:
         from generator._internal.programs.rsync import rsync_release
 
         started = time.monotonic()
-        sent = rsync_release(folder, onward.machine, folder.name, onward.ssh)
-        note_mirror(folder, KnownMirror(machine=onward.machine, ssh=onward.ssh))
+        sent = rsync_release(folder, targets.machine, folder.name, targets.ssh)
+        note_mirror(folder, KnownMirror(machine=targets.machine, ssh=targets.ssh))
         message = _("{machine}：传了 {count} 个文件（{size:.1f} MB），已切换，用时 {seconds:.1f} 秒")
         click.echo(
             message.format(
-                machine=onward.machine,
+                machine=targets.machine,
                 count=sent.files,
                 size=sent.sent / 1e6,
                 seconds=time.monotonic() - started,
@@ -102,7 +102,7 @@ def _copy_to_bucket(folder: Path, bucket: Bucket, config: CountyConfig) -> None:
     from generator._internal.publish.mirrors.sync_bucket import mirror
 
     started = time.monotonic()
-    list_pages = temporary_pages_pattern(passing_lists(config), languages_below(config))
+    list_pages = temporary_pages_pattern(temporary_lists(config), languages_below(config))
     result = mirror(folder, bucket, list_pages)
     click.echo(
         _(

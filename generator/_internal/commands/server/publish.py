@@ -30,7 +30,7 @@ from generator._internal.commands.server.release_notice import notice_lines
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.git.remote.copy_to_branch import BranchCopy, copy_to_branch
 from generator._internal.messages import N_, _
-from generator._internal.publish.mirrors.hosting_limits import passed_limits
+from generator._internal.publish.mirrors.hosting_limits import exceeded_limits
 from generator._internal.publish.mirrors.known_mirrors import KnownMirror, note_mirror, note_target
 from generator._internal.publish.releases.check_release import ReleaseProblems
 from generator._internal.publish.releases.publish_site import (
@@ -40,9 +40,9 @@ from generator._internal.publish.releases.publish_site import (
     publish_site,
 )
 from generator._internal.publish.releases.release_folders import files_below
-from generator._internal.publish.releases.rollback_site import RollbackResult, stay_back
+from generator._internal.publish.releases.rollback_site import RollbackResult, keep_rollback
 from generator._internal.publish.releases.village_trees import trees_of
-from generator._internal.publish.server.web_server import passing_lists, temporary_pages_pattern
+from generator._internal.publish.server.web_server import temporary_lists, temporary_pages_pattern
 from generator._internal.system.disk_errors import publish_disk_errors
 
 
@@ -115,7 +115,7 @@ def publish(
         config,
         key,
         signs,
-        authority=authority,
+        tsa_url=authority,
         keep=keep,
         is_whole=whole,
         only_changes=only_changes,
@@ -126,7 +126,7 @@ def publish(
         result = _publish_or_hold(config, target, options)
         note_target(root, target)
     if isinstance(result, ReleaseProblems):
-        # Pages may have been damaged since they were built: the next build looks at every one.
+        # Pages may have been damaged since they were built: the next build checks every one.
         BuildPaths.below(root).overview.unlink(missing_ok=True)
         print_refusal(result)
         raise SystemExit(1)
@@ -148,7 +148,7 @@ def _publish_or_hold(
 ) -> PublishResult | UnchangedSite | ReleaseProblems:
     """Publish the county's site, unless a rollback is to stay in force."""
     moment = datetime.now(UTC)
-    held = stay_back(config, target, moment, options) if options.only_changes else None
+    held = keep_rollback(config, target, moment, options) if options.only_changes else None
     if held is None:
         return publish_site(config, config.root / "site", target, moment, options)
     return held.publication if isinstance(held, RollbackResult) else held
@@ -191,7 +191,7 @@ def _copy_to_branch(
     copy = put_on_branch(root, result.folder, branch, remote, message, forgets=forgets)
     summary = _("分支 {branch}：提交 {commit}，{count} 个文件有变动")
     click.echo(summary.format(branch=branch, commit=copy.commit[:7], count=copy.changed))
-    for line in passed_limits(result.folder):
+    for line in exceeded_limits(result.folder):
         click.echo(line, err=True)
 
 
@@ -203,7 +203,7 @@ def _require_branch_options(config: CountyConfig, branch: str, remote: str, *, f
         return
     from generator._internal.site.portal.dictionary_pages import DICTIONARY
 
-    list_pages = re.compile(temporary_pages_pattern(passing_lists(config)))
+    list_pages = re.compile(temporary_pages_pattern(temporary_lists(config)))
     # The data dictionary has pages with the items' names, but they list no persons.
     paths = (path for path in files_below(config.root / "site") if not path.startswith(DICTIONARY))
     if any(list_pages.search(f"/{path}") for path in paths):
@@ -220,10 +220,10 @@ def put_on_branch(
     The git tree id of each village's folder is saved beside the village tree, so git need not hash it again.
     """
     trees = trees_of(release).values()
-    tree_ids = {top: name for tree in trees for top, name in tree.git_names().items()}
+    tree_ids = {top: name for tree in trees for top, name in tree.git_tree_ids().items()}
     list_files = partial(files_below, release)
     copy = copy_to_branch(root, release, list_files, branch, remote, message, known=tree_ids, forgets=forgets)
     for tree in trees:
-        tree.keep_git_names(copy.folders)
+        tree.save_git_tree_ids(copy.folders)
     note_mirror(release, KnownMirror(branch=branch, remote=remote))
     return copy

@@ -22,7 +22,7 @@ from generator._internal.model.log_signatures import NAMESPACE
 from generator._internal.privacy.allowed_in_pages import PageAllowances, page_allowances
 from generator._internal.privacy.allowlist import Allowlist, load_allowances, ruleset_hash
 from generator._internal.privacy.leaks import Leak
-from generator._internal.publish.log_file import register_log
+from generator._internal.publish.log_file import commit_log
 from generator._internal.publish.releases.check_release import ReleaseProblems
 from generator._internal.publish.releases.publish_site import PublishOptions, PublishResult
 from generator._internal.publish.releases.release_folders import KEEP
@@ -56,7 +56,7 @@ def publish_options(
     key: Path | None,
     signs: bool,
     *,
-    authority: str = "",
+    tsa_url: str = "",
     keep: int = KEEP,
     is_whole: bool = False,
     only_changes: bool = False,
@@ -72,9 +72,9 @@ def publish_options(
             tuple(phones), allowlist, today, page_allowances(allowlist, config, county.villages, today)
         ),
         day=day,
-        rules=ruleset_hash(phones, allowlist, today),
+        rules_digest=ruleset_hash(phones, allowlist, today),
         signer=_signer(config.root, key, signs),
-        authority=authority,
+        tsa_url=tsa_url,
         keep=keep,
         is_whole=is_whole,
         only_changes=only_changes,
@@ -84,7 +84,7 @@ def publish_options(
     )
 
 
-def print_publication(done: PublishResult, authority: str = "") -> None:
+def print_publication(done: PublishResult, tsa_url: str = "") -> None:
     """Print the changed villages, and the digest, signer and time stamp of the new log line."""
     names = done.change.villages
     if names:
@@ -102,15 +102,15 @@ def print_publication(done: PublishResult, authority: str = "") -> None:
     click.echo(_("日志校验值 {head}").format(head=done.entry.digest))
     if done.signer:
         click.echo(_("已签名：{signer}").format(signer=done.signer))
-    if done.unstamped:
-        click.echo(_("没有盖上时间戳：{problem}").format(problem=done.unstamped), err=True)
-    elif authority:
+    if done.timestamp_error:
+        click.echo(_("没有盖上时间戳：{problem}").format(problem=done.timestamp_error), err=True)
+    elif tsa_url:
         click.echo(_("已盖时间戳"))
 
 
 def push_log(root: Path, number: int) -> None:
     """Commit line ``number`` of the log and push it; exit 1 where the push fails."""
-    if register_log(root, number):
+    if commit_log(root, number):
         click.echo(_("公开日志已经登记到仓库"))
         return
     click.echo(

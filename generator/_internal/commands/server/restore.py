@@ -118,7 +118,7 @@ def _read_kept(kept: Path) -> LogFile:
 def _restore(
     state: ServerState, restic: Restic, name: str, home: Path | None, given_log: LogFile | None
 ) -> ResticSnapshot:
-    """Restore a backup and return the newest; nothing is written if ``given_log`` tells of a later purge."""
+    """Restore a backup and return the newest; nothing is written if ``given_log`` names a later purge."""
     chosen, newest = choose_snapshot(restic, name)
     if given_log is not None and continues(given_log.log, chosen):
         size = int(chosen.tags["log"].partition("-")[0])
@@ -150,14 +150,14 @@ def _require_log_end(
     repository = state.repository
     if not tip_of(repository):
         raise SetupError(_("仓库还是空的。请加 --from 和 --key，或先推送一份克隆"))
-    own = stored_log(repository)
-    later = later_lines(own, given_log) if given_log is not None else ()
-    log = given_log.log if given_log is not None and later else own
+    stored = stored_log(repository)
+    later = later_lines(stored, given_log) if given_log is not None else ()
+    log = given_log.log if given_log is not None and later else stored
     if newest is not None and not continues(log, newest):
         raise HaltError(_("还没有发布：最新的备份里的公开日志比这一份长。请用 --log 给出那么长的一份"))
     # A copy that ends before ours says nothing about what came after.
-    if not is_vouched and (given_log is None or len(given_log.log) < len(own)):
-        entries = read_log(own)[0]
+    if not is_vouched and (given_log is None or len(given_log.log) < len(stored)):
+        entries = read_log(stored)[0]
         raise HaltError(
             _(
                 "还没有发布：这里的公开日志到第 {number} 条（{moment}），旧服务器可能还公开过后面的，"
@@ -168,7 +168,7 @@ def _require_log_end(
                 moment=f"{entries[-1].moment.astimezone(CHINA):%Y-%m-%d %H:%M}" if entries else "—",
             )
         )
-    if lacks_purge(repository, log, after=own.count(b"\n")):
+    if lacks_purge(repository, log, after=stored.count(b"\n")):
         _stop_for_purge()
     if problem := stale_lists(state.lists, log):
         raise HaltError(_("还没有发布：{problem}；然后再运行一次这条命令").format(problem=problem))
@@ -194,8 +194,8 @@ def _require_proved_lists(repository: Path, given_log: LogFile | None) -> None:
 
 def _require_last_shown(repository: Path, given_log: LogFile | None, *, accepts_older: bool) -> None:
     """Raise HaltError where a file or a setting is older here than the old server last showed it."""
-    entries, own = read_log(given_log.log if given_log else b"")[0], stored_log(repository).count(b"\n")
-    outdated = list(outdated_parts(repository, entries, own)) if len(entries) > own else []
+    entries, stored = read_log(given_log.log if given_log else b"")[0], stored_log(repository).count(b"\n")
+    outdated = list(outdated_parts(repository, entries, stored)) if len(entries) > stored else []
     if outdated and accepts_older:
         click.echo(_("下面的退回到以前的样子：") + _listed(outdated), err=True)
     elif outdated:

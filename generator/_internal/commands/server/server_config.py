@@ -16,9 +16,9 @@ from generator._internal.publish.server.web_server import (
     caddy_config,
     languages_below,
     nginx_config,
-    passing_lists,
     redirects_by_code,
     served_folder,
+    temporary_lists,
 )
 from generator._internal.records.find_files import walk_county
 
@@ -77,7 +77,7 @@ def server_config(
         passwords=passwords.absolute() if passwords is not None else None,
         certificate=(certificate.absolute(), key.absolute()) if certificate and key else None,
         moved=redirects_by_code(walk_county(config).villages),
-        lists=passing_lists(config),
+        lists=temporary_lists(config),
         languages=languages_below(config),
         brotli=brotli,
         version=version_in(server_version) or installed_version(server),

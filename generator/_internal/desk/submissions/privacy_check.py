@@ -90,9 +90,9 @@ def reject_personal_data(
     scanner = LeakScanner(office_lines(office_phones(config, county)))
     candidates: list[Leak] = []
     for name, content in files.items():
-        candidates += scanner.judge_name(name)
+        candidates += scanner.scan_name(name)
         is_new = new_against_file(config.root / name)
-        candidates += scanner.judge(name, read_file(name, content), is_content=True, is_new=is_new)
+        candidates += scanner.scan(name, read_file(name, content), is_content=True, is_new=is_new)
     candidates += scan_message(message)
     leaks = [leak for leak in allowlist.keep(candidates, day) if leak.is_error]
     if leaks:

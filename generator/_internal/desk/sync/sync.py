@@ -221,9 +221,9 @@ class Sync:
         result = push(repository.top, remote, [f"{branch}:{upstream}", *(f"{ref}:{ref}" for ref in waiting)])
         if result.is_behind:
             return False
-        self._server_output += result.said
+        self._server_output += result.output_lines
         if not result.has_arrived or result.refused:
-            server_output = " ".join(result.said[:5])
+            server_output = " ".join(result.output_lines[:5])
             raise GitRefusedError(
                 _("远端没有收下。{said}请检查网络和权限；也可以做成一个包，用优盘带到乡镇。").format(
                     said=server_output

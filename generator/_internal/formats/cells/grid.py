@@ -62,7 +62,7 @@ class Cell:
 
     A number that its format shows as something else, such as 30.0万元, is a text: ``exact`` is that text with
     all its digits, ``stored`` the number behind it. A zero that is not shown is blank and has its number.
-    ``is_rounded`` tells that the format leaves digits out, or the year of a date.
+    ``is_rounded`` means that the format leaves digits out, or the year of a date.
     """
 
     kind: Kind

@@ -168,10 +168,8 @@ class Vocabulary:
 
     def side_in_brackets(self, label: str) -> Field | None:
         """Return the side of a heading that says it beside 借 or 贷, in whoever's sense: 借方金额（支出）."""
-        words, remarks = without_brackets(label)
-        parts = [
-            part for text in (words, *remarks) for part in text.split("/") if not _NEUTRAL.fullmatch(part)
-        ]
+        words, notes = without_brackets(label)
+        parts = [part for text in (words, *notes) for part in text.split("/") if not _NEUTRAL.fullmatch(part)]
         rest = [part for part in parts if not _DEBIT.fullmatch(part)]
         if not self.sides or len(parts) != 2 or len(rest) != 1:
             return None
@@ -211,7 +209,7 @@ class Vocabulary:
         """Return whether a heading says 收支金额: income and expense, told apart by their signs."""
         return bool(self.sides) and without_brackets(label)[0] in _SIGNED
 
-    def tells_side(self, label: str) -> bool:
+    def states_side(self, label: str) -> bool:
         """Return whether the cells below a heading say 收入 or 支出 of their rows."""
         return bool(self.sides) and without_brackets(label)[0] in _SIDE_HEADINGS
 
@@ -225,12 +223,10 @@ class Vocabulary:
         if ("借" in whole or "贷" in whole) and (side := self.side_in_brackets(label)):
             return side
         whole = plain_heading(label)
-        stripped, remarks = without_brackets(whole)
+        stripped, notes = without_brackets(whole)
         meant = self._names.get(stripped)
         # 收入（借方）: what stands in the brackets is another name of the same column.
-        if not all(
-            _NEUTRAL.fullmatch(remark) or (meant and self._names.get(remark) is meant) for remark in remarks
-        ):
+        if not all(_NEUTRAL.fullmatch(note) or (meant and self._names.get(note) is meant) for note in notes):
             stripped = whole
         found = self._names.get(whole) or self._names.get(stripped) or self._in_ledger(stripped)
         if found is None and stripped in SERIAL:

@@ -31,6 +31,6 @@ def plain_heading(text: str) -> str:
 
 @lru_cache(maxsize=8192)
 def without_brackets(text: str) -> tuple[str, tuple[str, ...]]:
-    """Return a normalised heading without its bracketed remarks, and the remarks."""
+    """Return a normalised heading without its notes in brackets, and those notes."""
     text = plain_heading(text)
     return _BRACKET.sub("", text), tuple(_BRACKET.findall(text))

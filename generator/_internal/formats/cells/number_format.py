@@ -161,20 +161,21 @@ def _plain_places(section: _Section, sign: str) -> int | None:
 @lru_cache(maxsize=512)
 def _sections(code: str) -> tuple[_Section, ...]:
     sections: list[list[tuple[str, str]]] = [[]]
-    marks: list[list[str]] = [[]]
+    brackets: list[list[str]] = [[]]
     for match in _TOKEN.finditer(code):
         kind, text = match.lastgroup or "other", match[match.lastgroup or "other"]
         if kind == "other" and text == ";":
             sections.append([])
-            marks.append([])
+            brackets.append([])
         elif kind == "bracket":
-            marks[-1].append(text)
+            brackets[-1].append(text)
             currency = _CURRENCY.match(text)
             sections[-1] += [("word", currency[1])] if currency else []
         elif kind != "fill":
             sections[-1].append(_token(kind, text))
     return tuple(
-        _section(tokens, section_marks) for tokens, section_marks in zip(sections, marks, strict=True)
+        _section(tokens, section_brackets)
+        for tokens, section_brackets in zip(sections, brackets, strict=True)
     )
 
 
@@ -188,8 +189,8 @@ def _token(kind: str, text: str) -> tuple[str, str]:
     return kind, text
 
 
-def _section(tokens: Sequence[tuple[str, str]], marks: Sequence[str]) -> _Section:
-    words = " ".join(marks)
+def _section(tokens: Sequence[tuple[str, str]], brackets: Sequence[str]) -> _Section:
+    words = " ".join(brackets)
     condition, numerals = _CONDITION.search(words), _NUMERALS.search(words)
     return _Section(
         tuple(tokens),

@@ -10,11 +10,11 @@ _DIGITS = {"1": "〇一二三四五六七八九", "2": "零壹贰叁肆伍陆柒
 _UNITS = {"1": ("", "十", "百", "千"), "2": ("", "拾", "佰", "仟")}
 _SECTIONS = ("", "万", "亿", "万亿")
 _VALUES = {
-    mark: value
-    for value, marks in enumerate(
+    character: value
+    for value, characters in enumerate(
         ("壹一", "贰二两貳", "叁三參", "肆四", "伍五", "陆六陸", "柒七", "捌八", "玖九"), 1
     )
-    for mark in marks
+    for character in characters
 }
 _DIGIT = "".join(_VALUES)
 # Prefixes that do not change a sum: 人民币（大写）：
@@ -68,10 +68,10 @@ def read_sum(text: str) -> Decimal | None:
     """
     text = _LEAD.sub("", text).strip(" ）)").translate(_ALIKE).removesuffix("整")
     is_owed, text = text.startswith("负"), text.removeprefix("负")
-    whole, mark, rest = text.rpartition("元")
-    yuan = _whole(whole) if mark else 0
+    whole, character, rest = text.rpartition("元")
+    yuan = _whole(whole) if character else 0
     cents = _cents(rest)
-    if yuan is None or cents is None or not (mark or rest.strip("零")):
+    if yuan is None or cents is None or not (character or rest.strip("零")):
         return None
     amount = Decimal(yuan) + Decimal(cents) / 100
     return -amount if is_owed else amount
@@ -83,13 +83,13 @@ def _whole(text: str) -> int | None:
     if not written:
         return 0 if text else None
     total = 0
-    for mark, worth in (("亿", 10**8), ("万", 10**4), ("", 1)):
-        part, found, rest = written.partition(mark) if mark else (written, "", "")
-        if mark and not found:
+    for character, worth in (("亿", 10**8), ("万", 10**4), ("", 1)):
+        part, found, rest = written.partition(character) if character else (written, "", "")
+        if character and not found:
             continue
         # The last section may be empty (壹万元); a section before 万 or 亿 may not (万元).
         section = _section(part)
-        if section is None or (mark and not section):
+        if section is None or (character and not section):
             return None
         total += section * worth
         written = rest

@@ -37,7 +37,7 @@ def read_text_grid(content: bytes, name: str) -> tuple[str, Grid]:
     # A build only decodes texts, and need not load number formats.
     from generator._internal.formats.cells.grid import AREA_LIMIT, BLANK, Grid, text_cell
 
-    # DOS programs end a text with this mark; what follows it was never meant to be read.
+    # DOS programs end a text with this character; what follows it was never meant to be read.
     encoding, text = detect_and_decode(content.removesuffix(_DOS_END))
     delimiter = delimiter_of(text)
     if _has_wrong_delimiter(text):

@@ -51,7 +51,7 @@ def read_drawn_codes(shapes: Sequence[Shape], page: Box) -> tuple[Code, ...]:
     for shape in shapes:
         # The largest first; an outline that runs the other way round than it is a hole.
         areas = sorted(
-            ((_area(outline), outline) for outline in shape.outlines), key=lambda one: -abs(one[0])
+            ((_area(outline), outline) for outline in shape.outlines), key=lambda pair: -abs(pair[0])
         )
         for area, outline in areas:
             points = [((x - page.left) * scale, (page.bottom - y) * scale) for x, y in outline]
@@ -148,7 +148,9 @@ def _in_original(
     return x * cosine - y * sine + picture.width / 2, x * sine + y * cosine + picture.height / 2
 
 
-def _is_same_place(one: Code, other: Code) -> bool:
-    centres = [[sum(axis) / len(axis) for axis in zip(*code.corners, strict=True)] for code in (one, other)]
-    sides = (math.dist(one.corners[1], one.corners[0]), math.dist(one.corners[1], one.corners[2]))
-    return math.dist(*centres) < (max(sides) / 4 if one.is_linear else min(sides) / 2)
+def _is_same_place(first: Code, second: Code) -> bool:
+    centres = [
+        [sum(axis) / len(axis) for axis in zip(*code.corners, strict=True)] for code in (first, second)
+    ]
+    sides = (math.dist(first.corners[1], first.corners[0]), math.dist(first.corners[1], first.corners[2]))
+    return math.dist(*centres) < (max(sides) / 4 if first.is_linear else min(sides) / 2)

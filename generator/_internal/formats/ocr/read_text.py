@@ -18,7 +18,7 @@ from numpy.typing import NDArray
 from PIL import Image, ImageChops
 
 from generator._internal.formats.ocr.find_lines import Stretches, find_stretches
-from generator._internal.formats.ocr.spaced_marks import find_spaced, set_close
+from generator._internal.formats.ocr.spaced_characters import find_spaced, set_close
 from generator._internal.formats.ocr.text_lines import Box, PictureText, TextLine
 
 Pixels = NDArray[np.float32]
@@ -135,18 +135,18 @@ class TextReader:
             (read,) = self._read_boxes(part, [Box(0, 0, *part.size)])
             place = box.turned(straight.size, turn)
             readings.append(
-                (turn, replace(read, box=place, marks=tuple(place.left + at for at in read.marks)))
+                (turn, replace(read, box=place, centres=tuple(place.left + at for at in read.centres)))
             )
         return max(readings, key=lambda reading: _weight(reading[1]))
 
     def _spaced_lines(self, text: PictureText, picture: Image.Image) -> Iterator[tuple[int, TextLine]]:
         """Yield each line of digits that stand apart, with the quarter turns that set them upright."""
-        for marks in find_spaced(picture):
-            if any(_is_print(line, Box.around(marks.boxes)) for line in text.lines):
+        for spaced in find_spaced(picture):
+            if any(_is_print(line, Box.around(spaced.boxes)) for line in text.lines):
                 continue
-            readings = [(turn, self._read_spaced(picture, marks.boxes, turn)) for turn in marks.turns]
+            readings = [(turn, self._read_spaced(picture, spaced.boxes, turn)) for turn in spaced.turns]
             turn, best = max(readings, key=lambda reading: _weight(reading[1]))
-            if best.sureness >= _LEGIBLE and sum(map(str.isdigit, best.text)) > len(marks.boxes) / 2:
+            if best.sureness >= _LEGIBLE and sum(map(str.isdigit, best.text)) > len(spaced.boxes) / 2:
                 yield turn, best
 
     def _read_spaced(self, picture: Image.Image, boxes: Sequence[Box], turn: int) -> TextLine:
@@ -245,12 +245,12 @@ def _inked(band: Image.Image) -> tuple[int, int]:
     return max(0, int(columns[0]) - 1) * _STEP, min(band.width, (int(columns[-1]) + 2) * _STEP)
 
 
-def _is_print(line: TextLine, marks: Box) -> bool:
-    """Return whether spaced marks are only some characters of a line that is set close and was read well."""
-    is_close = len(line.marks) > 5 and np.median(np.diff(line.marks)) < _CLOSE * line.box.height
-    is_inside = line.box.top < marks.middle < line.box.bottom and marks.height < line.box.height
-    shared = min(line.box.right, marks.right) - max(line.box.left, marks.left)
-    return bool(is_close and is_inside and line.sureness > _WELL_READ and shared > marks.width / 2)
+def _is_print(line: TextLine, spaced: Box) -> bool:
+    """Return whether spaced characters are only part of a line that is set close and was read well."""
+    is_close = len(line.centres) > 5 and np.median(np.diff(line.centres)) < _CLOSE * line.box.height
+    is_inside = line.box.top < spaced.middle < line.box.bottom and spaced.height < line.box.height
+    shared = min(line.box.right, spaced.right) - max(line.box.left, spaced.left)
+    return bool(is_close and is_inside and line.sureness > _WELL_READ and shared > spaced.width / 2)
 
 
 def _straightened(picture: Image.Image, slant: float) -> Image.Image:
@@ -276,8 +276,8 @@ def _is_edge(line: TextLine, picture: Image.Image) -> bool:
 
 
 def _weight(line: TextLine) -> float:
-    """Return how much was read, and how surely: text in the wrong direction gives few and doubtful marks."""
-    return sum(sure**4 for mark, sure in zip(line.text, line.sure, strict=True) if not mark.isspace())
+    """Return the summed confidence of a line: text in the wrong direction gives little, and doubtful."""
+    return sum(sure**4 for char, sure in zip(line.text, line.sure, strict=True) if not char.isspace())
 
 
 def _mean(confidences: Sequence[float]) -> float:

@@ -83,7 +83,7 @@ def models_folder() -> Path | None:
     return _OcrState.folder
 
 
-def why_not() -> str:
+def ocr_problem() -> str:
     """Return why the text in pictures cannot be read here, or ""."""
     if importlib.util.find_spec("onnxruntime") is None:
         return NO_EXTRA
@@ -111,7 +111,7 @@ def _has_runtime() -> bool:
 def read_picture(content: bytes, may_keep: Callable[[PictureText], bool] | None = None) -> PictureText:
     """Return the text in the picture ``content``.
 
-    A result that ``may_keep`` allows is cached on disk by the picture's digest. Call ``why_not`` first;
+    A result that ``may_keep`` allows is cached on disk by the picture's digest. Call ``ocr_problem`` first;
     raises PictureUnreadableError, and SetupError where a model or a library is damaged.
     """
     models = _models()
@@ -120,7 +120,7 @@ def read_picture(content: bytes, may_keep: Callable[[PictureText], bool] | None 
     key = f"{digest}{reads_codes()}"
     text = _OcrState.read.get(key)
     if text is None:
-        path = kept_folder() / digest[:2] / digest[2:]
+        path = ocr_cache_folder() / digest[:2] / digest[2:]
         cached = read_cache(path)
         text = picture_text_from(json.loads(cached)) if cached is not None else None
         if text is None:
@@ -257,10 +257,10 @@ def _loading() -> Iterator[None]:
         raise SetupError(message.format(problem=error)) from error
 
 
-def kept_folder() -> Path:
+def ocr_cache_folder() -> Path:
     """Return this user's OCR cache folder, which changes with the models, the OCR code and its libraries.
 
-    Call ``why_not`` first.
+    Call ``ocr_problem`` first.
     """
     named = "LOCALAPPDATA" if sys.platform == "win32" else "XDG_CACHE_HOME"
     base = Path(os.environ.get(named) or Path.home() / ".cache")

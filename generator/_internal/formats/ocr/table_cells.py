@@ -127,7 +127,7 @@ def _cells(lines: Sequence[TextLine], borders: Sequence[float]) -> Cells:
     ):
         for start, end in _parts(line, borders if len(lines) >= _MIN_CELLS else ()):
             box = line.part(start, end)
-            column = sum(border < (line.marks[start] + line.marks[end - 1]) / 2 for border in borders)
+            column = sum(border < (line.centres[start] + line.centres[end - 1]) / 2 for border in borders)
             part = ReadCell(line.text[start:end].strip(), min(line.sure[start:end]), box)
             if part.text:
                 found.setdefault(column, []).append(part)
@@ -138,10 +138,10 @@ def _parts(line: TextLine, borders: Sequence[float]) -> list[tuple[int, int]]:
     """Return a line's character ranges between the borders; a border inside a word is ignored."""
     cuts = [0]
     for border in borders:
-        at = sum(centre < border for centre in line.marks)
-        if 0 < at < len(line.marks) and line.marks[at] - line.marks[at - 1] > line.box.height * 0.9:
+        at = sum(centre < border for centre in line.centres)
+        if 0 < at < len(line.centres) and line.centres[at] - line.centres[at - 1] > line.box.height * 0.9:
             cuts.append(at)
-    return list(pairwise([*dict.fromkeys(cuts), len(line.marks)]))
+    return list(pairwise([*dict.fromkeys(cuts), len(line.centres)]))
 
 
 def _joined(parts: Sequence[ReadCell]) -> ReadCell:

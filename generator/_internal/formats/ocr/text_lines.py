@@ -61,14 +61,14 @@ class Box:
 class TextLine:
     """A stretch of text on one line.
 
-    For each character, ``marks`` has its horizontal centre and ``sure`` its confidence from 0 to 1.
+    For each character, ``centres`` has its horizontal centre and ``sure`` its confidence from 0 to 1.
     ``is_red`` means red ink: a stamp or a negative amount. In a line that ``stands``, the characters are
-    one below the other and ``marks`` are their vertical centres.
+    one below the other and ``centres`` are their vertical centres.
     """
 
     text: str
     box: Box
-    marks: tuple[float, ...]
+    centres: tuple[float, ...]
     sure: tuple[float, ...]
     is_red: bool = False
     stands: bool = False
@@ -81,12 +81,14 @@ class TextLine:
     def part(self, start: int, end: int) -> Box:
         """Return the box of the characters from ``start`` to ``end``, with a small margin."""
         if self.stands:
-            top = self.marks[start] - self.box.width * 0.6 if start else self.box.top
-            bottom = self.marks[end - 1] + self.box.width * 0.6 if end < len(self.marks) else self.box.bottom
+            top = self.centres[start] - self.box.width * 0.6 if start else self.box.top
+            bottom = (
+                self.centres[end - 1] + self.box.width * 0.6 if end < len(self.centres) else self.box.bottom
+            )
             return Box(self.box.left, top, self.box.right, bottom)
         margin = self.box.height * 0.4
-        left = self.marks[start] - margin if start else self.box.left
-        right = self.marks[end - 1] + margin if end < len(self.marks) else self.box.right
+        left = self.centres[start] - margin if start else self.box.left
+        right = self.centres[end - 1] + margin if end < len(self.centres) else self.box.right
         return Box(left, self.box.top, right, self.box.bottom)
 
 
@@ -156,7 +158,7 @@ class PictureText:
         return x, y
 
 
-def picture_text_facts(text: PictureText) -> dict[str, Any]:
+def picture_text_facts(text: PictureText) -> dict[str, object]:
     """Return the recognised text as JSON values."""
     return asdict(text)
 
@@ -175,7 +177,7 @@ def picture_text_from(facts: Mapping[str, Any]) -> PictureText:
 
 
 def _line_from(facts: Mapping[str, Any]) -> TextLine:
-    parts = {"box": Box(**facts["box"]), "marks": tuple(facts["marks"]), "sure": tuple(facts["sure"])}
+    parts = {"box": Box(**facts["box"]), "centres": tuple(facts["centres"]), "sure": tuple(facts["sure"])}
     return TextLine(**{**facts, **parts})
 
 

@@ -44,8 +44,8 @@ def read_relations(parts: Parts, part: str) -> dict[str, tuple[str, str]]:
     return found
 
 
-def read_sheet_list(parts: Parts, book: bytes) -> list[SheetPart]:
-    """Return the sheets that the main part ``book`` lists, hidden ones too."""
+def read_sheet_list(parts: Parts, workbook: bytes) -> list[SheetPart]:
+    """Return the sheets that the main part ``workbook`` lists, hidden ones too."""
     relations = read_relations(parts, MAIN)
     found: list[SheetPart] = []
 
@@ -55,7 +55,7 @@ def read_sheet_list(parts: Parts, book: bytes) -> list[SheetPart]:
             path = relations.get(identifier, ("", ""))[1]
             found.append(SheetPart(attributes.get("name", ""), attributes.get("state", ""), path))
 
-    parse_xml(book, start)
+    parse_xml(workbook, start)
     return found
 
 

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator
-from typing import Any
 from xml.parsers import expat
 
 from generator._internal.formats.office.zip_reader import UnpackError
@@ -15,7 +14,7 @@ _STRETCHES = frozenset(("p", "h", "si", "text", "li", "title", "desc", "comment"
 # The parser keeps every open element: deep nesting takes a hundred times the file's size in memory.
 _DEPTH_LIMIT = 512
 
-Start = Callable[[str, dict[str, str]], Any]
+Start = Callable[[str, dict[str, str]], object]
 
 
 def local(name: str) -> str:
@@ -28,7 +27,10 @@ def _ignore(_text: str) -> None:
 
 
 def parse_xml(
-    content: bytes, start: Start, end: Callable[[str], Any] = _ignore, text: Callable[[str], Any] = _ignore
+    content: bytes,
+    start: Start,
+    end: Callable[[str], object] = _ignore,
+    text: Callable[[str], object] = _ignore,
 ) -> None:
     """Call the handlers for each tag (without prefix) and text; raises UnpackError on malformed XML.
 

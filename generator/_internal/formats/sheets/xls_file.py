@@ -81,24 +81,29 @@ def read_old_grids(content: bytes) -> tuple[Grid, ...]:
         raise UnpackError(DAMAGED) from error
 
 
-def _grid(book: Any, index: int) -> Grid:
-    sheet = book.sheet_by_index(index)
+def _grid(workbook: Any, index: int) -> Grid:
+    sheet = workbook.sheet_by_index(index)
     if sheet.nrows * sheet.ncols > CELL_LIMIT:
         raise WorkbookTooLargeError(sheet.name, CELL_LIMIT)
     rows = [[BLANK] * sheet.ncols for _row in range(sheet.nrows)]
     struck, unseen, red, indented = set(), set(), set(), set()
     for row in range(sheet.nrows):
         for column, cell in enumerate(sheet.row(row)):
-            rows[row][column] = _cell(cell, book)
+            rows[row][column] = _cell(cell, workbook)
             if cell.ctype in (xlrd.XL_CELL_EMPTY, xlrd.XL_CELL_BLANK):
                 continue
-            style = book.xf_list[cell.xf_index]
+            style = workbook.xf_list[cell.xf_index]
             runs = sheet.rich_text_runlist_map.get((row, column), ())
-            if any(book.font_list[font].struck_out for font in (style.font_index, *(f for _at, f in runs))):
+            if any(
+                workbook.font_list[font].struck_out for font in (style.font_index, *(f for _at, f in runs))
+            ):
                 struck.add((row, column))
-            if book.font_list[style.font_index].colour_index in _WHITE and not style.background.fill_pattern:
+            if (
+                workbook.font_list[style.font_index].colour_index in _WHITE
+                and not style.background.fill_pattern
+            ):
                 unseen.add((row, column))
-            if _is_red(cell, book):
+            if _is_red(cell, workbook):
                 red.add((row, column))
             if style.alignment.indent_level:
                 indented.add((row, column))
@@ -117,44 +122,44 @@ def _grid(book: Any, index: int) -> Grid:
         is_filtered=False,
         struck=frozenset(struck),
         unseen=frozenset(unseen),
-        counts_from_1904=book.datemode == 1,
+        counts_from_1904=workbook.datemode == 1,
         noted_rows=frozenset(row for row, _column in sheet.cell_note_map),
-        formulas=_formulas(book, index),
+        formulas=_formulas(workbook, index),
         red=frozenset(red),
         indented=frozenset(indented),
     )
 
 
-def _formulas(book: Any, index: int) -> dict[tuple[int, int], str]:
+def _formulas(workbook: Any, index: int) -> dict[tuple[int, int], str]:
     """Return the formulas of a sheet; xlrd itself keeps only their results."""
-    names = book.sheet_names()
-    own = {place: names[sheet] for place, sheet in enumerate(book._all_sheets_map) if sheet >= 0}
+    names = workbook.sheet_names()
+    sheet_names = {place: names[sheet] for place, sheet in enumerate(workbook._all_sheets_map) if sheet >= 0}
     sheets = [
-        own.get(first, "") if source == book._supbook_locals_inx and first == last else ""
-        for source, first, last in book._externsheet_info
+        sheet_names.get(first, "") if source == workbook._supbook_locals_inx and first == last else ""
+        for source, first, last in workbook._externsheet_info
     ]
     return formula_texts(
-        book.mem, book._sh_abs_posn[index], sheets if book.biff_version >= _EXCEL_97 else None
+        workbook.mem, workbook._sh_abs_posn[index], sheets if workbook.biff_version >= _EXCEL_97 else None
     )
 
 
-def _cell(cell: Any, book: Any) -> Cell:
+def _cell(cell: Any, workbook: xlrd.Book) -> Cell:
     match cell.ctype:
         case xlrd.XL_CELL_TEXT:
             # Only a formula whose result was never saved leaves an empty text.
             return (
-                formatted_cell(text_cell(cell.value), _format_of(cell, book))
+                formatted_cell(text_cell(cell.value), _format_of(cell, workbook))
                 if cell.value
                 else NOT_CALCULATED
             )
         case xlrd.XL_CELL_NUMBER:
-            return formatted_cell(number_cell(cell.value), _format_of(cell, book))
+            return formatted_cell(number_cell(cell.value), _format_of(cell, workbook))
         case xlrd.XL_CELL_DATE if 0 <= cell.value < 1:
             return time_cell(cell.value * _SECONDS)
         case xlrd.XL_CELL_DATE:
             try:
-                day = day_cell(xlrd.xldate_as_datetime(cell.value, book.datemode).date())
-                return formatted_cell(day, _format_of(cell, book))
+                day = day_cell(xlrd.xldate_as_datetime(cell.value, workbook.datemode).date())
+                return formatted_cell(day, _format_of(cell, workbook))
             except (xlrd.xldate.XLDateError, OverflowError, ValueError):
                 return number_cell(cell.value)
         case xlrd.XL_CELL_BOOLEAN:
@@ -164,16 +169,18 @@ def _cell(cell: Any, book: Any) -> Cell:
     return BLANK
 
 
-def _is_red(cell: Any, book: Any) -> bool:
-    colour = book.colour_map.get(book.font_list[book.xf_list[cell.xf_index].font_index].colour_index)
+def _is_red(cell: Any, workbook: xlrd.Book) -> bool:
+    colour = workbook.colour_map.get(
+        workbook.font_list[workbook.xf_list[cell.xf_index].font_index].colour_index
+    )
     if colour and is_red_colour(bytes(colour).hex()):
         return True
     is_number = cell.ctype == xlrd.XL_CELL_NUMBER and isfinite(cell.value)
-    return is_number and shows_red(Decimal(cell.value), _format_of(cell, book))
+    return is_number and shows_red(Decimal(cell.value), _format_of(cell, workbook))
 
 
-def _format_of(cell: Any, book: Any) -> str:
-    form = book.format_map.get(book.xf_list[cell.xf_index].format_key)
+def _format_of(cell: Any, workbook: xlrd.Book) -> str:
+    form = workbook.format_map.get(workbook.xf_list[cell.xf_index].format_key)
     return "General" if form is None else form.format_str
 
 
@@ -193,10 +200,10 @@ def formula_texts(stream: bytes, start: int, sheets: Sequence[str] | None) -> di
         elif record == _SHARED and len(content) >= 10:
             shared[last] = content[10 : 10 + struct.unpack_from("<H", content, 8)[0]]
     texts = dict.fromkeys(tokens, "")
-    for place, own in tokens.items() if sheets is not None else ():
+    for place, cell_tokens in tokens.items() if sheets is not None else ():
         try:
-            is_shared = own[0] == _REPEATS
-            formula = shared[struct.unpack_from("<2H", own, 1)] if is_shared else own
+            is_shared = cell_tokens[0] == _REPEATS
+            formula = shared[struct.unpack_from("<2H", cell_tokens, 1)] if is_shared else cell_tokens
             if len(formula) <= _LONGEST:
                 texts[place] = _text(formula, place, sheets or (), is_shared=is_shared)
         except (LookupError, ValueError, struct.error):

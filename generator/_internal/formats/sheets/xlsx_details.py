@@ -73,7 +73,7 @@ def read_structure(parts: Mapping[str, bytes]) -> WorkbookStructure:
         sheets.append(sheet)
     notes = (note for name in parts if _NOTES.search(name) for note in read_notes(parts[name]))
     noted = frozenset(place[0] for cell, _text in notes if (place := parse_cell_name(cell)))
-    is_1904, is_waiting = (bool(mark.search(parts[MAIN])) for mark in (_COUNTS_FROM_1904, _AWAITS_COMPUTING))
+    is_1904, is_waiting = (bool(flag.search(parts[MAIN])) for flag in (_COUNTS_FROM_1904, _AWAITS_COMPUTING))
     return WorkbookStructure(tuple(sheets), is_1904, noted, is_waiting)
 
 

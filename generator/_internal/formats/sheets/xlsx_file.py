@@ -3,10 +3,9 @@
 from __future__ import annotations
 
 import io
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from datetime import date, datetime, time, timedelta
-from typing import Any
 
 from python_calamine import CalamineError, CalamineWorkbook
 
@@ -47,13 +46,13 @@ def read_grids(parts: Mapping[str, bytes], structure: WorkbookStructure) -> tupl
     return without_stale_results(grids, awaits_computing=structure.awaits_computing)
 
 
-def _values(workbook: CalamineWorkbook, index: int) -> list[list[Any]]:
+def _values(workbook: CalamineWorkbook, index: int) -> Sequence[Sequence[object]]:
     if str(workbook.sheets_metadata[index].typ) not in ("SheetTypeEnum.WorkSheet", "WorkSheet"):
         return []
     return workbook.get_sheet_by_index(index).to_python(skip_empty_area=False)
 
 
-def _grid(values: list[list[Any]], sheet: SheetStructure, structure: WorkbookStructure) -> Grid:
+def _grid(values: Sequence[Sequence[object]], sheet: SheetStructure, structure: WorkbookStructure) -> Grid:
     rows = [list(map(_cell, row)) for row in values]
     special_cells: dict[tuple[int, int], Cell] = dict.fromkeys(sheet.uncounted, NOT_CALCULATED)
     special_cells |= dict.fromkeys(sheet.long_numbers, TRUNCATED)
@@ -75,7 +74,7 @@ def _grid(values: list[list[Any]], sheet: SheetStructure, structure: WorkbookStr
     )
 
 
-def _cell(value: Any) -> Cell:
+def _cell(value: object) -> Cell:
     if isinstance(value, str):
         return text_cell(value)
     if isinstance(value, bool):

@@ -79,18 +79,18 @@ def _hooks_folder(folder: Path) -> Path:
 
 def _install(path: Path, script: str, *, force: bool) -> InstalledHook:
     chained, set_aside = path.with_name(path.name + CHAINED), path.with_name(path.name + _SET_ASIDE)
-    is_there = path.exists() or path.is_symlink()
-    if is_there and _is_ours(path):
+    exists = path.exists() or path.is_symlink()
+    if exists and _is_ours(path):
         chained_name = chained.name if chained.exists() else ""
         if path.read_text(encoding="utf-8") == script and os.access(path, os.X_OK):
             return InstalledHook(path, False, chained_name)
         _write(path, script)
         return InstalledHook(path, True, chained_name)
-    if is_there and force:
+    if exists and force:
         path.replace(set_aside)
         _write(path, script)
         return InstalledHook(path, True, set_aside=set_aside.name)
-    if is_there:
+    if exists:
         if chained.exists() or chained.is_symlink():
             raise SetupError(
                 _(

@@ -51,7 +51,7 @@ def proved_records(top: Path, commit: str, trusted: str) -> list[PurgeRecord]:
     return records
 
 
-def judge_push(top: Path, pushed: str) -> tuple[str, list[Finding]]:
+def check_push(top: Path, pushed: str) -> tuple[str, list[Finding]]:
     """Return the part of the range ``pushed`` that is new, and where it brings back what was erased.
 
     The commits that a purge rewrote are not new: another leak in them must not keep the purge out.
@@ -125,7 +125,7 @@ def stale_refs(top: Path, remains: set[str]) -> list[str]:
 def prune(top: Path) -> None:
     """Delete the remains of an old history: reflogs, message drafts and unreachable objects.
 
-    Where git fails they stay, so the caller looks again.
+    Where git fails they stay, so the caller checks again.
     """
     folder = git_folder(top)
     for name in (*_DRAFTS, *_BOOKMARKS):

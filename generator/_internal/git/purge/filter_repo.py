@@ -63,7 +63,7 @@ def is_below(path: str, files: tuple[str, ...]) -> bool:
 class _Names:
     """The new name of each file; two names that differ in the value alone are kept apart."""
 
-    spellings: ValuePatterns
+    patterns: ValuePatterns
     files: tuple[str, ...]
     taken: dict[str, str] = field(default_factory=dict)
 
@@ -72,7 +72,7 @@ class _Names:
         old = name.decode("utf-8", "surrogateescape")
         if is_below(old, self.files):
             return None
-        plain = self.spellings.removed_from_text(old)
+        plain = self.patterns.removed_from_text(old)
         if plain == old:
             return name
         stem, dot, suffix = plain.rpartition(".") if "." in plain.rpartition("/")[2] else (plain, "", "")
@@ -86,7 +86,7 @@ class _Names:
 def _filter(patterns: ValuePatterns, files: tuple[str, ...], spared: frozenset[str]) -> None:
     import git_filter_repo  # type: ignore[import-untyped]
 
-    def tweak(blob: Any, _metadata: Any) -> None:
+    def tweak(blob: Any, _metadata: object) -> None:
         if is_text(blob.data) and blob.original_id.decode() not in spared:
             blob.data = patterns.removed_from(blob.data)
 

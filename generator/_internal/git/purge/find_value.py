@@ -16,7 +16,7 @@ from generator._internal.git.run_git import git_lines, git_output, start_git
 from generator._internal.model.publication_log import is_log_file
 
 # Yields the texts packed into a file (a workbook, a PDF, an image), None for a part that cannot be read.
-Look = Callable[[str, bytes], Iterator[str | None]]
+ExtractTexts = Callable[[str, bytes], Iterator[str | None]]
 _SHORT = 7
 
 
@@ -65,7 +65,9 @@ class SearchResult:
         return frozenset((*self.messages, *(commit for commits in written for commit in commits)))
 
 
-def survey(root: Path, patterns: ValuePatterns, files: tuple[str, ...], look: Look) -> SearchResult:
+def find_values(
+    root: Path, patterns: ValuePatterns, files: tuple[str, ...], extract_texts: ExtractTexts
+) -> SearchResult:
     """Return where the values, and the paths ``files``, occur in the repository at ``root``."""
     everything = (*(f"--exclude={ref}" for ref in site_refs(root)), "--all")
     reachable = frozenset(git_lines(root, "rev-list", "--objects", *everything, "--no-object-names"))
@@ -77,7 +79,7 @@ def survey(root: Path, patterns: ValuePatterns, files: tuple[str, ...], look: Lo
     paths: dict[str, set[str]] = {}
     for change in changes:
         paths.setdefault(change.blob, set()).add(change.path)
-    matches = _search(root, patterns, paths, look)
+    matches = _search(root, patterns, paths, extract_texts)
     staying = [change for change in changes if not is_below(change.path, files)]
     leaving = [change for change in changes if is_below(change.path, files)]
     shared = {change.blob for change in leaving} & {change.blob for change in staying}
@@ -94,7 +96,7 @@ def survey(root: Path, patterns: ValuePatterns, files: tuple[str, ...], look: Lo
         packed=_by_path(staying, matches.packed, redact),
         files=_by_path(leaving, frozenset(paths), redact),
         missing=tuple(redact(f) for f in files if not any(is_below(c.path, (f,)) for c in leaving)),
-        names=tuple(sorted({redact(c.path) for c in staying if patterns.stand_in_text(c.path)})),
+        names=tuple(sorted({redact(c.path) for c in staying if patterns.occur_in_text(c.path)})),
         messages=tuple(sorted(oid[:_SHORT] for oid in matches.messages & reachable)),
         loose=len((matches.messages | matches.texts | matches.packed | matches.trees) - reachable),
         notes=tuple(_git_files_with_value(root, patterns)),
@@ -117,17 +119,17 @@ class _MatchingObjects:
 
 
 def _search(
-    root: Path, patterns: ValuePatterns, paths: Mapping[str, set[str]], extract_texts: Look
+    root: Path, patterns: ValuePatterns, paths: Mapping[str, set[str]], extract_texts: ExtractTexts
 ) -> _MatchingObjects:
     matches = _MatchingObjects()
     if not patterns.values:
         return matches
     for oid, kind, content in list_objects(root):
         if kind != b"blob":
-            if patterns.stand_in(content):
+            if patterns.occur_in(content):
                 (matches.trees if kind == b"tree" else matches.messages).add(oid)
         elif is_text(content):
-            if patterns.stand_in(content):
+            if patterns.occur_in(content):
                 matches.texts.add(oid)
         else:
             _search_packed(oid, content, patterns, sorted(paths.get(oid, {""})), extract_texts, matches)
@@ -139,15 +141,15 @@ def _search_packed(
     content: bytes,
     patterns: ValuePatterns,
     names: list[str],
-    extract_texts: Look,
+    extract_texts: ExtractTexts,
     matches: _MatchingObjects,
 ) -> None:
-    if patterns.stand_in(content):
+    if patterns.occur_in(content):
         matches.packed.add(oid)
     for text in extract_texts(names[0], content):
         if text is None:
             matches.unread.add(oid)
-        elif oid not in matches.packed and patterns.stand_in_text(text):
+        elif oid not in matches.packed and patterns.occur_in_text(text):
             matches.packed.add(oid)
 
 
@@ -176,5 +178,5 @@ def _git_files_with_value(root: Path, patterns: ValuePatterns) -> Iterator[str]:
     folder = Path(git_output(root, "rev-parse", "--absolute-git-dir") or root)
     objects = folder / "objects"
     for path in sorted(folder.rglob("*")):
-        if path.is_file() and not path.is_relative_to(objects) and patterns.stand_in(path.read_bytes()):
+        if path.is_file() and not path.is_relative_to(objects) and patterns.occur_in(path.read_bytes()):
             yield patterns.removed_from_text(path.relative_to(folder).as_posix())

@@ -11,7 +11,7 @@ from pathlib import Path
 from generator._internal.git.cat_file import BlobReader
 from generator._internal.git.purge.erased_history import git_folder, prune, site_refs
 from generator._internal.git.purge.filter_repo import rewrite
-from generator._internal.git.purge.find_value import Look, SearchResult, survey
+from generator._internal.git.purge.find_value import ExtractTexts, SearchResult, find_values
 from generator._internal.git.purge.purge_record import FOLDER, PurgeRecord, line_digests, write_record
 from generator._internal.git.purge.value_patterns import ValuePatterns
 from generator._internal.git.remote.remote_sync import refs_below
@@ -35,7 +35,7 @@ class PurgeRequest:
     ``onto`` is a remote's branch whose commits the record must follow, "" for none.
     """
 
-    spellings: ValuePatterns
+    patterns: ValuePatterns
     files: tuple[str, ...]
     kind: str
     role: str
@@ -54,7 +54,7 @@ class PurgeResult:
     commits: Mapping[str, str]
 
 
-def require_fit(root: Path, patterns: ValuePatterns) -> None:
+def require_rewritable(root: Path, patterns: ValuePatterns) -> None:
     """Raise PurgeRefusedError if the repository at ``root`` cannot be rewritten safely."""
     if not has_git():
         raise PurgeRefusedError(_("没有安装 git"))
@@ -95,7 +95,7 @@ def _unfinished_work(root: Path) -> Iterator[str]:
 
 
 def _unrewritable_refs(root: Path, patterns: ValuePatterns) -> Iterator[str]:
-    """Yield the branches and tags that a rewrite cannot mend."""
+    """Yield the branches and tags that a rewrite cannot fix."""
     for line in git_lines(root, "for-each-ref", "--format=%(objecttype) %(*objecttype) %(refname:short)"):
         kinds, _space, name = line.rpartition(" ")
         redacted = patterns.removed_from_text(name)
@@ -118,24 +118,28 @@ def require_reachable(found: SearchResult) -> None:
 
 
 def purge_history(
-    root: Path, request: PurgeRequest, before: SearchResult, look: Look, signer: Signer | None
+    root: Path,
+    request: PurgeRequest,
+    before: SearchResult,
+    extract_texts: ExtractTexts,
+    signer: Signer | None,
 ) -> PurgeResult:
     """Rewrite the history at ``root``, rescan it, and commit a purge record; raises SetupError."""
     head_before = git_text(root, "rev-parse", "HEAD")
-    versions, lines = _digests(root, before.edited, request.spellings)
+    versions, lines = _digests(root, before.edited, request.patterns)
     for ref in site_refs(root):
         run_git(root, "update-ref", "--no-deref", "-d", ref)
     unmapped = _tips_and_notes(root)
-    rewritten = rewrite(root, request.spellings, request.files, tuple(before.spared))
+    rewritten = rewrite(root, request.patterns, request.files, tuple(before.spared))
     commits = {old: new for old, new in rewritten.items() if old != new}
     unmapped -= {*_tips_and_notes(root), *commits}
     if request.onto and try_git(root, *_NO_HOOKS, "rebase", "--quiet", request.onto).returncode:
         try_git(root, "rebase", "--abort")
     prune(root)
-    left = survey(root, request.spellings, request.files, look)
+    left = find_values(root, request.patterns, request.files, extract_texts)
     stored = set(git_lines(root, "cat-file", "--batch-all-objects", "--batch-check=%(objectname)"))
     is_clean = left.is_empty and not (before.gone & stored)
-    redact = request.spellings.removed_from_text
+    redact = request.patterns.removed_from_text
     record = PurgeRecord(
         day=request.day,
         kind=request.kind,

@@ -34,7 +34,7 @@ class PurgeRecord:
     """One purge: the kind of what was removed, on which day, by which role, why, and what changed.
 
     ``paths`` are the files in which a value was replaced, ``removed`` those that were dropped whole,
-    ``unread`` those that no program could look into. ``is_clean`` says that the rescan found nothing left.
+    ``unread`` those that no program could read. ``is_clean`` says that the rescan found nothing left.
     ``commits`` maps every rewritten commit's old id to its new one. ``signer`` is "" if unsigned.
     ``versions`` maps the SHA-256 of each rewritten file to its new one. ``lines`` are the digests of the
     lines that held a value, ``objects`` git's ids of the files and tags that are gone: by these a server

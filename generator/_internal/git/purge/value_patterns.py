@@ -70,18 +70,18 @@ class ValuePatterns:
             values.append(value)
         return cls(tuple(sorted(set(values))))
 
-    def stand_in(self, content: bytes) -> bool:
+    def occur_in(self, content: bytes) -> bool:
         """Return whether a value occurs in ``content``, in any spelling and any encoding."""
         return any(True for encoding in _ENCODINGS for _match in self._matches(content, encoding))
 
-    def stand_in_text(self, text: str) -> bool:
+    def occur_in_text(self, text: str) -> bool:
         """Return whether a value occurs in ``text``, in any spelling."""
-        return bool(self.values) and self.stand_in(text.encode("utf-8", "surrogateescape"))
+        return bool(self.values) and self.occur_in(text.encode("utf-8", "surrogateescape"))
 
     def are_shown_in(self, text: str) -> bool:
-        """Return whether a reader sees a value in one cell or paragraph, whatever marks stand within it."""
+        """Return whether a reader sees a value in one cell or paragraph, ignoring invisible characters."""
         plain = _normalise(text)
-        unseen = {ord(mark): None for mark in set(plain) if unicodedata.category(mark) in _NOT_READ}
+        unseen = {ord(char): None for char in set(plain) if unicodedata.category(char) in _NOT_READ}
         plain = plain.translate(unseen)
         return any(value in plain for value in self.values)
 

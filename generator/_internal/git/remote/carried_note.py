@@ -14,7 +14,7 @@ LIST_STATUS = ("status", "--porcelain=v2", "--branch", "--untracked-files=all")
 
 
 def forget_carried(root: Path) -> None:
-    """Remove the note of the clone at ``root``, so that the next push looks at everything."""
+    """Remove the note of the clone at ``root``, so that the next push checks everything."""
     if path := _note_of(root):
         with suppress(OSError):
             path.unlink()

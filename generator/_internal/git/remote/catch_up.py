@@ -58,10 +58,12 @@ def _last_restored(top: Path, theirs: str) -> str | None:
 
 def _require_same_purges(top: Path, theirs: str) -> None:
     """Raise HaltError if only one side was purged: joining them would bring back what was erased."""
-    here, there = (set(git_lines(top, "ls-tree", tip, "--", f"{PURGES}/")) for tip in ("HEAD", theirs))
-    if there - here:
+    local_purges, remote_purges = (
+        set(git_lines(top, "ls-tree", tip, "--", f"{PURGES}/")) for tip in ("HEAD", theirs)
+    )
+    if remote_purges - local_purges:
         message = _("远端清除过个人信息，{folder} 里还是清除以前的，没有送出。请删掉它，重新克隆")
         raise HaltError(message.format(folder=top))
-    if here - there:
+    if local_purges - remote_purges:
         message = _("{folder} 里清除过个人信息，远端还没有。请先在那里运行 git push --force")
         raise HaltError(message.format(folder=top))

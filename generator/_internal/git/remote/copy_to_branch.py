@@ -83,7 +83,7 @@ def copy_to_branch(
 
 
 def _is_purged_since(root: Path, commit: str, folder: Path) -> bool:
-    """Return whether the log of the site in ``folder`` tells of an erasure that that of ``commit`` lacks."""
+    """Return whether the log of the site in ``folder`` names an erasure that the log of ``commit`` lacks."""
     count = _count_erasures((folder / LOG).read_bytes()) if (folder / LOG).is_file() else 0
     return count > 0 and count > _count_erasures(try_git(root, "cat-file", "blob", f"{commit}:{LOG}").stdout)
 

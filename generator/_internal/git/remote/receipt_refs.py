@@ -49,18 +49,18 @@ class Carrier:
     def push(
         self, refspecs: Sequence[str], *, publishes: bool, objects: Mapping[str, str] | None = None
     ) -> list[str]:
-        """Push and return what the remote said; raises HaltError where it refuses."""
+        """Push and return the remote's output; raises HaltError where it refuses."""
         words = ("--quiet", "--no-verify", "--", self.remote, *refspecs)
         done = self.git("push", *([f"--push-option={PUBLISH}"] * publishes), *words, objects=objects)
         if b"does not support push options" in done.stderr:
             done = self.git("push", *words, objects=objects)
         lines = done.stderr.decode("utf-8", "replace").splitlines()
-        told = (line for line in lines if line.startswith("remote:") or PUBLISHING_HOOK in line)
-        said = [line.removeprefix("remote:").strip() for line in told]
+        remote_lines = (line for line in lines if line.startswith("remote:") or PUBLISHING_HOOK in line)
+        output = [line.removeprefix("remote:").strip() for line in remote_lines]
         if done.returncode:
-            problem = " ".join(said) or last_line(done.stderr)
+            problem = " ".join(output) or last_line(done.stderr)
             raise HaltError(_("名单的仓库没有收下：{problem}").format(problem=problem))
-        return said
+        return output
 
     def receipts(self) -> dict[str, str] | None:
         """Return the blob of each receipt there, by its name in a store; None if there is no answer."""
@@ -69,8 +69,8 @@ class Carrier:
         return None if done.returncode else {name: blob for blob, name, _folder in listed}
 
     def send(self, files: Mapping[str, bytes], *, publishes: bool) -> list[str]:
-        """Send receipts, given by name, and return what the remote said."""
-        with self._passing_objects() as objects:
+        """Send receipts, given by name, and return the remote's output."""
+        with self._temporary_objects() as objects:
             blobs = {
                 name: git_text(self.top, "hash-object", "-w", "--stdin", content=content, extra=objects)
                 for name, content in files.items()
@@ -82,19 +82,19 @@ class Carrier:
         """Yield the name and the bytes of each receipt of ``blobs`` that arrives."""
         quiet = ("--quiet", "--no-tags", "--no-write-fetch-head", "--no-auto-gc", "--refmap=")
         for names in in_batches(sorted(blobs)):
-            with self._passing_objects() as objects:
+            with self._temporary_objects() as objects:
                 refs = (RECEIPTS + name for name in names)
                 if self.git("fetch", *quiet, "--", self.remote, *refs, objects=objects).returncode == 0:
                     for name in names:
                         yield name, run_git(self.top, "cat-file", "blob", blobs[name], extra=objects)
 
     @contextmanager
-    def _passing_objects(self) -> Iterator[dict[str, str]]:
+    def _temporary_objects(self) -> Iterator[dict[str, str]]:
         """Yield variables with which git writes objects elsewhere, so that no receipt stays in a clone."""
-        own = git_text(self.top, "rev-parse", "--path-format=absolute", "--git-path", "objects")
+        objects_folder = git_text(self.top, "rev-parse", "--path-format=absolute", "--git-path", "objects")
         with tempfile.TemporaryDirectory(prefix="cunwu-") as folder:
             (Path(folder) / "info").mkdir()
-            (Path(folder) / "info/alternates").write_bytes(os.fsencode(own) + b"\n")
+            (Path(folder) / "info/alternates").write_bytes(os.fsencode(objects_folder) + b"\n")
             yield {"GIT_OBJECT_DIRECTORY": folder}
 
 

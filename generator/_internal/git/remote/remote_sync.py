@@ -12,7 +12,7 @@ from pathlib import Path
 from generator._internal.git.remote.remotes import list_remotes
 from generator._internal.git.run_git import git_lines, git_output, try_git
 
-# Tells the hook before a push that lists and receipts have been sent.
+# Signals to the pre-push hook that lists and receipts have been sent.
 CARRIED = {"CUNWU_CARRIED": "1"}
 MAIN = "refs/heads/main"
 _TIMEOUT_SECONDS = 120.0
@@ -22,7 +22,7 @@ _SIGNATURES = (b"# v2 git bundle\n", b"# v3 git bundle\n")
 
 @dataclass(frozen=True, slots=True)
 class PushResult:
-    """The result of a push: the refs that the remote refused, and its output lines (``said``).
+    """The result of a push: the refs that the remote refused, and its output lines (``output_lines``).
 
     ``is_behind`` is true if the remote has commits that we lack.
     """
@@ -30,7 +30,7 @@ class PushResult:
     has_arrived: bool
     is_behind: bool = False
     refused: tuple[str, ...] = ()
-    said: tuple[str, ...] = ()
+    output_lines: tuple[str, ...] = ()
 
 
 @dataclass(frozen=True, slots=True)

@@ -92,7 +92,7 @@ def read_county_corrections(
     shown = config.shown(content)
     villages = walk_county(config).villages
     timeline = read_timeline(content, shown)
-    parts = with_log(timeline.parted([village.folder for village in villages], shown), config)
+    parts = with_log(timeline.split_by_folder([village.folder for village in villages], shown), config)
     reader = PackageReader(config, reads_tables=False)
     corrections: list[CountyCorrection] = []
     new: list[NewRecord] = []

@@ -80,7 +80,7 @@ def read_histories(config: CountyConfig, folders: Sequence[str]) -> dict[str, Vi
     )
     changed = list_uncommitted(content, shown, state.prefix, ["."])
     histories = {}
-    for folder, last in LastCommits(state.head, {}, changed).parted(folders, shown).items():
+    for folder, last in LastCommits(state.head, {}, changed).split_by_folder(folders, shown).items():
         commits, chains = index.of(folder)
         timeline = Timeline(state.head, state.is_shallow, chains, timelines[folder].logged)
         histories[folder] = replace(last, by_path=commits), timeline

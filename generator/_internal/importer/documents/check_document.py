@@ -129,7 +129,7 @@ def _leak_findings(
     day: date,
 ) -> Iterator[CellFinding]:
     pieces = read_file(target.shown, document.content)
-    leaks = LeakScanner(offices).judge(
+    leaks = LeakScanner(offices).scan(
         target.shown, pieces, is_content=True, is_new=new_against_file(target.path)
     )
     for leak in load_allowances(config.root).keep(leaks, day):

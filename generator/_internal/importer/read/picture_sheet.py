@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from generator._internal.formats.cells.grid import BLANK, Grid, SeenCell, text_cell
-from generator._internal.formats.ocr.reader import PictureUnreadableError, cut_out, read_picture, why_not
+from generator._internal.formats.ocr.reader import PictureUnreadableError, cut_out, ocr_problem, read_picture
 from generator._internal.formats.ocr.text_lines import PictureText
 from generator._internal.messages import _
 from generator._internal.model.finding import FindingError
@@ -20,7 +20,7 @@ class PictureRefusedError(FindingError):
 def is_picture(content: bytes) -> bool:
     """Return whether a file is a photograph or a PDF, and this machine has OCR."""
     try:
-        return bool(form_of(content)) and not why_not()
+        return bool(form_of(content)) and not ocr_problem()
     except ReceiptRejectedError:
         return False
 

@@ -11,7 +11,7 @@ from pathlib import Path
 from generator._internal.checks.receipt_checks import receipts_in
 from generator._internal.config.county_config import CountyConfig, mask_digits, printable
 from generator._internal.formats.cells.damaged_text import FORMULA, UNSEEN
-from generator._internal.formats.ocr.reader import use_models, why_not
+from generator._internal.formats.ocr.reader import ocr_problem, use_models
 from generator._internal.formats.text_piece import NO_TEXT, UNCLEAR, Extracted, Notice, Piece
 from generator._internal.importer.prove.preview_checks import public_phone_numbers
 from generator._internal.importer.write.edit_csv import EditableCsv, read_rows, set_receipts
@@ -154,7 +154,7 @@ def attach_files(
         name = mask_digits(printable(upload.name.replace("\\", "/").rpartition("/")[2]))
         findings += _caption_findings(upload.caption, place)
         caption = [Piece(upload.caption, place.line, place.column)]
-        leaks = scanner.judge(outcome.shown, caption, is_content=True, is_new=always_new)
+        leaks = scanner.scan(outcome.shown, caption, is_content=True, is_new=always_new)
         try:
             kind, content = _cleaned(upload)
             if covers:
@@ -164,7 +164,7 @@ def attach_files(
             findings.append(Finding.of(problem.code, Place(name), **problem.facts))
         else:
             findings += _suffix_findings(upload, name)
-            leaks += scanner.judge(name, _extract_text(content), is_content=True)
+            leaks += scanner.scan(name, _extract_text(content), is_content=True)
             digest = hashlib.sha256(content).hexdigest()
             cleaned_files[Receipt(upload.caption, digest)] = (kind, content)
         findings += map(finding_of, allowlist.keep(leaks, as_of))
@@ -298,7 +298,7 @@ def _extract_text(content: bytes) -> Iterator[Extracted]:
     for extracted in read_file("", content):
         if not (isinstance(extracted, Notice) and extracted.where.endswith(NO_TEXT)):
             yield extracted
-        elif not why_not():
+        elif not ocr_problem():
             # Its letters are drawn as shapes, which the clerk would otherwise believe to have been read.
             yield replace(extracted, where=extracted.where.removesuffix(NO_TEXT) + UNCLEAR)
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from generator._internal.privacy.detectors.check_digits import is_card, is_credit_code, is_own_card
+from generator._internal.privacy.detectors.check_digits import is_card, is_credit_code, is_domestic_card
 from generator._internal.privacy.detectors.digit_runs import NEAR, WEAK
 from generator._internal.privacy.detectors.false_positives import (
     is_coordinate,
@@ -26,7 +26,7 @@ def claim_card(numbers: Numbers, at: int) -> bool:
     if numbers.joined.digits[at] not in _FIRST:
         return False
     for length in (19, 18, 17, 16):
-        digits = numbers.marks(at, length)
+        digits = numbers.digits_at(at, length)
         if len(digits) < length or not digits.isdigit() or not _is_issued(numbers, at, digits):
             continue
         gap = numbers.gap(at, length)
@@ -39,8 +39,8 @@ def claim_card(numbers: Numbers, at: int) -> bool:
 def _is_issued(numbers: Numbers, at: int, digits: str) -> bool:
     if numbers.label(at) in _NO_CARD:
         # One document number in a thousand passes as a card, so require the form that villagers' cards have.
-        return digits.startswith("62") and len(digits) in (16, 19) and is_own_card(digits)
-    return is_own_card(digits) or (
+        return digits.startswith("62") and len(digits) in (16, 19) and is_domestic_card(digits)
+    return is_domestic_card(digits) or (
         is_card(digits) and not is_dated_serial(digits) and not is_credit_code(digits)
     )
 
@@ -60,7 +60,7 @@ def claim_account(numbers: Numbers, at: int) -> bool:
     label = numbers.label(at)
     kind = _LABELLED.get(label)
     groups = _fours(numbers, at) if length == 4 else 0
-    if is_invoice_number(numbers.marks(at, groups or length)) and not _is_called_account(numbers, at):
+    if is_invoice_number(numbers.digits_at(at, groups or length)) and not _is_called_account(numbers, at):
         numbers.release(at, groups or length)
         return False
     if groups and label not in _NO_CARD:
@@ -88,12 +88,12 @@ def _is_labelled(numbers: Numbers, at: int, length: int) -> bool:
     )
     if not (6 if is_column else 8) <= length <= 30:
         return False
-    is_timestamp = not is_column and length in (8, 14) and is_dated_serial(numbers.marks(at, length))
+    is_timestamp = not is_column and length in (8, 14) and is_dated_serial(numbers.digits_at(at, length))
     return not is_timestamp and not is_quantity(numbers.text, start, end)
 
 
 def _is_bare(numbers: Numbers, at: int, length: int) -> bool:
-    digits = numbers.marks(at, length)
+    digits = numbers.digits_at(at, length)
     if length not in _BARE or is_dated_serial(digits) or is_credit_code(digits):
         return False
     start, end = numbers.joined.span(at, length)
@@ -110,10 +110,10 @@ def _fours(numbers: Numbers, at: int) -> int:
         and numbers.gap(at + length, 4) == NEAR
         and (length == 0 or joined.gaps[at + length] == WEAK)
     ):
-        if numbers.marks(at + length, 2) in ("19", "20"):
+        if numbers.digits_at(at + length, 2) in ("19", "20"):
             return 0
         length += 4
-    digits = numbers.marks(at, length)
+    digits = numbers.digits_at(at, length)
     if length < 16 or not digits.isdigit():
         return 0
     return length if length > 16 or digits.startswith("62") or numbers.label(at) in _LABELLED else 0

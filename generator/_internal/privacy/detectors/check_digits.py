@@ -84,14 +84,14 @@ def is_luhn(digits: str) -> bool:
     return (sum(map(int, digits[-1::-2])) + sum(doubled)) % 10 == 0
 
 
-def is_own_card(digits: str) -> bool:
+def is_domestic_card(digits: str) -> bool:
     """Return whether 16 to 19 digits are a card that a bank of this country issued."""
     return 16 <= len(digits) <= 19 and _OWN_ISSUER.match(digits) is not None and is_luhn(digits)
 
 
 def is_card(digits: str) -> bool:
     """Return whether 16 to 19 digits may be a bank card of any issuer."""
-    if is_own_card(digits):
+    if is_domestic_card(digits):
         return True
     return _OTHER_ISSUER.match(digits) is not None and is_luhn(digits)
 
@@ -115,5 +115,5 @@ def is_credit_code(code: str) -> bool:
 
 def has_organisation(code: str) -> bool:
     """Return whether places 9 to 17 of a unified credit code end in the check digit of GB 11714."""
-    weighted = sum(int(mark, 36) * weight for mark, weight in zip(code[8:16], _ORGANISATION, strict=True))
+    weighted = sum(int(char, 36) * weight for char, weight in zip(code[8:16], _ORGANISATION, strict=True))
     return "0123456789X0"[11 - weighted % 11] == code[16]

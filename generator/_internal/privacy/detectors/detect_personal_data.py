@@ -11,9 +11,9 @@ from itertools import accumulate, pairwise
 from generator._internal.privacy.detectors.bank_cards import claim_account, claim_card
 from generator._internal.privacy.detectors.check_digits import (
     is_citizen_id,
+    is_domestic_card,
     is_mobile,
     is_old_citizen_id,
-    is_own_card,
 )
 from generator._internal.privacy.detectors.digit_runs import CELL, FAR, WIDE
 from generator._internal.privacy.detectors.fact_words import NAMED_KINDS
@@ -108,8 +108,11 @@ def detect_row(
         if (has_person and text) or _needs_detectors(heading, text):
             hits = _detect(text, heading, offices, has_person=has_person or is_person_heading(heading))
             found.extend((index, hit) for hit in hits)
-    told = {index for index, _hit in named}
-    found = [*named, *(one for one in found if one[0] not in told or one[1].kind not in NAMED_KINDS)]
+    named_cells = {index for index, _hit in named}
+    found = [
+        *named,
+        *(pair for pair in found if pair[0] not in named_cells or pair[1].kind not in NAMED_KINDS),
+    ]
     whole = {index for index, hit in found if hit.is_error}
     found.extend((index, hit) for index, hit in split_hits(cells, offices) if index not in whole)
     return sorted(found, key=lambda place: (place[0], place[1].start))
@@ -196,8 +199,8 @@ def split_hits(cells: Row, offices: frozenset[str]) -> Iterator[tuple[int, Match
                 continue
         numbers.release(at, length)
         for place in dict.fromkeys(places):
-            here = [run for run, other in zip(runs, places, strict=True) if other == place]
-            yield place, error(kind, here[0].start - starts[place], here[-1].end - starts[place])
+            cell_runs = [run for run, other in zip(runs, places, strict=True) if other == place]
+            yield place, error(kind, cell_runs[0].start - starts[place], cell_runs[-1].end - starts[place])
 
 
 def _split_at(numbers: Numbers, at: int) -> tuple[str, int] | None:
@@ -207,7 +210,7 @@ def _split_at(numbers: Numbers, at: int) -> tuple[str, int] | None:
     for length in (18, 11, 19, 17, 16, 15):
         if numbers.gap(at, length) != WIDE or not _crosses(numbers, at, length):
             continue
-        digits, shape = numbers.marks(at, length), numbers.joined.shape(at, length)
+        digits, shape = numbers.digits_at(at, length), numbers.joined.shape(at, length)
         if (
             length == 18
             and digits[:17].isdigit()
@@ -218,7 +221,7 @@ def _split_at(numbers: Numbers, at: int) -> tuple[str, int] | None:
             return "citizen-id", length
         if length == 11 and shape in _MOBILE_SHAPES and is_mobile(digits) and digits not in numbers.offices:
             return "mobile", length
-        if digits.isdigit() and shape in _CARD_SHAPES and is_own_card(digits):
+        if digits.isdigit() and shape in _CARD_SHAPES and is_domestic_card(digits):
             return "bank-card", length
         if (
             length == 15

@@ -1,4 +1,4 @@
-"""The words that tell of an illness, of welfare or of a child."""
+"""The words that indicate an illness, of welfare or of a child."""
 
 from __future__ import annotations
 

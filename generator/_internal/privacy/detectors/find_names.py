@@ -103,15 +103,15 @@ _ENOUGH, _FAMILIAR_ENOUGH = 7, 4
 _PERSON = 4
 
 
-def find_names(text: str, said: Sequence[Span] = ()) -> list[Span]:
+def find_names(text: str, fact_spans: Sequence[Span] = ()) -> list[Span]:
     """Return the names in a normalised text; 张某 and 张** are masked already, and are none.
 
-    ``said`` are words that are said of persons: a name is likelier beside them, and is no part of one.
+    ``fact_spans`` are words that are said of persons: a name is likelier beside them, and is no part of one.
     """
-    starts, ends = {start for start, _end in said}, {end for _start, end in said}
-    weighed = sorted(_candidates(text, starts, ends), key=lambda one: (-one[0], one[1][0] - one[1][1]))
+    starts, ends = {start for start, _end in fact_spans}, {end for _start, end in fact_spans}
+    weighed = sorted(_candidates(text, starts, ends), key=lambda pair: (-pair[0], pair[1][0] - pair[1][1]))
     taken: list[Span] = [_without_cue(text, m.span(), starts, ends) for m in _FOREIGN.finditer(text)]
-    used = {place for start, end in (*taken, *said) for place in range(start, end)}
+    used = {place for start, end in (*taken, *fact_spans) for place in range(start, end)}
     for _weight, (start, end) in weighed:
         if used.isdisjoint(range(start, end)):
             used.update(range(start, end))
@@ -120,7 +120,7 @@ def find_names(text: str, said: Sequence[Span] = ()) -> list[Span]:
 
 
 def _listed_with(text: str, names: list[Span], used: set[int]) -> Iterator[Span]:
-    """Yield what stands in one enumeration with a name: an unusual name is told by its company."""
+    """Yield what stands in one enumeration with a name: an unusual name is recognised by its neighbours."""
     pending = list(names) if "、" in text else []
     while pending:
         start, end = pending.pop()
@@ -132,7 +132,7 @@ def _listed_with(text: str, names: list[Span], used: set[int]) -> Iterator[Span]
             is_whole = first > end or _left_weight(text, first, ()) > 1
             is_whole &= first < end or _right_weight(text, last, ()) > 0
             is_name = (
-                text[first] in _SURNAMES and _own_weight(text[first], text[first + 1 : last]) is not None
+                text[first] in _SURNAMES and _name_weight(text[first], text[first + 1 : last]) is not None
             )
             if is_whole and is_name and used.isdisjoint(range(first, last)):
                 used.update(range(first, last))
@@ -165,14 +165,17 @@ def _candidates(text: str, starts: Container[int], ends: Container[int]) -> Iter
             # Clerks space a name of two characters out to the width of three.
             gap = len(text[first : first + 2]) - len(text[first : first + 2].lstrip(" "))
             for end in range(first + gap + 1, min(first + max(gap + 1, 2), len(text)) + 1):
-                own = _own_weight(text[start:first], text[first + gap : end])
-                if own is None or (weight := own + _right_weight(text, end, starts)) < _ENOUGH - _PERSON:
+                name_weight = _name_weight(text[start:first], text[first + gap : end])
+                if (
+                    name_weight is None
+                    or (weight := name_weight + _right_weight(text, end, starts)) < _ENOUGH - _PERSON
+                ):
                     continue
                 if (weight := weight + _left_weight(text, start, ends)) >= _ENOUGH:
                     yield weight, (start, end)
 
 
-def _own_weight(surname: str, given: str) -> int | None:
+def _name_weight(surname: str, given: str) -> int | None:
     """Return how much the characters alone look like a name; None where they are none."""
     weight = 4 if len(surname) > 1 or surname in _PLAIN else 3 if surname in _COMMON else 1
     weight += surname in _NOTHING_ELSE

@@ -46,5 +46,5 @@ def paper_hits(text: str, heading: NumberLabel) -> Iterator[Match]:
 def plate_hits(text: str) -> Iterator[Match]:
     """Yield the licence plates of a normalised text."""
     for match in _PLATE.finditer(text):
-        if sum(mark.isdigit() for mark in match[0]) >= 2:
+        if sum(character.isdigit() for character in match[0]) >= 2:
             yield error("plate", *match.span())

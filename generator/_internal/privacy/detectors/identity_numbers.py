@@ -11,10 +11,10 @@ from generator._internal.privacy.detectors.check_digits import (
     has_organisation,
     is_citizen_id,
     is_credit_code,
+    is_domestic_card,
     is_foreign_permit,
     is_mobile,
     is_old_citizen_id,
-    is_own_card,
     is_permit_region,
 )
 from generator._internal.privacy.detectors.digit_runs import FAR, NEAR, WEAK, WIDE, JoinedDigits, join_digits
@@ -49,7 +49,7 @@ class Numbers:
         """Return the normalised text."""
         return self.joined.text
 
-    def marks(self, at: int, length: int) -> str:
+    def digits_at(self, at: int, length: int) -> str:
         """Return ``length`` joined digits from ``at``."""
         return self.joined.digits[at : at + length]
 
@@ -118,14 +118,14 @@ def _labels(joined: JoinedDigits) -> list[NumberLabel]:
 
 def claim_identity(numbers: Numbers, at: int) -> bool:
     """Claim a citizen's or a foreigner's identity number that begins at ``at``."""
-    digits = numbers.marks(at, 18)
+    digits = numbers.digits_at(at, 18)
     kind = _kind(digits)
     if kind and not _is_credit_code(numbers, at, digits):
         gap = numbers.gap(at, 18)
         if gap < WIDE or (gap == WIDE and _is_one_number(numbers, at)):
             return numbers.take(kind, at, 18)
     length = numbers.run_length(at)
-    if numbers.marks(at + length, 1) == "X" and numbers.joined.gaps[at + length] == NEAR:
+    if numbers.digits_at(at + length, 1) == "X" and numbers.joined.gaps[at + length] == NEAR:
         length += 1
     if length > 18 and _claim_inside(numbers, at, length):
         return True
@@ -138,7 +138,7 @@ def _is_credit_code(numbers: Numbers, at: int, digits: str) -> bool:
 
 def _claim_inside(numbers: Numbers, at: int, length: int) -> bool:
     """Claim an identity number that begins or ends a longer run, as where columns have run together."""
-    digits = numbers.marks(at, length)
+    digits = numbers.digits_at(at, length)
     if "citizen-id" in _parts(digits):
         return numbers.take("citizen-id", at, length)
     if numbers.label(at) in _NO_IDENTITY or length > 60:
@@ -169,7 +169,7 @@ def _is_one_number(numbers: Numbers, at: int) -> bool:
 
 
 def _claim_old(numbers: Numbers, at: int) -> bool:
-    digits = numbers.marks(at, 15)
+    digits = numbers.digits_at(at, 15)
     if len(digits) < 15 or not digits.isdigit() or not is_old_citizen_id(digits):
         return False
     gap, label = numbers.gap(at, 15), numbers.label(at)
@@ -218,6 +218,6 @@ def _parts(digits: str) -> list[str]:
 _PARTS: tuple[tuple[int, str, Callable[[str], bool]], ...] = (
     (18, "citizen-id", is_citizen_id),
     (11, "mobile", is_mobile),
-    (19, "bank-card", is_own_card),
-    (16, "bank-card", is_own_card),
+    (19, "bank-card", is_domestic_card),
+    (16, "bank-card", is_domestic_card),
 )

@@ -96,7 +96,7 @@ def _family(seen: str, label: NumberLabel) -> str:
 
 
 def _tail_hits(text: str, heading: str) -> Iterator[Match]:
-    """Yield the last figures of an identity number, and numbers blanked out with marks that are no stars."""
+    """Yield the last figures of an identity number, and numbers blanked out with anything but stars."""
     for pattern in (_TAIL, _BLANKED):
         for match in pattern.finditer(text):
             yield error("masked-id", *match.span("seen"))

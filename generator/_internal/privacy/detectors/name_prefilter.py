@@ -48,5 +48,5 @@ def _records(text: str) -> list[str]:
 
 def _has_both(record: str) -> bool:
     folded = plain_text(" ".join(record.split()))
-    said = [(fact.start, fact.end) for fact in stated_facts(folded)]
-    return bool(said) and (bool(find_names(folded, said)) or "姓名" in folded)
+    fact_spans = [(fact.start, fact.end) for fact in stated_facts(folded)]
+    return bool(fact_spans) and (bool(find_names(folded, fact_spans)) or "姓名" in folded)

@@ -84,8 +84,8 @@ def named_hits(cells: Cells) -> list[tuple[int, Match]]:
     """Return what must be masked in a row of (heading, text), each hit with the index of its cell.
 
     That is the name. Where the row is a line of a list of persons, whose name is meant to be read, it is
-    the whole cell that tells the fact, except welfare that the row's own category states: the law has that
-    posted.
+    the whole cell that states the fact, except welfare that the row's own category states: the statute
+    requires that to be displayed.
     """
     if not any(may_state_facts(text) and not _is_fixed(heading) for heading, text in cells):
         return []
@@ -98,18 +98,20 @@ def named_hits(cells: Cells) -> list[tuple[int, Match]]:
     subject = _subject(cells) if is_listed else set()
     found: list[tuple[int, Match]] = []
     for index, heading, text, reading in free:
-        said_here = _fact_words(text) if is_listed else set()
-        if kind := _first([kind for kind, _word in said_here - subject]):
+        cell_facts = _fact_words(text) if is_listed else set()
+        if kind := _first([kind for kind, _word in cell_facts - subject]):
             found.append((index, _hit(kind, (0, len(text)), NO_FACT)))
             continue
         beside = [
             fact.kind
-            for other, _heading, said, theirs in free
-            if other != index and not _IN_OFFICE.search(heading) and _completes(said, theirs, text)
-            for fact in theirs.facts
+            for other, _heading, other_text, other_reading in free
+            if other != index
+            and not _IN_OFFICE.search(heading)
+            and _completes(other_text, other_reading, text)
+            for fact in other_reading.facts
         ]
-        for span, own in reading.names:
-            if kind := own or _first(beside):
+        for span, stated_kind in reading.names:
+            if kind := stated_kind or _first(beside):
                 found.append((index, _hit(kind, span, NO_NAME)))
     return found
 
@@ -134,7 +136,7 @@ def masked_text(text: str) -> str:
     return masked_cells([("", text)])[0]
 
 
-def telling_cells(cells: Cells) -> set[int]:
+def revealing_cells(cells: Cells) -> set[int]:
     """Return the cells of a row that hold either half, the name or the fact, of what must be masked."""
     named = {index for index, _hit in named_hits(cells)}
     return named and named | {
@@ -185,9 +187,9 @@ def _is_fixed(heading: str, is_listed: bool = False) -> bool:
     return bool(_FIXED.search(heading)) and (is_listed or not heading.endswith("项目"))
 
 
-def _completes(said: str, reading: _Statement, text: str) -> bool:
-    """Return whether the facts of the cell ``said`` are about those whom its neighbour ``text`` names."""
-    return bool(reading.facts) and min(len(said), len(text)) <= _SHORT
+def _completes(fact_text: str, reading: _Statement, text: str) -> bool:
+    """Return whether the facts in ``fact_text`` are about those whom its neighbour ``text`` names."""
+    return bool(reading.facts) and min(len(fact_text), len(text)) <= _SHORT
 
 
 @lru_cache(maxsize=8_192)
@@ -201,7 +203,7 @@ def _read(original: str) -> _Statement:
         start, end = group[0][0], group[-1][1]
         near = facts[bisect_left(starts, start - 2 * _BESIDE) : bisect_left(starts, end + _BESIDE)]
         if _OFFICE_BEFORE.search(text, max(0, start - 8), start) or _OFFICE_AFTER.match(text, end):
-            near = tuple(fact for fact in near if _is_own(text, start, end, fact))
+            near = tuple(fact for fact in near if _is_about_official(text, start, end, fact))
             if not near:
                 continue
         kind = _first([fact.kind for fact in near if _is_about(text, start, end, fact)])
@@ -223,7 +225,7 @@ def _groups(text: str, spans: Sequence[Span]) -> Iterator[list[Span]]:
         yield group
 
 
-def _is_own(text: str, start: int, end: int, fact: Match) -> bool:
+def _is_about_official(text: str, start: int, end: int, fact: Match) -> bool:
     """Return whether a fact is said of somebody in office, and not of those whom they look after."""
     if fact.end <= start:
         return start - fact.end <= _ATTACHED and not _OFFICE_BEFORE.search(text, max(0, start - 8), start)

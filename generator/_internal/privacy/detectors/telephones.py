@@ -55,7 +55,7 @@ def claim_mobile(numbers: Numbers, at: int) -> bool:
         return False
     for code, length in _COUNTRY:
         subscriber = at + len(code)
-        digits = numbers.marks(subscriber, 11)
+        digits = numbers.digits_at(subscriber, 11)
         if (
             not is_mobile(digits)
             or not numbers.joined.digits.startswith(code, at)
@@ -130,14 +130,14 @@ def _is_apart(numbers: Numbers, at: int) -> bool:
     inner = text[joined.runs[joined.run_index(at)].end]
     is_first = joined.gaps[at] != WEAK or bool(numbers.taken[at - 1]) or text[start - 1] != inner
     after = at + 11
-    is_last = joined.gaps[after] != WEAK or text[end] != inner or is_mobile(numbers.marks(after, 11))
+    is_last = joined.gaps[after] != WEAK or text[end] != inner or is_mobile(numbers.digits_at(after, 11))
     return is_first and is_last
 
 
 def claim_landline(numbers: Numbers, at: int) -> bool:
     """Claim a line with its area code, or without one where the words or the column say telephone."""
     for length in (12, 11, 10) if numbers.joined.digits[at] == "0" else ():
-        if not is_landline(numbers.marks(at, length)):
+        if not is_landline(numbers.digits_at(at, length)):
             continue
         gap = numbers.gap(at, length)
         if gap <= WEAK:
@@ -151,7 +151,7 @@ def _claim_abroad(numbers: Numbers, at: int) -> bool:
         if not numbers.joined.digits.startswith(code, at) or not _is_dialled(numbers, at):
             continue
         for length in (len(code) + 11, len(code) + 10, len(code) + 9):
-            line = "0" + numbers.marks(at + len(code), length - len(code))
+            line = "0" + numbers.digits_at(at + len(code), length - len(code))
             if numbers.gap(at, length) == WEAK and is_landline(line):
                 return _claim_unless_office(numbers, at, length, WEAK, code)
     return False
@@ -161,7 +161,7 @@ def _claim_local(numbers: Numbers, at: int) -> bool:
     if numbers.label(at) is not NumberLabel.PHONE or numbers.joined.gaps[at] <= WEAK:
         return False
     for length in (8, 7):
-        gap, digits = numbers.gap(at, length), numbers.marks(at, length)
+        gap, digits = numbers.gap(at, length), numbers.digits_at(at, length)
         is_whole = gap == NEAR or (
             gap == WEAK
             and numbers.joined.shape(at, length) in ((4, 4), (3, 4))
@@ -176,7 +176,7 @@ def _claim_local(numbers: Numbers, at: int) -> bool:
 
 
 def _claim_unless_office(numbers: Numbers, at: int, length: int, gap: int, code: str = "") -> bool:
-    digits = numbers.marks(at, length)
+    digits = numbers.digits_at(at, length)
     if code:
         digits = "0" + digits.removeprefix(code)
     if digits in numbers.offices or (length < 9 and any(line.endswith(digits) for line in numbers.offices)):

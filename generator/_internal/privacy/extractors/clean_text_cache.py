@@ -27,12 +27,12 @@ _MAX_HASHES, _BATCH_SIZE = 1_000_000, 12
 class CleanTextCache:
     """The hashes of the markup fragments and whole texts that were found clean.
 
-    Table headings are scanned with any of their cells, to which they give meaning. ``may_say`` is the
+    Table headings are scanned with any of their cells, to which they give meaning. ``prefilter`` is the
     prefilter for a fragment; ``is_clean`` knows the single values that the scan has passed.
     """
 
-    def __init__(self, may_say: Callable[[str], bool], is_clean: IsClean = never_clean) -> None:
-        self._prefilter = may_say
+    def __init__(self, prefilter: Callable[[str], bool], is_clean: IsClean = never_clean) -> None:
+        self._prefilter = prefilter
         self._has_passed = is_clean
         self._clean: set[int] = set()
         self._pending: list[int] = []
@@ -53,20 +53,24 @@ class CleanTextCache:
         """Return whether a value needs no scan: it has passed one, or is a data package's hash of a table."""
         return self._has_passed(column, text) or (column == "hash" and bool(_TABLE_HASH.fullmatch(text)))
 
-    def strange(self, text: str) -> str:
+    def unscanned(self, text: str) -> str:
         """Return the text without cached and ruled-out fragments, keeping its line numbers."""
         text = _DIGEST.sub("", text)
         # Where every row of a table has a line of its own, lines are found many times faster.
         is_by_line = text.count("\n") > _LINES and _OPEN_ROW.search(text) is None
         fragments = text.splitlines(keepends=True) if is_by_line else _FRAGMENT_START.split(text)
         hashes = list(map(hash, fragments))
-        fresh = [number for number, own in enumerate(hashes) if own not in self._clean]
+        fresh = [number for number, fragment_hash in enumerate(hashes) if fragment_hash not in self._clean]
         self._pending += [hashes[number] for number in fresh]
         headings, below = self._tables(fragments) if "<t" in text else (set(), set())
         rest = [number for number in fresh if number not in headings and number not in below]
         to_scan = below.union(self._suspicious(fragments, rest))
         has_cells = any(_IN_TABLE.search(fragments[number]) for number in to_scan)
-        if has_cells or not headings.isdisjoint(fresh) or any("<td" in fragments[one] for one in headings):
+        if (
+            has_cells
+            or not headings.isdisjoint(fresh)
+            or any("<td" in fragments[heading] for heading in headings)
+        ):
             to_scan |= headings
         kept, start = [], 0
         for number in sorted(to_scan):
@@ -79,7 +83,9 @@ class CleanTextCache:
 
         There even a bare number is personal, also if the same row was harmless in another table.
         """
-        headings = [number for number, own in enumerate(fragments) if "<th" in own or "<table" in own]
+        headings = [
+            number for number, markup in enumerate(fragments) if "<th" in markup or "<table" in markup
+        ]
         below: set[int] = set()
         is_sensitive = False
         for number, end in pairwise([*headings, len(fragments)]):

@@ -8,7 +8,7 @@ from collections.abc import Callable, Iterator
 from generator._internal.config.yaml_document import read_yaml
 from generator._internal.config.yaml_result import YamlText
 from generator._internal.formats.csv_text import read_csv_cells, read_masks
-from generator._internal.formats.decode_text import decode_or_none, mended, raw_runs
+from generator._internal.formats.decode_text import decode_damaged, decode_or_none, raw_runs
 from generator._internal.formats.text_piece import (
     ENCODING,
     FORMAT,
@@ -124,7 +124,7 @@ class _Reading:
     def _text(self, name: str, content: bytes) -> Iterator[Extracted]:
         text = decode_or_none(content)
         if text is None:
-            text = None if b"\0" in content else mended(content)
+            text = None if b"\0" in content else decode_damaged(content)
             yield unreadable(FORMAT if text is None else ENCODING)
             yield from lines_of(text) if text is not None else raw_runs(content)
             return
@@ -132,7 +132,7 @@ class _Reading:
         if cache is None:
             yield from extract_text(name, text, self._parse_yaml)
         elif _suffix(name) in _MARKUP:
-            yield from extract_text(name, cache.strange(text), self._parse_yaml)
+            yield from extract_text(name, cache.unscanned(text), self._parse_yaml)
         elif cache.may_hold(text, _suffix(name)):
             yield from extract_text(name, text, self._parse_yaml, cache.is_clean)
 
@@ -188,7 +188,7 @@ def _suffix(name: str) -> str:
     return name.rpartition(".")[2].lower() if "." in name else ""
 
 
-def may_say(text: str) -> bool:
+def may_hold_personal_data(text: str) -> bool:
     """Return whether a text may hold more than masked names, even split by tags or written as escapes."""
     return may_match(text) or hides_numbers(text) or hides_letters(text)
 

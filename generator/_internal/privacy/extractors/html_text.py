@@ -124,9 +124,9 @@ class _MarkupReader:
         """Return where the tag ends: at the first bracket after it that no quotation marks hold."""
         closing = self._end_of(">", opening, ends)
         quoted = self._text[opening:closing]
-        for mark in "\"'":
-            if quoted.count(mark) % 2:
-                after = self._end_of(mark, closing, ends)
+        for quote in "\"'":
+            if quoted.count(quote) % 2:
+                after = self._end_of(quote, closing, ends)
                 return self._end_of(">", after, ends)
         return closing
 
@@ -140,15 +140,15 @@ class _MarkupReader:
                 return closing if closing == len(self._text) else closing - len(name) - 2
         return position
 
-    def _end_of(self, mark: str, position: int, ends: dict[str, int]) -> int:
-        """Return the offset after the next ``mark``; a failed search is cached, to keep the time linear."""
-        if ends.get(mark, len(self._text)) <= position:
+    def _end_of(self, terminator: str, position: int, ends: dict[str, int]) -> int:
+        """Return the offset after the next ``terminator``; failures are cached, to keep the time linear."""
+        if ends.get(terminator, len(self._text)) <= position:
             return len(self._text)
-        found = self._text.find(mark, position)
+        found = self._text.find(terminator, position)
         if found < 0:
-            ends[mark] = position
+            ends[terminator] = position
             return len(self._text)
-        return found + len(mark)
+        return found + len(terminator)
 
     def _tag(self, opening: int, closing: int) -> Iterator[Extracted]:
         inside = self._text[opening + 1 : closing].removesuffix(">")

@@ -14,7 +14,7 @@ from pypdf import PageObject, PdfReader
 from pypdf.generic import DictionaryObject, IndirectObject, StreamObject
 
 from generator._internal.formats.decode_text import raw_runs
-from generator._internal.formats.ocr.reader import codes_drawn, why_not
+from generator._internal.formats.ocr.reader import codes_drawn, ocr_problem
 from generator._internal.formats.ocr.text_lines import Box, Corner, Shape
 from generator._internal.formats.text_piece import (
     DAMAGED,
@@ -79,7 +79,7 @@ def _document(
     for number, page in enumerate(reader.pages[: limits.pages], start=1):
         place = f"page:{number}"
         drawn = PageShapes()
-        text = page.extract_text(visitor_operand_before=None if why_not() else drawn.visit)
+        text = page.extract_text(visitor_operand_before=None if ocr_problem() else drawn.visit)
         is_readable = _is_readable(text)
         if is_readable:
             lines = rejoined_lines(text.translate(_RADICALS))
@@ -104,7 +104,7 @@ def _shown(page: PageObject, *, is_readable: bool) -> Iterator[Extracted]:
     """Yield the text in the pictures of a page; on a scanned one there is nothing else."""
     is_scan = not is_readable and "/Contents" in page
     pictures = list(page.images.keys())
-    if why_not() or not pictures:
+    if ocr_problem() or not pictures:
         if is_scan:
             yield unreadable(NO_TEXT)
         elif pictures:
@@ -182,9 +182,11 @@ class PageShapes:
         # Whether fill and stroke are dark, and the width of a stroke.
         self._states = [(True, True, 1.0)]
 
-    def visit(self, operator: bytes, operands: Sequence[Any], matrix: Sequence[float], _text: Any) -> None:
+    def visit(self, operator: bytes, operands: Sequence[Any], matrix: Sequence[float], _text: object) -> None:
         """Take one operation of the page's content, under the transformation ``matrix``."""
-        numbers = [float(one) for one in operands if isinstance(one, int | float)] if operands else []
+        numbers = (
+            [float(operand) for operand in operands if isinstance(operand, int | float)] if operands else []
+        )
         fill, stroke, width = self._states[-1]
         if operator == b"q":
             self._states.append(self._states[-1])

@@ -6,7 +6,7 @@ import math
 import re
 from collections.abc import Callable, Iterator, Sequence
 
-from generator._internal.formats.ocr.reader import PictureUnreadableError, read_picture, why_not
+from generator._internal.formats.ocr.reader import PictureUnreadableError, ocr_problem, read_picture
 from generator._internal.formats.ocr.text_lines import Code, Corner, PictureText, TextLine
 from generator._internal.formats.text_piece import (
     DAMAGED,
@@ -44,7 +44,7 @@ def read_shown_text(content: bytes) -> Iterator[Extracted]:
 
     A machine without OCR yields the notice that the picture was not read.
     """
-    if why_not():
+    if ocr_problem():
         yield Notice(UNSEEN, "")
         return
     try:
@@ -57,22 +57,22 @@ def read_shown_text(content: bytes) -> Iterator[Extracted]:
 
 def pieces_of(text: PictureText) -> Iterator[Extracted]:
     """Yield the rows, laid-out numbers and codes of a picture, and notices of what could not be read."""
-    told: list[Area] = []
+    reported: list[Area] = []
     unclear: list[str] = []
     for row in shown_rows(text):
         lines = list(row.lines)
         for index, hit, boxes in row.numbers(frozenset()):
             areas = [row.view.corners(box) for box in boxes]
-            # One number is told once, however many readings show it.
-            if all(any(_lies_on(area, known) for known in told) for area in areas):
+            # One number is reported once, however many readings show it.
+            if all(any(_lies_on(area, known) for known in reported) for area in areas):
                 lines[index] = blanked(lines[index], hit.start, hit.end)
-            told += areas
+            reported += areas
         pieces = tuple(Piece(line.text, where=_place(row.view, line)) for line in lines)
         yield Row(pieces) if len(pieces) > 1 else pieces[0]
         for line in filter(is_unclear if row.view is text else holds_doubtful_number, lines):
             area = row.view.corners(line.box)
-            is_told = any(_lies_on(area, known) for known in told)
-            if not is_told and not (row.view is text and _is_read_turned(text, area)):
+            is_reported = any(_lies_on(area, known) for known in reported)
+            if not is_reported and not (row.view is text and _is_read_turned(text, area)):
                 unclear.append(_place(row.view, line))
     if unclear:
         yield unreadable(f"{unclear[0]};{UNCLEAR}")
@@ -94,7 +94,7 @@ def _is_read_turned(text: PictureText, area: Area) -> bool:
     """Return whether a line that made no sense was read with confidence in another direction."""
     return any(
         line.sureness > _SURE
-        and all(min(math.dist(at, own) for own in area) < 1 for at in view.corners(line.box))
+        and all(min(math.dist(at, coordinate) for coordinate in area) < 1 for at in view.corners(line.box))
         for view in text.turned
         for line in view.lines
     )
@@ -116,7 +116,7 @@ def holds_doubtful_number(line: TextLine) -> bool:
     """Return whether a line has a labelled or stamped number whose digits are cut off or uncertain."""
     if _BROKEN_OFF.search(line.text) or _INCOMPLETE.search(line.text):
         return True
-    digits = [sure for mark, sure in zip(line.text, line.sure, strict=True) if mark.isdigit()]
+    digits = [sure for character, sure in zip(line.text, line.sure, strict=True) if character.isdigit()]
     # A stamp's own number has no label, and the print beneath takes digits out of it.
     if line.is_red and len(digits) > _FIGURES and min(line.sure) < _SURE:
         return True

@@ -79,10 +79,10 @@ def _values(
     if isinstance(value, dict):
         texts = [(key, inner) for key, inner in value.items() if isinstance(inner, str)]
         # A name in one field and an illness in the next are one statement.
-        is_telling = len(texts) <= _MOST_FIELDS and any(may_state_facts(inner) for _key, inner in texts)
+        may_state = len(texts) <= _MOST_FIELDS and any(may_state_facts(inner) for _key, inner in texts)
         for key, inner in value.items():
             yield Piece(key, document.line_of(*path, key), where="key")
-            if is_telling and isinstance(inner, str) and inner:
+            if may_state and isinstance(inner, str) and inner:
                 piece = _scalar(inner, document.line_of(*path, key), key, lines, blocks)
                 yield replace(piece, beside=tuple(other for other in texts if other[0] != key))
             else:

@@ -18,7 +18,7 @@ def proposed_bars(content: bytes, offices: frozenset[str]) -> list[tuple[str, Ba
     """Return the kind of each personal number in the picture ``content``, and the bar that covers it.
 
     A labelled number that could not be read is covered whole, as ``unreadable``, and such a QR code as
-    ``unread-code``. Call ``generator._internal.formats.ocr.reader.why_not`` first; raises
+    ``unread-code``. Call ``ocr_problem`` first; raises
     PictureUnreadableError.
     """
     text = read_picture(content)

@@ -19,7 +19,7 @@ from generator._internal.records.source_file import COMMITMENT_SUFFIX, SALT_SUFF
 
 
 @dataclass(frozen=True, slots=True)
-class SealedList:
+class CommittedList:
     """A list whose commitment was written to ``path`` (below the content root)."""
 
     title: str
@@ -39,7 +39,7 @@ class DeletedList:
 
 def commit_to_lists(
     config: CountyConfig, county: County, new_salt: Callable[[], str]
-) -> Iterator[SealedList]:
+) -> Iterator[CommittedList]:
     """Write a commitment for each readable private list that lacks a matching one; yield each such list.
 
     ``new_salt`` returns 64 random hexadecimal digits; a list keeps its salt when it is corrected.
@@ -48,14 +48,14 @@ def commit_to_lists(
     for village in county.villages:
         for resource in package_reader.read_package(village).resources:
             if resource.item.is_private and not resource.is_forgotten and not resource.is_held_back:
-                sealed = _write_commitment(config, village, resource, new_salt)
-                if sealed is not None:
-                    yield sealed
+                committed = _write_commitment(config, village, resource, new_salt)
+                if committed is not None:
+                    yield committed
 
 
 def _write_commitment(
     config: CountyConfig, village: Village, resource: Resource, new_salt: Callable[[], str]
-) -> SealedList | None:
+) -> CommittedList | None:
     if (
         resource.commitment is not None
         and resource.salt
@@ -72,7 +72,7 @@ def _write_commitment(
     )
     path.parent.mkdir(parents=True, exist_ok=True)
     path.write_bytes(commitment_text(commitment).encode())
-    return SealedList(f"{village.name} {resource.title}", config.shown(path), commitment.rows)
+    return CommittedList(f"{village.name} {resource.title}", config.shown(path), commitment.rows)
 
 
 def expire_lists(

@@ -49,7 +49,7 @@ def masked_village(checked_village: CheckedVillage, root: Path) -> CheckedVillag
             obligation,
             resource=resource and by_path[resource.path],
             publication=line and lines[line.line],
-            corrections=tuple(lines[one.line] for one in obligation.corrections),
+            corrections=tuple(lines[correction.line] for correction in obligation.corrections),
         )
 
     package = replace(

@@ -7,9 +7,9 @@ from collections.abc import Iterator, Sequence
 
 from generator._internal.privacy.detectors.check_digits import (
     is_citizen_id,
+    is_domestic_card,
     is_foreign_permit,
     is_mobile,
-    is_own_card,
 )
 from generator._internal.privacy.detectors.detect_personal_data import detect
 from generator._internal.privacy.detectors.normalise import normalise
@@ -39,7 +39,7 @@ _DAY = lazy_regex("20[2-4][0-9]-?[01][0-9]-?[0-3][0-9]")
 
 def is_proven(digits: str) -> bool:
     """Return whether its check digit shows a number to be somebody's, whatever stands beside it."""
-    return _is_identity(digits) or (digits.isdigit() and is_own_card(digits))
+    return _is_identity(digits) or (digits.isdigit() and is_domestic_card(digits))
 
 
 def _is_identity(digits: str) -> bool:

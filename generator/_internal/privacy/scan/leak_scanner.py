@@ -38,14 +38,14 @@ class LeakScanner:
 
     @property
     def has_masks(self) -> bool:
-        """Return whether any file held masked values, which ``judge_styles`` must compare."""
+        """Return whether any file held masked values, which ``scan_mask_styles`` must compare."""
         return bool(self._styles)
 
     def is_clean(self, column: str | None, text: str) -> bool:
-        """Return whether ``judge`` would pass over this piece, so that it need not be made."""
+        """Return whether ``scan`` would pass over this piece, so that it need not be made."""
         return hash((column, text, ())) in self._clean_hashes
 
-    def judge(
+    def scan(
         self, file: str, lifted: Iterable[Extracted], *, is_content: bool, is_new: IsNew = never_new
     ) -> list[Leak]:
         """Return the leaks in the pieces extracted from ``file``, in reading order.
@@ -87,7 +87,7 @@ class LeakScanner:
                     found.append(self._leak(shown, piece, hit))
         return found
 
-    def judge_name(self, file: str, where: str | None = None) -> Iterator[Leak]:
+    def scan_name(self, file: str, where: str | None = None) -> Iterator[Leak]:
         """Yield the leaks in the name of a file and of its folders."""
         for part in file.split("/"):
             for hit in _name_hits(part, self._offices):
@@ -98,7 +98,7 @@ class LeakScanner:
         """Return a path with its personal data redacted."""
         return "/".join(map(self._shown, file.split("/")))
 
-    def judge_styles(self) -> Iterator[Leak]:
+    def scan_mask_styles(self) -> Iterator[Leak]:
         """Yield the masks that differ from the usual style, or that combine to reveal more of a value."""
         for leak, hit in self._styles.hits():
             yield Leak(
@@ -115,7 +115,7 @@ class LeakScanner:
             leak = self._leak(shown, piece, hit)
             if hit.mask and is_new(piece.text):
                 leak = replace(leak, severity=Severity.ERROR)
-            # The names of one cell are mended together.
+            # The names of one cell are masked together.
             if not hit.mask or found[-1:] != [leak]:
                 found.append(leak)
         is_masked = self._collect(shown, part.pieces if isinstance(part, Row) else (part,))
@@ -164,7 +164,7 @@ class LeakScanner:
 
 
 def _hash_of(part: Piece | Row) -> int:
-    """Return a hash of all that the detectors are told of a piece or a row."""
+    """Return a hash of all that the detectors receive of a piece or a row."""
     if isinstance(part, Row):
         return hash(tuple([(piece.column, piece.text) for piece in part.pieces]))
     return hash((part.column, part.text, part.beside))

@@ -154,7 +154,7 @@ def _without_sides(digits: str) -> str:
     """Return digits read in boxes without a first or last 1 that can only be the side of a box."""
     first, last = digits.removeprefix("1"), digits.removesuffix("1")
     readings = (digits, first, last, first.removesuffix("1"))
-    return next((one for one in readings if is_proven(one) or is_mobile(one)), digits)
+    return next((reading for reading in readings if is_proven(reading) or is_mobile(reading)), digits)
 
 
 def _digits(phrase: Phrase) -> str:
@@ -165,7 +165,7 @@ def _phrases(row: Sequence[TextLine]) -> Iterator[Phrase]:
     """Yield each group of digits in a row, and each sequence of groups with only space between them."""
     sequences: list[list[Group]] = []
     for line in row:
-        text = _MISREAD.sub(lambda mark: "0" if mark[0] == "O" else "1", normalise(line.text))
+        text = _MISREAD.sub(lambda letter: "0" if letter[0] == "O" else "1", normalise(line.text))
         text = _SPELT.sub(lambda run: run[0].translate(_NUMERALS), text)
         for match in GROUP.finditer(text):
             group = Group(line, *match.span(), match[0], line.part(*match.span()))

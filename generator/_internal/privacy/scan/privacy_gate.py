@@ -113,7 +113,7 @@ class PrivacyGate:
         found: list[Leak] = []
         for file in files:
             if _may_leak(file.path, file.content, links):
-                found += scanner.judge(file.path, read_file(file.path, file.content), is_content=False)
+                found += scanner.scan(file.path, read_file(file.path, file.content), is_content=False)
         allowed = page_allowances(self._allowlist, self._config, [village] if village else [], self._day)
         return [leak for leak in allowed.keep(self._not_allowed(found)) if leak.is_error]
 

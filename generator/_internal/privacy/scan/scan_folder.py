@@ -12,7 +12,6 @@ from functools import lru_cache
 from io import FileIO
 from pathlib import Path
 from types import MappingProxyType
-from typing import Any
 
 from generator._internal.config.county_config import printable
 from generator._internal.config.yaml_document import read_yaml
@@ -20,7 +19,7 @@ from generator._internal.formats.decode_text import decode_or_none
 from generator._internal.formats.text_piece import DAMAGED, FORMAT, LINK, Extracted, Limits, unreadable
 from generator._internal.privacy.detectors.detect_personal_data import office_lines
 from generator._internal.privacy.extractors.clean_text_cache import CleanTextCache
-from generator._internal.privacy.extractors.extract import may_say, read_file
+from generator._internal.privacy.extractors.extract import may_hold_personal_data, read_file
 from generator._internal.privacy.leaks import UNREADABLE, Leak
 from generator._internal.privacy.scan.leak_scanner import LeakScanner
 from generator._internal.records.find_files import FolderEntries, VillageFiles, sorted_entries
@@ -87,7 +86,7 @@ def scan_path(
     reported, not followed. Pictures are read first, on all cores, with calls of ``progress(done, total)``.
     """
     entries = list(_entries(path, exclude))
-    context = read_surroundings(
+    context = read_county_context(
         (entry.shown, Path(entry.path).read_bytes())
         for entry in entries
         if not entry.problem and _name(entry.path) in NAMES and os.access(entry.path, os.R_OK)
@@ -108,8 +107,8 @@ def _scanned_pictures(
     # The picture reader is slow to import.
     from generator._internal.privacy.scan.scan_pictures import Picture, scan_pictures
 
-    asked = [Picture(entry.path, context.holds(entry.shown)) for entry in pictures]
-    return scan_pictures(asked, context.offices, progress, limits)
+    to_scan = [Picture(entry.path, context.holds(entry.shown)) for entry in pictures]
+    return scan_pictures(to_scan, context.offices, progress, limits)
 
 
 def scan_entries(
@@ -172,20 +171,20 @@ def _scan(
     sources: Mapping[str, SourceFile] = MappingProxyType({}),
 ) -> Iterator[Leak]:
     scanner = LeakScanner(context.offices, _clean_output(context.offices) if is_site else None)
-    clean_cache = CleanTextCache(may_say, scanner.is_clean) if is_site else None
+    clean_cache = CleanTextCache(may_hold_personal_data, scanner.is_clean) if is_site else None
     for entry in entries:
-        leaks = [*scanner.judge_name(entry.shown)]
+        leaks = [*scanner.scan_name(entry.shown)]
         if entry.path in seen:
             leaks += (replace(leak, file=scanner.shown(entry.shown)) for leak in seen[entry.path])
         else:
             pieces = _extract(entry, sources.get(entry.path), limits, clean_cache)
-            leaks += scanner.judge(entry.shown, pieces, is_content=context.holds(entry.shown))
+            leaks += scanner.scan(entry.shown, pieces, is_content=context.holds(entry.shown))
         tally.count(leaks)
         if clean_cache is not None:
             clean_cache.settle(is_clean=not leaks)
         yield from leaks
     tally.unseen += scanner.unseen
-    yield from scanner.judge_styles()
+    yield from scanner.scan_mask_styles()
 
 
 def _extract(
@@ -242,7 +241,7 @@ def _name(path: str) -> str:
     return path.rpartition(os.sep)[2]
 
 
-def read_surroundings(files: Iterable[tuple[str, bytes]]) -> CountyContext:
+def read_county_context(files: Iterable[tuple[str, bytes]]) -> CountyContext:
     """Return the office telephones and content roots that the settings ``files`` state.
 
     ``files`` are (path, bytes) of the files named as in NAMES; a broken file is ignored.
@@ -259,14 +258,14 @@ def read_surroundings(files: Iterable[tuple[str, bytes]]) -> CountyContext:
     return CountyContext(office_lines(phones), tuple(roots))
 
 
-def _phones(value: dict[str, Any]) -> Iterator[str]:
+def _phones(value: Mapping[str, object]) -> Iterator[str]:
     contacts = value.get("contacts")
     for entry in (value, *(contacts if isinstance(contacts, list) else ())):
         if isinstance(entry, dict):
             yield from (entry[key] for key in _PHONES if isinstance(entry.get(key), str))
 
 
-def _roots(top: str, value: dict[str, Any]) -> Iterator[str]:
+def _roots(top: str, value: Mapping[str, object]) -> Iterator[str]:
     for key, usual in _ROOTS.items():
         folder = value.get(key) or usual
         if isinstance(folder, str) and folder:

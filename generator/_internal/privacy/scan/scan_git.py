@@ -13,7 +13,7 @@ from generator._internal.formats.text_piece import Limits, joined, lines_of, wit
 from generator._internal.git.cat_file import BlobReader
 from generator._internal.git.queries import (
     AddedBlob,
-    MakerMessage,
+    GitMessage,
     blob_at,
     blobs_before,
     list_all_blobs,
@@ -33,7 +33,7 @@ from generator._internal.privacy.allowlist import FILE, Allowlist, load_allowanc
 from generator._internal.privacy.extractors.extract import read_file
 from generator._internal.privacy.leaks import Leak
 from generator._internal.privacy.scan.leak_scanner import LeakScanner
-from generator._internal.privacy.scan.scan_folder import NAMES, CountyContext, Tally, read_surroundings
+from generator._internal.privacy.scan.scan_folder import NAMES, CountyContext, Tally, read_county_context
 from generator._internal.privacy.scan.stored_names import IsNew, always_new, never_new, new_against
 
 _SHORT = 7
@@ -51,7 +51,7 @@ class _Additions:
 
     root: Path
     changes: Sequence[AddedBlob]
-    messages: Sequence[MakerMessage] = ()
+    messages: Sequence[GitMessage] = ()
     scanned_logs: Mapping[str, bytes] = field(default_factory=dict)
     is_coming: _IsComing = never_new
 
@@ -70,7 +70,7 @@ def scan_history(root: Path, *, tally: Tally | None = None) -> Iterator[Leak]:
     ]
     context_files = [change for change in changes if change.path.rpartition("/")[2] in NAMES]
     versions = ((change.path, content) for change, content in _contents(root, context_files))
-    scanner = LeakScanner(read_surroundings(versions).offices)
+    scanner = LeakScanner(read_county_context(versions).offices)
     head = resolve_commit(root, "HEAD")
     roots = _county_context(root, head).roots if head else ()
     yield from _scan_files(
@@ -141,7 +141,7 @@ def _scan_additions(additions: _Additions, commit: str, tally: Tally) -> Iterato
 
 def scan_message(text: str, *, tally: Tally | None = None) -> list[Leak]:
     """Return the leaks in the message of a commit that is about to be made."""
-    leaks = LeakScanner().judge("", lines_of(text, _MESSAGE), is_content=False, is_new=always_new)
+    leaks = LeakScanner().scan("", lines_of(text, _MESSAGE), is_content=False, is_new=always_new)
     if tally is not None:
         tally.count(leaks)
     return leaks
@@ -168,7 +168,7 @@ def _county_context(root: Path, commit: str) -> CountyContext:
     context_files = [
         AddedBlob(commit, blob, path, False) for path, blob in list_named_files(root, commit, NAMES)
     ]
-    return read_surroundings((change.path, content) for change, content in _contents(root, context_files))
+    return read_county_context((change.path, content) for change, content in _contents(root, context_files))
 
 
 def _contents(root: Path, changes: Iterable[AddedBlob]) -> Iterator[tuple[AddedBlob, bytes]]:
@@ -187,7 +187,7 @@ def _bytes_of(root: Path, blobs: Iterable[str]) -> Iterator[bytes | None]:
 
 
 def _logs_at(root: Path, commit: str, changes: Iterable[AddedBlob]) -> dict[str, bytes]:
-    """Return those of the disclosure logs among ``changes`` that ``commit`` holds, by their paths."""
+    """Return those of the publication logs among ``changes`` that ``commit`` holds, by their paths."""
     paths = sorted({change.path for change in changes if change.path.rpartition("/")[2] == LOG})
     logs = [(path, blob) for path in paths if (blob := blob_at(root, commit, path))]
     contents = _bytes_of(root, [blob for _path, blob in logs])
@@ -209,14 +209,14 @@ def _scan_files(
     for change in changes:
         names.setdefault(printable(change.path), change)
     for name, change in names.items():
-        yield from scanner.judge_name(name, _place("commit", change.commit))
+        yield from scanner.scan_name(name, _place("commit", change.commit))
     limits = Limits()
     for change, content in _contents(root, changes):
         name, place = printable(change.path), _place("commit", change.commit)
         extracted = read_file(
             name, _blank_scanned_lines(content, additions.scanned_logs.get(change.path, b"")), limits
         )
-        leaks = scanner.judge(
+        leaks = scanner.scan(
             name,
             with_place(place, extracted) if place else extracted,
             is_content=context.holds(name),
@@ -225,7 +225,7 @@ def _scan_files(
         tally.count(leaks)
         yield from leaks
     tally.unseen += scanner.unseen
-    yield from scanner.judge_styles()
+    yield from scanner.scan_mask_styles()
 
 
 def _new_in(root: Path, change: AddedBlob, is_coming: _IsComing) -> IsNew:
@@ -234,7 +234,7 @@ def _new_in(root: Path, change: AddedBlob, is_coming: _IsComing) -> IsNew:
 
 
 def _scan_messages(
-    messages: Iterable[MakerMessage],
+    messages: Iterable[GitMessage],
     scanner: LeakScanner,
     of: str,
     kind: str,
@@ -242,11 +242,11 @@ def _scan_messages(
 ) -> Iterator[Leak]:
     for message in messages:
         place = joined(_place(of, message.commit) or of, kind)
-        is_new = partial(_is_said_now, message.commit, is_coming)
-        yield from scanner.judge("", lines_of(message.text, place), is_content=False, is_new=is_new)
+        is_new = partial(_is_new_message, message.commit, is_coming)
+        yield from scanner.scan("", lines_of(message.text, place), is_content=False, is_new=is_new)
 
 
-def _is_said_now(commit: str, is_coming: _IsComing, _text: str) -> bool:
+def _is_new_message(commit: str, is_coming: _IsComing, _text: str) -> bool:
     return is_coming(commit)
 
 

@@ -12,7 +12,7 @@ from datetime import date
 from functools import partial
 from pathlib import Path
 
-from generator._internal.formats.ocr.reader import kept_folder, models_folder, use_models, why_not
+from generator._internal.formats.ocr.reader import models_folder, ocr_cache_folder, ocr_problem, use_models
 from generator._internal.formats.text_piece import Limits
 from generator._internal.model.finding import HaltError, Severity
 from generator._internal.privacy.allowlist import Allowlist, ruleset_hash
@@ -43,15 +43,15 @@ def scan_pictures(
     Each result is cached at once, so an interrupted run resumes. The caller must scan the pictures missing
     from the result: unreadable ones, and files with masked values, which are compared across files.
     """
-    if not pictures or why_not():
+    if not pictures or ocr_problem():
         return {}
-    folder = kept_folder() / ruleset_hash(offices, Allowlist(), date.min)[:16]
+    folder = ocr_cache_folder() / ruleset_hash(offices, Allowlist(), date.min)[:16]
     leaks_by_path = {
         picture.path: _cached_leaks(folder, picture, picture.sha256) for picture in pictures if picture.sha256
     }
     uncached = [picture for picture in pictures if leaks_by_path.get(picture.path) is None]
-    make_tool = partial(_PictureScanner, models_folder(), folder, offices, limits or Limits())
-    results = parallel_map(_PictureScanner.look, uncached, make_tool=make_tool)
+    make_state = partial(_PictureScanner, models_folder(), folder, offices, limits or Limits())
+    results = parallel_map(_PictureScanner.scan, uncached, make_state=make_state)
     for done, (picture, leaks) in enumerate(zip(uncached, results, strict=True), start=1):
         leaks_by_path[picture.path] = leaks
         progress(done, len(uncached))
@@ -65,7 +65,7 @@ class _PictureScanner:
         use_models(models)
         self._folder, self._offices, self._limits = folder, offices, limits
 
-    def look(self, picture: Picture) -> list[Leak] | None:
+    def scan(self, picture: Picture) -> list[Leak] | None:
         """Return the leaks in a picture, from the cache if it was scanned before."""
         path = Path(picture.path)
         try:
@@ -78,7 +78,7 @@ class _PictureScanner:
         leaks = _cached_leaks(self._folder, picture, sha256)
         if leaks is None:
             scanner = LeakScanner(self._offices)
-            leaks = scanner.judge(
+            leaks = scanner.scan(
                 "", read_file(path.name, content, self._limits), is_content=picture.is_content
             )
             # A stored receipt is scanned nowhere else, so a mask on it must not hide its other numbers.

@@ -1,4 +1,4 @@
-"""Tells a name that comes in now, which is refused, from one that is stored already, which is masked."""
+"""Distinguishes a new name, which is refused, from one that is stored already, which is masked."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from generator._internal.privacy.extractors.extract import read_file
 
 # Whether the text of a cell, a value or a line is not stored yet.
 IsNew = Callable[[str], bool]
-# On a picture or in an office file nothing can be reworded: there a name stays a reminder.
+# On a picture or in an office file nothing can be reworded: there a name is only a warning.
 _REWORDABLE = (".csv", ".yaml", ".yml", ".md", ".txt")
 
 

@@ -11,7 +11,7 @@ from urllib.parse import urlsplit
 
 from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
-from generator._internal.publish.mirrors.bucket_objects import STAGED, Object
+from generator._internal.publish.mirrors.bucket_objects import STAGED, BucketObject
 
 _CONNECT, _READ, _ATTEMPTS = 10, 60, 5
 # So many requests are under way at a time.
@@ -181,7 +181,7 @@ class Bucket:
         except (BotoCoreError, ClientError) as error:
             raise self._setup_error(error) from error
 
-    def _setup_error(self, error: Any) -> SetupError:
+    def _setup_error(self, error: Exception) -> SetupError:
         """Return the SetupError for a missing bucket, denied access, a timeout or a failing service."""
         response = getattr(error, "response", None) or {}
         code = str(response.get("Error", {}).get("Code", ""))
@@ -228,11 +228,11 @@ def _add_md5(params: dict[str, Any], **_others: object) -> None:
     params["headers"]["Content-MD5"] = base64.b64encode(digest).decode("ascii")
 
 
-def staged_key(one: Object) -> str:
+def staged_key(upload: BucketObject) -> str:
     """Return the key at which an object is staged before the release is switched to."""
-    return f"{STAGED}{one.mark}"
+    return f"{STAGED}{upload.upload_digest}"
 
 
-def put_object(bucket: Bucket, one: Object, key: str, content: bytes) -> int:
-    """Upload ``content`` to ``key`` with the headers of ``one``; return its size; raises SetupError."""
-    return bucket.put(key, content, one.kind, one.caching, "gzip" if one.is_packed else "")
+def put_object(bucket: Bucket, upload: BucketObject, key: str, content: bytes) -> int:
+    """Upload ``content`` to ``key`` with the headers of ``upload``; return its size; raises SetupError."""
+    return bucket.put(key, content, upload.kind, upload.caching, "gzip" if upload.is_packed else "")

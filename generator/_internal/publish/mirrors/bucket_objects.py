@@ -21,9 +21,9 @@ from generator._internal.publish.server.web_server import (
 )
 
 # The prefix of our bookkeeping objects, which are not part of the site.
-OWN = ".cunwu/"
+BOOKKEEPING = ".cunwu/"
 # Workers stage objects here; the publication copies them to their keys.
-STAGED = f"{OWN}staged/"
+STAGED = f"{BOOKKEEPING}staged/"
 
 _KIND_OF = {ending: kind for kind, endings in MEDIA_TYPES.items() for ending in endings}
 # Files that only browsers load are uploaded compressed; downloads are uploaded as they are.
@@ -31,7 +31,7 @@ _PACKED = frozenset({"html", "css", "js", "svg"})
 
 
 @dataclass(frozen=True, slots=True)
-class Object:
+class BucketObject:
     """An object to upload: its key, the SHA-256 of its uncompressed content, and its headers.
 
     ``source`` is the file itself or, where ``is_packed``, its compressed copy.
@@ -45,7 +45,7 @@ class Object:
     is_packed: bool
 
     @property
-    def mark(self) -> str:
+    def upload_digest(self) -> str:
         """Return a digest of content and headers, by which objects are compared."""
         identity = f"{self.kind}\n{self.caching}\n{self.is_packed}\n{self.digest}"
         return hashlib.sha256(identity.encode()).hexdigest()
@@ -58,7 +58,7 @@ class Object:
         return 1 if self.key.endswith(".html") else 0
 
     @property
-    def is_passing(self) -> bool:
+    def is_temporary(self) -> bool:
         """Return whether the object shows persons for some days only."""
         return self.caching == NO_STORE
 
@@ -78,12 +78,12 @@ class Headers:
     rules: tuple[tuple[re.Pattern[str], str], ...]
 
     @classmethod
-    def of(cls, passing: str) -> Headers:
-        """Return a county's header rules; ``passing`` matches the pages that must not be cached."""
-        return cls(tuple((re.compile(pattern), rule) for pattern, rule in caching_rules(passing)))
+    def of(cls, list_pattern: str) -> Headers:
+        """Return a county's header rules; ``list_pattern`` matches the pages that must not be cached."""
+        return cls(tuple((re.compile(pattern), rule) for pattern, rule in caching_rules(list_pattern)))
 
     @property
-    def told(self) -> str:
+    def rules_text(self) -> str:
         """Return all the rules as text, so that a change of rules changes the villages' digests."""
         rules = [(pattern.pattern, rule) for pattern, rule in self.rules]
         return repr((rules, sorted(_KIND_OF.items()), sorted(TEXT_TYPES), sorted(_PACKED), REVALIDATE))
@@ -105,7 +105,7 @@ def is_put_packed(path: str) -> bool:
 
 def objects_of(
     folder: Path, paths: Iterable[str], digests: Mapping[str, str], headers: Headers
-) -> dict[str, Object]:
+) -> dict[str, BucketObject]:
     """Return by key the objects for ``paths`` of the release in ``folder``.
 
     Pages and their assets use their compressed copies, because a bucket compresses nothing itself.
@@ -117,7 +117,9 @@ def objects_of(
         is_packed = is_put_packed(path) and packed.is_file()
         source = packed if is_packed else folder / path
         digest = digests.get(path) or hashlib.sha256((folder / path).read_bytes()).hexdigest()
-        objects[path] = Object(path, source, digest, headers.kind(path), headers.caching(path), is_packed)
+        objects[path] = BucketObject(
+            path, source, digest, headers.kind(path), headers.caching(path), is_packed
+        )
     return objects
 
 
@@ -125,14 +127,14 @@ def objects_of(
 class SyncPlan:
     """The changes to a bucket: objects to upload, step by step, and keys to delete."""
 
-    steps: tuple[tuple[Object, ...], ...]
+    steps: tuple[tuple[BucketObject, ...], ...]
     gone: tuple[str, ...]
     same: int
 
 
-def plan(wanted: Mapping[str, Object], known: Mapping[str, str]) -> SyncPlan:
+def plan(wanted: Mapping[str, BucketObject], known: Mapping[str, str]) -> SyncPlan:
     """Return how a bucket that holds ``known`` (key to digest, "" if uncertain) becomes ``wanted``."""
-    new = [upload for key, upload in sorted(wanted.items()) if known.get(key) != upload.mark]
+    new = [upload for key, upload in sorted(wanted.items()) if known.get(key) != upload.upload_digest]
     steps = tuple(tuple(upload for upload in new if upload.step == step) for step in range(3))
-    gone = tuple(sorted(key for key in known if key not in wanted and not key.startswith(OWN)))
+    gone = tuple(sorted(key for key in known if key not in wanted and not key.startswith(BOOKKEEPING)))
     return SyncPlan(steps, gone, len(wanted) - len(new))

@@ -15,12 +15,19 @@ from generator._internal.model.finding import SetupError
 from generator._internal.model.manifest import NAME as MANIFEST
 from generator._internal.model.manifest import Manifest
 from generator._internal.publish.mirrors.bucket_client import THREADS, Bucket, put_object, staged_key
-from generator._internal.publish.mirrors.bucket_objects import OWN, STAGED, Headers, Object, objects_of, plan
+from generator._internal.publish.mirrors.bucket_objects import (
+    BOOKKEEPING,
+    STAGED,
+    BucketObject,
+    Headers,
+    objects_of,
+    plan,
+)
 from generator._internal.publish.releases.release_folders import own_files_below
 from generator._internal.publish.releases.stage_release import manifest_in, names_in, part_at
 
-INDEX = f"{OWN}objects.json"
-_PARTS = f"{OWN}objects/"
+INDEX = f"{BOOKKEEPING}objects.json"
+_PARTS = f"{BOOKKEEPING}objects/"
 # Format 2 lists the objects of all villages in the root.
 _WHOLE_FORM, _FORM = 2, 3
 
@@ -39,23 +46,23 @@ class SyncResult:
     staged: int
 
 
-def mirror(folder: Path, bucket: Bucket, passing: str) -> SyncResult:
+def mirror(folder: Path, bucket: Bucket, list_pattern: str) -> SyncResult:
     """Make ``bucket`` hold the release in ``folder`` and nothing else; raises SetupError.
 
-    ``passing`` matches the pages that must not be cached. Assets go first, then the pages village by village,
-    then the top files such as the manifest; stale objects are deleted last. An interrupted run leaves each
-    page whole, old or new, and the next run resumes, because the index marks objects as uncertain before they
-    change. An unchanged village is read neither here nor in the bucket.
+    ``list_pattern`` matches the pages that must not be cached. Assets go first, then the pages village by
+    village, then the top files such as the manifest; stale objects are deleted last. An interrupted run
+    leaves each page whole, old or new, and the next run resumes, because the index marks objects as uncertain
+    before they change. An unchanged village is read neither here nor in the bucket.
     """
     bucket.require_no_versions()
-    manifest, headers = manifest_in(folder), Headers.of(passing)
+    manifest, headers = manifest_in(folder), Headers.of(list_pattern)
     root, is_current = _read_index(bucket, folder, manifest)
     portal = objects_of(folder, own_files_below(folder), manifest.files, headers)
     village_digests = {part: _village_digest(digest, headers) for part, digest in manifest.parts.items()}
     changed = [
         part
         for part, village_digest in village_digests.items()
-        if root.parts.get(part, IndexedVillage("", 0)).seal != village_digest
+        if root.parts.get(part, IndexedVillage("", 0)).digest != village_digest
     ]
     vanished = [part for part in root.parts if part not in village_digests]
     todo = plan(portal, root.objects)
@@ -74,9 +81,9 @@ def mirror(folder: Path, bucket: Bucket, passing: str) -> SyncResult:
         stray, villages = set(todo.gone), []
         for part in changed:
             village = _mirror_village(bucket, root, folder, part, manifest.parts[part], headers, uploader)
-            villages.append(village.without_marks())
+            villages.append(village.without_digests())
             # A key of the portal may belong to a village now.
-            stray -= village.marks.keys()
+            stray -= village.key_digests.keys()
         for step in todo.steps[1:]:
             uploader.put(step)
         left = [
@@ -87,7 +94,9 @@ def mirror(folder: Path, bucket: Bucket, passing: str) -> SyncResult:
     counts = {entry.part: IndexedVillage(village_digests[entry.part], entry.count) for entry in villages}
     indexed = {part: counts.get(part) or root.parts[part] for part in village_digests}
     _put_index(
-        bucket, INDEX, BucketIndex({key: entry.mark for key, entry in portal.items()}, indexed).content()
+        bucket,
+        INDEX,
+        BucketIndex({key: entry.upload_digest for key, entry in portal.items()}, indexed).content(),
     )
     bucket.remove(sorted(waiting))
     same = todo.same + sum(entry.same for entry in villages)
@@ -100,14 +109,14 @@ class _BucketVillage:
     """A village with ``count`` current objects in the bucket; the keys ``gone`` are still to be deleted."""
 
     part: str
-    marks: Mapping[str, str]
+    key_digests: Mapping[str, str]
     count: int
     gone: tuple[str, ...]
     same: int
 
-    def without_marks(self) -> _BucketVillage:
+    def without_digests(self) -> _BucketVillage:
         """Drop the digests unless the deletion step needs them: there are thousands of villages."""
-        return self if self.gone else replace(self, marks={})
+        return self if self.gone else replace(self, key_digests={})
 
 
 @dataclass(slots=True)
@@ -121,14 +130,14 @@ class _Uploader:
     sent: int = 0
     staged: int = 0
 
-    def put(self, objects: Sequence[Object]) -> None:
+    def put(self, objects: Sequence[BucketObject]) -> None:
         """Upload ``objects``; raises SetupError at the first failure."""
         for size in self.pool.map(self._put, objects):
             self.sent += size
             self.done += 1
         self.staged += sum(staged_key(upload) in self.waiting for upload in objects)
 
-    def _put(self, upload: Object) -> int:
+    def _put(self, upload: BucketObject) -> int:
         if staged_key(upload) in self.waiting:
             self.bucket.copy(staged_key(upload), upload.key)
             return 0
@@ -188,7 +197,7 @@ def _mirror_village(
     indexed = _indexed_digests(bucket, root, part)
     todo = plan(wanted, indexed)
     changing = [upload for step in todo.steps for upload in step]
-    key_digests = {key: upload.mark for key, upload in wanted.items()}
+    key_digests = {key: upload.upload_digest for key, upload in wanted.items()}
     if changing:
         unsure = dict.fromkeys((upload.key for upload in changing), "")
         _put_index(bucket, place_of_part(part), index_of_part(indexed | unsure))
@@ -217,20 +226,23 @@ def _is_below(slug: str, names: Sequence[str], root: BucketIndex) -> bool:
 
 
 def _delete_stale(
-    bucket: Bucket, villages: Sequence[_BucketVillage], portal: Mapping[str, Object], stray: Iterable[str]
+    bucket: Bucket,
+    villages: Sequence[_BucketVillage],
+    portal: Mapping[str, BucketObject],
+    stray: Iterable[str],
 ) -> int:
     """Delete the villages' stale objects and ``stray``, except keys in ``portal``; return how many."""
     stale = {key for keys in (stray, *(village.gone for village in villages)) for key in keys} - portal.keys()
     bucket.remove(sorted(stale))
     for village in villages:
-        if village.gone and village.marks:
-            _put_index(bucket, place_of_part(village.part), index_of_part(village.marks))
+        if village.gone and village.key_digests:
+            _put_index(bucket, place_of_part(village.part), index_of_part(village.key_digests))
     return len(stale)
 
 
 def _village_digest(root: str, headers: Headers) -> str:
     """Return a digest of all that decides a village's objects: its manifest root and the header rules."""
-    return hashlib.sha256(f"{headers.told}\n{root}".encode()).hexdigest()
+    return hashlib.sha256(f"{headers.rules_text}\n{root}".encode()).hexdigest()
 
 
 def _put_index(bucket: Bucket, key: str, content: bytes) -> None:
@@ -239,9 +251,9 @@ def _put_index(bucket: Bucket, key: str, content: bytes) -> None:
 
 @dataclass(frozen=True, slots=True)
 class IndexedVillage:
-    """A village in the index: its digest (``seal``, "" during an upload) and its number of objects."""
+    """A village in the index: its digest (``digest``, "" during an upload) and its number of objects."""
 
-    seal: str
+    digest: str
     count: int
 
 
@@ -257,7 +269,7 @@ class BucketIndex:
 
     def content(self) -> bytes:
         """Return the root as it is stored in the bucket."""
-        parts = {part: [village.seal, village.count] for part, village in sorted(self.parts.items())}
+        parts = {part: [village.digest, village.count] for part, village in sorted(self.parts.items())}
         return _json_bytes({"form": _FORM, "objects": dict(sorted(self.objects.items())), "parts": parts})
 
 
@@ -268,8 +280,8 @@ def read_root(content: bytes) -> BucketIndex | None:
         if stored["form"] != _FORM:
             return None
         parts = {
-            str(part): IndexedVillage(str(seal), int(count))
-            for part, (seal, count) in stored["parts"].items()
+            str(part): IndexedVillage(str(digest), int(count))
+            for part, (digest, count) in stored["parts"].items()
         }
         return BucketIndex(_digests(stored["objects"]), parts)
     except (ValueError, KeyError, TypeError, AttributeError):
@@ -281,9 +293,9 @@ def read_index_v2(content: bytes) -> dict[str, str] | None:
     return _read(content, _WHOLE_FORM)
 
 
-def index_of_part(marks: Mapping[str, str]) -> bytes:
+def index_of_part(key_digests: Mapping[str, str]) -> bytes:
     """Return a village's part of the index: its objects' digests, "" for those being uploaded."""
-    return _json_bytes({"form": _FORM, "objects": dict(sorted(marks.items()))})
+    return _json_bytes({"form": _FORM, "objects": dict(sorted(key_digests.items()))})
 
 
 def read_part(content: bytes) -> dict[str, str] | None:
@@ -297,17 +309,17 @@ def place_of_part(part: str) -> str:
 
 
 def by_parts(
-    marks: Mapping[str, str], parts: Mapping[str, Iterable[str]]
+    key_digests: Mapping[str, str], parts: Mapping[str, Iterable[str]]
 ) -> tuple[dict[str, str], dict[str, dict[str, str]]]:
-    """Split the digests ``marks`` into the portal's and each village's; ``parts`` name the villages' keys.
+    """Split ``key_digests`` into the portal's and each village's; ``parts`` name the villages' keys.
 
     A key that no village names counts as the portal's, and is deleted with the portal's stale objects.
     """
     part_of = {key: part for part, keys in parts.items() for key in keys}
     villages: dict[str, dict[str, str]] = {part: {} for part in parts}
     portal: dict[str, str] = {}
-    for key, digest in marks.items():
-        if not key.startswith(OWN):
+    for key, digest in key_digests.items():
+        if not key.startswith(BOOKKEEPING):
             (villages[part_of[key]] if key in part_of else portal)[key] = digest
     return portal, villages
 

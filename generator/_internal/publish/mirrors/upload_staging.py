@@ -13,7 +13,7 @@ from generator._internal.model.finding import SetupError
 from generator._internal.model.manifest import NAME as MANIFEST
 from generator._internal.model.manifest import Manifest, ManifestError, read_manifest, sound_manifest
 from generator._internal.publish.mirrors.bucket_client import Bucket, put_object, staged_key
-from generator._internal.publish.mirrors.bucket_objects import Headers, Object, is_put_packed
+from generator._internal.publish.mirrors.bucket_objects import BucketObject, Headers, is_put_packed
 from generator._internal.publish.releases.precompress import gzip_copy
 
 _THREADS = 8
@@ -23,13 +23,13 @@ _THREADS = 8
 class StagingUploader:
     """Stages villages in the bucket at ``address`` ("s3://name/prefix"); can be sent to workers.
 
-    Each object is stored under its digest until ``mirror`` copies it to its key. ``passing`` matches the
+    Each object is stored under its digest until ``mirror`` copies it to its key. ``list_pattern`` matches the
     pages that show persons for some days only: these are never staged.
     """
 
     address: str
     endpoint: str
-    passing: str
+    list_pattern: str
 
     def __call__(self, site: Path, slug: str) -> int:
         """Stage the files that differ from the village's manifest in the bucket; return how many.
@@ -37,7 +37,7 @@ class StagingUploader:
         Raises SetupError where the bucket cannot be written to, and where a file is not as its manifest says.
         """
         bucket = _bucket_at(self.address, self.endpoint)
-        headers, path = Headers.of(self.passing), f"{slug}/{MANIFEST}"
+        headers, path = Headers.of(self.list_pattern), f"{slug}/{MANIFEST}"
         try:
             content = (site / path).read_bytes()
             digests = read_manifest(content).files
@@ -50,10 +50,10 @@ class StagingUploader:
         new = {key: digest for key, digest in digests.items() if published_files.get(key) != digest}
         new[path] = hashlib.sha256(content).hexdigest()
         uncompressed = (
-            Object(key, site / key, digest, headers.kind(key), headers.caching(key), is_packed=False)
+            BucketObject(key, site / key, digest, headers.kind(key), headers.caching(key), is_packed=False)
             for key, digest in new.items()
         )
-        uploads = [upload for upload in uncompressed if not upload.is_passing]
+        uploads = [upload for upload in uncompressed if not upload.is_temporary]
         with ThreadPoolExecutor(_THREADS) as pool:
             try:
                 return sum(1 for _size in pool.map(lambda upload: _stage_object(bucket, upload), uploads))
@@ -68,7 +68,7 @@ def _bucket_at(address: str, endpoint: str) -> Bucket:
     return Bucket(address, endpoint)
 
 
-def _stage_object(bucket: Bucket, uncompressed: Object) -> int:
+def _stage_object(bucket: Bucket, uncompressed: BucketObject) -> int:
     content = uncompressed.content()
     packed = gzip_copy(uncompressed.key, content) if is_put_packed(uncompressed.key) else None
     upload = uncompressed if packed is None else replace(uncompressed, is_packed=True)

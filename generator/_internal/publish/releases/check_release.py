@@ -32,36 +32,47 @@ class ReleaseProblems:
         return bool(self.findings or self.leaks)
 
 
-def inspect(staged: StagedRelease, scan: Scan, mark: str, *, packs: bool = False) -> ReleaseProblems:
+def check_release(
+    staged: StagedRelease, scan: Scan, rules_digest: str, *, packs: bool = False
+) -> ReleaseProblems:
     """Return the problems of a staged release; new files are read from where they will be served.
 
-    Files that passed the privacy rules with the digest ``mark`` are not scanned again. With ``packs`` each
-    village that passes is compressed at once, while its files are still in the system's memory.
+    Files that passed the privacy rules of ``rules_digest`` are not scanned again. With
+    ``packs`` each village that passes is compressed at once, while its files are still in the system's
+    memory.
     """
     roots, before = staged.manifest.parts, staged.before
-    tasks = [(tree, roots[tree.about.part], before.get(tree.about.part)) for tree in staged.fresh]
+    tasks = [(tree, roots[tree.metadata.part], before.get(tree.metadata.part)) for tree in staged.fresh]
     # The scan knows every office's telephone, so each process gets it once and not with every village.
-    results = [*parallel_map(call, tasks, make_tool=partial(partial, _inspect_tree, scan, mark, packs))]
+    results = [
+        *parallel_map(call, tasks, make_state=partial(partial, _inspect_tree, scan, rules_digest, packs))
+    ]
     portal_files = staged.manifest.files
     findings = [finding for result in results for finding in result.findings]
     findings += _mismatches(
         staged.folder, {path: portal_files[path] for path in portal_files if path not in staged.linked}
     )
     leaks = [leak for result in results for leak in result.leaks]
-    return ReleaseProblems(tuple(findings), (*leaks, *leaks_of_known(staged, scan, mark)))
+    return ReleaseProblems(tuple(findings), (*leaks, *leaks_of_reused(staged, scan, rules_digest)))
 
 
-def leaks_of_known(staged: StagedRelease, scan: Scan, mark: str) -> Iterator[Leak]:
+def leaks_of_reused(staged: StagedRelease, scan: Scan, rules_digest: str) -> Iterator[Leak]:
     """Yield the leaks in the reused village trees and in the portal's files.
 
-    A tree that passes gets ``mark``, the digest of the privacy rules, in its metadata.
+    A tree that passes gets ``rules_digest``, the digest of the privacy rules, in its metadata.
     """
-    unscanned = [tree for tree in staged.known if not mark or tree.about.mark != mark]
+    unscanned = [
+        tree for tree in staged.known if not rules_digest or tree.metadata.rules_digest != rules_digest
+    ]
     for tree, leaks in zip(unscanned, parallel_map(partial(_leaks_of_tree, scan), unscanned), strict=True):
         yield from leaks
         if not leaks:
-            tree.knowing(mark=mark, lists=tree.about.lists, register=tree.about.register)
-    has_same_rules = bool(mark) and staged.former is not None and read_rules(staged.former) == mark
+            tree.update_metadata(
+                rules_digest=rules_digest, lists=tree.metadata.lists, register=tree.metadata.register
+            )
+    has_same_rules = (
+        bool(rules_digest) and staged.former is not None and read_rules(staged.former) == rules_digest
+    )
     portal_files = staged.copied if has_same_rules else staged.copied | staged.linked
     if portal_files:
         yield from _errors(scan(staged.folder, portal_files))
@@ -69,7 +80,7 @@ def leaks_of_known(staged: StagedRelease, scan: Scan, mark: str) -> Iterator[Lea
 
 def precompress_release(staged: StagedRelease) -> int:
     """Write the missing compressed copies; return how many had to be made."""
-    tasks = [(tree, staged.before.get(tree.about.part)) for tree in staged.fresh]
+    tasks = [(tree, staged.before.get(tree.metadata.part)) for tree in staged.fresh]
     return sum(parallel_map(_compress_tree, tasks)) + precompress_portal(staged)
 
 
@@ -79,15 +90,19 @@ def precompress_portal(staged: StagedRelease) -> int:
 
 
 def _inspect_tree(
-    scan: Scan, rules: str, packs: bool, task: tuple[VillageTree, str, VillageTree | None]
+    scan: Scan, rules_digest: str, packs: bool, task: tuple[VillageTree, str, VillageTree | None]
 ) -> ReleaseProblems:
     tree, root, former = task
-    part = tree.about.part
+    part = tree.metadata.part
     manifest = part_at(tree.files / part)
     if manifest is None or manifest.root != root:
         return ReleaseProblems((Finding.of("site-part-changed", Place(part)),))
     # Where the former tree passed the same rules, only the files that differ are scanned.
-    scanned = names_in(former.files / part) if rules and former and former.about.mark == rules else {}
+    scanned = (
+        names_in(former.files / part)
+        if rules_digest and former and former.metadata.rules_digest == rules_digest
+        else {}
+    )
     new = {path for path, digest in manifest.files.items() if scanned.get(path) != digest}
     leaks = _errors(scan(tree.files, {part, *new}))
     problems = ReleaseProblems(tuple(_mismatches(tree.files, manifest.files)), tuple(leaks))
@@ -123,4 +138,4 @@ def _mismatches(folder: Path, expected: Mapping[str, str]) -> Iterator[Finding]:
 
 def _paths_of(tree: VillageTree) -> set[str]:
     """Return the files of a tree, less their compressed copies."""
-    return {tree.about.part, *names_in(tree.files / tree.about.part)}
+    return {tree.metadata.part, *names_in(tree.files / tree.metadata.part)}

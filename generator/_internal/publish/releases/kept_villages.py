@@ -120,7 +120,9 @@ class SiteChange:
             held = [record for record, aspects in now.records.items() if _is_held(aspects)]
             before = (_shown_in(self.served, slug) if held else None) or ShownVillage("")
             yield from (
-                f"{slug}/{one}" for one in held if one in before.records and not _is_held(before.records[one])
+                f"{slug}/{name}"
+                for name in held
+                if name in before.records and not _is_held(before.records[name])
             )
 
     def served_records(self, kept: Collection[KeptVillage]) -> dict[str, str]:
@@ -129,11 +131,11 @@ class SiteChange:
         addresses = {village.slug for village in kept}
         for folder, paths in self.changes.items():
             for path in paths:
-                is_there = path in records or path in self.county.stand_ins
+                exists = path in records or path in self.county.stand_ins
                 if (
                     folder in stay
                     or self.slugs.get(folder) in addresses
-                    or (is_there and not self._is_shown(path))
+                    or (exists and not self._is_shown(path))
                 ):
                     records.pop(path, None)
                     records.update({path: self.logged[path]} if path in self.logged else {})

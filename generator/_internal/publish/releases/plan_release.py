@@ -23,7 +23,7 @@ from generator._internal.publish.releases.release_folders import (
 )
 from generator._internal.publish.releases.rollback_hold import still_held
 from generator._internal.publish.releases.village_trees import TREES, link_tree, tree_in
-from generator._internal.publish.remove_expired_lists import withdraw
+from generator._internal.publish.remove_expired_lists import remove_expired_lists
 
 _ASSETS = "assets/"
 
@@ -145,9 +145,9 @@ def _kept_parts(
     try:
         for tree in trees:
             link_tree(draft, tree)
-        parts = {tree.about.part: change.former.parts[tree.about.part] for tree in trees}
+        parts = {tree.metadata.part: change.former.parts[tree.metadata.part] for tree in trees}
         (draft / MANIFEST).write_bytes(Manifest({}, parts).content())
-        return dict(withdraw(target, draft, day, registers).manifest.parts)
+        return dict(remove_expired_lists(target, draft, day, registers).manifest.parts)
     finally:
         shutil.rmtree(draft)
 

@@ -30,11 +30,11 @@ from generator._internal.model.publication_log import LogEntry, state_after
 from generator._internal.model.village import Village
 from generator._internal.publish.display_periods import PublicationRegisters, lists_on_display
 from generator._internal.publish.last_days import link_last_days
-from generator._internal.publish.log_file import LogFile, open_logbook, purge_lines
+from generator._internal.publish.log_file import LogFile, open_log, purge_lines
 from generator._internal.publish.releases.check_release import (
     ReleaseProblems,
     Scan,
-    inspect,
+    check_release,
     precompress_portal,
 )
 from generator._internal.publish.releases.kept_villages import SiteChange
@@ -80,8 +80,8 @@ from generator._internal.publish.releases.village_trees import (
     tree_in,
     tree_reader,
 )
-from generator._internal.publish.remove_expired_lists import expired_lists, withdraw
-from generator._internal.publish.server.web_server import passing_lists
+from generator._internal.publish.remove_expired_lists import expired_lists, remove_expired_lists
+from generator._internal.publish.server.web_server import temporary_lists
 from generator._internal.records.find_files import County, walk_county
 from generator._internal.system.file_lock import file_lock
 from generator._internal.system.parallel_map import parallel_map
@@ -92,10 +92,10 @@ from generator._internal.system.verbose import log_step
 class PublishOptions:
     """How a site is published.
 
-    ``signer`` signs the new log line, and the time stamp authority at the address ``authority`` stamps it.
-    ``rules`` is the digest of the rules by which ``scan`` finds personal data: files that passed the same
-    rules are not scanned again, unless it is "". ``day`` is today, and decides which lists have expired.
-    ``keep`` releases stay for rollbacks. ``is_whole`` reuses nothing of earlier releases. With
+    ``signer`` signs the new log line, and the time stamp authority at the address ``tsa_url`` stamps it.
+    ``rules_digest`` is the digest of the rules by which ``scan`` finds personal data: files that
+    passed the same rules are not scanned again, unless it is "". ``day`` is today, and decides which lists
+    have expired. ``keep`` releases stay for rollbacks. ``is_whole`` reuses nothing of earlier releases. With
     ``only_changes`` a site that equals the served one is not published. ``waiting`` is called with the
     process id of a publisher that holds the lock. ``county`` saves reading the villages again. ``pushes`` say
     which account brought which commits. The villages ``dropped`` (slugs) may lose published pages.
@@ -104,9 +104,9 @@ class PublishOptions:
 
     scan: Scan
     day: date
-    rules: str = ""
+    rules_digest: str = ""
     signer: Signer | None = None
-    authority: str = ""
+    tsa_url: str = ""
     keep: int = KEEP
     is_whole: bool = False
     only_changes: bool = False
@@ -121,15 +121,15 @@ class PublishOptions:
 class PublishResult:
     """A finished publication: its log line, what changed, and the folder of the release.
 
-    ``signer`` names who signed the line, "" if unsigned. ``unstamped`` says why a requested time stamp is
-    missing. ``is_early`` is true where the previous log line has a later time.
+    ``signer`` names who signed the line, "" if unsigned. ``timestamp_error`` says why a requested time stamp
+    is missing. ``is_early`` is true where the previous log line has a later time.
     """
 
     entry: LogEntry
     change: ReleaseDiff
     folder: Path
     signer: str = ""
-    unstamped: str = ""
+    timestamp_error: str = ""
     is_early: bool = False
     notice: ReleaseNotice = NO_NOTICE
 
@@ -169,7 +169,7 @@ def publish_site(
     with file_lock(target / LOCK, options.waiting):
         log_step(_("比较记录和公开日志"))
         served = current_release(target)
-        stored_log = open_logbook(config.root, served)
+        stored_log = open_log(config.root, served)
         log = with_erasures(config, stored_log, moment, manifest, served, options.pushes)
         git_tree = committed_tree(config.settings.content)
         if not git_tree and (problems := uncommitted_records(config)):
@@ -202,9 +202,9 @@ def publish_site(
             site, logged or plan.manifest, target, name, is_whole=options.is_whole, carried=plan.carried
         ) as staged:
             log_step(_("核对网页，查个人信息"))
-            if problems := inspect(staged, options.scan, options.rules, packs=True):
+            if problems := check_release(staged, options.scan, options.rules_digest, packs=True):
                 return problems
-            if problems := note_lists(staged, config, county, entry.as_of, options.day, options.rules):
+            if problems := note_lists(staged, config, county, entry.as_of, options.day, options.rules_digest):
                 return problems
             result: PublishResult | UnchangedSite
             if may_repeat and staged.former is not None and _is_served(staged):
@@ -267,10 +267,12 @@ def activate_release(
 ) -> PublishResult:
     """Sign, stamp and log ``entry``, then switch to the staged release."""
     entry = with_shown_changes(config, staged, log.entries, entry, options.pushes)
-    log, unstamped = log.with_lines([entry]).signed(entry, options.signer).stamped(entry, options.authority)
+    log, timestamp_error = (
+        log.with_lines([entry]).signed(entry, options.signer).timestamped(entry, options.tsa_url)
+    )
     folder, change = _switch_to(config, staged, log, entry.as_of, options)
     signer = options.signer.name if options.signer is not None else ""
-    return PublishResult(entry, change, folder, signer, unstamped, is_early)
+    return PublishResult(entry, change, folder, signer, timestamp_error, is_early)
 
 
 def _switch_to(
@@ -279,9 +281,9 @@ def _switch_to(
     """Serve the staged release, which the last line of ``log`` logs; return its folder and changes."""
     served = current_release(staged.target)
     log.write(staged.folder)
-    folder = place_staged(staged, options.rules)
+    folder = place_staged(staged, options.rules_digest)
     # The lists of a new tree were noted after staging, so its metadata is read back.
-    trees = [*staged.known, *filter(None, (tree_in(folder, tree.about.part) for tree in staged.fresh))]
+    trees = [*staged.known, *filter(None, (tree_in(folder, tree.metadata.part) for tree in staged.fresh))]
     link_last_days(folder, trees, as_of, None if options.is_whole else staged.former)
     link = prepare_symlink(staged.target, folder)
     change = change_between(served, folder, trees)
@@ -309,7 +311,7 @@ def prune_releases(
     if any(expired_lists(tree, options.day, registers) for tree in trees):
         for folder in releases:
             if folder != served:
-                withdraw(target, folder, options.day, registers, read)
+                remove_expired_lists(target, folder, options.day, registers, read)
     garbage_collect(target)
 
 
@@ -388,15 +390,20 @@ def _require_purged_lists(config: CountyConfig, log: LogFile) -> None:
 
 
 def note_lists(
-    staged: StagedRelease, config: CountyConfig, county: County, as_of: date, today: date, rules: str
+    staged: StagedRelease,
+    config: CountyConfig,
+    county: County,
+    as_of: date,
+    today: date,
+    rules_digest: str,
 ) -> ReleaseProblems:
-    """Note each new tree's lists and privacy ``rules``; return a finding for each page of an expired list.
+    """Note each new tree's lists and privacy rules; return a finding for each page of an expired list.
 
     Reused trees count too. Such a page was built before its list's last day, so the site must be built again.
     """
-    note = partial(_noted, passing_lists(config), as_of, rules)
-    fresh = parallel_map(note, staged.fresh, make_tool=partial(PublicationRegisters, config, county=county))
-    all_lists = [displayed for tree in (*fresh, *staged.known) for displayed in tree.about.lists]
+    note = partial(_noted, temporary_lists(config), as_of, rules_digest)
+    fresh = parallel_map(note, staged.fresh, make_state=partial(PublicationRegisters, config, county=county))
+    all_lists = [displayed for tree in (*fresh, *staged.known) for displayed in tree.metadata.lists]
     return ReleaseProblems(
         tuple(
             Finding.of("list-over", Place(path), day=displayed.end)
@@ -409,8 +416,12 @@ def note_lists(
 
 
 def _noted(
-    items: Collection[str], as_of: date, rules: str, registers: PublicationRegisters, tree: VillageTree
+    items: Collection[str],
+    as_of: date,
+    rules_digest: str,
+    registers: PublicationRegisters,
+    tree: VillageTree,
 ) -> VillageTree:
     lists = lists_on_display(tree, items, as_of, registers)
-    register = registers.digest(tree.about.part.rpartition("/")[0])
-    return tree.knowing(mark=rules, lists=lists, register=register)
+    register = registers.digest(tree.metadata.part.rpartition("/")[0])
+    return tree.update_metadata(rules_digest=rules_digest, lists=lists, register=register)

@@ -114,7 +114,10 @@ def activate(target: Path, link: Path) -> None:
 
 
 def remove_older(
-    target: Path, keep: int, after: int = 0, is_same: Callable[[Path, Path], bool] = lambda one, other: False
+    target: Path,
+    keep: int,
+    after: int = 0,
+    is_same: Callable[[Path, Path], bool] = lambda first, second: False,
 ) -> list[Path]:
     """Remove all releases but the ``keep`` newest; return those that are left, the newest first.
 

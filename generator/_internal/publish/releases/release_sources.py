@@ -41,7 +41,7 @@ def _config_at(config: CountyConfig, commit: str) -> list[str]:
 
 
 def site_comparison(config: CountyConfig) -> Callable[[Path, Path], bool]:
-    """Return a function that tells whether two releases are the same, apart from their day of judgement.
+    """Return a test of whether two releases are the same, apart from the day as of which they were built.
 
     Each release is read once, and git is asked about its settings only where the records are the same.
     """
@@ -52,10 +52,10 @@ def site_comparison(config: CountyConfig) -> Callable[[Path, Path], bool]:
         first, second = manifest(release), manifest(other)
         if (first.files, first.parts) == (second.files, second.parts):
             return True
-        one, two = (own.facts.get("commit") or "-" for own in (first, second))
-        if first.facts.get("engine") != second.facts.get("engine") or not records(one):
+        this, that = (manifest.facts.get("commit") or "-" for manifest in (first, second))
+        if first.facts.get("engine") != second.facts.get("engine") or not records(this):
             return False
-        return records(one) == records(two) and settings(one) == settings(two)
+        return records(this) == records(that) and settings(this) == settings(that)
 
     return is_same
 

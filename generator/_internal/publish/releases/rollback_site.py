@@ -20,8 +20,8 @@ from generator._internal.model.manifest import Manifest
 from generator._internal.model.publication_log import CHINA, LogEntry, LogKind, state_after
 from generator._internal.model.shown_records import VILLAGE
 from generator._internal.publish.display_periods import PublicationRegisters
-from generator._internal.publish.log_file import LogFile, open_logbook
-from generator._internal.publish.releases.check_release import ReleaseProblems, leaks_of_known
+from generator._internal.publish.log_file import LogFile, open_log
+from generator._internal.publish.releases.check_release import ReleaseProblems, leaks_of_reused
 from generator._internal.publish.releases.publish_site import (
     PublishOptions,
     PublishResult,
@@ -58,8 +58,8 @@ from generator._internal.publish.remove_expired_lists import (
     RemovedLists,
     edited_tree,
     language_of,
+    remove_expired_lists,
     with_parts,
-    withdraw,
 )
 from generator._internal.records.find_files import County, walk_county
 from generator._internal.records.record_path import shown_subject
@@ -90,7 +90,7 @@ def roll_back(
     return _serve_again(config, target, partial(_choose_release, config, target, wanted), moment, options)
 
 
-def stay_back(
+def keep_rollback(
     config: CountyConfig, target: Path, moment: datetime, options: PublishOptions
 ) -> RollbackResult | UnchangedSite | ReleaseProblems | None:
     """Keep a rollback in force while records and settings are unchanged; otherwise return None.
@@ -101,7 +101,7 @@ def stay_back(
     if served is None or not is_held(config, target):
         return None
     with file_lock(target / LOCK, options.waiting):
-        log = open_logbook(config.root, served)
+        log = open_log(config.root, served)
         number = log_line_number(served)
         erased = {note.digest for note in county_erasures(config.root, config.settings.lists_folder)}
         is_purged = not erased <= {entry.record for entry in log.entries}
@@ -109,7 +109,7 @@ def stay_back(
             return None
         # Restore any served line that the repository's log lacks.
         log.write(config.root)
-    all_lists = [displayed for tree in trees_of(served).values() for displayed in tree.about.lists]
+    all_lists = [displayed for tree in trees_of(served).values() for displayed in tree.metadata.lists]
     if any(displayed.is_over(options.day, None) for displayed in all_lists):
         return _serve_again(config, target, lambda served, _log: served, moment, options)
     return UnchangedSite(served, number, is_held=True)
@@ -129,7 +129,7 @@ def _serve_again(
         served = current_release(target)
         if served is None:
             raise SetupError(_("{folder} 里还没有发布过网站").format(folder=target))
-        log = open_logbook(config.root, served)
+        log = open_log(config.root, served)
         chosen = choose(served, log)
         for place in (RELEASES, TREES):
             remove_unfinished(target / place)
@@ -137,7 +137,7 @@ def _serve_again(
         draft = begin_release(target, "draft")
         copy_release(chosen, draft)
         registers, read = PublicationRegisters(config, log.records, options.county), tree_reader()
-        withdrawal = withdraw(target, draft, options.day, registers, read)
+        withdrawal = remove_expired_lists(target, draft, options.day, registers, read)
         manifest = withdrawal.manifest
         if chosen != served:
             origin = _original_line(chosen, log)
@@ -151,7 +151,7 @@ def _serve_again(
             target, folder, manifest, (), trees, frozenset(), frozenset(manifest.files), chosen
         )
         with staged:
-            leaks = tuple(leaks_of_known(staged, options.scan, options.rules))
+            leaks = tuple(leaks_of_reused(staged, options.scan, options.rules_digest))
             if leaks:
                 return ReleaseProblems((), leaks)
             entry = log.entry_for(manifest, state_after(log.entries[: log_line_number(chosen)]), moment)
@@ -222,7 +222,7 @@ def with_rollback_notices(
         tree = tree_in(release, f"{slugs[folder]}/{MANIFEST}")
         paths = sorted(f"{folder}/{record}" for record in changed[folder])
         if tree is not None and (pages := dict(_pages(tree, paths, skipped, config))):
-            noted, parts[tree.about.part] = edited_tree(target, trees(target), tree, pages, tree.about)
+            noted, parts[tree.metadata.part] = edited_tree(target, trees(target), tree, pages, tree.metadata)
             link_tree(release, noted)
     return with_parts(release, manifest, parts) if parts else manifest
 
@@ -234,8 +234,8 @@ def _changed_records(lines: Sequence[LogEntry]) -> Mapping[str, set[str]]:
         changed.setdefault(path.rsplit("/", 2)[0], set()).add(record_of(path))
     for line in lines:
         for folder, records in line.shown.items():
-            if own := records.keys() - {VILLAGE}:
-                changed.setdefault(folder, set()).update(own)
+            if names := records.keys() - {VILLAGE}:
+                changed.setdefault(folder, set()).update(names)
     return changed
 
 
@@ -245,7 +245,7 @@ def _pages(
     """Yield the village's corrections page in each language, with the notice below its heading."""
     from generator._internal.site.parts.number_text import day as in_words
 
-    for path in (f"{top}/{_PAGE}" for top in tree.about.tops):
+    for path in (f"{top}/{_PAGE}" for top in tree.metadata.tops):
         if not (tree.files / path).is_file():
             continue
         with use_language(language_of(path, config)):

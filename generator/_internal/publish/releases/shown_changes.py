@@ -54,7 +54,9 @@ def with_shown_changes(
     if any(VILLAGE in records for records in shown.values()):
         of_set_up = (path for path in authors if path.startswith(_SET_UP_PATHS) and path not in _NOT_DRAWN)
         by[SET_UP] = joint_authors(authors[path] for path in of_set_up)
-    named = {path: ",".join(sorted(own, reverse=True)) for path, own in sorted(by.items()) if own - {UNKNOWN}}
+    named = {
+        path: ",".join(sorted(names, reverse=True)) for path, names in sorted(by.items()) if names - {UNKNOWN}
+    }
     return replace(entry, shown=shown, by=named)
 
 
@@ -82,10 +84,12 @@ def _with_earlier_parts(
                 whole[path] = by.get(path, set())
                 continue
             earlier = _before_changes(root, old, path)
-            start = next((one for one in earlier if _digest_at(reader, one, path) == logged.get(path)), "")
+            start = next(
+                (commit for commit in earlier if _digest_at(reader, commit, path) == logged.get(path)), ""
+            )
             whole[path] = since(start).get(path) or joint_authors([by.get(path, ()), ()])
     for path in arrived:
-        former = (whole[one] for one in gone if one != path and _may_be_renamed(one, path))
+        former = (whole[source] for source in gone if source != path and _may_be_renamed(source, path))
         whole[path] = joint_authors([whole[path], *former])
     return whole
 
@@ -107,15 +111,20 @@ def _may_be_renamed(old: str, new: str) -> bool:
 
 def _changes(staged: StagedRelease, served: Path | None, entries: Sequence[LogEntry]) -> ShownChanges:
     old, new = manifest_in(served), staged.manifest
-    trees = {tree.about.part: tree.files for tree in (*staged.fresh, *staged.known)}
-    if served is not None and entries and entries[-1].site == old.root and any(one.shown for one in entries):
+    trees = {tree.metadata.part: tree.files for tree in (*staged.fresh, *staged.known)}
+    if (
+        served is not None
+        and entries
+        and entries[-1].site == old.root
+        and any(earlier.shown for earlier in entries)
+    ):
         # The log has what the served release shows, so only the villages that differ are read.
         former = [_read(served, part) for part, root in old.parts.items() if new.parts.get(part) != root]
         now = [_read(trees[part], part) for part, root in new.parts.items() if old.parts.get(part) != root]
         if all(former) and all(now):
             return _between(_by_folder(former), _by_folder(now))
     now = [_read(trees[part], part) for part in new.parts]
-    before, after = shown_after(one.shown for one in entries), _by_folder(now)
+    before, after = shown_after(earlier.shown for earlier in entries), _by_folder(now)
     # The site of an older program does not say what it shows, so nothing is known to be gone from it.
     return _between(before if all(now) else {folder: before.get(folder, {}) for folder in after}, after)
 

@@ -121,7 +121,7 @@ def stage(
         link_tree(folder, tree)
     for _filled in parallel_map(partial(_fill_tree, site), empty):
         pass
-    tops = {top for tree in (*fresh, *reused) for top in tree.about.tops}
+    tops = {top for tree in (*fresh, *reused) for top in tree.metadata.tops}
     copied, linked = {MANIFEST}, set()
     (folder / MANIFEST).write_bytes(manifest.content())
     for path, digest in manifest.files.items():
@@ -148,11 +148,11 @@ def stage(
     )
 
 
-def place_staged(staged: StagedRelease, mark: str) -> Path:
+def place_staged(staged: StagedRelease, rules_digest: str) -> Path:
     """Give a staged release and its new trees their final names; return the release's folder."""
     for tree in staged.fresh:
         place_tree(tree)
-    return place_release(staged.target, staged.folder, mark)
+    return place_release(staged.target, staged.folder, rules_digest)
 
 
 def change_between(former: Path | None, site: Path, trees: Iterable[VillageTree] = ()) -> ReleaseDiff:
@@ -161,7 +161,7 @@ def change_between(former: Path | None, site: Path, trees: Iterable[VillageTree]
     ``trees`` know how many files they have, which saves reading the manifests of unchanged villages.
     """
     old, new = manifest_in(former), manifest_in(site)
-    file_counts = {tree.about.part: tree.about.file_count for tree in trees}
+    file_counts = {tree.metadata.part: tree.metadata.file_count for tree in trees}
     same, villages = 0, []
     before, after = dict(old.files), dict(new.files)
     for part, root in new.parts.items():
@@ -210,13 +210,13 @@ def names_in(path: Path) -> dict[str, str]:
 def _fill_tree(site: Path, task: tuple[VillageTree, VillageTree | None]) -> None:
     """Copy a village's files into its empty tree; hard-link those that the former tree has unchanged."""
     tree, former = task
-    paths = (part_at(site / tree.about.part) or Manifest({})).files
+    paths = (part_at(site / tree.metadata.part) or Manifest({})).files
     former_files = (
-        (part_at(former.files / tree.about.part) or Manifest({})).files if former is not None else {}
+        (part_at(former.files / tree.metadata.part) or Manifest({})).files if former is not None else {}
     )
     # Paths stay text: a city has a million.
     built, new, old = str(site), str(tree.files), str(former.files) if former is not None else ""
-    _copy(site / tree.about.part, tree.files / tree.about.part)
+    _copy(site / tree.metadata.part, tree.files / tree.metadata.part)
     for path, digest in paths.items():
         if not (former_files.get(path) == digest and _link(f"{old}/{path}", f"{new}/{path}")):
             _copy(f"{built}/{path}", f"{new}/{path}")

@@ -20,11 +20,13 @@ from generator._internal.publish.releases.release_folders import (
 from generator._internal.system.atomic_write import write_atomic
 
 TREES = "villages"
-_FILES, _ABOUT, _GIT = "files", "about.json", "git.json"
+_FILES, _METADATA, _GIT = "files", "about.json", "git.json"
 # A tree's name holds this many hex digits of its manifest's root: enough to rule out collisions.
 _DIGITS = 32
 _LINK = re.compile(rf"(\.\./)+{TREES}/(?P<tree>[^/]+)/{_FILES}/")
 _NAME = re.compile(r"(?P<stem>[^.].*-[0-9a-f]{32})(\.(?P<turn>[0-9]+))?")
+# Fields of the metadata that its file has under another key.
+_STORED_KEYS = {"rules_digest": "mark"}
 
 
 @dataclass(frozen=True, slots=True)
@@ -46,15 +48,15 @@ class DisplayedList:
 class TreeMetadata:
     """A tree's manifest path, the folders that releases link to, and the lists that it shows.
 
-    ``mark`` is the digest of the privacy rules that the tree passed, "" if it was not scanned. ``register``
-    is the SHA-256 of the register that gave the lists' last days. ``file_count`` is the number of files in
-    the manifest, 0 if unknown.
+    ``rules_digest`` is the digest of the privacy rules that the tree passed, "" if it was not
+    scanned. ``register`` is the SHA-256 of the register that gave the lists' last days. ``file_count`` is the
+    number of files in the manifest, 0 if unknown.
     """
 
     part: str
     tops: tuple[str, ...]
     lists: tuple[DisplayedList, ...] = ()
-    mark: str = ""
+    rules_digest: str = ""
     register: str = ""
     file_count: int = 0
 
@@ -64,7 +66,7 @@ class VillageTree:
     """A village's files in ``folder``, with their metadata."""
 
     folder: Path
-    about: TreeMetadata
+    metadata: TreeMetadata
 
     @property
     def files(self) -> Path:
@@ -76,25 +78,30 @@ class VillageTree:
         """Return what the tree is called once it is placed."""
         return self.folder.name.removeprefix(PART)
 
-    def knowing(self, *, mark: str, lists: tuple[DisplayedList, ...], register: str) -> VillageTree:
+    def update_metadata(
+        self, *, rules_digest: str, lists: tuple[DisplayedList, ...], register: str
+    ) -> VillageTree:
         """Update the metadata on disk and return the updated tree."""
-        tree = replace(self, about=replace(self.about, mark=mark, lists=lists, register=register))
-        content = json.dumps(asdict(tree.about), ensure_ascii=False).encode()
-        write_atomic(self.folder / _ABOUT, content)
+        tree = replace(
+            self, metadata=replace(self.metadata, rules_digest=rules_digest, lists=lists, register=register)
+        )
+        stored = {_STORED_KEYS.get(key, key): value for key, value in asdict(tree.metadata).items()}
+        content = json.dumps(stored, ensure_ascii=False).encode()
+        write_atomic(self.folder / _METADATA, content)
         return tree
 
-    def git_names(self) -> dict[str, str]:
+    def git_tree_ids(self) -> dict[str, str]:
         """Return the git tree id of each top folder, as saved by the last copy to a branch."""
         try:
             tree_ids = json.loads((self.folder / _GIT).read_bytes())
-            return {top: str(tree_ids[top]) for top in self.about.tops}
+            return {top: str(tree_ids[top]) for top in self.metadata.tops}
         except (OSError, ValueError, KeyError, TypeError):
             return {}
 
-    def keep_git_names(self, names: Mapping[str, str]) -> None:
+    def save_git_tree_ids(self, names: Mapping[str, str]) -> None:
         """Save the git tree id of each top folder; the files of a placed tree never change."""
-        tree_ids = {top: names[top] for top in self.about.tops if top in names}
-        if tree_ids != self.git_names():
+        tree_ids = {top: names[top] for top in self.metadata.tops if top in names}
+        if tree_ids != self.git_tree_ids():
             write_atomic(self.folder / _GIT, json.dumps(tree_ids, ensure_ascii=False).encode())
 
 
@@ -151,13 +158,13 @@ def list_trees(target: Path) -> VillageTrees:
 def read_tree(folder: Path) -> VillageTree | None:
     """Return the tree in ``folder``, or None where it is none, or is damaged."""
     try:
-        with open(f"{folder}/{_ABOUT}", "rb", buffering=0) as file:  # noqa: PTH123 (thousands of villages)
+        with open(f"{folder}/{_METADATA}", "rb", buffering=0) as file:  # noqa: PTH123 (thousands of villages)
             stored = json.loads(file.read())
         lists = tuple(
             DisplayedList(entry["item"], entry["stem"], entry["end"], tuple(entry["paths"]))
             for entry in stored["lists"]
         )
-        about = TreeMetadata(
+        metadata = TreeMetadata(
             stored["part"],
             tuple(stored["tops"]),
             lists,
@@ -167,8 +174,8 @@ def read_tree(folder: Path) -> VillageTree | None:
         )
     except (OSError, ValueError, KeyError, TypeError):
         return None
-    has_manifest = os.path.isfile(f"{folder}/{_FILES}/{about.part}")  # noqa: PTH113 (as above)
-    return VillageTree(folder, about) if has_manifest else None
+    has_manifest = os.path.isfile(f"{folder}/{_FILES}/{metadata.part}")  # noqa: PTH113 (as above)
+    return VillageTree(folder, metadata) if has_manifest else None
 
 
 def tree_reader(trees: Iterable[VillageTree] = ()) -> Callable[[Path], VillageTree | None]:
@@ -185,7 +192,7 @@ def tree_reader(trees: Iterable[VillageTree] = ()) -> Callable[[Path], VillageTr
 
 def link_tree(release: Path, tree: VillageTree) -> None:
     """Link ``release`` to ``tree``, replacing its link to another tree of the village."""
-    for top in tree.about.tops:
+    for top in tree.metadata.tops:
         destination = f"{'../' * (top.count('/') + 2)}{TREES}/{tree.name}/{_FILES}/{top}"
         try:
             os.symlink(destination, f"{release}/{top}", target_is_directory=True)  # noqa: PTH211 (as above)
@@ -212,7 +219,7 @@ def trees_of(release: Path, read: Callable[[Path], VillageTree | None] = read_tr
     for name in sorted(_linked_tree_names(release)):
         tree = read(trees / name)
         if tree is not None:
-            by_part[tree.about.part] = tree
+            by_part[tree.metadata.part] = tree
     return by_part
 
 

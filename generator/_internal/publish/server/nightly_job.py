@@ -56,9 +56,9 @@ class NightlyJob:
     def cron_line(self, now: datetime, *, with_user: bool) -> str:
         """Return the job's crontab line, converted to the time zone of ``now``: cron uses local time."""
         local = datetime.combine(now.astimezone(_CHINA), _WHEN, _CHINA).astimezone(now.tzinfo)
-        who = f"{self.user} " if with_user else ""
+        user_field = f"{self.user} " if with_user else ""
         script = shlex.quote(str(self.script)).replace("%", r"\%")
-        return f"{local.minute} {local.hour} * * * {who}/bin/sh {script} >/dev/null"
+        return f"{local.minute} {local.hour} * * * {user_field}/bin/sh {script} >/dev/null"
 
     def install(self, etc: Path, now: datetime, *, has_systemd: bool) -> Path:
         """Install the job below ``etc`` and return its file; raises SetupError without systemd or cron."""

@@ -22,7 +22,7 @@ from generator._internal.publish.server.server_health import (
     ServerPlaces,
     is_publishing,
 )
-from generator._internal.publish.verify.verify_folder import FolderLook, memory_of, reader_of
+from generator._internal.publish.verify.verify_folder import FolderVerifier, reader_of, verify_cache_of
 from generator._internal.publish.verify.verify_site import manifest_of_site, verify_log, verify_site
 from generator._internal.records.receipt_store import erased_receipts
 from generator._internal.system.packed_paths import PackedPaths
@@ -50,18 +50,21 @@ def examine_outcomes(places: ServerPlaces, today: date) -> Iterator[HealthReadin
     state = Health.BAD if places.store is not None else Health.DOUBTFUL
     advice = _("请交它们的人运行 cunwu sync")
     if lacking.lists:
-        told = _("{count} 份正在公示的名单不在这里：{paths}").format(**_some(lacking.lists))
-        yield HealthReading("lists", state, told, advice)
+        message = _("{count} 份正在公示的名单不在这里：{paths}").format(**_some(lacking.lists))
+        yield HealthReading("lists", state, message, advice)
     elif not lacking.stale:
         yield HealthReading("lists", Health.GOOD, _("正在公示的名单一份不缺"))
     if lacking.stale:
-        told = _("{count} 份名单和承诺不符，不显示：{paths}").format(**_some(lacking.stale))
+        message = _("{count} 份名单和承诺不符，不显示：{paths}").format(**_some(lacking.stale))
         yield HealthReading(
-            "seals", Health.BAD, told, _("请交它们的人核对，运行 cunwu privacy seal，提交，再运行 cunwu sync")
+            "seals",
+            Health.BAD,
+            message,
+            _("请交它们的人核对，运行 cunwu privacy seal，提交，再运行 cunwu sync"),
         )
     if lacking.receipts:
-        told = _("{count} 份记录的票据不在这里，或被改动了：{paths}").format(**_some(lacking.receipts))
-        yield HealthReading("receipts", state, told, advice)
+        message = _("{count} 份记录的票据不在这里，或被改动了：{paths}").format(**_some(lacking.receipts))
+        yield HealthReading("receipts", state, message, advice)
     elif erased_receipts(places.root):
         yield HealthReading("receipts", Health.GOOD, _("记录里写的票据，除了清除了的，一张不缺"))
     else:
@@ -80,15 +83,15 @@ def _served(places: ServerPlaces) -> HealthReading:
         script=places.store / "hooks/cunwu-night"
     )
     if release is None and places.target and (places.target / CURRENT).is_symlink():
-        told = _("网站打不开：{link} 指向的文件夹不在了").format(link=places.target / CURRENT)
-        return HealthReading("served", Health.BAD, told, advice)
+        message = _("网站打不开：{link} 指向的文件夹不在了").format(link=places.target / CURRENT)
+        return HealthReading("served", Health.BAD, message, advice)
     if release is None:
         return HealthReading("served", Health.BAD, _("推送过了，但还没有发布成"), advice)
     if damaged := _damaged_files(places, release):
-        told = _("正在公开的网站有 {count} 个文件缺了、多了或被改动了：{paths}").format(**_some(damaged))
+        message = _("正在公开的网站有 {count} 个文件缺了、多了或被改动了：{paths}").format(**_some(damaged))
         again = _("在 {folder} 里用接收推送的用户运行 cunwu publish {target} --whole --push")
         return HealthReading(
-            "served", Health.BAD, told, again.format(folder=places.root, target=places.target)
+            "served", Health.BAD, message, again.format(folder=places.root, target=places.target)
         )
     manifest = manifest_in(release)
     if manifest.named(KEPT):
@@ -107,8 +110,10 @@ def _damaged_files(places: ServerPlaces, release: Path) -> list[str]:
     """Return the served files that differ from the manifests; those that passed are not read again."""
     assert places.target is not None
     read = reader_of(release)
-    look = FolderLook(release, memory_of(places.root, str(places.target / CURRENT), reads_all=False))
-    findings = list(verify_site(read, PackedPaths(walk_files(release)), look))
+    verifier = FolderVerifier(
+        release, verify_cache_of(places.root, str(places.target / CURRENT), reads_all=False)
+    )
+    findings = list(verify_site(read, PackedPaths(walk_files(release)), verifier))
     if manifest := manifest_of_site(read):
         findings += verify_log(read(LOG), manifest.root)
     return list(dict.fromkeys(finding.place.file for finding in findings if finding.is_error))

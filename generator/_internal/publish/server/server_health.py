@@ -20,7 +20,7 @@ from generator._internal.messages import _
 from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.model.publication_log import read_log
 from generator._internal.programs.certificates import certificate_end
-from generator._internal.publish.server.server_state import lists_beside, own_key
+from generator._internal.publish.server.server_state import lists_beside, server_key
 from generator._internal.system.file_lock import LockTimeoutError, file_lock
 
 _PROGRAMS = ("git", "ssh-keygen", "openssl", "flock")
@@ -50,7 +50,7 @@ class HealthReading:
 
     name: str
     state: Health
-    told: str
+    message: str
     advice: str = ""
 
 
@@ -116,7 +116,12 @@ def _owner(places: ServerPlaces) -> HealthReading:
     foreign = [folder for folder in folders if folder.stat().st_uid != os.geteuid()]
     if places.store is not None and not foreign:
         # One folder that root left in a repository is enough to refuse a push.
-        tops = (places.store, lists_beside(places.store), own_key(places.store).parent, places.root / ".git")
+        tops = (
+            places.store,
+            lists_beside(places.store),
+            server_key(places.store).parent,
+            places.root / ".git",
+        )
         foreign = [folder for top in tops for folder in islice(_foreign_folders(top), 1)]
     if not foreign:
         return HealthReading("owner", Health.GOOD, _("文件夹都属于现在这个用户"))
@@ -266,10 +271,12 @@ def is_publishing(store: Path) -> bool:
 
 
 def _last_night(store: Path, now: datetime) -> HealthReading:
-    said = store / "cunwu-night.txt"
-    last_success, last_run = _changed_at(store / _NIGHT), _changed_at(said)
-    advice = _("看 {file} 里的原因；定时任务在不在：systemctl list-timers，或 /etc/cron.d").format(file=said)
-    # A night that succeeds notes that after its last word.
+    output_file = store / "cunwu-night.txt"
+    last_success, last_run = _changed_at(store / _NIGHT), _changed_at(output_file)
+    advice = _("看 {file} 里的原因；定时任务在不在：systemctl list-timers，或 /etc/cron.d").format(
+        file=output_file
+    )
+    # A night that succeeds records that after its last output.
     if last_run is not None and (last_success is None or last_run > last_success):
         if now - last_run < _LONGEST_STEP and is_publishing(store):
             return HealthReading("night", Health.DOUBTFUL, _("正在发布，还不知道这一夜的结果"), advice)

@@ -41,7 +41,7 @@ def lists_beside(repository: Path) -> Path:
     return repository.with_name(f"{repository.name.removesuffix('.git')}-private.git")
 
 
-def own_key(repository: Path) -> Path:
+def server_key(repository: Path) -> Path:
     """Return where the server at ``repository`` keeps the key that it made for the log."""
     return repository.with_name(f"{repository.name.removesuffix('.git')}-keys") / "log"
 
@@ -65,7 +65,7 @@ def read_state(repository: Path) -> ServerState:
         lists=Path(setting("lists") or lists_beside(repository)),
         work=work,
         target=Path(setting("target")),
-        key=Path(setting("key") or own_key(repository)),
+        key=Path(setting("key") or server_key(repository)),
         user=owner.name if owner else "",
         lists_work=None if private is None or private.is_relative_to(work.resolve()) else private.parent,
         receipts=receipts,

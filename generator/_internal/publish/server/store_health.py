@@ -21,7 +21,7 @@ from generator._internal.model.log_signatures import NAME as SIGNATURES
 from generator._internal.programs.run_program import run_program
 from generator._internal.publish.releases.release_folders import CURRENT
 from generator._internal.publish.server.server_health import Health, HealthReading
-from generator._internal.publish.server.server_state import ServerState, own_key, stored_setting
+from generator._internal.publish.server.server_state import ServerState, server_key, stored_setting
 
 
 def examine_store(state: ServerState, publish: Path) -> Iterator[HealthReading]:
@@ -31,8 +31,10 @@ def examine_store(state: ServerState, publish: Path) -> Iterator[HealthReading]:
     if stored_setting(state.repository, "lists"):
         yield from (_lists(state), _key(state))
     else:
-        told = _("这是以前装的服务器，还没有名单的仓库和日志的密钥")
-        yield HealthReading("lists-repository", Health.DOUBTFUL, told, _("再运行一次 cunwu install-server"))
+        message = _("这是以前装的服务器，还没有名单的仓库和日志的密钥")
+        yield HealthReading(
+            "lists-repository", Health.DOUBTFUL, message, _("再运行一次 cunwu install-server")
+        )
     if job := stored_setting(state.repository, "schedule"):
         yield _schedule(Path(job))
 
@@ -50,13 +52,13 @@ def _has_commits(folder: Path) -> bool:
 def _records(state: ServerState) -> HealthReading:
     store = state.repository
     if not _is_whole(store) or ((state.target / CURRENT).is_symlink() and not _has_commits(store)):
-        told = _("记录的仓库 {folder} 空了，或有损坏").format(folder=store)
-        return HealthReading("repository", Health.BAD, told, _("照手册的「备份、恢复、体检」恢复"))
+        message = _("记录的仓库 {folder} 空了，或有损坏").format(folder=store)
+        return HealthReading("repository", Health.BAD, message, _("照手册的「备份、恢复、体检」恢复"))
     if _has_commits(store) and not (state.work / "site_config/county.yaml").is_file():
-        told = _("工作文件夹 {folder} 里没有县的仓库，名单和票据没法查").format(folder=state.work)
+        message = _("工作文件夹 {folder} 里没有县的仓库，名单和票据没法查").format(folder=state.work)
         advice = _("用接收推送的用户运行 sh {script}，看它说的原因")
         return HealthReading(
-            "repository", Health.BAD, told, advice.format(script=store / "hooks/cunwu-night")
+            "repository", Health.BAD, message, advice.format(script=store / "hooks/cunwu-night")
         )
     return HealthReading("repository", Health.GOOD, _("记录的仓库读得到，历史不缺"))
 
@@ -88,11 +90,11 @@ def _hooks(state: ServerState, publish: Path) -> HealthReading:
     found = {hook: hook.read_bytes() if os.access(hook, os.R_OK | os.X_OK) else b"" for hook in texts}
     advice = _("再运行一次 cunwu install-server")
     if idle := [str(hook) for hook, text in found.items() if MARKER.encode() not in text]:
-        told = _("钩子不在，或不能运行，推送不会检查或发布：{files}").format(files="、".join(idle))
-        return HealthReading("hooks", Health.BAD, told, advice)
+        message = _("钩子不在，或不能运行，推送不会检查或发布：{files}").format(files="、".join(idle))
+        return HealthReading("hooks", Health.BAD, message, advice)
     if other := [str(hook) for hook, text in found.items() if text != texts[hook]]:
-        told = _("钩子改动过，或不是现在这个程序装的：{files}").format(files="、".join(other))
-        return HealthReading("hooks", Health.DOUBTFUL, told, advice)
+        message = _("钩子改动过，或不是现在这个程序装的：{files}").format(files="、".join(other))
+        return HealthReading("hooks", Health.DOUBTFUL, message, advice)
     return HealthReading("hooks", Health.GOOD, _("钩子都能运行"))
 
 
@@ -103,26 +105,26 @@ def _key(state: ServerState) -> HealthReading:
     public = run_program(["ssh-keygen", "-y", "-P", "", "-f", str(key)]).stdout.split()[1:2]
     # The hook finds the server's own key among the signers by this file.
     half = key.with_name(f"{key.name}.pub")
-    is_own = key == own_key(state.repository)
-    if not public or (is_own and not (os.access(half, os.R_OK) and public[0] in half.read_bytes())):
-        told = _("给日志签名的密钥 {file} 不在、读不了，或和它的公钥不是一对").format(file=key)
+    is_server_key = key == server_key(state.repository)
+    if not public or (is_server_key and not (os.access(half, os.R_OK) and public[0] in half.read_bytes())):
+        message = _("给日志签名的密钥 {file} 不在、读不了，或和它的公钥不是一对").format(file=key)
         return HealthReading(
-            "key", Health.BAD, told, _("从备份放回去，或再运行一次 cunwu install-server 换一把")
+            "key", Health.BAD, message, _("从备份放回去，或再运行一次 cunwu install-server 换一把")
         )
     if public[0].decode() in (git_output(state.repository, "cat-file", "blob", f"HEAD:{ALLOWED}") or ""):
         return HealthReading("key", Health.GOOD, _("给日志签名的密钥能用，已经登记"))
-    if not is_own or git_output(state.repository, "cat-file", "-e", f"HEAD:{SIGNATURES}") is not None:
-        told = _("密钥 {file} 没有登记，新的日志没有核对得了的签名").format(file=key)
-        return HealthReading("key", Health.DOUBTFUL, told, _("把它的公钥写进 {file}").format(file=ALLOWED))
+    if not is_server_key or git_output(state.repository, "cat-file", "-e", f"HEAD:{SIGNATURES}") is not None:
+        message = _("密钥 {file} 没有登记，新的日志没有核对得了的签名").format(file=key)
+        return HealthReading("key", Health.DOUBTFUL, message, _("把它的公钥写进 {file}").format(file=ALLOWED))
     return HealthReading("key", Health.GOOD, _("给日志签名的密钥能用；还没有登记，日志不签名"))
 
 
 def _schedule(job: Path) -> HealthReading:
-    is_there = job.is_file() and job.stat().st_size > 0
-    if is_there and job.suffix == ".timer":
-        is_there = job.with_suffix(".service").is_file() and bool(shutil.which("systemctl"))
-        is_there = is_there and run_program(["systemctl", "is-active", "--quiet", job.name]).returncode == 0
-    if is_there:
+    exists = job.is_file() and job.stat().st_size > 0
+    if exists and job.suffix == ".timer":
+        exists = job.with_suffix(".service").is_file() and bool(shutil.which("systemctl"))
+        exists = exists and run_program(["systemctl", "is-active", "--quiet", job.name]).returncode == 0
+    if exists:
         return HealthReading("schedule", Health.GOOD, _("每夜的定时任务在 {file}").format(file=job))
-    told = _("每夜的定时任务 {file} 不在，或停了").format(file=job)
-    return HealthReading("schedule", Health.BAD, told, _("再运行一次 cunwu install-server"))
+    message = _("每夜的定时任务 {file} 不在，或停了").format(file=job)
+    return HealthReading("schedule", Health.BAD, message, _("再运行一次 cunwu install-server"))

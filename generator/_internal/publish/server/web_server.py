@@ -12,7 +12,7 @@ from generator._internal.messages import N_, _
 from generator._internal.model.finding import SetupError
 from generator._internal.model.site import file_name
 from generator._internal.model.village import Village
-from generator._internal.publish.last_days import EVENING, MARK, PATHS
+from generator._internal.publish.last_days import DAYS_SUFFIX, EVENING, PATHS
 from generator._internal.publish.releases.release_folders import CURRENT, LAST_DAYS
 from generator._internal.system.text_templates import render_template
 
@@ -46,7 +46,7 @@ SAME_RELEASE = r"(^|/)(search/[^/]+\.json|manifest\.json)$"
 DOWNLOADS = r"\.(csv|json|yaml|xml|ics|pdf|xlsx|zip|png|jpe?g|webp|svg|txt)$"
 # Prefix and suffix around a request's path, which name a folder with a file for each day on which the path
 # may be served. A path without such a folder shows no persons.
-LAST_DAY = (f"/{LAST_DAYS}/{PATHS}", MARK)
+LAST_DAY = (f"/{LAST_DAYS}/{PATHS}", DAYS_SUFFIX)
 # The path after a division code: no character that could end a header or leave the site.
 REST = r"[A-Za-z0-9_./-]*"
 
@@ -96,7 +96,8 @@ class ServerOptions:
     ``passwords`` is the server's own file of names and hashes. ``certificate`` and its key make it TLS.
     ``moved`` are slugs by the division codes that lead to them; ``lists`` the items that show persons for
     some days only, ``languages`` the folders of further languages. ``brotli`` says that the server has the
-    module for it. ``version`` is the server's; without one the words are those that every version takes.
+    module for it. ``version`` is the server's; without one only directives that every version accepts are
+    used.
     """
 
     site: Path
@@ -188,7 +189,7 @@ def temporary_pages_pattern(lists: Sequence[str], languages: Sequence[str] = ())
     return rf"^/{below}[^/]+/(({'|'.join(lists)})/|data/({file_names})-[0-9])"
 
 
-def passing_lists(config: CountyConfig) -> tuple[str, ...]:
+def temporary_lists(config: CountyConfig) -> tuple[str, ...]:
     """Return the items that show persons for some days only, by name."""
     return tuple(sorted({item.name for item in config.catalogue.latest() if item.is_private}))
 

@@ -1,4 +1,4 @@
-"""Says what is known of whether the site shows what a clone has sent: by the public log, and the server."""
+"""Reports whether the site shows what a clone has sent: by the public log, and the server."""
 
 from __future__ import annotations
 
@@ -35,28 +35,28 @@ _NAMED = 3
 
 @dataclass(frozen=True, slots=True)
 class PublicationProof:
-    """What to tell, and whether a publication that should have happened by now has not."""
+    """The message to print, and whether a publication that should have happened by now has not."""
 
-    told: str
+    message: str
     has_failed: bool = False
 
 
 def publication_proof(
-    root: Path, settings: Settings, address: str, said: str, *, has_sent: bool
+    root: Path, settings: Settings, address: str, server_output: str, *, has_sent: bool
 ) -> PublicationProof:
-    """Return what is known after a sync with ``address``, which answered ``said``.
+    """Return what is known after a sync with ``address``, which answered ``server_output``.
 
     A county's own server publishes during the push; a code host does so later, which is no failure.
     """
     root = root.resolve()
     entries = read_log((root / LOG).read_bytes() if (root / LOG).is_file() else b"")[0]
-    is_confirmed = _LAST_STEP in said
+    is_confirmed = _LAST_STEP in server_output
     if is_confirmed:
         run_git(root, "config", _CONFIRMED, git_text(root, "rev-parse", "HEAD"))
         git_output(root, "config", "--unset", _WAITING)
     elif has_sent:
         run_git(root, "config", _WAITING, str(len(entries)))
-    if _STEP in said:
+    if _STEP in server_output:
         run_git(root, "config", _SERVER, without_password(address))
     is_server = _is_server(root, address)
     advice = (
@@ -69,17 +69,17 @@ def publication_proof(
     if not is_waiting and _is_rolled_back(entries, unlogged):
         return PublicationProof(_("已送到，但网站停在管理员退回以后的样子，不是仓库里现在的"))
     if unlogged:
-        told = _("已送到，但公开日志里还没有 {count} 个文件现在的样子，不算发布：{paths}。{advice}")
-        return PublicationProof(told.format(advice=advice, **_some(unlogged)), is_server)
+        message = _("已送到，但公开日志里还没有 {count} 个文件现在的样子，不算发布：{paths}。{advice}")
+        return PublicationProof(message.format(advice=advice, **_some(unlogged)), is_server)
     if is_waiting:
-        told = _("已送到，但不知道发布了没有：远端没有说已发布，公开日志也没有新的一条。{advice}")
-        return PublicationProof(told.format(advice=advice), is_server)
+        message = _("已送到，但不知道发布了没有：远端没有说已发布，公开日志也没有新的一条。{advice}")
+        return PublicationProof(message.format(advice=advice), is_server)
     if not _is_set_up_logged(root):
-        told = _("已送到，记录都已发布；那以后改的设置，不知道网站用上没有。{advice}")
-        return PublicationProof(told.format(advice=advice))
+        message = _("已送到，记录都已发布；那以后改的设置，不知道网站用上没有。{advice}")
+        return PublicationProof(message.format(advice=advice))
     if hidden := _hidden(entries):
-        told = _("已送到，也发布了，但 {count} 份记录有错误或缺名单，不显示：{paths}。请运行 cunwu check")
-        return PublicationProof(told.format(**_some(hidden)))
+        message = _("已送到，也发布了，但 {count} 份记录有错误或缺名单，不显示：{paths}。请运行 cunwu check")
+        return PublicationProof(message.format(**_some(hidden)))
     return PublicationProof(_("已同步"))
 
 

@@ -51,8 +51,8 @@ class SiteParts:
             manifest = sound_manifest(self._read(part))
             files = manifest.files if manifest is not None else {}
             common.update(path for path in files if self._owner(path) != part)
-            own = {part, *files}
-            copies, others = _copies(set(self._names.pop(part, ())) - own, own)
+            village_files = {part, *files}
+            copies, others = _copies(set(self._names.pop(part, ())) - village_files, village_files)
             left.update(others)
             if manifest is not None and manifest.root == root:
                 yield SitePart(part, files, copies)

@@ -39,7 +39,7 @@ _FORM = 1
 _UNTIL = re.compile(rb' data-until="([0-9]{4}-[0-9]{2}-[0-9]{2})"')
 
 
-class Watched:
+class ExpiryWatcher:
     """Reads the files of a site, and notes the last day of each page that shows persons.
 
     ``withheld`` are the files that the web server refuses because their list has expired.
@@ -57,8 +57,8 @@ class Watched:
             self.days[path] = date.fromisoformat(match[1].decode())
         return content
 
-    def judged(self, findings: list[Finding], today: date) -> Iterator[Finding]:
-        """Yield ``findings``, with withheld files told apart from missing ones, then the expired lists."""
+    def with_expiry_findings(self, findings: list[Finding], today: date) -> Iterator[Finding]:
+        """Yield ``findings``, with withheld files distinguished from missing ones, then the expired lists."""
         for finding in findings:
             is_withheld = finding.code == "site-file-missing" and finding.place.file in self._withheld
             yield Finding.of("list-withheld", finding.place) if is_withheld else finding
@@ -68,7 +68,7 @@ class Watched:
 
 
 @dataclass(frozen=True, slots=True)
-class Memory:
+class VerifyCache:
     """A cache of what passed verification, in the file ``path``; None turns it off.
 
     ``place`` is the verified folder. File stats later than ``before`` (ns) are too recent to rely on. With
@@ -86,7 +86,7 @@ class Memory:
         form, place, cached = json.loads(content) if content is not None else (_FORM, "", {})
         return cached if (form, place) == (_FORM, self.place) else {}
 
-    def keep(self, now: Mapping[str, Sequence[Any]]) -> None:
+    def keep(self, now: Mapping[str, Sequence[object]]) -> None:
         """Save the entries ``now``; if that fails, the next run verifies the files again."""
         if self.path is None:
             return
@@ -94,7 +94,7 @@ class Memory:
             write_cache(self.path, json.dumps([_FORM, self.place, now]).encode())
 
 
-def memory_of(root: Path, site: str, reads_all: bool) -> Memory:
+def verify_cache_of(root: Path, site: str, reads_all: bool) -> VerifyCache:
     """Return the cache for ``site`` ("" for the lists); only a county's own folder has a cache file.
 
     The cache holds inodes and change times, so a copy that a pipeline restored matches no file.
@@ -102,7 +102,7 @@ def memory_of(root: Path, site: str, reads_all: bool) -> Memory:
     may_cache = (root / "site_config" / "county.yaml").is_file() and not would_leave_root_files(root)
     path = root / "build" / "state" / "verified" / ("site" if site else "lists") if may_cache else None
     place = str(Path(site).absolute()) if site else ""
-    return Memory(path, place, racy_threshold(), forgets=reads_all)
+    return VerifyCache(path, place, racy_threshold(), forgets=reads_all)
 
 
 @dataclass(frozen=True, slots=True)
@@ -110,13 +110,13 @@ class _PartReport:
     """One part's findings, the digest of its file stats ("" if unreliable), and its pages' last days."""
 
     findings: Sequence[Finding]
-    stamp: str
+    stats_digest: str
     days: Mapping[str, date]
     is_read: bool = True
 
 
 @dataclass(slots=True)
-class FolderLook:
+class FolderVerifier:
     """Verifies the parts of the site in ``folder``.
 
     A part is skipped while its manifest and the stats of its files are unchanged. Afterwards ``unread``
@@ -125,7 +125,7 @@ class FolderLook:
     """
 
     folder: Path
-    memory: Memory
+    cache: VerifyCache
     unread: int = 0
     days: dict[str, date] = field(default_factory=dict)
     _cached: dict[str, list[Any]] | None = field(default=None, init=False)
@@ -134,36 +134,36 @@ class FolderLook:
     def __call__(self, parts: Sequence[SitePart]) -> Iterator[Sequence[Finding]]:
         """Yield what is wrong with each part, in their order."""
         if self._cached is None:
-            self._cached = self.memory.known()
-        tasks = [(part, self._cached.pop(part.name, None), self.memory.before) for part in parts]
-        reports = parallel_map(_verify_cached_part, tasks, make_tool=partial(_site_tool, self.folder))
+            self._cached = self.cache.known()
+        tasks = [(part, self._cached.pop(part.name, None), self.cache.before) for part in parts]
+        reports = parallel_map(_verify_cached_part, tasks, make_state=partial(_site_state, self.folder))
         for part, report in zip(parts, reports, strict=True):
             yield report.findings
             self.days |= report.days
             self.unread += 0 if report.is_read else len(part.files)
-            if report.stamp and not report.findings:
+            if report.stats_digest and not report.findings:
                 days = {page: sys.intern(day.isoformat()) for page, day in report.days.items()}
-                self._passed[part.name] = [report.stamp, days]
+                self._passed[part.name] = [report.stats_digest, days]
         # The site's own part comes last.
         if any(part.name == MANIFEST for part in parts):
-            self.memory.keep(self._passed)
+            self.cache.keep(self._passed)
 
 
-_SiteTool = tuple[Callable[[str], "bytes | None"], Path]
+_SiteState = tuple[Callable[[str], "bytes | None"], Path]
 
 
-def _site_tool(folder: Path) -> _SiteTool:
+def _site_state(folder: Path) -> _SiteState:
     return reader_of(folder), folder
 
 
-def _verify_cached_part(tool: _SiteTool, task: tuple[SitePart, list[Any] | None, int]) -> _PartReport:
-    read, folder = tool
+def _verify_cached_part(state: _SiteState, task: tuple[SitePart, list[Any] | None, int]) -> _PartReport:
+    read, folder = state
     part, cached, before = task
     stats_digest = _stats_digest(folder, part, before)
     if cached is not None and stats_digest == cached[0]:
         days = {page: date.fromisoformat(day) for page, day in cached[1].items()}
         return _PartReport((), stats_digest, days, is_read=False)
-    watched = Watched(read, set())
+    watched = ExpiryWatcher(read, set())
     findings = verify_part(watched, part)
     return _PartReport(findings, stats_digest, watched.days)
 
@@ -187,14 +187,14 @@ class ListReport:
     findings: tuple[Finding, ...]
 
 
-def look_at_lists(config: CountyConfig, memory: Memory) -> ListReport:
+def verify_private_lists(config: CountyConfig, cache: VerifyCache) -> ListReport:
     """Compare the lists in the private root with their list commitments."""
-    cached, passed = memory.known(), {}
+    cached, passed = cache.known(), {}
     count = unread = 0
     findings: list[Finding] = []
     villages = walk_county(config).villages
-    tasks = [(village, cached.get(village.folder), memory.before) for village in villages]
-    reports = parallel_map(_verify_village_lists, tasks, make_tool=partial(_list_tool, config))
+    tasks = [(village, cached.get(village.folder), cache.before) for village in villages]
+    reports = parallel_map(_verify_village_lists, tasks, make_state=partial(_list_state, config))
     for village, (stats_digest, lists, is_read) in zip(villages, reports, strict=True):
         mismatches = [finding for finding in lists if finding is not None]
         findings += mismatches
@@ -202,21 +202,21 @@ def look_at_lists(config: CountyConfig, memory: Memory) -> ListReport:
         unread += 0 if is_read else len(lists)
         if stats_digest and not mismatches:
             passed[village.folder] = [stats_digest, len(lists)]
-    memory.keep(passed)
+    cache.keep(passed)
     return ListReport(count, unread, tuple(findings))
 
 
-_ListTool = tuple[PackageReader, CountyConfig]
+_ListState = tuple[PackageReader, CountyConfig]
 
 
-def _list_tool(config: CountyConfig) -> _ListTool:
+def _list_state(config: CountyConfig) -> _ListState:
     return PackageReader(config), config
 
 
 def _verify_village_lists(
-    tool: _ListTool, task: tuple[Village, list[Any] | None, int]
+    state: _ListState, task: tuple[Village, list[Any] | None, int]
 ) -> tuple[str, Sequence[Finding | None], bool]:
-    reader, config = tool
+    reader, config = state
     village, cached, before = task
     settings = config.settings
     folders = [root / village.folder for root in (settings.content, settings.private_content) if root]

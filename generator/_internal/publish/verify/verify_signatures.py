@@ -30,14 +30,14 @@ from generator._internal.programs.rfc3161 import read_timestamp, verify_timestam
 # Clocks differ, and an authority is asked at once; a line that is a day older was not written then.
 _MAX_CLOCK_GAP = timedelta(days=1)
 
-Tell = Callable[[str], None]
+Report = Callable[[str], None]
 _SETTINGS = "site_config/county.yaml"
 
 
 def verify_signatures(
-    entries: Sequence[LogEntry], content: bytes, allowed: Path, tell: Tell = lambda text: None
+    entries: Sequence[LogEntry], content: bytes, allowed: Path, report: Report = lambda text: None
 ) -> Iterator[Finding]:
-    """Yield a finding for each invalid signature in ``content``; report valid ones to ``tell``.
+    """Yield a finding for each invalid signature in ``content``; report valid ones to ``report``.
 
     ``allowed`` is the list of allowed signers; take it from a revision that is trusted.
     """
@@ -54,7 +54,7 @@ def verify_signatures(
             continue
         finding = _signature_finding(entry, signature, allowed)
         if finding is None:
-            tell(
+            report(
                 _("第 {number} 条：签名成立（{signer}）").format(number=entry.number, signer=signature.signer)
             )
         else:
@@ -90,9 +90,9 @@ def verify_timestamps(
     entries: Sequence[LogEntry],
     read: Callable[[str], bytes | None],
     authority: Path,
-    tell: Tell = lambda text: None,
+    report: Report = lambda text: None,
 ) -> Iterator[Finding]:
-    """Yield a finding for each invalid time stamp that ``read`` returns; report valid ones to ``tell``.
+    """Yield a finding for each invalid time stamp that ``read`` returns; report valid ones to ``report``.
 
     ``authority`` is a file with the certificates (PEM) of the trusted time stamp authorities.
     """
@@ -102,22 +102,22 @@ def verify_timestamps(
         if token is None:
             continue
         verdict = verify_timestamp(token, entry.line(), authority)
-        stamp = read_timestamp(token)
+        timestamp = read_timestamp(token)
         if verdict.is_foreign:
             yield Finding.of("log-stamp-unknown", Place(path), number=entry.number)
-        elif stamp is None or not verdict.holds:
+        elif timestamp is None or not verdict.holds:
             yield Finding.of("log-stamp-broken", Place(path), number=entry.number, problem=verdict.problem)
         else:
-            stamped = stamp.moment.strftime("%Y-%m-%d %H:%M:%S UTC")
-            tell(_("第 {number} 条：时间戳成立（{stamped}）").format(number=entry.number, stamped=stamped))
-            if abs(stamp.moment - entry.moment) > _MAX_CLOCK_GAP:
+            stamped = timestamp.moment.strftime("%Y-%m-%d %H:%M:%S UTC")
+            report(_("第 {number} 条：时间戳成立（{stamped}）").format(number=entry.number, stamped=stamped))
+            if abs(timestamp.moment - entry.moment) > _MAX_CLOCK_GAP:
                 yield Finding.of("log-stamp-late", Place(path), number=entry.number, stamped=stamped)
 
 
 def report_purges(
-    root: Path, entries: Sequence[LogEntry], tell: Callable[[str], None], private: Path | None = None
+    root: Path, entries: Sequence[LogEntry], report: Callable[[str], None], private: Path | None = None
 ) -> Iterator[Finding]:
-    """Tell of each erasure in a site's log; yield a finding for each that it lacks.
+    """Report each erasure in a site's log; yield a finding for each that it lacks.
 
     ``root`` is the county, and its lists lie in ``private``.
     """
@@ -128,10 +128,12 @@ def report_purges(
     }
     for entry in entries:
         if entry.kind in sentences:
-            names = (who.partition(":")[2] for authors in entry.by.values() for who in authors.split(","))
+            names = (
+                author.partition(":")[2] for authors in entry.by.values() for author in authors.split(",")
+            )
             signers = "".join(f"（{name}）" for name in dict.fromkeys(names) if name)
-            said = sentences[entry.kind].format(number=entry.number)
-            tell(" ".join(f"{said}{signers} {printable(entry.reason)}".split()))
+            message = sentences[entry.kind].format(number=entry.number)
+            report(" ".join(f"{message}{signers} {printable(entry.reason)}".split()))
     logged = {entry.record for entry in entries}
     unlogged = (note.path for note in county_erasures(root, private) if entries and note.digest not in logged)
     for path in dict.fromkeys(unlogged):

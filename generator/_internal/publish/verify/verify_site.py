@@ -44,15 +44,15 @@ _PAGE, _COMMIT = "corrections/index.html", re.compile(rb"<code>[0-9a-f]{7,40}</c
 
 
 # Yields what is wrong with each of some parts, in their order.
-Look = Callable[[Sequence[SitePart]], Iterator[Sequence[Finding]]]
+VerifyParts = Callable[[Sequence[SitePart]], Iterator[Sequence[Finding]]]
 
 
 def verify_site(
-    read: Read, names: Iterable[str] | None = None, look: Look | None = None
+    read: Read, names: Iterable[str] | None = None, verify_parts: VerifyParts | None = None
 ) -> Iterator[Finding]:
     """Yield what does not match the manifest of the site whose files ``read`` returns (None: not there).
 
-    ``names`` are all files of the site, where they can be listed. Every file is read, unless ``look``
+    ``names`` are all files of the site, where they can be listed. Every file is read, unless ``verify_parts``
     verifies the parts in its own way.
     """
     top = sound_manifest(read(MANIFEST))
@@ -64,9 +64,11 @@ def verify_site(
     of_top: list[Finding] = []
     of_villages: list[Finding] = []
     while batch := list(islice(waiting, _PARTS)):
-        if look is None:
+        if verify_parts is None:
             batch = [piece for part in batch for piece in _batches(part)]
-        for part, findings in zip(batch, (look or partial(_verify_in_threads, read))(batch), strict=True):
+        for part, findings in zip(
+            batch, (verify_parts or partial(_verify_in_threads, read))(batch), strict=True
+        ):
             (of_top if part.name == MANIFEST else of_villages).extend(findings)
     yield from (Finding.of("site-part-changed", Place(part)) for part in parts.changed)
     yield from (*of_top, *of_villages)
@@ -172,19 +174,19 @@ def verify_growth(older: bytes, newer: bytes, shown: str = LOG) -> Iterator[Find
     yield Finding.of("log-not-grown", Place(shown, line))
 
 
-def verify_clone(own: bytes, published: bytes, shown: str = LOG) -> Iterator[Finding]:
-    """Yield what is wrong between a repository's ``own`` log and the ``published`` one.
+def verify_clone(local: bytes, published: bytes, shown: str = LOG) -> Iterator[Finding]:
+    """Yield what is wrong between a repository's ``local`` log and the ``published`` one.
 
-    One must continue the other. A repository that has not heard of the newest publication yet is a reminder.
+    One must continue the other. A repository that has not heard of the newest publication yet gets a warning.
     """
-    if own != published and is_append_only(own, published):
-        missing = published.count(b"\n") - own.count(b"\n")
+    if local != published and is_append_only(local, published):
+        missing = published.count(b"\n") - local.count(b"\n")
         yield Finding.of("log-behind", Place(shown), count=missing)
     else:
-        yield from verify_growth(published, own, shown)
+        yield from verify_growth(published, local, shown)
 
 
-def verify_own_log(root: Path, published: bytes) -> Iterator[Finding]:
+def verify_local_log(root: Path, published: bytes) -> Iterator[Finding]:
     """Yield what is wrong between the repository's log and the ``published`` one; mostly they are equal."""
     try:
         with (root / LOG).open("rb") as file:
@@ -262,7 +264,9 @@ def verify_corrections(read: Read, entries: Sequence[LogEntry], shown: str = LOG
             yield Finding.of("corrections-denied", Place(shown), count=len(replaced))
         return
     disclosed = {
-        (one["record"], one["sha256"]) for content in lists for one in json.loads(content)["replaced"]
+        (version["record"], version["sha256"])
+        for content in lists
+        for version in json.loads(content)["replaced"]
     }
     # The pages of a village that a rollback holds were made before its later versions.
     held = tuple(f"/{folder}/" for folder in manifest.named(HELD))

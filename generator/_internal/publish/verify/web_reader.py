@@ -1,4 +1,4 @@
-"""Reads a site's files from its web server, and tells a missing file from an answer that says nothing."""
+"""Reads a site's files from its web server, and distinguishes a missing file from an inconclusive answer."""
 
 from __future__ import annotations
 
@@ -59,7 +59,7 @@ class WebReader:
                         "没有核对完，不能说网站对不对：读不到 {address}（{problem}）。请过一会儿再运行"
                     )
                     raise SetupError(message.format(address=address, problem=error)) from None
-                self.sleep(max(pause, _asked_pause(error)))
+                self.sleep(max(pause, _retry_after(error)))
 
     def _fetch(self, address: str, path: str) -> bytes | None:
         try:
@@ -84,6 +84,6 @@ def _may_pass(error: Exception) -> bool:
     return isinstance(error.reason if isinstance(error, urllib.error.URLError) else error, _CUT)
 
 
-def _asked_pause(error: Exception) -> int:
-    asked = error.headers.get("Retry-After", "") if isinstance(error, urllib.error.HTTPError) else ""
-    return min(int(asked), _LONGEST_PAUSE) if asked.isdecimal() else 0
+def _retry_after(error: Exception) -> int:
+    retry_after = error.headers.get("Retry-After", "") if isinstance(error, urllib.error.HTTPError) else ""
+    return min(int(retry_after), _LONGEST_PAUSE) if retry_after.isdecimal() else 0

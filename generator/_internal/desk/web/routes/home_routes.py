@@ -24,7 +24,7 @@ from generator._internal.desk.web.views.choices import (
 )
 from generator._internal.desk.web.views.document_source import is_text
 from generator._internal.desk.web.views.submission_view import submission_slug
-from generator._internal.formats.ocr.reader import use_models, why_not
+from generator._internal.formats.ocr.reader import ocr_problem, use_models
 from generator._internal.importer.documents.identify_document import statement_sheets
 from generator._internal.importer.excel_output.document_template import document_template_bytes
 from generator._internal.importer.excel_output.workbook_template import template_bytes
@@ -49,7 +49,7 @@ def show() -> str:
     use_models(snapshot.config.settings.ocr_models)
     return render_template(
         "home.html.j2",
-        can_read=not why_not(),
+        can_read=not ocr_problem(),
         county=snapshot.config.settings.title,
         is_demo=snapshot.config.settings.is_demo,
         villages=village_choices(snapshot),

@@ -24,7 +24,7 @@ from generator._internal.desk.web.views.receipt_views import (
     unavailable_reason,
 )
 from generator._internal.desk.web.views.upload_view import recognised_tables
-from generator._internal.formats.ocr.reader import use_models, why_not
+from generator._internal.formats.ocr.reader import ocr_problem, use_models
 from generator._internal.importer.import_results import ImportedTable
 from generator._internal.importer.prove.preview_checks import public_phone_numbers
 from generator._internal.importer.receipts.attach_receipts import (
@@ -110,7 +110,7 @@ def _page(
         captions=[*captions, *[""] * AT_ONCE][:AT_ONCE],
         trouble=unavailable_reason(config),
         store=config.settings.receipts,
-        can_read=not why_not(),
+        can_read=not ocr_problem(),
         limit=FILE_LIMIT // 1_000_000,
         caption_limit=CAPTION_LIMIT,
         ready=any(entry.target.shown == shown for entry in imported.tables),

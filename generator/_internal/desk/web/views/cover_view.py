@@ -14,7 +14,7 @@ from generator._internal.desk.web.import_cache import ImportedUpload
 from generator._internal.desk.web.uploads import UploadStore
 from generator._internal.desk.web.views.hints import hint_of
 from generator._internal.desk.web.views.receipt_views import ReceiptRow
-from generator._internal.formats.ocr.reader import why_not
+from generator._internal.formats.ocr.reader import ocr_problem
 from generator._internal.importer.import_results import ImportedTable
 from generator._internal.importer.receipts.attach_receipts import FILE_LIMIT, AttachResult, UploadedFile
 from generator._internal.messages import N_, _
@@ -63,7 +63,7 @@ def pictures_to_cover(
                 return []
             kind, content = cleaned(offer.content)
             is_pdf = kind == "pdf"
-            proposed = [] if is_pdf or why_not() else proposed_bars(content, offices)
+            proposed = [] if is_pdf or ocr_problem() else proposed_bars(content, offices)
             bars = tuple(BarView(_points(bar), _why(found)) for found, bar in proposed)
             # Named for what it now is, or a PNG would be told that its suffix is wrong.
             file = f"{offer.name.rpartition('.')[0] or offer.name}.{kind}"
@@ -157,5 +157,5 @@ def cover_page(
         findings=[(finding, hint_of(finding)) for finding in outcome.findings] if outcome else [],
         back=url_for("receipts.show", key=key, table=shown, key_=list(row.key), _anchor="row"),
         by_hand=_("涂黑：{why}").format(why=_(BY_HAND)),
-        can_read=not why_not(),
+        can_read=not ocr_problem(),
     )

@@ -53,7 +53,7 @@ def amount_column(draft: BlockDraft) -> HeadingLabel | None:
 def marks_in(draft: BlockDraft, amount: HeadingLabel) -> tuple[HeadingLabel, dict[int, str]] | None:
     """Return the column that says 收 or 支, 借 or 贷 of most entries, and what it says in each row."""
     rows = draft.cells.figures(amount)
-    named = [label for label in draft.labels if draft.vocabulary.tells_side(label.text) and label != amount]
+    named = [label for label in draft.labels if draft.vocabulary.states_side(label.text) and label != amount]
     for label in (*named, *draft.unplaced):
         marks = {}
         for row, text in draft.cells.texts(label).items():

@@ -27,14 +27,14 @@ _APART, _STEP, _REACH, _UNLIKE = 0.15, 1.05, 7.0, 0.24
 
 
 @dataclass(frozen=True, slots=True)
-class SpacedMarks:
+class SpacedCharacters:
     """The boxes of characters along one axis; ``turns`` are the quarter turns that may set them upright."""
 
     boxes: tuple[Box, ...]
     turns: tuple[int, int]
 
 
-def find_spaced(picture: Image.Image) -> Iterator[SpacedMarks]:
+def find_spaced(picture: Image.Image) -> Iterator[SpacedCharacters]:
     """Yield each row and column of spaced characters in a straightened picture."""
     ink = _ink(picture)
     blots = blots_of(ink)
@@ -44,11 +44,11 @@ def find_spaced(picture: Image.Image) -> Iterator[SpacedMarks]:
         along = blots[:, [1, 0, 3, 2]] if is_column else blots
         for lies in (False, True):
             for chain in _chains(along, lies=lies):
-                boxes = _marks(ink.T if is_column else ink, chain)
+                boxes = _character_boxes(ink.T if is_column else ink, chain)
                 if is_column:
                     boxes = [Box(box.top, box.left, box.bottom, box.right) for box in boxes]
                 if _LEAST_MARKS <= len(boxes) <= _MOST_MARKS:
-                    yield SpacedMarks(tuple(boxes), (0, 2) if is_column == lies else (1, 3))
+                    yield SpacedCharacters(tuple(boxes), (0, 2) if is_column == lies else (1, 3))
 
 
 def _ink(picture: Image.Image) -> Mask:
@@ -113,16 +113,16 @@ def _stands_alone(blots: Numbers, chain: Numbers, height: float) -> bool:
     return crowded < len(chain) / 2
 
 
-def _marks(ink: Mask, chain: Numbers) -> list[Box]:
+def _character_boxes(ink: Mask, chain: Numbers) -> list[Box]:
     """Return the boxes of all characters along a chain, also of those that are broken or touch a rule."""
     centres = (chain[:, 0] + chain[:, 2]) / 2
     pitch, height = _pitch(centres), float(np.quantile(chain[:, 3] - chain[:, 1], 0.7))
     width = float(np.quantile(chain[:, 2] - chain[:, 0], 0.7))
     # Each step is measured from the last whole character, since steps change between groups.
     places: list[float] = []
-    for here, after in zip(centres, [*centres[1:], centres[-1] + pitch], strict=True):
-        steps = max(1, round((after - here) / pitch))
-        places += [here + (after - here) * step / steps for step in range(steps)]
+    for centre, after in zip(centres, [*centres[1:], centres[-1] + pitch], strict=True):
+        steps = max(1, round((after - centre) / pitch))
+        places += [centre + (after - centre) * step / steps for step in range(steps)]
     middles = (chain[:, 1] + chain[:, 3]) / 2
 
     def mark_at(place: float) -> Box | None:
@@ -135,7 +135,7 @@ def _marks(ink: Mask, chain: Numbers) -> list[Box]:
             return Box(*map(float, whole[0]))
         middle = float(np.interp(place, centres, middles))
         reach = min(pitch / 2 - 1, width / 2 + 0.2 * max(width, height))
-        return _mark_in(ink, Box(place - reach, middle - height / 2, place + reach, middle + height / 2))
+        return _character_in(ink, Box(place - reach, middle - height / 2, place + reach, middle + height / 2))
 
     boxes = [box for box in map(mark_at, places) if box is not None]
     for step, end in ((-pitch, centres[0]), (pitch, centres[-1])):
@@ -145,7 +145,7 @@ def _marks(ink: Mask, chain: Numbers) -> list[Box]:
     return sorted(boxes, key=lambda box: box.left)
 
 
-def _mark_in(ink: Mask, cell: Box) -> Box | None:
+def _character_in(ink: Mask, cell: Box) -> Box | None:
     """Return the box of the ink in a cell without the rules that pass it; None when it is empty."""
     margin = max(3, round(0.2 * cell.height))
     left, top = round(cell.left), round(cell.top) - margin
@@ -180,20 +180,20 @@ class Strip:
         """Return the strip's reading at the characters' real places, with a space at each wider step."""
         places = [box.middle if self.stands else (box.left + box.right) / 2 for box in self.boxes]
         pitch = float(np.median(np.diff(places)))
-        text, marks, sure = "", list[float](), list[float]()
-        for letter, at, confidence in zip(read.text, read.marks, read.sure, strict=True):
+        text, centres, sure = "", list[float](), list[float]()
+        for letter, at, confidence in zip(read.text, read.centres, read.sure, strict=True):
             # Pieces of the label may have been taken along; it is read better on its own line.
             if letter.isspace() or not (text or self.stands or letter.isdigit()):
                 continue
             place = places[int(np.argmin(np.abs(np.array(self.centres) - at)))]
-            if marks and place - marks[-1] > 1.45 * pitch:
-                text, marks, sure = f"{text} ", [*marks, place - pitch], [*sure, 1.0]
-            text, marks, sure = text + letter, [*marks, place], [*sure, confidence]
+            if centres and place - centres[-1] > 1.45 * pitch:
+                text, centres, sure = f"{text} ", [*centres, place - pitch], [*sure, 1.0]
+            text, centres, sure = text + letter, [*centres, place], [*sure, confidence]
         margin = 0.3 * float(np.median([box.height for box in self.boxes]))
-        first = places.index(marks[0]) if marks else 0
+        first = places.index(centres[0]) if centres else 0
         box = Box.around(self.boxes[max(0, first - 1) :])
         wider = Box(box.left - margin, box.top - margin, box.right + margin, box.bottom + margin)
-        return TextLine(text, wider, tuple(marks), tuple(sure), stands=self.stands)
+        return TextLine(text, wider, tuple(centres), tuple(sure), stands=self.stands)
 
 
 def set_close(picture: Image.Image, boxes: Sequence[Box], turn: int) -> Strip:
@@ -202,15 +202,17 @@ def set_close(picture: Image.Image, boxes: Sequence[Box], turn: int) -> Strip:
     whole = Box.around(turned)
     stands = whole.height > whole.width
     ordered = sorted(turned, key=lambda box: box.top if stands else box.left)
-    marks = [_cut_out(picture, turned[box]).rotate(90 * turn, expand=True) for box in ordered]
-    height = max(mark.height for mark in marks)
+    characters = [_cut_out(picture, turned[box]).rotate(90 * turn, expand=True) for box in ordered]
+    height = max(character.height for character in characters)
     gap = max(2, height // 7)
-    strip = Image.new("L", (sum(mark.width + gap for mark in marks) + 3 * gap, height + 4 * gap), 255)
+    strip = Image.new(
+        "L", (sum(character.width + gap for character in characters) + 3 * gap, height + 4 * gap), 255
+    )
     left, centres = 2 * gap, []
-    for mark in marks:
-        strip.paste(mark, (left, (strip.height - mark.height) // 2))
-        centres.append(left + mark.width / 2)
-        left += mark.width + gap
+    for character in characters:
+        strip.paste(character, (left, (strip.height - character.height) // 2))
+        centres.append(left + character.width / 2)
+        left += character.width + gap
     return Strip(strip, tuple(centres), tuple(ordered), stands)
 
 
